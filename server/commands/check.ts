@@ -15,7 +15,9 @@ import {
 } from '../../shared/paxos/programs/check.ts';
 import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
 import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
+import { explainHarm } from '../../shared/paxos/programs/harm.ts';
 import { cut, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
+import { playOn } from '../../shared/paxos/programs/play-on.ts';
 import { ForeignValue, Trial, type Subject } from '../../shared/paxos/programs/trial.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
 import { Program, ProgramError, type Patience } from '../programs/program.ts';
@@ -108,7 +110,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
     run.timeLimit = new TimeLimit(timeLimit);
     try {
       const checked = await run.check(role, seed);
-      const { games, failed, remarks } = checked;
+      const { games, failed, remarks, longer } = checked;
       summary.remarks = [...remarks].map((id) => ({ id, text: explainRemark(id) }));
       summary.passed = failed === null;
       if (failed === null) {
@@ -119,9 +121,9 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       process.exitCode = 1;
       summary.rules = brokenRules(failed);
       const name = `${role}-${summary.rules.join('-') || 'stalled'}`;
-      const record = writeRecord(failed.record(name));
+      const record = writeRecord((longer ?? failed).record(name));
       summary.record = save(record, name, cwd);
-      say(`Failed with seed ${seed}.\n\n${explainFailure(failed)}\n${run.log}`);
+      say(`Failed with seed ${seed}.\n\n${explainFailure(failed)}\n${explainHarm(failed, longer)}${run.log}`);
       say(`${scoreLines(checked)}\n`);
       console.log(`The game is saved in ${summary.record}`);
       if (open) await (await import('../programs/show-replay.ts')).showReplay(record);
@@ -214,7 +216,7 @@ class Run implements Subject {
     return `\nThe program's stderr ends with:\n${lines.map((line) => `  ${line}\n`).join('')}`;
   }
 
-  async check(role: Role, seed: string): Promise<Checked> {
+  async check(role: Role, seed: string): Promise<Checked & { longer: Trial | null }> {
     const onFailure = (): Promise<void> => this.#program.confirmLockstep();
     try {
       const onGame = (played: number, total: number, earned: Scores): void => {
@@ -231,7 +233,11 @@ class Run implements Subject {
         await Trial.play(failed.setup, this, () => failed.steps);
         await this.#program.confirmLockstep();
       }
-      return checked;
+      const stderr = this.#stderr;
+      const longer = failed && (await playOn(failed, this));
+      this.#program.stop();
+      this.#stderr = stderr;
+      return { ...checked, longer };
     } catch (error) {
       if (!(error instanceof ForeignValue)) throw error;
       await this.#program.confirmLockstep();

@@ -101,7 +101,7 @@ test.each([
   ['proposer', 'tries-once'],
 ])('the %s that %s makes no progress', async (role, bug) => {
   const failed = await firstFailure(role, sampleOf(bug));
-  expect(brokenRules(failed)).toEqual([]);
+  expect(brokenRules(failed)).toEqual(role === 'acceptor' ? ['L1'] : []);
   expect(explainFailure(failed)).toMatch(/^No progress/);
 });
 

@@ -25,12 +25,15 @@ export function stopWords(stop: Stop, { label }: Cast): string {
       return m.tour_overtaken({ who: label(stop.seat), n: stop.n, promised: stop.promised });
     case 'minority':
       return m.tour_minority({ value: stop.value, n: stop.n, who: listWords(stop.by) });
+    case 'fixed':
+      return m.tour_fixed({ who: label(stop.seat), n: stop.n, value: stop.value });
     case 'violation': {
       const { by, rule } = stop.violation;
       if (stop.reuse !== undefined) {
         const { n, first, meantFor } = stop.reuse;
         return m.tour_reused({ n, first: label(first), who: label(by), owner: label(meantFor) });
       }
+      if (stop.switched !== undefined) return m.tour_switched({ who: label(by), ...stop.switched });
       return m.tour_violation({ who: label(by), name: m[`rule_${rule}_name` as const]() });
     }
     case 'mishap':

@@ -1,6 +1,8 @@
 /** Checks a program: plays it through every game, shrinks those that it fails, and scores it. */
+import { isProtocolEvent } from '../play/record.ts';
 import type { RuleId } from '../rules.ts';
 import { plainGames, randomGame, scenes, type Game, type Role } from './games.ts';
+import { stallOf } from './stall.ts';
 import { Trial, type Remark, type Subject } from './trial.ts';
 
 export const AREAS = ['basic', 'rivals', 'network', 'crashes', 'progress'] as const;
@@ -102,7 +104,7 @@ function areaOf(trial: Trial): Area {
   const { steps, stalledAt, setup } = trial;
   if (steps.some((step) => step.do === 'crash')) return 'crashes';
   if (stalledAt !== null) return 'progress';
-  const { events } = trial.record('');
+  const events = trial.record('').events.filter(isProtocolEvent);
   const delivered = events.flatMap((event) => (event.type === 'delivered' ? [event.letter] : []));
   const own = trial.messages.filter(({ to }) => to === setup.seat).map(({ letter }) => letter.id);
   if (own.some((id) => delivered.indexOf(id) !== delivered.lastIndexOf(id))) return 'network';
@@ -116,7 +118,10 @@ const withoutSettling = ({ steps }: Game): Game['steps'] =>
   };
 
 /** The root violations. A program can break a rule without any root (SPEC.md names the loophole), and then that counts. */
-export function brokenRules({ violations }: Trial): readonly RuleId[] {
+export function brokenRules(trial: Trial): readonly RuleId[] {
+  const { violations, stalledAt } = trial;
+  const cause = stalledAt === null ? undefined : stallOf(trial).rule;
+  if (cause !== undefined) return [cause];
   const roots = violations.filter(({ root }) => root);
   return [...new Set((roots.length > 0 ? roots : violations).map(({ rule }) => rule))];
 }

@@ -1,46 +1,47 @@
 /** Explains the result of `check` to a programmer, in the textbook's terms. */
-import type { Pair } from '../letters.ts';
-import { officerIn } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
-import { acceptorOf, isProposer } from '../../game/seats.ts';
-import { countIn } from '../tally.ts';
+import { isProposer } from '../../game/seats.ts';
+import { acceptorAdvice } from './acceptor-advice.ts';
 import { brokenRules } from './check.ts';
-import { cut, type Input, type Output } from './lines.ts';
+import type { Input, Output } from './lines.ts';
+import { json, listed, pair } from './phrases.ts';
+import { proposerAdvice } from './proposer-advice.ts';
+import { downIn, isMute, stallOf } from './stall.ts';
 import { MOST_TIMEOUTS, type Exchange, type Trial } from './trial.ts';
 
-/** The rules that a program can break among honest peers: what went wrong, and why it matters. */
+/** The rules that a program can break among honest peers: what went wrong, and why it matters. Neither names a cause. */
 const RULES: Readonly<Partial<Record<RuleId, readonly [mistake: string, reason: string]>>> = {
   G1: [
     'The acceptor promised a number below one that it had already promised.',
-    'Reject or ignore such a prepare. Lowering the promise lets in proposals that it has promised to refuse.',
+    'Lowering the promise lets in proposals that it has promised to refuse.',
   ],
   G2: [
     'The acceptor sent a promise without storing it.',
-    'Put the new number in "store" in the same answer, or a crash will make it forget the promise.',
+    'The proposer relies on it, but only storage is sure to last.',
   ],
   G3: [
     'The acceptor accepted a proposal numbered below its promise.',
-    'Reject or ignore it. The proposer with the higher number relies on the promise to pick its value.',
+    'The proposer with the higher number relies on the promise to pick its value.',
   ],
   G4: [
     'A promise reported no accepted proposal, although the acceptor had accepted one.',
-    'Report it, or the proposer will feel free to overwrite a value that may be chosen.',
+    'The proposer will feel free to overwrite a value that may be chosen.',
   ],
   G5: [
     'A promise reported something other than the highest-numbered proposal that the acceptor had accepted.',
-    'Report that proposal with its own number and value, because the proposer compares the numbers.',
+    'The proposer picks its value by comparing the reported numbers.',
   ],
   G6: [
     'A promise reported a proposal, although the acceptor had not accepted any.',
-    'Report null until it accepts one. Remember that init clears everything except "stored".',
+    'The proposer may take that value in place of a chosen one.',
   ],
   G7: [
     'The acceptor stored an accepted proposal that it had not been asked to accept.',
-    'Only an accept may change "accepted", and only to that accept\'s number and value.',
+    'Later promises will report it, and it may outrank a chosen value.',
   ],
   G8: [
     'The acceptor replied "accepted" without storing the proposal.',
-    'The vote counts towards a majority, so later promises must report it, even after a crash.',
+    'The vote counts towards a majority, so every later promise must report it.',
   ],
   G9: [
     'The acceptor accepted a proposal without raising its promise to that number.',
@@ -48,15 +49,15 @@ const RULES: Readonly<Partial<Record<RuleId, readonly [mistake: string, reason: 
   ],
   G10: [
     'The acceptor lowered its stored promise, or erased its stored proposal.',
-    '"store" replaces the whole storage, so write both fields each time, and start from "stored" after init.',
+    'Proposers rely on its promises and votes for good.',
   ],
   O1: [
     'The proposer sent an accept without promises for that number from a majority.',
-    'Count distinct acceptors, because a reply can arrive twice. Only a majority is sure to report a chosen value.',
+    'Only a majority is sure to report a chosen value.',
   ],
   O2: [
     'The proposer counted promises for another number towards its majority.',
-    'An old promise says nothing about what was accepted since. Check n, and start each round with no promises.',
+    'An old promise says nothing about what was accepted since.',
   ],
   O3: [
     'The proposer ignored the accepted proposal that the promises reported.',
@@ -68,15 +69,15 @@ const RULES: Readonly<Partial<Record<RuleId, readonly [mistake: string, reason: 
   ],
   O5: [
     'The proposer sent two different values under one number.',
-    'The first accept fixes the value. Ignore later promises, and store the number so that no crash makes it reuse one.',
+    'Later proposers cannot tell which of the two may be chosen.',
   ],
   O6: [
     "The proposer used a number that belongs to another proposer's series.",
-    'Use only first, first + step, and so on. If two proposers share a number, it can get two values.',
+    'If two proposers share a number, it can get two values.',
   ],
   O7: [
     'The proposer decided without knowing that a majority had accepted that proposal.',
-    'Count distinct acceptors that accepted the same number and value. Votes in different rounds do not add up.',
+    'Until a majority has accepted the same number and value, another value may be chosen.',
   ],
 };
 
@@ -97,52 +98,34 @@ export const explainRemark = (rule: RuleId): string => `Harmless (${rule}): ${RE
 
 export function explainFailure(trial: Trial): string {
   const { setup, exchanges, stalledAt } = trial;
-  const heading =
-    stalledAt === null
-      ? brokenRules(trial).map((rule) => `Rule ${rule} is broken. ${RULES[rule]?.join('\n') ?? ''}`)
-      : [noProgress(trial)];
-  const isMute = exchanges.every(({ output }) => output.reply === null && output.send.length === 0);
-  const shown = exchanges.slice(0, stalledAt === null ? undefined : stalledAt + (isMute ? 2 : STALLED_LINES));
-  const lines = shown.flatMap((exchange, i) => [
-    ...(i === stalledAt && i > 1 ? ['  From here on, rivals are silent and nothing is lost.'] : []),
-    ...describe(exchange, i),
-  ]);
+  const game = `The shortest game found, with the program as ${setup.seat} and ${setup.armies} acceptors (← in, → out):`;
+  if (stalledAt !== null) return explainStall(trial, stalledAt, game);
+  const rules = brokenRules(trial);
+  const heading = rules.map((rule) => `Rule ${rule} is broken. ${RULES[rule]?.join('\n') ?? ''}`);
+  const advice = rules.flatMap((rule) => (isProposer(setup.seat) ? proposerAdvice : acceptorAdvice)(rule, trial));
+  return [...heading, '', game, ...exchanges.flatMap(describe), ...new Set(advice)].join('\n');
+}
+
+function explainStall(trial: Trial, stalledAt: number, game: string): string {
+  const { exchanges } = trial;
+  const { advice, shownBy, rule } = stallOf(trial);
+  const down = downIn(trial);
+  const calm = [
+    '  From here on, rivals are silent and nothing is lost.',
+    ...(down.length > 0 ? [`${listed(down)} ${down.length === 1 ? 'is' : 'are'} down.`] : []),
+  ].join(' ');
+  const usual = stalledAt + (isMute(exchanges.slice(stalledAt)) ? 2 : STALLED_LINES);
+  const shown = exchanges.slice(0, shownBy === undefined ? usual : exchanges.indexOf(shownBy) + 1);
   return [
-    ...heading,
+    `No progress. Nothing was decided within ${MOST_TIMEOUTS} timeouts, with no rivals and no lost messages.`,
+    ...(rule === undefined ? [] : [`Rule ${rule} is broken. The acceptor rejected a request that it could grant.`]),
     '',
-    `The shortest game found, with the program as ${setup.seat} and ${setup.armies} acceptors (← in, → out):`,
-    ...lines,
-    ...(stalledAt === null ? factsOf(trial) : [isMute ? 'The program never sent a message.' : '  … and so on']),
+    game,
+    ...shown.flatMap((exchange, i) => [...(i === stalledAt ? [calm] : []), ...describe(exchange, i)]),
+    '  … and so on',
+    ...advice,
   ].join('\n');
 }
-
-function noProgress({ setup }: Trial): string {
-  const advice = isProposer(setup.seat)
-    ? 'Start a round with a higher number at every timeout, and write "decide" once a majority has accepted.'
-    : 'The proposer needs this acceptor for a majority, so it must promise and accept whenever the rules allow.';
-  return `No progress. Nothing was decided within ${MOST_TIMEOUTS} timeouts, with no rivals and no lost messages.\n${advice}`;
-}
-
-/** What a proposer held when it broke the rule. An acceptor's state can be read from its answers. */
-function factsOf(trial: Trial): readonly string[] {
-  const { setup, referee, exchanges } = trial;
-  const output = exchanges.at(-1)?.output;
-  if (!isProposer(setup.seat) || output === undefined) return [];
-  const { proposer, knowledge } = officerIn(referee, setup.seat);
-  const rules = brokenRules(trial);
-  const majority = `A majority is ${referee.quorum}.`;
-  if (rules.includes('O7') && output.decide !== null) {
-    const votes = countIn(knowledge.evidence, output.decide);
-    return [`Acceptors known to have accepted exactly ${pair(output.decide)}, with that number: ${votes}. ${majority}`];
-  }
-  const n = output.send.find(({ type }) => type === 'accept')?.n;
-  if (n === undefined || !(rules.includes('O1') || rules.includes('O2'))) return [];
-  const promisers = [...(proposer.promises.get(n)?.keys() ?? [])].map(acceptorOf);
-  return [`Promises for number ${n} had arrived from: ${promisers.join(', ') || 'nobody'}. ${majority}`];
-}
-
-const json = (value: unknown): string => cut(JSON.stringify(value), 100);
-const pair = (one: Pair | null): string => (one === null ? 'none' : `(${one.n}, ${json(one.value)})`);
 
 function describe({ input, output }: Exchange, index: number): readonly string[] {
   const crash = input.type === 'init' && index > 0 ? ['  The program crashes and restarts.'] : [];

@@ -146,6 +146,14 @@ export class Trial {
     return trial;
   }
 
+  /** Plays further steps, whether or not the program has failed. */
+  async continue(steps: Iterable<Step>, isDone: () => boolean): Promise<void> {
+    for (const step of steps) {
+      if (isDone()) return;
+      if (await this.#take(step)) this.steps.push(step);
+    }
+  }
+
   get violations(): readonly Finding[] {
     return this.findings.filter(({ severity }) => severity === 'unsafe' || severity === 'belief');
   }
@@ -168,10 +176,16 @@ export class Trial {
     return this.messages.filter((one) => one.from === from && one.to === to && one.phase === phase);
   }
 
+  /** The step that delivers this message now. */
+  deliveryOf(message: Message): Step {
+    const { from, to, phase } = message;
+    return { do: 'deliver', from, to, phase, back: this.messagesOn(message).toReversed().indexOf(message) };
+  }
+
   record(id: string): SessionRecord {
     const { armies, acceptRule, tent } = this.referee.settings;
     return {
-      header: { format: RECORD_FORMAT, id, armies, acceptRule, tent },
+      header: { format: RECORD_FORMAT, id, armies, acceptRule, tent, program: this.setup.seat },
       events: [...this.#events, { ...this.#stamp(), type: 'ended' }],
     };
   }
@@ -192,9 +206,14 @@ export class Trial {
         this.#note({ type: 'recovered', seat });
         await this.#init();
         return true;
-      case 'settle':
-        await this.#settle(step.down);
-        return true;
+      case 'settle': {
+        const singles: Step[] = [];
+        await this.#settle(step.down, singles);
+        // A violation has nothing to do with progress, and single steps can be shrunk.
+        const isBroken = this.violations.length > 0;
+        if (isBroken) this.steps.push(...singles);
+        return !isBroken;
+      }
     }
   }
 
@@ -304,18 +323,21 @@ export class Trial {
   }
 
   /** An acceptor gets a bot as its proposer, and must be among those that vote for the decision. */
-  async #settle(down: readonly Seat[]): Promise<void> {
+  async #settle(down: readonly Seat[], singles: Step[]): Promise<void> {
     const { seat } = this.setup;
     const leader = isProposer(seat) ? seat : 'P1';
     const start = this.exchanges.length;
     let next = this.messages.length;
     for (let timeouts = 0; timeouts < MOST_TIMEOUTS; timeouts += 1) {
       if (this.#hasDecided || this.hasFailed) return;
+      singles.push({ do: 'timeout', seat: leader, outbid: true });
       await this.#timeout(leader, true);
       for (const end = next + DELIVERIES_PER_TIMEOUT; next < end && !this.#isOver(leader); next += 1) {
         const message = this.messages[next];
         if (message === undefined) break;
-        if (!down.includes(message.to)) await this.#deliver(message);
+        if (down.includes(message.to)) continue;
+        singles.push(this.deliveryOf(message));
+        await this.#deliver(message);
       }
       if (this.#isOver(leader)) return;
     }

@@ -30,6 +30,13 @@ interface Reuse {
   readonly meantFor: Proposer;
 }
 
+/** The two values that an officer sent under one number (O5). */
+interface Switch {
+  readonly n: number;
+  readonly before: string;
+  readonly value: string;
+}
+
 export type Stop = { readonly seq: number } & (
   | { readonly type: 'start'; readonly armies: number; readonly quorum: number }
   | { readonly type: 'proposal'; readonly seat: Proposer; readonly n: number }
@@ -43,7 +50,9 @@ export type Stop = { readonly seq: number } & (
   | { readonly type: 'overtaken'; readonly seat: Acceptor; readonly n: number; readonly promised: number }
   /** Only these generals, too few, accept this proposal. */
   | { readonly type: 'minority'; readonly value: string; readonly n: number; readonly by: readonly Acceptor[] }
-  | { readonly type: 'violation'; readonly violation: Violation; readonly reuse?: Reuse }
+  /** The first accept request under a number for which the officer later sends another value. */
+  | { readonly type: 'fixed'; readonly seat: Violation['by']; readonly n: number; readonly value: string }
+  | { readonly type: 'violation'; readonly violation: Violation; readonly reuse?: Reuse; readonly switched?: Switch }
   | ({ readonly type: 'mishap' } & Mishap)
   /** A general goes by a notebook that the rain has erased, and so gives a wrong answer. */
   | { readonly type: 'forgot'; readonly by: Violation['by'] }
@@ -67,7 +76,18 @@ type Kind = Stop['type'];
 
 /** The order in which kinds of stops are kept where there are too many of them. */
 const WORTH: readonly Kind[] = [
-  ...(['start', 'broken', 'chosen', 'violation', 'mishap', 'forgot', 'knows', 'undecided', 'unknowing'] as const),
+  ...([
+    'start',
+    'broken',
+    'chosen',
+    'violation',
+    'fixed',
+    'mishap',
+    'forgot',
+    'knows',
+    'undecided',
+    'unknowing',
+  ] as const),
   ...(['battle', 'bound', 'overtaken', 'free', 'minority', 'captured', 'proposal', 'again', 'letter'] as const),
 ];
 
@@ -92,7 +112,7 @@ function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
     ...refusals(index),
     // A lesson stages a minority on purpose. In other games it is incidental.
     ...(isLesson(index) ? minorities(index) : []),
-    ...violationsIn(verdict).map((violation) => violationStop(index, violation)),
+    ...violationsIn(verdict).flatMap((violation) => secondValue(index, violation) ?? violationStop(index, violation)),
     ...mishaps(index, verdict),
     ...chosenIn(index, verdict),
     ...firstToKnow(verdict),
@@ -231,6 +251,24 @@ function officersIn(header: SessionIndex['header']): readonly Proposer[] {
   const all = proposersOf(header.armies);
   const named: unknown = (header['scene'] as { readonly officers?: unknown } | null | undefined)?.officers;
   return Array.isArray(named) ? named.flatMap((seat) => all.filter((one) => one === seat)) : all;
+}
+
+/** O5 takes two letters, so it gets a stop at each. Null for another rule. */
+function secondValue({ events }: SessionIndex, violation: Violation): readonly Stop[] | null {
+  if (violation.rule !== 'O5') return null;
+  const accepts = events.flatMap((event) =>
+    event.type === 'sent' && event.letter.kind === 'accept' && event.letter.from === violation.by
+      ? [{ ...event.letter, seq: event.seq }]
+      : [],
+  );
+  const second = accepts.find(({ seq }) => seq === violation.seq);
+  const first = accepts.find(({ n }) => n === second?.n);
+  if (first === undefined || second === undefined) return null;
+  const { n, value: before, seq: since } = first;
+  return [
+    { seq: since, type: 'fixed', seat: violation.by, n, value: before },
+    { seq: violation.seq, type: 'violation', violation, switched: { n, before, value: second.value } },
+  ];
 }
 
 function violationStop({ events, header }: SessionIndex, violation: Violation): Stop {

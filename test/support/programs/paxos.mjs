@@ -44,6 +44,7 @@ function acceptor({ stored }, has) {
 
   function accept(n, value) {
     if (has('never-accepts') || (has('exact') && n !== promised)) return null;
+    if (has('accepts-only-higher') && n <= promised) return null;
     if (n < promised && !has('accepts-lower')) return null;
     if (!has('promise-not-raised')) promised = Math.max(promised, n);
     if (!has('vote-unstored') && !(has('keeps-first-vote') && accepted)) accepted = { n, value };
