@@ -35,7 +35,7 @@ let acceptor;
 for await (const line of createInterface({ input: process.stdin.setEncoding('utf8') })) {
   const message = JSON.parse(line);
   let answer;
-  // An init means a new game or a crash. Replacing the object forgets all that it held.
+  // A new game or a crash, perhaps in a new process. Only "stored" survives, so keep no state outside the object.
   if (message.type === 'init') acceptor = new Acceptor(message);
   else answer = acceptor[message.type](message);
   // Exactly one line for each input line. Node flushes it for you.

@@ -9,7 +9,7 @@ const log = (...things) => console.error(...things);
 /**
  * Each handler returns its answer: {} to do nothing, or any of these fields.
  *
- * "store":  any JSON that must survive a crash
+ * "store":  any JSON that must survive a crash. Leave it out to keep the last one, because null erases it
  * "send":   [{"to": ACCEPTOR, "type": "prepare" or "accept", ...}, ...]
  * "decide": {"n": NUMBER, "value": VALUE}
  */
@@ -31,6 +31,7 @@ class Proposer {
   /** The message has from, n and accepted, which is null or {"n": NUMBER, "value": VALUE}. */
   promise(message) {
     // TODO: When may you send accept, and with which value?
+    // The number of acceptors may be even, and any minority of them may be down.
     return {};
   }
 
@@ -51,7 +52,7 @@ let proposer;
 for await (const line of createInterface({ input: process.stdin.setEncoding('utf8') })) {
   const message = JSON.parse(line);
   let answer;
-  // An init means a new game or a crash. Replacing the object forgets all that it held.
+  // A new game or a crash, perhaps in a new process. Only "stored" survives, so keep no state outside the object.
   if (message.type === 'init') proposer = new Proposer(message);
   else answer = proposer[message.type](message);
   // Exactly one line for each input line. Node flushes it for you.

@@ -41,7 +41,7 @@ def main():
     for line in sys.stdin:
         message = json.loads(line)
         if message["type"] == "init":
-            # A new game or a crash. Replacing the object forgets all that it held.
+            # A new game or a crash, perhaps in a new process. Only "stored" survives, so keep no globals.
             acceptor = Acceptor(message)
             answer = {}
         else:

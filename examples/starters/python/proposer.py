@@ -15,7 +15,7 @@ def log(*things):
 class Proposer:
     """Each handler returns its answer: {} to do nothing, or any of these fields.
 
-    "store":  any JSON that must survive a crash
+    "store":  any JSON that must survive a crash. Leave it out to keep the last one, because None erases it
     "send":   [{"to": ACCEPTOR, "type": "prepare" or "accept", ...}, ...]
     "decide": {"n": NUMBER, "value": VALUE}
     """
@@ -35,6 +35,7 @@ class Proposer:
     def on_promise(self, message):
         """The message has from, n and accepted, which is None or {"n": NUMBER, "value": VALUE}."""
         # TODO: When may you send accept, and with which value?
+        # The number of acceptors may be even, and any minority of them may be down.
         return {}
 
     def on_accepted(self, message):
@@ -55,7 +56,7 @@ def main():
     for line in sys.stdin:
         message = json.loads(line)
         if message["type"] == "init":
-            # A new game or a crash. Replacing the object forgets all that it held.
+            # A new game or a crash, perhaps in a new process. Only "stored" survives, so keep no globals.
             proposer = Proposer(message)
             answer = {}
         else:
