@@ -158,6 +158,19 @@ function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
 }
 
 function proposerRestarts(me: Proposer, armies: number): readonly Steps[] {
-  const ways = waysToPropose(me, armies).slice(0, -1);
-  return ways.map((way) => [...hiddenVote(me, armies), ...way, CRASH]);
+  const { all, majority, rejected } = proposerMoves(me, armies);
+  const [retry, round] = [roundTrip(me, 1, majority), phase1(me, majority)];
+  const interrupted = (phase: 1 | 2): Steps => [...requests(me, phase, all), CRASH, ...replies(me, phase, all)];
+  const probed = [
+    round,
+    [timeout(me), ...rejected(1), ...retry],
+    [...round, ...rejected(2), ...retry],
+    [timeout(me), ...rejected(1), ...round],
+    [...round, CRASH, timeout(me), ...round],
+  ];
+  return [
+    ...probed.map((way) => [...hiddenVote(me, armies), ...way, CRASH]),
+    // Promises, and then votes, reach a process that didn't ask for them.
+    [...hiddenVote(me, armies), timeout(me), ...interrupted(1), ...round, ...interrupted(2)],
+  ];
 }
