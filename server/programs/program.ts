@@ -1,5 +1,6 @@
 /** A student's program as a child process. It is asked one line at a time, and never outlives this process. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
 import { readOutput, writeInput, type Init, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
 import { launch, type Launched } from './launch.ts';
 import { bannerAdvice, cannotRun, fileFault, printable } from './start-advice.ts';
@@ -146,7 +147,7 @@ export class Program {
   #banner(text: string): ProgramError | null {
     const advice = bannerAdvice(this.#command, text);
     if (advice === null) return null;
-    const lines = text
+    const lines = stripVTControlCharacters(text)
       .trim()
       .split('\n', 3)
       .filter((line) => line.trim() !== '');
@@ -176,7 +177,8 @@ export class Program {
     if (end === -1 || end > LONGEST_LINE) throw await this.#noLine(limit);
     const line = this.#unread.slice(0, end);
     this.#unread = this.#unread.slice(end + 1);
-    return line;
+    // Even with --quiet, Maven resets the terminal's colours before it starts the program.
+    return this.#lines === 1 ? stripVTControlCharacters(line) : line;
   }
 
   async #noLine(limit: number): Promise<ProgramError> {

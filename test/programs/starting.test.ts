@@ -58,8 +58,8 @@ test('a kind of file that the system refuses is named as the cause', () => {
   expect(cannotRun(['a.ps1'], ROOT, error)).toContain("can't start that kind of file");
 });
 
-test('a byte-order mark and CRLF in the output are accepted', async () => {
-  const program = start(['sh', '-c', String.raw`printf '\357\273\277'; while read a; do printf '{}\r\n'; done`]);
+test('a byte-order mark, the colour reset of a quiet Maven, and CRLF in the output are accepted', async () => {
+  const program = start(['sh', '-c', String.raw`printf '\357\273\277\033[0m'; while read a; do printf '{}\r\n'; done`]);
   for (const input of [INIT, INIT]) await expect(program.ask(input)).resolves.toMatchObject({ send: [] });
 });
 
