@@ -1,6 +1,7 @@
 /** The table that `grade` writes. docs/grading.md describes the columns. */
 import path from 'node:path';
-import { writeCsv } from '../../../shared/files/csv.ts';
+import Papa from 'papaparse';
+import { BYTE_ORDER_MARK, FORMULA } from '../../../shared/files/csv.ts';
 import { AREAS } from '../../../shared/paxos/programs/check.ts';
 import type { Role } from '../../../shared/paxos/programs/games.ts';
 import type { Mark } from './grade-submission.ts';
@@ -58,5 +59,5 @@ export function gradesCsv(rows: readonly Row[], roles: readonly Role[], seed: st
     ),
   });
   // An LMS expects commas, whatever the language of the machine.
-  return writeCsv(columns, rows.map(cellsOf), ',');
+  return BYTE_ORDER_MARK + Papa.unparse({ fields: columns, data: rows.map(cellsOf) }, { escapeFormulae: FORMULA });
 }
