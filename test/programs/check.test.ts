@@ -26,7 +26,9 @@ describe('a correct program passes', () => {
   ])('%s: %s', async (role, traits, remarks) => {
     const checked = await run(role, traits, shareOf(600), traits);
     expect(checked.failed && explainFailure(checked.failed)).toBeNull();
-    expect([...checked.remarks]).toEqual(remarks);
+    // Only some random games make a resumed round propose after a further report has arrived.
+    const certain = [...checked.remarks].filter((remark) => remark !== 'D4' || !traits.includes('resumes'));
+    expect(certain).toEqual(remarks);
     for (const rule of remarks) expect(explainRemark(rule)).toMatch(/^Harmless \(\w+\): \w/);
   });
 });

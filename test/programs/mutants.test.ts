@@ -21,17 +21,17 @@ const SURVIVORS = {
 /** A program also fails if it throws or gives an invalid answer, but an error in `check` itself must not count. */
 async function fails(role, start) {
   const program = subjectOf(start);
-  let isBroken = false;
+  let unanswered = 0;
   async function ask(input) {
-    isBroken = true;
+    unanswered += 1;
     const output = await program.ask(input);
-    isBroken = false;
+    unanswered -= 1;
     return output;
   }
   try {
     return (await firstFailure(role, { ...program, ask }, 400)) !== null;
   } catch (error) {
-    if (isBroken || error instanceof ForeignValue) return true;
+    if (unanswered > 0 || error instanceof ForeignValue) return true;
     throw error;
   }
 }

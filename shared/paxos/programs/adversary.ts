@@ -42,7 +42,10 @@ export function* insisting(trial: Trial, steps: Iterable<Step>): Iterable<Step> 
 /** Goes after a proposer whenever it comes back to a number under which it has already sent a value. */
 export function* punishingReuse(trial: Trial, steps: Iterable<Step>): Iterable<Step> {
   const { seat } = trial.setup;
-  if (!isProposer(seat)) return yield* steps;
+  if (!isProposer(seat)) {
+    yield* steps;
+    return;
+  }
   const { accepts } = officerIn(trial.referee, seat).proposer;
   for (const step of steps) {
     const [start, used] = [trial.messages.length, accepts.size];
