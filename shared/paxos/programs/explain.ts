@@ -7,7 +7,8 @@ import type { Input, Output } from './lines.ts';
 import { json, listed, pair } from './phrases.ts';
 import { proposerAdvice } from './proposer-advice.ts';
 import { downIn, isMute, stallOf } from './stall.ts';
-import { MOST_TIMEOUTS, type Exchange, type Trial } from './trial.ts';
+import { MOST_TIMEOUTS, type Exchange, type Remark, type Trial } from './trial.ts';
+import { isVariant, VARIANTS } from './variants.ts';
 
 /** The rules that a program can break among honest peers: what went wrong, and why it matters. Neither names a cause. */
 const RULES: Readonly<Partial<Record<RuleId, readonly [mistake: string, reason: string]>>> = {
@@ -94,7 +95,8 @@ const REMARKS: Readonly<Partial<Record<RuleId, string>>> = {
 /** A stalled game repeats itself, so its beginning is enough. */
 const STALLED_LINES = 10;
 
-export const explainRemark = (rule: RuleId): string => `Harmless (${rule}): ${REMARKS[rule] ?? ''}`;
+export const explainRemark = (id: Remark): string =>
+  `Harmless (${id}): ${isVariant(id) ? VARIANTS[id] : (REMARKS[id] ?? '')}`;
 
 export function explainFailure(trial: Trial): string {
   const { setup, exchanges, stalledAt } = trial;

@@ -27,6 +27,7 @@ import {
   type Seat,
 } from '../../game/seats.ts';
 import { initFor, inputFor, type Input, type Output, type Proposal } from './lines.ts';
+import { variantOf, type Variant } from './variants.ts';
 
 /** The program under test. */
 export interface Subject {
@@ -35,7 +36,7 @@ export interface Subject {
   restart(): Promise<void>;
 }
 
-export type Remark = RuleId;
+export type Remark = RuleId | Variant;
 
 export interface Setup {
   /** The program's seat. */
@@ -118,12 +119,13 @@ export class Trial {
   readonly steps: Step[] = [];
   readonly messages: Message[] = [];
   readonly exchanges: Exchange[] = [];
-  /** All that the referee has found in the program's moves. */
+  /** All that the referee has found in the program's moves, except what a safe variant excuses. */
   readonly findings: Finding[] = [];
   /** The index of the exchange at which a failed test of progress began. */
   stalledAt: number | null = null;
   readonly #subject: Subject;
   readonly #events: RecordEvent[] = [];
+  readonly #variants = new Set<Variant>();
   readonly #knownValues = new Set<string>();
   #stored: unknown = null;
   #hasDecided = false;
@@ -161,7 +163,8 @@ export class Trial {
   /** What is worth saying about the program's moves, although it doesn't fail them. */
   get remarks(): ReadonlySet<Remark> {
     const { violations } = this;
-    return new Set(this.findings.filter((one) => !violations.includes(one)).map(({ rule }) => rule));
+    const harmless = this.findings.filter((one) => !violations.includes(one));
+    return new Set([...this.#variants, ...harmless.map(({ rule }) => rule)]);
   }
 
   get hasDecided(): boolean {
@@ -356,7 +359,11 @@ export class Trial {
   }
 
   #move(by: Seat, act: ProtocolAct): void {
-    if (by === this.setup.seat) this.findings.push(...findings(this.referee, act));
+    for (const finding of by === this.setup.seat ? findings(this.referee, act) : []) {
+      const variant = variantOf(this.referee, act, finding);
+      if (variant === null) this.findings.push(finding);
+      else this.#variants.add(variant);
+    }
     this.#apply(act);
   }
 
