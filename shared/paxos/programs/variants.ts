@@ -36,7 +36,7 @@ export const isVariant = (id: string): id is Variant => Object.hasOwn(VARIANTS, 
 export function variantOf(referee: Referee, act: ProtocolAct, { rule }: Finding): Variant | null {
   if (act.type === 'sent' && act.letter.kind === 'accept') {
     const officer = officerIn(referee, act.letter.from);
-    if (rule === 'O1' || rule === 'O2') return withoutMajority(officer, act.letter, referee.quorum);
+    if (rule === 'O1' || rule === 'O2') return withoutMajority(officer, act.letter, referee);
     if (rule === 'O3' || rule === 'O4') return isKeptValue(officer, act.letter, referee.quorum) ? 'kept-value' : null;
   }
   // Only the report is excused. Whatever the same answer does to the stable storage is a finding of its own.
@@ -65,10 +65,11 @@ function isKeptValue(officer: OfficerState, accept: AcceptLetter, quorum: number
   return earlierNumbers(officer, accept).some((m) => reports.filter((one) => (one?.n ?? 0) <= m).length >= quorum);
 }
 
-function withoutMajority(officer: OfficerState, accept: AcceptLetter, quorum: number): Variant | null {
+function withoutMajority(officer: OfficerState, accept: AcceptLetter, { owners, quorum }: Referee): Variant | null {
   const { n, from, value } = accept;
-  // Nothing can be chosen below 1, so every value is safe there. The number is P1's.
-  if (n === 1) return from === 'P1' ? 'lowest-number' : null;
+  // Nothing can be chosen below 1, so every value is safe there.
+  // If the number is outside the program's series, the trial has already given it to a bot.
+  if (n === 1) return (owners.get(n) ?? from) === from ? 'lowest-number' : null;
   const earlier = earlierNumbers(officer, accept);
   // The value is chosen under m, so every safe proposal above m has this value, and no other can get a vote there.
   if (earlier.some((m) => canProve(officer.knowledge, { n: m, value }, quorum))) return 'chosen-value';

@@ -31,7 +31,7 @@ export function proposerWith({
 
   function start() {
     const { first, step } = init;
-    const n = first + (Math.floor((Math.max(state.n, state.outbid) - first) / step) + 1) * step;
+    const n = first + Math.max(0, Math.floor((Math.max(state.n, state.outbid) - first) / step) + 1) * step;
     Object.assign(state, { n, value: null, promisers: [], fresh: [], voters: [] });
     const accepts = propose();
     return accepts.length > 0 ? accepts : toAll({ type: 'prepare' });
