@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { brokenRules, check } from '../../shared/paxos/programs/check.ts';
 import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
-import { randomGame, scenes } from '../../shared/paxos/programs/games.ts';
+import { randomGame, scenes, type Game, type Role } from '../../shared/paxos/programs/games.ts';
+import { scenesFor } from '../../shared/paxos/programs/scenes.ts';
 import { Trial } from '../../shared/paxos/programs/trial.ts';
 import { isVariant, variantOf, VARIANTS } from '../../shared/paxos/programs/variants.ts';
 import { findings, officerIn, type Referee } from '../../shared/paxos/referee.ts';
@@ -31,12 +32,19 @@ const SAFE = [
     'proposer',
     'does all of that, and keeps its own proposals too',
     { pick: keepsOwnToo, skip: (state) => skipsOne(state) || skipsChosen(state) || skipsNext(state) },
-    ['chosen-value', 'lowest-number'],
+    ['chosen-value', 'kept-value', 'lowest-number'],
   ],
   ['acceptor', 'answers a repeated request as before', { replay: sameRequest }, ['repeated-promise']],
   ['acceptor', 'reports its highest vote below the number', { report: below }, ['repeated-promise', 'report-below']],
   ['acceptor', 'confirms an old vote', { confirms: ({ n }, votes) => votes.some((one) => one.n === n) }, []],
 ] as const;
+
+/** The long run plays every scene. Otherwise a few random games are enough, once all that a test needs has happened. */
+function* gamesOf(role: Role, seed: string, isEnough: () => boolean): Iterable<Game> {
+  const setup = { seat: role === 'acceptor' ? 'A1' : 'P3', armies: 3, proposers: 3, values: ['a', 'b', 'c'] } as const;
+  yield* isLong ? scenes(role) : scenesFor(setup).map((scene) => ({ setup, steps: () => scene }));
+  for (let game = 0; game < (isLong || !isEnough() ? 500 : 25); game += 1) yield randomGame(role, `${seed} ${game}`);
+}
 
 test.each(SAFE)('the %s that %s passes, and never lets two values be chosen', async (role, name, options, expected) => {
   const subject = programOf(role, options);
@@ -48,10 +56,7 @@ test.each(SAFE)('the %s that %s passes, and never lets two values be chosen', as
     for (const remark of trial.remarks) remarks.add(remark);
   }
   const hasShownAll = () => expected.every((variant) => remarks.has(variant));
-  for (const scene of isLong ? scenes(role) : []) await play(scene);
-  for (let game = 0; game < (isLong || !hasShownAll() ? 2000 : 30); game += 1) {
-    await play(randomGame(role, `${name} ${game}`));
-  }
+  for (const game of gamesOf(role, name, hasShownAll)) await play(game);
   expect([...remarks]).toEqual(expect.arrayContaining([...expected]));
 });
 
@@ -68,9 +73,9 @@ function isUnsafe({ generals, quorum, proposed, chosen }: Referee, { n, value })
 
 test('every accept that would be excused, at any moment of a game, is truly safe', async () => {
   const excused = new Set<string | null>();
-  function tryAccepts({ referee, setup: { seat: from, proposers, values } }) {
-    const current = officerIn(referee, from).proposer.highest || armyOf(from);
-    for (const n of [current, current + proposers]) {
+  function tryAccepts({ referee, setup: { seat: from, proposers, values, lowest = 1, step = proposers } }) {
+    const current = officerIn(referee, from).proposer.highest || lowest + armyOf(from) - 1;
+    for (const n of [current, current + step]) {
       for (const value of values) {
         const act = { type: 'sent', letter: { id: 'L0', from, to: 'A1', kind: 'accept', n, value } } as const;
         const variants = findings(referee, act).map((finding) => variantOf(referee, act, finding));
@@ -80,8 +85,7 @@ test('every accept that would be excused, at any moment of a game, is truly safe
       }
     }
   }
-  for (let game = 0; game < (isLong || excused.size < 4 ? 2000 : 30); game += 1) {
-    const { setup, steps } = randomGame('proposer', `truth ${game}`);
+  for (const { setup, steps } of gamesOf('proposer', 'truth', () => excused.size === 4)) {
     await Trial.play(setup, proposerWith({}), function* (trial) {
       for (const step of steps(trial)) {
         yield step;

@@ -151,6 +151,9 @@ function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
     [...phase1(me, all), ...phase1('P1', all), ...phase2(me, all), ...round(all)],
     // The program's own proposal has been overtaken by another value.
     [...phase1(me, majority), ...requests(me, 2, ['A1']), ...rival('P1', last.slice(0, 1)), ...round(majority)],
+    // An earlier round has brought a report that is older, or newer, than those of the majority.
+    [...rival('P1', outsiders), ...rival('P2', last.slice(-1)), ...phase1(me, ['A1']), ...round(last)],
+    [...rival('P1', outsiders), ...rival('P2', last.slice(-1)), ...phase1(me, last.slice(-1)), ...round(majority)],
     // It goes on after a decision.
     [...hidden, ...round(majority), ...roundTrip(me, 1, last), ...rival('P1', last), ...round(last)],
     ...waysToPropose(me, armies).map((way) => [...hidden, ...way, CRASH]),
