@@ -85,13 +85,16 @@ test('every accept that would be excused, at any moment of a game, is truly safe
       }
     }
   }
-  for (const { setup, steps } of gamesOf('proposer', 'truth', () => excused.size === 4)) {
-    await Trial.play(setup, proposerWith({}), function* (trial) {
-      for (const step of steps(trial)) {
-        yield step;
-        if (step.do === 'deliver' && step.to === setup.seat) tryAccepts(trial);
-      }
-    });
+  // The second never proposes, so its current number stays free for any value.
+  for (const subject of [proposerWith({}), proposerWith({ counts: () => false })]) {
+    for (const { setup, steps } of gamesOf('proposer', 'truth', () => true)) {
+      await Trial.play(setup, subject, function* (trial) {
+        for (const step of steps(trial)) {
+          if (step.do !== 'settle') yield step;
+          if (step.do === 'deliver' && step.to === setup.seat) tryAccepts(trial);
+        }
+      });
+    }
   }
   expect(excused).toEqual(new Set(['kept-value', 'lowest-number', 'next-number', 'chosen-value']));
 });

@@ -72,6 +72,15 @@ function acceptorScenes(me: Acceptor, armies: number): readonly Steps[] {
     [...vote('P1'), ...requests('P1', 1, [me]), ...phase2('P1', [me]), ...vote('P2'), ...phase2('P1', [me])],
     // A number lies between the vote and the promise.
     [...vote('P1'), ...phase1('P2', others), ...prepare(third), ...late('P2'), ...late('P1'), ...prepare('P1')],
+    // After two votes for one value, a prepare and an accept that only look like repeats arrive for the first time.
+    [
+      ...phase1('P1', others),
+      ...requests('P1', 2, others),
+      ...vote('P2'),
+      ...voteUnprepared(third),
+      ...requests(third, 1, [me]),
+      ...phase2('P1', [me]),
+    ],
     // One proposer's next round overtakes its own accept.
     [...vote('P1'), ...phase1('P1', others), ...prepare('P1'), ...phase2('P1', [me]), ...prepare('P2')],
   ];
