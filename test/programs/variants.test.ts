@@ -7,6 +7,7 @@ import { Trial } from '../../shared/paxos/programs/trial.ts';
 import { isVariant, variantOf, VARIANTS } from '../../shared/paxos/programs/variants.ts';
 import { findings, officerIn, type Referee } from '../../shared/paxos/referee.ts';
 import { armyOf } from '../../shared/game/seats.ts';
+import { firstFailure } from '../support/programs/subject.ts';
 import { acceptorWith, highest, proposerWith } from '../support/programs/variants.ts';
 import { isLong } from '../support/seeds.ts';
 
@@ -129,7 +130,7 @@ const UNSAFE = [
   ],
   ['proposer', 'skips phase 1 for its own first number', { skip: ({ n, first, own }) => n === first && own }, /O1/],
   ['proposer', 'skips phase 1 for number 2 as well', { skip: ({ n, own }) => n <= 2 && own }, /O1/],
-  ['proposer', 'always skips phase 1 as P1', { skip: ({ first, own }) => first === 1 && own }, /O1/],
+  ['proposer', 'always skips phase 1 if it owns number 1', { skip: ({ first, own }) => first === 1 && own }, /O1/],
   [
     'proposer',
     'stops waiting at a report from two numbers back',
@@ -180,21 +181,9 @@ const UNSAFE = [
   ],
 ] as const;
 
-describe.each(isLong ? ['1', '2', '3', '4', '5'] : ['1'])('with seed %s', (seed) => {
-  test.each(UNSAFE)('the %s that %s fails', async (role, _name, options, rules) => {
-    const subject = programOf(role, options);
-    // The first failure is enough, and an error ends the check there.
-    const stop = new Error('found');
-    let hasFailed = false;
-    const { failed } = await check({
-      ...{ role, seed, randomGames: 1000, subject },
-      onFailure: () => Promise.resolve(void (hasFailed = true)),
-      onGame() {
-        if (hasFailed) throw stop;
-      },
-    });
-    expect(failed && brokenRules(failed).join(' ')).toMatch(rules);
-  });
+test.each(UNSAFE)('the %s that %s fails', async (role, _name, options, rules) => {
+  const failed = await firstFailure(role, programOf(role, options), 1000);
+  expect(failed && brokenRules(failed).join(' ')).toMatch(rules);
 });
 
 test('a proposer that never runs phase 1 scores nothing', async () => {
