@@ -24,7 +24,8 @@ const EDITS = {
     return (input) => {
       value = input.value ?? value;
       const output = answer(input);
-      return { ...output, send: output.send?.map((one) => ({ value, ...one, type: 'accept' })) };
+      // Number 1 needs no phase 1, so skipping it there would only leave this program unable to decide.
+      return { ...output, send: output.send?.map((one) => (one.n === 1 ? one : { value, ...one, type: 'accept' })) };
     };
   },
   'stores null when it has nothing to store': (answer) => (input) => ({ store: null, ...answer(input) }),
