@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { addressOf, after } from '../../shared/course/course.ts';
   import { ALL_PUZZLES } from '../../shared/puzzles/puzzles.ts';
   import { goBack } from '../browser/navigation.ts';
@@ -12,7 +12,7 @@
   import { keepAddress } from '../replay/sync-address.svelte.ts';
   import { Playhead } from '../replay/playhead.svelte.ts';
   import ReplayDesk from '../replay/ReplayDesk.svelte';
-  import { stampsOf, type Session } from '../replay/open-session.ts';
+  import { seatsIn, stampsOf, type Session } from '../replay/open-session.ts';
   import type { Viewpoint } from '../replay/track.ts';
   import { ReplayedGame } from '../replay/game.svelte.ts';
   import type { WayBack } from '../library/way-back.ts';
@@ -55,7 +55,23 @@
     ALL_PUZZLES.find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
   );
 
+  /** The seat of the program that `three-armies check` has tested in this game. */
+  const program = $derived(
+    seatsIn(session).find((seat) => session.kind === 'record' && session.record.header['program'] === seat),
+  );
+  const shownNames: Names = $derived(
+    program === undefined || names.size > 0 ? names : new Map([[program, m.lab_replay_program()]]),
+  );
+
   obey();
+  // A program's game opens at its mistake, unless the reader is already somewhere else.
+  $effect(() => {
+    if (program === undefined || game.verdict === null) return;
+    const mistake = game.verdict.violations.find(({ by, severity }) => by === program && severity !== 'odd');
+    untrack(() => {
+      if (mistake !== undefined && head.seq === 0 && !head.playing) head.go(mistake.seq);
+    });
+  });
   keepAddress(() => ({ seq: head.seq, as }));
 
   function obey(): void {
@@ -78,7 +94,7 @@
   {/snippet}
   <Soon>
     <h1 class="hidden">{m.replay_page({ name })}</h1>
-    <ReplayDesk {game} {name} {head} bind:as {names} entire={touring}>
+    <ReplayDesk {game} {name} {head} bind:as names={shownNames} entire={touring}>
       {#snippet actions()}
         {#if touring}
           <button class="button" onclick={() => void goBack()}><Icon name="back" />{m.tour_to_result()}</button>
