@@ -3,7 +3,7 @@
  * from the decided one. The program still answers for its seat, and the bots stay honest.
  */
 import { Dice } from '../../game/dice.ts';
-import { acceptorsOf, proposersOf, type Acceptor, type Proposer } from '../../game/seats.ts';
+import { acceptorsOf, isProposer, proposersOf, type Acceptor, type Proposer } from '../../game/seats.ts';
 import { samePair, type AcceptLetter } from '../letters.ts';
 import { generalIn, officerIn } from '../referee.ts';
 import { brokenRules } from './check.ts';
@@ -124,9 +124,12 @@ function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts
     const rank = (one: Acceptor): number => {
       const { accepted } = duty(one);
       if (one === seat) return own;
-      return accepted === null ? 1 : settled.includes(accepted.value) ? 2 + accepted.n : 2;
+      if (accepted === null) return 1;
+      if (settled.includes(accepted.value)) return 2 + accepted.n;
+      return settled.length > 0 ? 0.5 : 2;
     };
-    for (const one of dice.shuffled(majority(n, rank, (each) => promiseOf(each) !== undefined))) {
+    const asked = majority(n, rank, (each) => promiseOf(each) !== undefined);
+    for (const one of dice.below(4) === 0 ? dice.shuffled(asked) : asked) {
       if (promiseOf(one) === undefined) yield { do: 'deliver', from: proposer, to: one, phase: 1, back: 0 };
       const promise = promiseOf(one);
       if (promise !== undefined) yield trial.deliveryOf(promise);
@@ -136,8 +139,11 @@ function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts
   function* phase2(accept: AcceptLetter, count: number): Iterable<Step> {
     const hasVoted = (one: Acceptor): boolean => duty(one).votes.get(accept.n)?.has(accept.value) === true;
     const own = dice.pick([1, 1, 2.5]);
-    const rank = (one: Acceptor): number =>
-      hasVoted(one) ? 0 : duty(one).promised === accept.n ? 2 : one === seat ? own : 3;
+    const rank = (one: Acceptor): number => {
+      if (duty(one).votes.has(accept.n)) return hasVoted(one) ? 0 : 4;
+      if (duty(one).promised === accept.n) return 2;
+      return one === seat ? own : 3;
+    };
     const voters = majority(accept.n, rank, hasVoted).filter((one) => !hasVoted(one));
     for (const one of voters.slice(0, count)) {
       const copy = messages.find(
@@ -151,7 +157,7 @@ function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts
     messages.flatMap(({ letter }) =>
       letter.kind === 'accept' && !referee.chosen.some((pair) => samePair(pair, letter)) ? [letter] : [],
     );
-  const crashes = dice.pick([0, 0, 4]);
+  const crashes = dice.pick(isProposer(seat) ? [0, 0, 0, 4] : [0, 4, 8]);
   function* maybeCrash(): Iterable<Step> {
     if (dice.below(10) < crashes) yield { do: 'crash' };
   }
@@ -173,13 +179,24 @@ function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts
   if (interrupts) yield* round(dice.pick(proposers.filter((one) => one !== seat)), dice.pick([1, referee.quorum]));
   yield* violation.slice(cut);
 
+  // Two values under one number: one gets a single vote, and the other a majority.
+  const second = openAccepts().at(-1);
+  const twin = openAccepts().find(({ n, value }) => n === second?.n && value !== second.value);
+  if (second && twin && dice.below(3) > 0) {
+    const [few = twin, many = second] = dice.shuffled([twin, second]);
+    yield* phase2(few, 1);
+    yield* phase2(many, referee.quorum);
+  }
+
   for (let left = MOST_MOVES; left > 0; left -= 1) {
     const accepts = openAccepts();
     const unfinished = proposers.filter((one) => {
       const { highest, accepts: sent } = officerIn(referee, one).proposer;
       return highest > 0 && !sent.has(highest);
     });
-    const votes = dice.pick([0, 1, ...Array<number>(4).fill(referee.quorum)]);
+    // A first proposal that is held back leaves room for a lower number.
+    const holdsBack = accepts.length === 0 && referee.chosen.length === 0 && dice.below(2) === 0;
+    const votes = holdsBack ? 0 : dice.pick([0, 1, ...Array<number>(4).fill(referee.quorum)]);
     const roll = dice.below(12);
     yield* maybeCrash();
     // The first violation often comes when nothing is at stake yet, so the program gets the chance to repeat it.
