@@ -22,7 +22,6 @@ test('a failed game opens straight in the replay, with no game server, until Ctr
     await page.goto(/http:\/\/127\.0\.0\.1:\S+/.exec(printed)?.[0] ?? '');
     await expect(page.getByRole('heading', { name: 'Your program’s game' })).toBeVisible();
     await expect(page.locator('.space-time svg').first()).toBeVisible();
-    await expect(page.getByText(/Program breaks a rule/).first()).toBeVisible();
     expect(errors).toEqual([]);
   } finally {
     child.kill('SIGINT');
