@@ -26,6 +26,8 @@ import { positiveNumber, UsageError, type Command } from './command.ts';
 import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
 
 const RANDOM_GAMES = 400;
+/** How long to search for a game in which a violation does harm. */
+const PLAY_ON_MS = 2000;
 const DEFAULT_SEED = '1';
 /** How much of the program's stderr is shown with a failure. */
 const LOG_LINES = 20;
@@ -234,7 +236,8 @@ class Run implements Subject {
         await this.#program.confirmLockstep();
       }
       const stderr = this.#stderr;
-      const longer = failed && (await playOn(failed, this));
+      const deadline = Date.now() + PLAY_ON_MS;
+      const longer = failed && (await playOn(failed, this, () => Date.now() > deadline));
       this.#program.stop();
       this.#stderr = stderr;
       return { ...checked, longer };

@@ -179,7 +179,7 @@ describe('in a given game', () => {
 
 describe('playing on', () => {
   /** The search is bounded by its tries too, so a slow machine finds the same games. */
-  const continued = (failed, subject) => playOn(failed, subject, 60_000);
+  const continued = (failed, subject) => playOn(failed, subject, () => false);
 
   test.each([
     ['acceptor', 'forgets-promise'],

@@ -16,7 +16,6 @@ const EXTRA_TRIES = 25;
 /** After this many tries, every other one also puts a rival's round in before the violation. */
 const PLAIN_TRIES = 150;
 const MOST_MOVES = 5;
-const PATIENCE_MS = 2000;
 
 /** Whether `longer` begins with the whole of the failed game. */
 export const extendsGame = (longer: Trial, failed: Trial): boolean =>
@@ -26,10 +25,9 @@ const decisionsIn = ({ exchanges }: Trial): readonly string[] =>
   exchanges.flatMap(({ output }) => output.decide?.value ?? []);
 
 /** A game in which the same mistake does harm. It continues the failed one if it can. Null if none was found. */
-export async function playOn(failed: Trial, subject: Subject, patience = PATIENCE_MS): Promise<Trial | null> {
+export async function playOn(failed: Trial, subject: Subject, isLate: () => boolean): Promise<Trial | null> {
   if (failed.violations.length === 0) return null;
   const rules = brokenRules(failed);
-  const deadline = Date.now() + patience;
   const answers: Answers = { next: new Map() };
   const isHarmed = (trial: Trial): boolean => {
     const { chosenValues } = trial.referee;
@@ -39,20 +37,20 @@ export async function playOn(failed: Trial, subject: Subject, patience = PATIENC
 
   async function attempt(steps: (trial: Trial) => Iterable<Step>): Promise<Trial | null> {
     const trial = await Trial.play(failed.setup, remembering(subject, answers), () => []);
-    await trial.continue(steps(trial), () => isHarmed(trial) || Date.now() > deadline);
+    await trial.continue(steps(trial), () => isHarmed(trial) || isLate());
     // The harm must not come from another bug.
     return isHarmed(trial) && brokenRules(trial).every((rule) => rules.includes(rule)) ? trial : null;
   }
 
   let best: Trial | null = null;
   try {
-    for (let [tries, end] = [0, MOST_TRIES]; tries < end && Date.now() < deadline; tries += 1) {
+    for (let [tries, end] = [0, MOST_TRIES]; tries < end && !isLate(); tries += 1) {
       const interrupts = tries >= PLAIN_TRIES && tries % 2 === 0;
       let found = await attempt((trial) => moves(trial, failed.steps, new Dice(`play on ${tries}`), interrupts));
       if (found === null) continue;
       end = Math.min(end, tries + EXTRA_TRIES);
       const kept = extendsGame(found, failed) ? failed.steps.length : 0;
-      for (let i = found.steps.length - 1; i >= kept && Date.now() < deadline; i -= 1) {
+      for (let i = found.steps.length - 1; i >= kept && !isLate(); i -= 1) {
         const shorter: readonly Step[] = found.steps.toSpliced(i, 1);
         found = (await attempt(() => shorter)) ?? found;
       }
