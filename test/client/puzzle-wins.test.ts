@@ -78,7 +78,9 @@ describe('at dawn', () => {
   test('the armies fall one hour after the other, and then come the stars', () => {
     vi.useFakeTimers();
     attack(after(FIRST, WIN));
-    expect(screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 stays and army 3 attacks at 07:00/)).toBeTruthy();
+    expect(
+      screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 stays and army 3 attacks at 07:00/),
+    ).toBeTruthy();
     const seen = new Set<string>();
     for (let ms = 0; ms < 4200; ms += 50) {
       wait(50);
