@@ -32,6 +32,11 @@ const DEFAULT_SEED = '1';
 /** How much of the program's stderr is shown with a failure. */
 const LOG_LINES = 20;
 
+const LEFTOVER = `
+The program seems to keep something from an earlier game: a new process plays the game below correctly.
+Look for a global or static variable that init doesn't clear, before you follow the advice below.
+`;
+
 const AREA_NAMES: Readonly<Record<Area, string>> = {
   basic: 'Basic play',
   rivals: 'Rivals',
@@ -112,7 +117,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
     run.timeLimit = new TimeLimit(timeLimit);
     try {
       const checked = await run.check(role, seed);
-      const { games, failed, remarks, longer } = checked;
+      const { games, failed, remarks, longer, isLeftover } = checked;
       summary.remarks = [...remarks].map((id) => ({ id, text: explainRemark(id) }));
       summary.passed = failed === null;
       if (failed === null) {
@@ -125,7 +130,9 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       const name = `${role}-${summary.rules.join('-') || 'stalled'}`;
       const record = writeRecord((longer ?? failed).record(name));
       summary.record = save(record, name, cwd);
-      say(`Failed with seed ${seed}.\n\n${explainFailure(failed)}\n${explainHarm(failed, longer)}${run.log}`);
+      say(
+        `Failed with seed ${seed}.\n${isLeftover ? LEFTOVER : ''}\n${explainFailure(failed)}\n${explainHarm(failed, longer)}${run.log}`,
+      );
       say(`${scoreLines(checked)}\n`);
       console.log(`The game is saved in ${summary.record}`);
       if (open) await (await import('../programs/show-replay.ts')).showReplay(record);
@@ -218,7 +225,7 @@ class Run implements Subject {
     return `\nThe program's stderr ends with:\n${lines.map((line) => `  ${line}\n`).join('')}`;
   }
 
-  async check(role: Role, seed: string): Promise<Checked & { longer: Trial | null }> {
+  async check(role: Role, seed: string): Promise<Checked & { longer: Trial | null; isLeftover: boolean }> {
     const onFailure = (): Promise<void> => this.#program.confirmLockstep();
     try {
       const onGame = (played: number, total: number, earned: Scores): void => {
@@ -236,11 +243,12 @@ class Run implements Subject {
         await this.#program.confirmLockstep();
       }
       const stderr = this.#stderr;
-      const deadline = Date.now() + PLAY_ON_MS;
-      const longer = failed && (await playOn(failed, this, () => Date.now() > deadline));
+      const deadline = performance.now() + PLAY_ON_MS;
+      const longer = failed && (await playOn(failed, this, () => performance.now() > deadline));
+      const isLeftover = failed !== null && (await this.#passesAfresh(failed));
       this.#program.stop();
       this.#stderr = stderr;
-      return { ...checked, longer };
+      return { ...checked, longer, isLeftover };
     } catch (error) {
       if (!(error instanceof ForeignValue)) throw error;
       await this.#program.confirmLockstep();
@@ -251,6 +259,15 @@ class Run implements Subject {
       this.#program.stop();
       if (this.#isLive) process.stderr.write('\r\x1b[K');
     }
+  }
+
+  /** True if a new process plays this failed game correctly, so the cause lies in an earlier game. */
+  async #passesAfresh({ setup, steps }: Trial): Promise<boolean> {
+    await this.restart();
+    return Trial.play(setup, this, () => steps).then(
+      ({ hasFailed }) => !hasFailed,
+      () => false,
+    );
   }
 
   get #isLive(): boolean {

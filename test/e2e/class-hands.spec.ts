@@ -120,7 +120,8 @@ test.describe('on a phone', () => {
     }
     await instructor.button(/^Pause$/).tap();
     await first?.until(() => first.room?.game?.running === false, 'time to stand still');
-    await instructor.button(/^Resume$/).tap();
+    // A second tap on the same spot this soon would be a double tap, which is ignored.
+    await instructor.button(/^Resume$/).click();
     await first?.until(() => first.room?.game?.running === true, 'time to go on');
     await instructor.opener(1).tap();
     await expect(page.getByRole('region', { name: 'In the valley' })).toBeVisible();

@@ -134,7 +134,7 @@ describe('an answer', () => {
     [acceptor, prepare, "{'send': []}", 'json.dumps'],
     [acceptor, prepare, '{', 'indent'],
     [acceptor, prepare, '', 'Write {}'],
-    [acceptor, prepare, '{"send":{}}', 'send to be a list'],
+    [acceptor, prepare, '{"send":{"to":"P2"}}', 'send to be a list'],
     [acceptor, prepare, '{"send":[{},{}]}', 'at most one'],
     [acceptor, prepare, '{"store":{"promised":-1,"accepted":null}}', 'store.promised to be an integer, 0 or more'],
     [acceptor, prepare, '{"store":{"promised":1,"accepted":[1,"x"]}}', 'store.accepted to be null or'],

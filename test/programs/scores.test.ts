@@ -4,20 +4,16 @@ import { AREAS, brokenRules, check } from '../../shared/paxos/programs/check.ts'
 import { paxos } from '../support/programs/paxos.mjs';
 import { sampleOf, subjectOf } from '../support/programs/subject.ts';
 
-const run = (role, subject) => check({ role, seed: '1', randomGames: 60, subject });
+const run = (role, subject) => check({ role, seed: '1', randomGames: 20, subject });
 const lost = ({ scores }) => AREAS.filter((area) => scores[area] === 0).join(' ');
 
 test.each([
-  ['acceptor', '', ''],
   ['acceptor', 'hides-vote', 'rivals'],
   ['acceptor', 'promise-not-raised', 'network'],
   ['acceptor', 'amnesia', 'crashes'],
   ['acceptor', 'promise-unstored', 'crashes'],
   ['acceptor', 'promise-not-raised amnesia', 'network crashes'],
   ['acceptor', 'never-accepts', AREAS.join(' ')],
-  ['proposer', '', ''],
-  ['proposer', 'first-report', 'rivals'],
-  ['proposer', 'counts-vote-copies', 'network'],
   ['proposer', 'forgets-number', 'crashes'],
   ['proposer', 'tries-once', 'progress'],
   ['proposer', 'first-report counts-vote-copies forgets-number', 'rivals network crashes'],

@@ -43,6 +43,19 @@ test('a bug gives exit code 1, the rule, the messages and a record', async () =>
   expect(readRecord(readFileSync(summary.record, 'utf8')).ok).toBe(true);
 });
 
+test('state that outlives init is named as the cause', async () => {
+  const program = `let [promised, accepted] = [0, null];
+    require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { type, from: to, n, value } = JSON.parse(line);
+      if (type === 'init' || n < promised) return console.log('{}');
+      const reply = type === 'prepare' ? { type: 'promise', accepted } : { type: 'accepted', value };
+      [promised, accepted] = [n, type === 'accept' ? { n, value } : accepted];
+      console.log(JSON.stringify({ store: { promised, accepted }, send: [{ to, n, ...reply }] }));
+    });`;
+  const { code, stdout } = await check('acceptor', '--', process.execPath, '-e', program);
+  expect([code, stdout]).toEqual([1, expect.stringContaining('keep something from an earlier game')]);
+});
+
 test("a crash gives exit code 2, the input line and the program's stderr", async () => {
   const { code, stderr, summary } = await check(
     'proposer',

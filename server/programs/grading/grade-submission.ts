@@ -119,7 +119,10 @@ async function gradeRole(
   await writeFile(feedback, `${summary.record === null ? text : text.replace(summary.record, `${role}.jsonl`)}\n`);
   // An error has a heading, the indented input and answer, and then what was expected.
   const lines = (error ?? text).split('\n').filter((line) => /^(?!Failed with seed )\S/.test(line));
-  const cause = cut(lines.slice(0, error === undefined ? 1 : 2).join(' '), LONGEST_REASON);
+  // If the program has exited, its stderr usually ends with the exception.
+  const exception = /^The program exited[^]*stderr ends with:\n[^]*?([^\n]*)$/.exec(text.trimEnd())?.[1]?.trim();
+  const parts = error === undefined ? [lines[0]] : [lines[0], exception ?? lines[1]];
+  const cause = cut(parts.join(' ').trim(), LONGEST_REASON);
   const isLate = !passed && (error === late || text.includes(`stopped the check: ${late}`));
   return {
     ...{ role, scores, rules, feedback, remarks: summary.remarks.map(({ id }) => id) },

@@ -80,8 +80,8 @@ export async function check({ role, seed, randomGames, subject, onGame, onFailur
   }
 
   try {
-    // A rule that is broken in basic play is broken in every game, so the others would show nothing new.
-    while (games < total && failures.get('basic')?.stalledAt !== null) {
+    // What fails in basic play fails in every game, so the others would show nothing new.
+    while (games < total && !failures.has('basic')) {
       await play(scripted[games] ?? randomGame(role, `${seed} ${games + 1}`));
       games += 1;
       onGame?.(games, total, earned());

@@ -119,7 +119,7 @@ function explainStall(trial: Trial, stalledAt: number, game: string): string {
   const usual = stalledAt + (isMute(exchanges.slice(stalledAt)) ? 2 : STALLED_LINES);
   const shown = exchanges.slice(0, shownBy === undefined ? usual : exchanges.indexOf(shownBy) + 1);
   return [
-    `No progress. Nothing was decided within ${MOST_TIMEOUTS} timeouts, with no rivals and no lost messages.`,
+    `No progress. Nothing was decided within ${MOST_TIMEOUTS} timeouts after the faults had stopped.`,
     ...(rule === undefined ? [] : [`Rule ${rule} is broken. The acceptor rejected a request that it could grant.`]),
     '',
     game,
