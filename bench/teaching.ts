@@ -31,7 +31,7 @@ function figuresOf(students: readonly StudentResult[]) {
     rounded(mean(planted.map(({ habit, weakest }) => Number(weakest[when].join() === habit))), 2);
   const totals = (habits: readonly Behaviour[]): readonly number[] =>
     students.filter(({ habit }) => habits.includes(habit)).map((one) => one.understanding + one.homework);
-  const pairs = totals(['slips']).flatMap((own) => totals(outline.core).map((other) => Number(own > other)));
+  const pairs = totals(['slips']).flatMap((own) => totals(outline.syllabus.core).map((other) => Number(own > other)));
   const leavers = students.filter(({ habit }) => habit === 'leaves');
   const active = students.filter(({ habit }) => habit !== 'idle');
   return {

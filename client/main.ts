@@ -16,6 +16,8 @@ import { terms } from './i18n/terms.svelte.ts';
 import { fetchAhead, fetchFiles } from './pages/ahead.ts';
 import { SYMBOLS } from './parts/symbols.ts';
 import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
+import { rootContext } from './protocol.ts';
+import { OFFERED } from './registry.ts';
 
 /** Milliseconds. A page in the background is never painted. */
 const PAINTED_WITHIN = 300;
@@ -37,7 +39,7 @@ async function begin(): Promise<void> {
   // Only now, so that the prefetch doesn't take bandwidth from the catalogue.
   fetchFiles();
   const target = document.getElementById('app');
-  if (target) mount(App, { target });
+  if (target) mount(App, { target, context: rootContext(OFFERED) });
   document.getElementById('not-started')?.remove();
 }
 

@@ -2,7 +2,7 @@
 import type { Component } from 'svelte';
 import type { Lesson } from '../shared/lessons/lesson.ts';
 import type { Slide } from '../shared/class/plan.ts';
-import { protocolIdOf, type Named } from '../shared/protocols.ts';
+import { protocolIdOf, type Named } from '../shared/game/protocol-id.ts';
 import type { PlayerLog } from '../shared/replay/perspective.ts';
 import type { DiagramPart } from './diagram/diagram-part.ts';
 import type { ClassWords, DashboardPart } from './class/protocol-parts.ts';

@@ -4,8 +4,9 @@
  */
 import type { GenericSchema } from 'valibot';
 import type { Teaching } from './class/part.ts';
-import type { Setting } from './game/header.ts';
-import type { Outline, Protocol } from './game/protocol.ts';
+import { protocolIdOf, type Named } from './game/protocol-id.ts';
+import type { Outline } from './game/outline.ts';
+import type { Protocol } from './game/protocol.ts';
 import type { Forking, Hosting } from './room/hosting.ts';
 import type { RoomSettings } from './room/settings.ts';
 import type { LessonFiles, Lessons } from './lessons/part.ts';
@@ -13,7 +14,7 @@ import * as paxos from './paxos/parts.ts';
 import type { Model } from './puzzles/part.ts';
 import type { Questions } from './questions/part.ts';
 import * as twoPhaseCommit from './two-phase-commit/parts.ts';
-import type { Severity } from './game/verdict.ts';
+import type { RuleId, Severity } from './game/verdict.ts';
 
 /** What a protocol supplies, with its types erased. The layer that uses a part defines its interface. */
 interface Parts {
@@ -33,19 +34,7 @@ const REGISTRY = [paxos, twoPhaseCommit] as const;
 
 export const OUTLINES = REGISTRY.map(({ outline }) => outline);
 
-export type ProtocolId = (typeof OUTLINES)[number]['id'];
-export type RuleId = (typeof OUTLINES)[number]['rules'][number]['id'];
-
 export const ALL_RULES = OUTLINES.flatMap(({ rules }): readonly { id: RuleId; severity: Severity }[] => rules);
-
-/** Anything that may name a protocol: a header, a room's settings, a lesson or a verdict. Without a name, it is Paxos. */
-export type Named = Pick<Setting, 'protocol'>;
-
-export const protocolIdOf = ({ protocol = paxos.outline.id }: Named): string => protocol;
-
-/** For spreading into anything that names its protocol. Paxos is never named, so that older readers still read it. */
-export const protocolField = (named: Named): Named =>
-  protocolIdOf(named) === paxos.outline.id ? {} : { protocol: protocolIdOf(named) };
 
 export const isKnown = (named: Named): boolean => OUTLINES.some(({ id }) => id === protocolIdOf(named));
 

@@ -17,6 +17,7 @@ type Locale = 'en' | 'zh';
 interface Built {
   readonly render: typeof render;
   readonly HomePage: Component;
+  readonly context: Map<symbol, unknown>;
   readonly SYMBOLS: string;
   readonly language: { readonly tag: string; choose: (locale: Locale) => void };
 }
@@ -30,10 +31,10 @@ const still = (html: string): string =>
 /** styles/base.css shows the reader's language alone. */
 async function screen(built: string, server: 'some' | 'none'): Promise<string> {
   standInForBrowser(server);
-  const { render, HomePage, SYMBOLS, language } = (await import(`${built}?${server}`)) as Built;
+  const { render, HomePage, context, SYMBOLS, language } = (await import(`${built}?${server}`)) as Built;
   const say = (locale: Locale): string => {
     language.choose(locale);
-    return `<div lang="${language.tag}">${still(render(HomePage).body)}</div>`;
+    return `<div lang="${language.tag}">${still(render(HomePage, { context }).body)}</div>`;
   };
   const pages = say('en') + say('zh');
   const symbols = symbolsOf(SYMBOLS, pages);

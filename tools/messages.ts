@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
 import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
-import { protocolIdOf } from '../shared/protocols.ts';
+import { protocolIdOf } from '../shared/game/protocol-id.ts';
 import { loadAllLessons } from '../shared/lessons/built-in.ts';
 import { ROOT } from './command.ts';
 

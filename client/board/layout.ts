@@ -1,6 +1,7 @@
 /** The geometry of the valley, in pixels. One row of camps is along its top edge, and the other along its bottom. */
 import { isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
-import { outlineOf, type Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
+import { outlineOf } from '../../shared/protocols.ts';
 import type { Point } from './hill.ts';
 
 /** A letter in the valley. */

@@ -8,6 +8,7 @@
   import PositionBoard from '../questions/PositionBoard.svelte';
   import { classPart } from './load-parts.ts';
   import { replaysHere } from './replays.ts';
+  import { ruleWords } from '../words/by-id.ts';
 
   /** A move as it happened: what the player held, what they did, and what the referee made of it. */
   let { source, concept }: { source: MoveSource; concept: Concept } = $props();
@@ -28,7 +29,7 @@
 
 <p>{classPart(protocolOfTopic(concept), 'classWords')?.move(source)}</p>
 {#if picture}<PositionBoard {picture} />{/if}
-{#if rule !== null}<p class="muted">{fate({ rule })} {m[`rule_${rule}_right` as const]()}</p>{/if}
+{#if rule !== null}<p class="muted">{fate({ rule })} {ruleWords(rule, 'right')}</p>{/if}
 {#if open !== null}
   <p>
     <button class="button" onclick={async () => (error = await open(seq).catch(() => m.replay_failed()))}>

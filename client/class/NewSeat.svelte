@@ -4,7 +4,7 @@
   import Badge from '../parts/Badge.svelte';
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import type { Named } from '../../shared/protocols.ts';
+  import type { Named } from '../../shared/game/protocol-id.ts';
   import { castOf } from '../protocols.ts';
   import { classPart } from './load-parts.ts';
 

@@ -5,7 +5,8 @@
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';
-  import { conceptWords, questionWords } from '../questions/words.ts';
+  import { conceptWords } from '../words/by-id.ts';
+  import { questionWords } from '../questions/words.ts';
   import { outcomeWords } from '../words/marks.ts';
   import EvidenceList from './EvidenceList.svelte';
 

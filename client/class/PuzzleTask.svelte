@@ -11,7 +11,8 @@
   import Note from '../puzzles/Note.svelte';
   import Screen from '../puzzles/Screen.svelte';
   import { Search } from '../puzzles/search.svelte.ts';
-  import { puzzleTitle, scoreWords } from '../words/puzzles.ts';
+  import { puzzleTitle } from '../words/by-id.ts';
+  import { scoreWords } from '../words/puzzles.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /** A puzzle whose solution goes to the server, as a warm-up or homework. A different puzzle creates a new component. */

@@ -10,7 +10,7 @@
   import { withRetry, type Refusal } from '../net/retry-when-busy.ts';
   import Icon from '../parts/Icon.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
-  import { puzzleTitle } from '../words/puzzles.ts';
+  import { puzzleTitle } from '../words/by-id.ts';
   import { refusalWords } from '../words/refusals.ts';
   import PuzzleTask from './PuzzleTask.svelte';
   import Quiz from './Quiz.svelte';

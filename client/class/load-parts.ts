@@ -1,6 +1,6 @@
 /** Loads a protocol's parts for the pages of a class, which show the rest of their content meanwhile. */
 import { createSubscriber } from 'svelte/reactivity';
-import type { Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
 import { loadedPart, pagePart, type Parts } from '../protocols.ts';
 
 let announce = (): void => undefined;

@@ -1,5 +1,5 @@
 /** Reports to the dashboard which rule repeatedly stops a player. */
-import type { RuleId } from '../../shared/protocols.ts';
+import type { RuleId } from '../../shared/game/verdict.ts';
 import type { StuckOn } from '../../shared/wire/class-view.ts';
 
 /** The number of objections in a row, with no correct action in between. */

@@ -27,6 +27,7 @@
   import { isAlone } from '../lessons/lesson-at.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
+  import { ruleWords } from '../words/by-id.ts';
 
   /** The debrief of a lesson: the player's result, links to continue, the closing story and the key points. */
   interface Props {
@@ -177,7 +178,7 @@
         {/each}
       </ul>
       {#each new Set(broken.map(({ rule }) => rule)) as rule (rule)}
-        <p class="fault-text">{m.lesson_you_broke({ name: m[`rule_${rule}_name` as const]() })}</p>
+        <p class="fault-text">{m.lesson_you_broke({ name: ruleWords(rule) })}</p>
       {/each}
       {#if !own.acted}<p class="quiet">{m.lesson_goals_need_you()}</p>{/if}
     {/if}
@@ -239,7 +240,7 @@
             <a
               class="quiet screen-only"
               href="/glossary#{cites}"
-              aria-label={isDefinition(cites) ? definitionName(cites) : m[`rule_${cites}_name` as const]()}
+              aria-label={isDefinition(cites) ? definitionName(cites) : ruleWords(cites)}
             >
               <Icon name="ask" />
             </a>

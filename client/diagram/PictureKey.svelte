@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Named } from '../../shared/protocols.ts';
+  import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
   import Part from '../parts/Part.svelte';

@@ -3,7 +3,7 @@ import type { MermaidWords } from '../../shared/diagram/mermaid.ts';
 import type { PictureLetter } from '../../shared/diagram/picture.ts';
 import type { Words } from '../../shared/diagram/picture-labels.ts';
 import type { Mark, SpaceTime } from '../../shared/diagram/space-time.ts';
-import type { Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
 import { m } from '../i18n/generated/messages.js';
 import { namedCast, type Names } from '../parts/cast.ts';
 import { pagePartOf } from '../protocols.ts';

@@ -5,6 +5,7 @@
   import { SEVERITIES } from '../words/quadrants.ts';
   import Icon from '../parts/Icon.svelte';
   import RuleMark from '../parts/RuleMark.svelte';
+  import { ruleWords } from '../words/by-id.ts';
 
   interface Props {
     charge: RepeatedViolation;
@@ -22,7 +23,7 @@
   {#if showsId}<RuleMark rule={charge.rule} severity={charge.severity} />{:else}<Icon name="warn" />{/if}
   <div class="stack-1">
     <p class="line">
-      <b>{m.rule_broken({ name: m[`rule_${charge.rule}_name` as const]() })}</b>
+      <b>{m.rule_broken({ name: ruleWords(charge.rule) })}</b>
       {#if showsId}<EventLinks seqs={charge.seqs} />{/if}
     </p>
     <p class="line small">
@@ -34,12 +35,12 @@
     <dl>
       {#if !rain}
         <dt class="muted">{m.label_done()}</dt>
-        <dd>{m[`rule_${charge.rule}_done` as const]()}</dd>
+        <dd>{ruleWords(charge.rule, 'done')}</dd>
         <dt class="muted">{m.label_right()}</dt>
-        <dd>{m[`rule_${charge.rule}_right` as const]()}</dd>
+        <dd>{ruleWords(charge.rule, 'right')}</dd>
       {/if}
       <dt class="muted">{m.label_why()}</dt>
-      <dd>{m[`rule_${charge.rule}_why` as const]()}</dd>
+      <dd>{ruleWords(charge.rule, 'why')}</dd>
     </dl>
   </div>
 </div>

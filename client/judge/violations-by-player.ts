@@ -1,6 +1,5 @@
 /** Groups a verdict's violations by player. Repeated violations of one rule become one charge. */
-import type { RuleId } from '../../shared/protocols.ts';
-import type { Severity, Violation } from '../../shared/game/verdict.ts';
+import type { Severity, Violation, RuleId } from '../../shared/game/verdict.ts';
 
 export interface RepeatedViolation {
   readonly rule: RuleId;

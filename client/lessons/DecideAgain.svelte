@@ -3,7 +3,8 @@
   import { generateQuestion } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import QuestionCard from '../questions/QuestionCard.svelte';
-  import { conceptWords, questionWords } from '../questions/words.ts';
+  import { conceptWords } from '../words/by-id.ts';
+  import { questionWords } from '../questions/words.ts';
   import { progress } from './progress.svelte.ts';
 
   /** Lets a player make up for a wrong decision or answer with questions on the same concept, two right in a row. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Role } from '../../shared/lessons/goals.ts';
-  import type { Named } from '../../shared/protocols.ts';
+  import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';
   import { castOf } from '../protocols.ts';

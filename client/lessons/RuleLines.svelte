@@ -1,6 +1,7 @@
 <script lang="ts">
-  import type { RuleId } from '../../shared/protocols.ts';
+  import type { RuleId } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { ruleWords } from '../words/by-id.ts';
 
   /** Lists the referee's rules. Each rule's id is a link anchor. */
   let { rules }: { rules: readonly RuleId[] } = $props();
@@ -12,10 +13,10 @@
       <span class="chip" role="img" aria-label={m.rule_label({ id: rule })}>{rule}</span>
       <div>
         <p class="name">
-          {m[`rule_${rule}_name` as const]()}
+          {ruleWords(rule)}
         </p>
-        <p>{m[`rule_${rule}_right` as const]()}</p>
-        <p class="why muted screen-only">{m[`rule_${rule}_why` as const]()}</p>
+        <p>{ruleWords(rule, 'right')}</p>
+        <p class="why muted screen-only">{ruleWords(rule, 'why')}</p>
       </div>
     </li>
   {/each}

@@ -3,7 +3,8 @@ import type { Move } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import { decisionAt } from '../../shared/lessons/decisions.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
-import { partOf, type Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
+import { partOf } from '../../shared/protocols.ts';
 import { ALL_CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
 import { GameNotes, type Note } from './game-notes.ts';
 

@@ -3,7 +3,8 @@ import { SvelteMap } from 'svelte/reactivity';
 import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
-import { isLoaded, loadPart, protocolIdOf, type Named } from '../../shared/protocols.ts';
+import { protocolIdOf, type Named } from '../../shared/game/protocol-id.ts';
+import { isLoaded, loadPart } from '../../shared/protocols.ts';
 import { comes } from '../browser/late-page.svelte.ts';
 
 const asked = new Set<string>();

@@ -4,7 +4,7 @@
  */
 import { untrack } from 'svelte';
 import { FORMER_IDS, itemWith } from '../../shared/course/course.ts';
-import type { RuleId } from '../../shared/protocols.ts';
+import type { RuleId } from '../../shared/game/verdict.ts';
 import type { Concept } from '../../shared/questions/concepts.ts';
 import { saveText } from '../browser/save-file.ts';
 import { askToPersist, forget, onStored, recall, remember } from '../browser/storage.ts';

@@ -1,6 +1,7 @@
 /** Which rule a learner should practise. */
 import type { Lesson } from '../../shared/lessons/lesson.ts';
-import { OUTLINES, partOf, type RuleId } from '../../shared/protocols.ts';
+import type { RuleId } from '../../shared/game/verdict.ts';
+import { OUTLINES, partOf } from '../../shared/protocols.ts';
 import { hasLessons } from './load.ts';
 
 /**
@@ -8,7 +9,7 @@ import { hasLessons } from './load.ts';
  * order of the rules.
  */
 export function toPractise(
-  mistakes: Readonly<Partial<Record<RuleId, number>>>,
+  mistakes: Readonly<Record<RuleId, number>>,
 ): { readonly protocol: string; readonly rule: RuleId; readonly lesson: Lesson | null } | null {
   const worst = Math.max(0, ...Object.values(mistakes));
   for (const { id: protocol, rules } of worst === 0 ? [] : OUTLINES) {

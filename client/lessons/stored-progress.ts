@@ -3,7 +3,8 @@
  * valid data, from storage or from an imported file.
  */
 import { FORMER_IDS, ITEMS } from '../../shared/course/course.ts';
-import { OUTLINES, type RuleId } from '../../shared/protocols.ts';
+import type { RuleId } from '../../shared/game/verdict.ts';
+import { OUTLINES } from '../../shared/protocols.ts';
 import { ALL_CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
 
 export const RULE_IDS: readonly RuleId[] = OUTLINES.flatMap(({ rules }) => rules.map(({ id }) => id));
@@ -63,7 +64,7 @@ export interface Progress {
   /** Course items other than lessons. They are stored apart, because a custom lesson may have any id. */
   readonly items?: Readonly<Record<string, Finished>>;
   /** How often each rule was broken, minus the later games in which it was not. */
-  readonly mistakes: Readonly<Partial<Record<RuleId, number>>>;
+  readonly mistakes: Readonly<Record<RuleId, number>>;
   /** Rules that were shown on the card. */
   readonly rules: readonly RuleId[];
   /** Correct commands in a row, capped at the number required. */

@@ -1,6 +1,7 @@
 /** Filters and sorts the stored sessions. */
 import type { Quadrant } from '../../shared/game/verdict.ts';
-import { OUTLINES, protocolIdOf } from '../../shared/protocols.ts';
+import { protocolIdOf } from '../../shared/game/protocol-id.ts';
+import { OUTLINES } from '../../shared/protocols.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 import { ownLogOf, type Game } from './games.ts';
 import { ORIGINS, type SessionSummary, type Origin } from './stored-session.ts';

@@ -2,7 +2,7 @@
 import type { Extent } from '../../shared/judge/judge.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
 import { armyOf } from '../../shared/game/seats.ts';
-import type { Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 import { pagePartOf } from '../protocols.ts';

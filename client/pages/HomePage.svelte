@@ -27,7 +27,8 @@
   import JoinForm from '../home/JoinForm.svelte';
   import OpenClass from '../home/OpenClass.svelte';
   import Story from '../home/Story.svelte';
-  import { OUTLINES, protocolIdOf } from '../../shared/protocols.ts';
+  import { protocolIdOf } from '../../shared/game/protocol-id.ts';
+  import { OUTLINES } from '../../shared/protocols.ts';
   import { castOf } from '../protocols.ts';
   import { campaignSettings } from '../../shared/room/campaign.ts';
   import TextField from '../parts/TextField.svelte';

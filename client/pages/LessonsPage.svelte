@@ -14,6 +14,7 @@
   import { progress } from '../lessons/progress.svelte.ts';
   import ProgressFile from '../lessons/ProgressFile.svelte';
   import Said from '../lessons/Said.svelte';
+  import { ruleWords } from '../words/by-id.ts';
 
   const { next, done, count } = $derived(standingOf((id) => progress.isDone(id)));
   const { best, goals } = $derived(progress.finished('exam') ?? {});
@@ -54,7 +55,7 @@
     {#if practise !== null}
       <section class="card stack-2 pad-4" aria-labelledby="practise-heading">
         <h2 class="heading-4" id="practise-heading">{m.lessons_practise()}</h2>
-        <p>{m[`rule_${practise.rule}_right` as const]()}</p>
+        <p>{ruleWords(practise.rule, 'right')}</p>
         <p class="wrap-2">
           {#if hasPagePart(practise, 'mistakes')}<a class="button" href="/retry">
               <Icon name="duel" />{m.retry_practise()}

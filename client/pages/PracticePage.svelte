@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { OUTLINES, protocolIdOf, type Named } from '../../shared/protocols.ts';
+  import { protocolIdOf, type Named } from '../../shared/game/protocol-id.ts';
+  import { OUTLINES } from '../../shared/protocols.ts';
   import { ALL_CONCEPTS, protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
   import { generateQuestion, type Question } from '../../shared/questions/question.ts';
   import { searchOf } from '../browser/navigation.ts';
@@ -12,7 +13,7 @@
   import { nextSet, SET_SIZE, SOLID_STREAK, standingsOf, type Level } from '../practice/standing.ts';
   import { castOf } from '../protocols.ts';
   import { loadQuestions } from '../questions/load.ts';
-  import { conceptWords } from '../questions/words.ts';
+  import { conceptWords } from '../words/by-id.ts';
 
   const LEVEL_WORDS: Readonly<Record<Level, () => string>> = {
     weak: m.practice_weak,

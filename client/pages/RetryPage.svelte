@@ -8,6 +8,7 @@
   import { route, searchOf } from '../browser/navigation.ts';
   import type { Task } from '../paxos/replay/retry/retry-session.svelte.ts';
   import { tasksIn } from '../paxos/replay/retry/tasks.ts';
+  import { ruleWords } from '../words/by-id.ts';
 
   /** The mistakes of one session. Without an id, the mistakes of every game played in this browser. */
   const id = $derived(route.params.id);
@@ -52,7 +53,7 @@
             {m.retry_rule()}
             <select class="select" bind:value={rule}>
               <option value="any">{m.library_any()}</option>
-              {#each rules as one (one)}<option value={one}>{one} {m[`rule_${one}_name` as const]()}</option>{/each}
+              {#each rules as one (one)}<option value={one}>{one} {ruleWords(one)}</option>{/each}
             </select>
           </label>
         </p>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import type { Named } from '../../shared/protocols.ts';
+  import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { lessonAt } from '../lessons/lesson-at.ts';

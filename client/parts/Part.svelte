@@ -1,6 +1,6 @@
 <script lang="ts" generics="Name extends keyof Parts">
   import type { Snippet } from 'svelte';
-  import { protocolIdOf, type Named } from '../../shared/protocols.ts';
+  import { protocolIdOf, type Named } from '../../shared/game/protocol-id.ts';
   import { loadedPart, pagePart, type Parts } from '../protocols.ts';
   import Later from './Later.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Quadrant } from '../../shared/game/verdict.ts';
-  import type { Named } from '../../shared/protocols.ts';
+  import type { Named } from '../../shared/game/protocol-id.ts';
   import Icon from './Icon.svelte';
   import { castOf } from '../protocols.ts';
 

@@ -8,8 +8,7 @@
 </script>
 
 <script lang="ts">
-  import type { RuleId } from '../../shared/protocols.ts';
-  import type { Severity } from '../../shared/game/verdict.ts';
+  import type { Severity, RuleId } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
 
   /** Filled for a violation that can break agreement, outlined for the others. */

@@ -1,7 +1,7 @@
 /** Lets components name seats as the game on screen does, without each being told its protocol and its players. */
 import { getContext, setContext } from 'svelte';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import { m } from '../i18n/generated/messages.js';
 import { castOf } from '../protocols.ts';

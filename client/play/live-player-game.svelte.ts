@@ -4,7 +4,7 @@ import type { PlayerHeader } from '../../shared/game/header.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
-import type { RuleId } from '../../shared/protocols.ts';
+import type { RuleId } from '../../shared/game/verdict.ts';
 import type { Aid } from '../../shared/room/events.ts';
 import { turnPage, type PlayerFold, type PlayerGame } from './player-game.ts';
 

@@ -2,7 +2,7 @@
 import type { Move } from '../../shared/game/commands.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
-import type { RuleId } from '../../shared/protocols.ts';
+import type { RuleId } from '../../shared/game/verdict.ts';
 import type { Aid } from '../../shared/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import { isRain } from '../../shared/game/events.ts';

@@ -2,7 +2,8 @@
   import type { Question } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
-  import { conceptWords, questionWords } from '../questions/words.ts';
+  import { conceptWords } from '../words/by-id.ts';
+  import { questionWords } from '../questions/words.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
 
   /** Asks some questions one after another, and records each answer. */

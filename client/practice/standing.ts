@@ -1,5 +1,7 @@
 /** How well a learner knows each concept, and which concepts to practise next. */
-import { OUTLINES, type Named, type RuleId } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
+import type { RuleId } from '../../shared/game/verdict.ts';
+import { OUTLINES } from '../../shared/protocols.ts';
 import { conceptOfRule, conceptsOf, type Concept } from '../../shared/questions/concepts.ts';
 import type { Progress } from '../lessons/stored-progress.ts';
 

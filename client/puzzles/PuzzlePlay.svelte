@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import { provideCast } from '../parts/cast.ts';
-  import { puzzleTitle } from '../words/puzzles.ts';
+  import { puzzleTitle } from '../words/by-id.ts';
   import type { Kit } from './kit.ts';
   import { PuzzleRun } from './puzzle-run.svelte.ts';
   import PuzzleFrame from './PuzzleFrame.svelte';

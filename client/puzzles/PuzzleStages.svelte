@@ -3,7 +3,8 @@
   import { m } from '../i18n/generated/messages.js';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../lessons/progress.svelte.ts';
-  import { puzzleTitle, scoreWords } from '../words/puzzles.ts';
+  import { puzzleTitle } from '../words/by-id.ts';
+  import { scoreWords } from '../words/puzzles.ts';
   import AttackScreen from './AttackScreen.svelte';
   import FilmScreen from './FilmScreen.svelte';
   import Note from './Note.svelte';

@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { isFromExam } from '../lessons/from-exam.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
-  import { puzzleTitle } from '../words/puzzles.ts';
+  import { puzzleTitle } from '../words/by-id.ts';
   import FilmScreen from './FilmScreen.svelte';
   import Note from './Note.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';

@@ -2,7 +2,7 @@
   import { tick, untrack } from 'svelte';
   import { keyedOwn } from '../../shared/class/class-question.ts';
   import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/own-question.ts';
-  import type { Named } from '../../shared/protocols.ts';
+  import type { Named } from '../../shared/game/protocol-id.ts';
   import { conceptsOf } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
@@ -11,7 +11,8 @@
   import OptionStamps from './OptionStamps.svelte';
   import PositionView from './PositionView.svelte';
   import { faultsOf, withoutOption } from './question-draft.ts';
-  import { conceptWords, questionWords } from './words.ts';
+  import { conceptWords } from '../words/by-id.ts';
+  import { questionWords } from './words.ts';
 
   /** Edits an instructor's question beside a preview. `onchange` gets every draft, with or without faults. */
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/own-question.ts';
-  import type { Named } from '../../shared/protocols.ts';
+  import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import SureButton from '../parts/SureButton.svelte';
   import { BLANK_QUESTION } from './question-draft.ts';

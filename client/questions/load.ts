@@ -1,6 +1,7 @@
 /** Loads what a page needs to generate and show one protocol's questions. */
 import { SvelteMap } from 'svelte/reactivity';
-import { loadPart, protocolIdOf, type Named } from '../../shared/protocols.ts';
+import { protocolIdOf, type Named } from '../../shared/game/protocol-id.ts';
+import { loadPart } from '../../shared/protocols.ts';
 import { protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
 import { loadedPart, pagePart } from '../protocols.ts';
 import type { Presenter } from './presenter.ts';

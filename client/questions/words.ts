@@ -1,6 +1,6 @@
 /** The text of questions. A generated one is in the reader's language, and its words are empty until they have loaded. */
 import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/class-question.ts';
-import { conceptOfMisconception, type Concept, type Misconception } from '../../shared/questions/concepts.ts';
+import { conceptOfMisconception, type Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion } from '../../shared/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';
 import { firstLine } from '../words/first-line.ts';
@@ -57,8 +57,4 @@ export function explanationWords(question: ClassQuestion): string {
 /** What a student with this misconception believes, as a clause: "a copy of a letter counts twice". */
 export function misconceptionWords(misconception: Misconception): string {
   return presenterOf(conceptOfMisconception(misconception))?.misconceptionWords(misconception) ?? '';
-}
-
-export function conceptWords(concept: Concept): string {
-  return m[`concept_${concept}`]();
 }

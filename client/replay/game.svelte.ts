@@ -1,7 +1,6 @@
 /** A finished game as the player shows it: its verdict, and its events and turning points from each viewpoint. */
 import type { Setting } from '../../shared/game/header.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
-import type { RuleId } from '../../shared/protocols.ts';
 import { perspectiveOf, type Perspective } from '../../shared/replay/perspective.ts';
 import { m } from '../i18n/generated/messages.js';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
@@ -9,6 +8,7 @@ import { pagePartOf } from '../protocols.ts';
 import { settingOf, type Session } from './open-session.ts';
 import type { ReplayPart, Stop } from './replay-part.ts';
 import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
+import { ruleWords } from '../words/by-id.ts';
 
 const judge = judgeInWorker();
 
@@ -59,7 +59,7 @@ export class ReplayedGame<S extends Session = Session> {
       .map(({ seq, rule }): Stop => ({
         seq,
         icon: 'warn',
-        words: (cast) => m.tour_violation({ who: cast.label(seat), name: m[`rule_${rule as RuleId}_name`]() }),
+        words: (cast) => m.tour_violation({ who: cast.label(seat), name: ruleWords(rule) }),
       }));
     return [...mistakes, ...moves.filter(({ seq }) => !mistakes.some((one) => one.seq === seq)), ...learned].sort(
       (a, b) => a.seq - b.seq,

@@ -3,12 +3,12 @@ import type { GameHeader, Header } from '../../shared/game/header.ts';
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { isClean, type Violation } from '../../shared/game/verdict.ts';
-import type { RuleId } from '../../shared/protocols.ts';
 import type { Hitch, Trail } from '../../shared/replay/letter-trails.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { NamedCast } from '../parts/cast.ts';
 import type { Headline } from '../words/protocol-words.ts';
 import { listed } from '../words/text.ts';
+import { ruleWords } from '../words/by-id.ts';
 
 /** A turning point. The board shows the game as it stood after the event `seq`. */
 export interface Beat {
@@ -73,7 +73,7 @@ export function voiceOf<L extends Letter>(
   const isAstray = (letter: L): boolean => isCommanded && !caught.includes(letter);
   const captor = red ?? m.dawn_red_army();
   const raided = (one: Seat): string => (isCommanded ? m.dawn_raid_hit : m.dawn_raided)({ who: who(one) });
-  const charged = ({ by, rule }: Violation) => ({ who: who(by), name: m[`rule_${rule as RuleId}_name`]() });
+  const charged = ({ by, rule }: Violation) => ({ who: who(by), name: ruleWords(rule) });
 
   function hitch({ type, letter }: Hitch<L>): string {
     switch (type) {
@@ -96,7 +96,7 @@ export function voiceOf<L extends Letter>(
   function broke(violations: readonly Violation[]): readonly string[] {
     return [...new Set(violations.map(({ rule }) => rule))].map((rule) => {
       const seats = new Set(violations.filter((one) => one.rule === rule).map(({ by }) => by));
-      return m.reason_broke({ who: listed([...seats].map(who)), name: m[`rule_${rule as RuleId}_name`]() });
+      return m.reason_broke({ who: listed([...seats].map(who)), name: ruleWords(rule) });
     });
   }
 

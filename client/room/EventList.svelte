@@ -6,6 +6,7 @@
   import type { HostView } from '../play/host-view.svelte.ts';
   import type { Words } from '../words/protocol-words.ts';
   import { outlineOf } from '../../shared/protocols.ts';
+  import { ruleWords } from '../words/by-id.ts';
 
   let { watch, words: texts }: { watch: HostView; words: Words } = $props();
 
@@ -40,7 +41,7 @@
           {#each broken as rule (rule)}
             <span class="mark">
               <RuleMark {rule} severity={severityOf(rule)} />{m.rule_broken({
-                name: m[`rule_${rule}_name` as const](),
+                name: ruleWords(rule),
               })}
             </span>
           {/each}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIdOf } from '../../shared/protocols.ts';
+  import { protocolIdOf } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';

@@ -3,7 +3,8 @@ import * as v from 'valibot';
 import type { ScriptLine } from '../../shared/game/network.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
-import { partOf, type Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
+import { partOf } from '../../shared/protocols.ts';
 
 export interface ScriptFault {
   /** Counts from 1. Null if the fault concerns the whole text. */

@@ -4,6 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { hintWords } from '../words/hints.ts';
   import type { Hint } from './submission.svelte.ts';
+  import { ruleWords } from '../words/by-id.ts';
 
   /** The referee's objection to a move, with the rule in words. `blocks`: this level of help forbids the move. */
   let { hint, blocks = false, children }: { hint: Hint; blocks?: boolean; children?: Snippet } = $props();
@@ -14,9 +15,9 @@
 
 <Note tone={hint.severity === 'odd' ? 'plain' : 'warning'}>
   <p class="small bold">
-    {(blocks ? m.letter_referee_blocks : m.letter_referee_warns)({ name: m[`rule_${rule}_name` as const]() })}
+    {(blocks ? m.letter_referee_blocks : m.letter_referee_warns)({ name: ruleWords(rule) })}
   </p>
-  <p>{explains ? `${m[`rule_${rule}_right` as const]()} ${m[`rule_${rule}_why` as const]()}` : hintWords(hint)}</p>
+  <p>{explains ? `${ruleWords(rule, 'right')} ${ruleWords(rule, 'why')}` : hintWords(hint)}</p>
   <div class="row-2">
     <button class="button" type="button" aria-expanded={explains} onclick={() => (explains = !explains)}>
       {m.letter_why()}

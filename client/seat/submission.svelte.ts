@@ -5,9 +5,8 @@
 import { tick } from 'svelte';
 import type { Move } from '../../shared/game/commands.ts';
 import { isBlocked } from '../../shared/game/header.ts';
-import type { Severity } from '../../shared/game/verdict.ts';
+import type { Severity, RuleId } from '../../shared/game/verdict.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
-import type { RuleId } from '../../shared/protocols.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import { hintWords } from '../words/hints.ts';
 import type { DeskProps } from './desk-props.ts';

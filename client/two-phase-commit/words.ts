@@ -7,7 +7,7 @@ import type { Outcome } from '../../shared/two-phase-commit/referee.ts';
 import { fatalSlip } from '../../shared/two-phase-commit/story.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { Words } from '../words/protocol-words.ts';
-import { cast } from './parts.ts';
+import { cast } from './cast.ts';
 
 type Table<Key extends string> = Readonly<Record<Key, () => string>>;
 

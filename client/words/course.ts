@@ -3,7 +3,7 @@ import { chapterOfLesson, type Chapter, type Item } from '../../shared/course/co
 import { outlineOf } from '../../shared/course/lesson-outlines.ts';
 import { m } from '../i18n/generated/messages.js';
 import { localized } from './lesson-texts.ts';
-import { puzzleTitle } from './puzzles.ts';
+import { puzzleTitle } from './by-id.ts';
 
 const CHAPTER_TITLES = {
   choosing: m.course_chapter_choosing,

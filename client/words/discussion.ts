@@ -4,6 +4,7 @@ import type { DiscussionStage, Origin } from '../../shared/class/discussion.ts';
 import type { DiscussionView } from '../../shared/class/discussion-views.ts';
 import type { DeskView, Student } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';
+import { ruleWords } from './by-id.ts';
 
 /** Options have letters, so that students can name them when they talk. */
 export function optionLetter({ options }: PosedClassQuestion, option: string): string {
@@ -46,7 +47,7 @@ export function moverWords({ students }: Origin, view: DeskView): string {
 export function originWords({ what, rule, similar }: Pick<Origin, 'what' | 'rule' | 'similar'>): string {
   if (what === 'alone' && !similar) return m.discuss_what_alone();
   if (rule === null) return m.discuss_what_correct();
-  const facts = { rule: m[`rule_${rule}_name` as const]() };
+  const facts = { rule: ruleWords(rule) };
   if (similar) return m.discuss_what_similar(facts);
   if (what === 'stopped') return m.discuss_what_stopped(facts);
   return what === 'staged' ? m.discuss_what_staged(facts) : m.discuss_what_broken(facts);

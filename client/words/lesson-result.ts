@@ -6,6 +6,7 @@ import { saidIn } from './lesson-texts.ts';
 import { goalWords } from './lessons.ts';
 import type { Headline } from './protocol-words.ts';
 import { capitalised } from './text.ts';
+import { ruleWords } from './by-id.ts';
 
 interface Played {
   readonly lesson: Pick<Lesson, 'headline'>;
@@ -38,7 +39,7 @@ export function reachedWords({ goal, reached }: Reached, acted: boolean): string
     case 'chosen':
       return (reached ? m.goal_chosen_met : m.goal_chosen_missed)({ value: goal.value });
     case 'break':
-      return (reached ? m.goal_break_met : m.goal_break_missed)({ name: m[`rule_${goal.rule}_name` as const]() });
+      return (reached ? m.goal_break_met : m.goal_break_missed)({ name: ruleWords(goal.rule) });
     case 'delay': {
       const [seconds, budget] = [Math.round(goal.for / 1000), goal.budget];
       if (budget === undefined) return (reached ? m.goal_delay_met : m.goal_delay_missed)({ seconds });

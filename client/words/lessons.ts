@@ -1,9 +1,10 @@
 /** A lesson's roles and goals, in the reader's language. */
 import type { Role } from '../../shared/lessons/goals.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
-import type { Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
 import { m } from '../i18n/generated/messages.js';
 import { castOf } from '../protocols.ts';
+import { ruleWords } from './by-id.ts';
 
 export function roleWords(role: Role, named: Named = {}): string {
   return role === 'red' ? m.lesson_role_red() : castOf(named).label(role);
@@ -36,7 +37,7 @@ export function goalWords(goal: Goal): string {
     case 'chosen':
       return m.lesson_goal_chosen({ value: goal.value });
     case 'break':
-      return m.lesson_goal_break({ name: m[`rule_${goal.rule}_name` as const]() });
+      return m.lesson_goal_break({ name: ruleWords(goal.rule) });
     case 'delay': {
       const [seconds, budget] = [Math.round(goal.for / 1000), goal.budget];
       return budget === undefined ? m.lesson_goal_delay({ seconds }) : m.lesson_goal_budget({ seconds, budget });

@@ -1,5 +1,5 @@
 /** The name and briefing of each night of a campaign. Each call reads the current language, so callers redraw. */
-import type { Named } from '../../shared/protocols.ts';
+import type { Named } from '../../shared/game/protocol-id.ts';
 import { nightOf } from '../../shared/room/campaign.ts';
 import { m } from '../i18n/generated/messages.js';
 import { castOf } from '../protocols.ts';

@@ -4,7 +4,7 @@ import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { isAcceptor } from '../../shared/game/seats.ts';
 import { outline } from '../../shared/paxos/outline.ts';
-import { protocolIdOf } from '../../shared/protocols.ts';
+import { protocolIdOf } from '../../shared/game/protocol-id.ts';
 import { ProgramSeat, type Move, type Turn } from '../../shared/paxos/programs/seat.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';

@@ -1,8 +1,8 @@
 /** Summarizes each person's activity in a game. The summary has all that grading needs and is small enough to keep. */
 import type { SessionRecord } from '../game/record.ts';
-import type { Violation } from '../game/verdict.ts';
+import type { Violation, RuleId } from '../game/verdict.ts';
 import type { GameHeader } from '../game/header.ts';
-import { partOf, type RuleId } from '../protocols.ts';
+import { partOf } from '../protocols.ts';
 import { hasActed } from '../lessons/decisions.ts';
 import type { Seat } from '../game/seats.ts';
 import type { Member } from '../room/events.ts';

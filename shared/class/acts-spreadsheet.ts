@@ -1,8 +1,7 @@
 /** The acts of a game as rows for a spreadsheet, one for each act of each player. Players are named by pseudonym. */
 import type { SessionRecord, RecordEvent } from '../game/record.ts';
-import type { Violation } from '../game/verdict.ts';
+import type { Violation, RuleId } from '../game/verdict.ts';
 import { isRain, type GameEvent } from '../game/events.ts';
-import type { RuleId } from '../protocols.ts';
 import type { Seat } from '../game/seats.ts';
 
 export interface Broken {

@@ -1,5 +1,5 @@
 /** A question as a class meets it, in a vote or an exit ticket. It is either generated, or written by the instructor. */
-import type { Named } from '../protocols.ts';
+import type { Named } from '../game/protocol-id.ts';
 import { conceptsOf, type Concept, type Misconception } from '../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../questions/question.ts';
 import type { OwnQuestion } from './own-question.ts';

@@ -20,7 +20,7 @@ import { decideShowSolution, decideWarmUp } from './steps/warm-up.ts';
 import { decideGuess } from '../compat/poll.ts';
 import { deleting, leaving, move, roomsToSeat, seat, swap } from './decide-seats.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
-import { protocolIdOf } from '../protocols.ts';
+import { protocolIdOf } from '../game/protocol-id.ts';
 import { defaultSettings } from '../room/settings.ts';
 
 /** Each is up to 12 KiB, and the class is held in memory. */

@@ -1,5 +1,5 @@
 /** A discussion by peer instruction: students vote alone, talk to a neighbour, vote again, and then see the answer. */
-import type { RuleId } from '../protocols.ts';
+import type { RuleId } from '../game/verdict.ts';
 import type { Seat } from '../game/seats.ts';
 import type { ClassQuestion } from './class-question.ts';
 import type { ClassCommand } from './commands.ts';

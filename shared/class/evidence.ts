@@ -5,7 +5,7 @@
 import type { Move } from '../game/commands.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
-import type { RuleId } from '../protocols.ts';
+import type { RuleId } from '../game/verdict.ts';
 import type { Concept, Misconception, Topic } from '../questions/concepts.ts';
 import type { Question } from '../questions/question.ts';
 import { withEntry } from './persistent-map.ts';

@@ -2,7 +2,8 @@
 import { personSeated, type GameEvent } from '../game/events.ts';
 import type { GameHeader } from '../game/header.ts';
 import type { Verdict } from '../game/verdict.ts';
-import { partOf, type Named } from '../protocols.ts';
+import type { Named } from '../game/protocol-id.ts';
+import { partOf } from '../protocols.ts';
 import { conceptOfRule, type Concept } from '../questions/concepts.ts';
 import { generateQuestion, type Question } from '../questions/question.ts';
 import type { Member } from '../room/events.ts';

@@ -13,7 +13,7 @@ import { marksOf, ticketMarks, type Marks } from './marks.ts';
 import { newPlan, type StoredStep } from './plan.ts';
 import type { ClassState } from './state.ts';
 import { NO_WARM_UP } from './steps/warm-up.ts';
-import { protocolField, type Named } from '../protocols.ts';
+import { protocolField, type Named } from '../game/protocol-id.ts';
 
 export type MarkPair = Pick<Marks, 'participation' | 'understanding' | 'incomplete'>;
 

@@ -6,23 +6,17 @@ import type { Letter } from '../game/message-log.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
 import type { GameState } from '../game/state.ts';
-import type { Verdict } from '../game/verdict.ts';
+import type { Verdict, RuleId } from '../game/verdict.ts';
 import type { PlayerView } from '../game/view.ts';
 import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Mark } from '../lessons/result.ts';
-import type { RuleId } from '../protocols.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../questions/question.ts';
 import type { Reply } from '../room/events.ts';
 import type { GroundTruth, Guess, GuessGrades } from './events.ts';
 import type { Evidence } from './evidence.ts';
 import type { RoomSettings } from '../room/settings.ts';
-
-/** The part of an outline that lists the protocol's prepared plans, by their length in minutes. */
-export interface ClassLengths {
-  readonly classLengths: readonly number[];
-}
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
 export interface Test {

@@ -4,7 +4,8 @@ import { faultInJson } from '../files/json-fault.ts';
 import { decodeFile, sizeFault, type FileFault } from '../files/text-file.ts';
 import { customLessonIn, lessonWith } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import { isKnown, protocolIdOf, type Named } from '../protocols.ts';
+import { protocolIdOf, type Named } from '../game/protocol-id.ts';
+import { isKnown } from '../protocols.ts';
 import { PLAN_LIMITS, type Step } from './plan.ts';
 import { planSteps, rulesOf } from './steps/table.ts';
 

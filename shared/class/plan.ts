@@ -1,7 +1,8 @@
 /** A meeting is a list of steps. This is the list, and the class's position in it. `steps/table.ts` has the kinds of step. */
 import type { RetiredStep } from '../compat/stored-plans.ts';
 import type { WallScene } from '../compat/views.ts';
-import { OUTLINES, protocolIdOf, type Named } from '../protocols.ts';
+import { protocolIdOf, type Named } from '../game/protocol-id.ts';
+import { OUTLINES } from '../protocols.ts';
 import type { ClassState } from './state.ts';
 import type { Step, StepKind } from './steps/table.ts';
 

@@ -4,7 +4,7 @@
  */
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { RuleId } from '../protocols.ts';
+import type { RuleId } from '../game/verdict.ts';
 
 export interface SheetLesson {
   /** How often the lesson was played to the end. */

@@ -1,5 +1,5 @@
 /** What a meeting's exit ticket asks. It follows the plan until the first answer, and is fixed from then on. */
-import type { Named } from '../protocols.ts';
+import type { Named } from '../game/protocol-id.ts';
 import { keyedOwn, type KeyedOwn } from './class-question.ts';
 import type { Evidence } from './evidence.ts';
 import { memo } from './memo.ts';

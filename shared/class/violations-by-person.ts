@@ -1,7 +1,7 @@
 /** Lists the players who broke each rule in a game, for a class's counts per round. Bots are left out. */
 import type { SessionRecord } from '../game/record.ts';
-import type { Violation } from '../game/verdict.ts';
-import { outlineOf, type RuleId } from '../protocols.ts';
+import type { Violation, RuleId } from '../game/verdict.ts';
+import { outlineOf } from '../protocols.ts';
 import { actRows } from './acts-spreadsheet.ts';
 
 /** How many games one request may ask for. The judge may have to read each of them again. */

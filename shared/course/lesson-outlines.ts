@@ -1,8 +1,8 @@
 /** The title, length and first role of each lesson in the course, so that a page can list lessons without loading them. */
 import type { Seat } from '../game/seats.ts';
-import type { Named, ProtocolId } from '../protocols.ts';
+import type { Named } from '../game/protocol-id.ts';
 
-const TWO_PHASE_COMMIT = { protocol: 'two-phase-commit' } as const satisfies { protocol: ProtocolId };
+const TWO_PHASE_COMMIT = { protocol: 'two-phase-commit' } as const satisfies { protocol: string };
 
 const OUTLINES = {
   crossing: { title: { en: 'Two officers at the same time', zh: '两个参谋交叉提议' }, minutes: 5, role: 'P1' },

@@ -6,7 +6,7 @@ import { isRain, type GameEvent } from '../game/events.ts';
 import type { Setting } from '../game/header.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { Messenger } from '../game/network.ts';
-import type { Outline } from '../game/protocol.ts';
+import type { Outline } from '../game/outline.ts';
 import { armyOf, isProposer, type Proposer, type Seat } from '../game/seats.ts';
 import type { JudgedEvent } from '../game/verdict.ts';
 import { outlineOf } from '../protocols.ts';

@@ -3,8 +3,8 @@ import type { GameEvent } from '../game/events.ts';
 import type { GameHeader, Setting } from '../game/header.ts';
 import { letterOf } from '../game/message-log.ts';
 import { messengerKey, type Referee } from '../game/state.ts';
-import type { JudgedEvent } from '../game/verdict.ts';
-import { protocolOf, type RuleId } from '../protocols.ts';
+import type { JudgedEvent, RuleId } from '../game/verdict.ts';
+import { protocolOf } from '../protocols.ts';
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
 
 /** Mutated in place by its single owner. A protocol's own code may narrow `referee` and `seen`. */

@@ -1,5 +1,6 @@
 /** The header of a record, and what a player may see of it. A protocol adds its own settings to both. */
 import type { NetworkSettings } from './network.ts';
+import type { Named } from './protocol-id.ts';
 import type { Scene } from './scene/scene.ts';
 import type { Severity } from './verdict.ts';
 
@@ -9,9 +10,7 @@ export const RECORD_FORMAT = 'three-armies.record/1';
 export const PROTOCOL_RECORD_FORMAT = 'three-armies.record/2';
 
 /** The settings that every protocol has. */
-export interface Setting {
-  /** Left out for Paxos. */
-  readonly protocol?: string;
+export interface Setting extends Named {
   readonly armies: number;
 }
 

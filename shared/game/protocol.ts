@@ -6,34 +6,15 @@ import type { Actor, Command, Move } from './commands.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
 import type { GameHeader, Header, PlayerHeader } from './header.ts';
 import type { Letter } from './message-log.ts';
+import type { Outline } from './outline.ts';
 import type { RecordFormat, SessionRecord } from './record.ts';
 import type { PlayerEvent } from './redact.ts';
 import type { Refusal } from './refusal.ts';
 import type { LetterRule, Step, Turn } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 import type { GameState, Referee, SceneState } from './state.ts';
-import type { JudgedEvent, Severity, Stars, Verdict } from './verdict.ts';
+import type { JudgedEvent, Stars, Verdict } from './verdict.ts';
 import type { PlayerView } from './view.ts';
-
-/** The little that rooms, classes and lists need to know of a protocol. It is always loaded, so keep it to data. */
-export interface Outline {
-  readonly id: string;
-  readonly armies: { readonly least: number; readonly most: number };
-  /** Officers first. */
-  readonly seats: (armies: number) => readonly Seat[];
-  /** The officer shares no camp with a general, so every letter crosses the valley. */
-  readonly officerCampsAlone?: true;
-  /** The protocol's own settings in a new room. */
-  readonly defaults?: object;
-  /** Turns a room's settings into the header's secrets, where a plain copy of them won't do. */
-  readonly deal?: (settings: never) => object;
-  /** For a protocol whose free games grow with the company and rotate their seats: how this many people play. */
-  readonly seating?: (people: number) => { readonly armies: number; readonly red: boolean };
-  /** The nights of its campaign, in order. */
-  readonly nights: readonly string[];
-  /** No two protocols share a rule's id. */
-  readonly rules: readonly { readonly id: string; readonly name: string; readonly severity: Severity }[];
-}
 
 /** A protocol's types as the engine sees them. A protocol names narrower ones, and the registry erases them. */
 export interface ErasedTypes {

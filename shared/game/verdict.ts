@@ -10,6 +10,9 @@ import type { Seat } from './seats.ts';
  */
 export type Severity = 'unsafe' | 'belief' | 'slow' | 'odd';
 
+/** The id of a rule in a protocol's outline, such as `G1`. */
+export type RuleId = string;
+
 /** One broken rule, said of a move. */
 export interface Finding<Rule extends string = string> {
   readonly rule: Rule;

@@ -3,7 +3,8 @@ import type { FileText } from '../files/text-file.ts';
 import type { RecordError } from '../game/record-error.ts';
 import { readRecord as readWith, type ReadResult } from '../game/record.ts';
 import type { Verdict } from '../game/verdict.ts';
-import { hasProtocol, isKnown, loadProtocol, protocolIdOf, protocolOf, type Named } from '../protocols.ts';
+import { protocolIdOf, type Named } from '../game/protocol-id.ts';
+import { hasProtocol, isKnown, loadProtocol, protocolOf } from '../protocols.ts';
 
 /** What was judged: a record that has not ended is judged as far as it goes. */
 export interface Extent {

@@ -3,8 +3,8 @@ import type { GameEvent } from '../game/events.ts';
 import type { RecordEvent } from '../game/record.ts';
 import { armyOf } from '../game/seats.ts';
 import { messengerKey } from '../game/state.ts';
-import type { Verdict, Violation } from '../game/verdict.ts';
-import { OUTLINES, partOf, type RuleId } from '../protocols.ts';
+import type { Verdict, Violation, RuleId } from '../game/verdict.ts';
+import { OUTLINES, partOf } from '../protocols.ts';
 import type { Goal, Lesson } from './lesson.ts';
 import type { Clock } from './part.ts';
 

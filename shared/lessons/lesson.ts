@@ -3,7 +3,7 @@ import type { HelpLevel, Setting } from '../game/header.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import type { Scene, Text } from '../game/scene/scene.ts';
 import type { Seat } from '../game/seats.ts';
-import type { RuleId } from '../protocols.ts';
+import type { RuleId } from '../game/verdict.ts';
 
 export type { Text };
 

@@ -1,7 +1,6 @@
 /** The result of a lesson that was played, computed from its record by the judge. */
 import type { SessionRecord } from '../game/record.ts';
-import type { Verdict } from '../game/verdict.ts';
-import type { RuleId } from '../protocols.ts';
+import type { Verdict, RuleId } from '../game/verdict.ts';
 import { hasActed, hasDecided, startOfPlay } from './decisions.ts';
 import { clockOf, goalsReached, ownViolations, type Role } from './goals.ts';
 import type { Lesson } from './lesson.ts';

@@ -1,10 +1,7 @@
-import type { Outline } from '../game/protocol.ts';
-import type { PuzzleList } from '../puzzles/part.ts';
-import type { Syllabus } from '../questions/part.ts';
+import type { Outline } from '../game/outline.ts';
 import { CONCEPTS, MISCONCEPTIONS, OWN_GAME_TOPICS, RULE_CONCEPTS, TOPICS } from './questions/concepts.ts';
 import { MAX_ARMIES, MIN_ARMIES, proposersOf, seatsOf } from '../game/seats.ts';
 import { RULES } from './rules.ts';
-import type { ClassLengths } from '../class/part.ts';
 
 export const outline = {
   id: 'paxos',
@@ -21,12 +18,14 @@ export const outline = {
   nights: ['rivals', 'lost-proposal', 'stragglers', 'raid', 'red-army'],
   rules: RULES,
   classLengths: [20, 50, 90],
-  concepts: CONCEPTS,
-  core: ['promising', 'accepting', 'choosing'],
-  topics: TOPICS,
-  ownGameTopics: OWN_GAME_TOPICS,
-  misconceptions: MISCONCEPTIONS,
-  ruleConcepts: RULE_CONCEPTS,
+  syllabus: {
+    concepts: CONCEPTS,
+    core: ['promising', 'accepting', 'choosing'],
+    topics: TOPICS,
+    ownGameTopics: OWN_GAME_TOPICS,
+    misconceptions: MISCONCEPTIONS,
+    ruleConcepts: RULE_CONCEPTS,
+  },
   puzzles: [
     'accept-everything',
     'first-order-wins',
@@ -54,4 +53,4 @@ export const outline = {
     'memory-only',
     'count-copies',
   ],
-} as const satisfies Outline & ClassLengths & Syllabus & PuzzleList;
+} as const satisfies Outline;

@@ -1,17 +1,6 @@
 /** What a protocol supplies for break-it puzzles: a turn-based game whose positions are small and immutable. */
 import type { SessionRecord } from '../game/record.ts';
 
-/** The part of an outline that lists a protocol's puzzles. No two protocols share a puzzle's id. */
-export interface PuzzleList {
-  /** In the order of the course. */
-  readonly puzzles: readonly string[];
-  /**
-   * Those that a class can set. Don't change a released list: a stored class takes its warm-ups from it in turn, and an
-   * older page can't show a puzzle that it doesn't know.
-   */
-  readonly classPuzzles: readonly string[];
-}
-
 /** A protocol names narrower types, and the registry erases them. All three are plain data. */
 export interface Types {
   /** The plan that the bots follow, and what the red army may do and has to achieve. */

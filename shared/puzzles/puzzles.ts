@@ -1,11 +1,12 @@
 /** The puzzles of all protocols. Load a protocol's `puzzles` part before you check or solve one. */
-import { OUTLINES, partOf, protocolIdOf, type Named, type ProtocolId } from '../protocols.ts';
-import { startIn, type PuzzleList } from './part.ts';
+import { protocolIdOf, type Named } from '../game/protocol-id.ts';
+import { OUTLINES, partOf } from '../protocols.ts';
+import { startIn } from './part.ts';
 import { search } from './search.ts';
 
-export type PuzzleId = (typeof OUTLINES)[number]['puzzles'][number];
+export type PuzzleId = string;
 
-const LISTS: readonly (PuzzleList & { readonly id: ProtocolId })[] = OUTLINES;
+const LISTS: readonly { readonly id: string; readonly puzzles: readonly string[] }[] = OUTLINES;
 
 export const ALL_PUZZLES: readonly PuzzleId[] = OUTLINES.flatMap(({ puzzles }) => puzzles);
 export const CLASS_PUZZLES: readonly PuzzleId[] = OUTLINES.flatMap(({ classPuzzles }) => classPuzzles);
@@ -14,7 +15,7 @@ export function isPuzzleId(id: string | undefined): id is PuzzleId {
   return ALL_PUZZLES.some((one) => one === id);
 }
 
-export function protocolOfPuzzle(id: PuzzleId): { readonly protocol: ProtocolId } {
+export function protocolOfPuzzle(id: PuzzleId): { readonly protocol: string } {
   const owner = LISTS.find(({ puzzles }) => puzzles.includes(id));
   if (owner === undefined) throw new RangeError(`unknown puzzle: ${id}`);
   return { protocol: owner.id };

@@ -1,22 +1,25 @@
 /** The concepts that the course teaches in all protocols, and the misconceptions about them. */
-import { OUTLINES, protocolIdOf, type Named, type ProtocolId, type RuleId } from '../protocols.ts';
-import type { Syllabus } from './part.ts';
+import { protocolIdOf, type Named } from '../game/protocol-id.ts';
+import type { RuleId } from '../game/verdict.ts';
+import { OUTLINES } from '../protocols.ts';
+import type { Syllabus } from '../game/outline.ts';
 
-type AnyOutline = (typeof OUTLINES)[number];
-type KeyOfAny<T> = T extends unknown ? keyof T : never;
+export type Concept = string;
+/** A concept, or a narrower subject of a scene's question. */
+export type Topic = string;
+export type Misconception = string;
 
-export type Concept = AnyOutline['concepts'][number];
-export type Topic = AnyOutline['topics'][number];
-export type Misconception = KeyOfAny<AnyOutline['misconceptions']>;
-
-const SYLLABUSES: readonly (Syllabus & { readonly id: ProtocolId })[] = OUTLINES;
+const SYLLABUSES: readonly (Syllabus & { readonly id: string })[] = OUTLINES.map(({ id, syllabus }) => ({
+  id,
+  ...syllabus,
+}));
 
 /** Of every protocol. A set of questions should keep to one: see `conceptsOf`. */
-export const ALL_CONCEPTS: readonly Concept[] = OUTLINES.flatMap(({ concepts }) => concepts);
-export const ALL_TOPICS: readonly Topic[] = OUTLINES.flatMap(({ topics }) => topics);
+export const ALL_CONCEPTS: readonly Concept[] = SYLLABUSES.flatMap(({ concepts }) => concepts);
+export const ALL_TOPICS: readonly Topic[] = SYLLABUSES.flatMap(({ topics }) => topics);
 
 export function conceptsOf(named: Named): readonly Concept[] {
-  return OUTLINES.find(({ id }) => id === protocolIdOf(named))?.concepts ?? [];
+  return SYLLABUSES.find(({ id }) => id === protocolIdOf(named))?.concepts ?? [];
 }
 
 export function isCore(concept: Concept): boolean {
@@ -24,7 +27,7 @@ export function isCore(concept: Concept): boolean {
 }
 
 /** The protocol that a concept or another topic belongs to. */
-export function protocolOfTopic(topic: Topic): { readonly protocol: ProtocolId } {
+export function protocolOfTopic(topic: Topic): { readonly protocol: string } {
   const owner = SYLLABUSES.find(({ topics }) => topics.includes(topic));
   if (owner === undefined) throw new RangeError(`unknown topic: ${topic}`);
   return { protocol: owner.id };
@@ -40,5 +43,6 @@ const merged = (table: 'ruleConcepts' | 'misconceptions'): object =>
 const RULE_CONCEPTS = merged('ruleConcepts') as Readonly<Record<RuleId, Concept>>;
 const MISCONCEPTION_CONCEPTS = merged('misconceptions') as Readonly<Record<Misconception, Concept>>;
 
-export const conceptOfRule = (rule: RuleId): Concept => RULE_CONCEPTS[rule];
-export const conceptOfMisconception = (misconception: Misconception): Concept => MISCONCEPTION_CONCEPTS[misconception];
+export const conceptOfRule = (rule: RuleId): Concept => RULE_CONCEPTS[rule] ?? rule;
+export const conceptOfMisconception = (misconception: Misconception): Concept =>
+  MISCONCEPTION_CONCEPTS[misconception] ?? misconception;

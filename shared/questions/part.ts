@@ -2,22 +2,6 @@
 import type { Seat } from '../game/seats.ts';
 import type { PlayerView } from '../game/view.ts';
 
-/** The part of an outline that says what a protocol's chapter teaches. No two protocols share an id in it. */
-export interface Syllabus {
-  /** In the order in which they are taught. */
-  readonly concepts: readonly string[];
-  /** The concepts that graded questions give most weight to. */
-  readonly core: readonly string[];
-  /** What a scene can ask about: every concept, and perhaps narrower topics. */
-  readonly topics: readonly string[];
-  /** The topics whose questions are about the player's own position in a running game. */
-  readonly ownGameTopics: readonly string[];
-  /** The concept of each misconception. Every wrong option stands for one. */
-  readonly misconceptions: Readonly<Record<string, string>>;
-  /** The concept behind each rule. */
-  readonly ruleConcepts: Readonly<Record<string, string>>;
-}
-
 /** The part of a question that a student may see before answering. A protocol adds its own fields at every level. */
 export interface Posed<Concept extends string> {
   readonly concept: Concept;

@@ -1,6 +1,7 @@
 /** Who plays where in a campaign among friends. The game grows with the company, seats rotate, and bots fill the rest. */
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
-import { outlineOf, type Named } from '../protocols.ts';
+import type { Named } from '../game/protocol-id.ts';
+import { outlineOf } from '../protocols.ts';
 import { campaignSettings, FEWEST_WITH_RED, nightOf, redIn } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { placeAfter } from './seating.ts';

@@ -1,6 +1,7 @@
 /** A campaign: a protocol's nights in order, with a running score. After the finale, the room starts another. */
 import type { Stars } from '../game/verdict.ts';
-import { outlineOf, type Named } from '../protocols.ts';
+import type { Named } from '../game/protocol-id.ts';
+import { outlineOf } from '../protocols.ts';
 import type { Member } from './events.ts';
 import { defaultSettings, type RoomSettings } from './settings.ts';
 import type { RoomState, Sight } from './state.ts';

@@ -6,7 +6,7 @@ import type { GameEvent } from '../game/events.ts';
 import type { Header, NightRules } from '../game/header.ts';
 import type { ErasedTypes } from '../game/protocol.ts';
 import type { Seat } from '../game/seats.ts';
-import type { RuleId } from '../protocols.ts';
+import type { RuleId } from '../game/verdict.ts';
 import type { RoomSettings } from './settings.ts';
 
 type Types = Readonly<Record<'move' | 'event' | 'view' | 'state', unknown>>;

@@ -1,5 +1,6 @@
 /** Free play in a protocol whose outline has a `seating`: the game grows with the company, and seats rotate. */
-import { outlineOf, type Named } from '../protocols.ts';
+import type { Named } from '../game/protocol-id.ts';
+import { outlineOf } from '../protocols.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { heldBy, type RoomState, type Sight } from './state.ts';
 

@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import { HELP_LEVELS } from '../game/header.ts';
 import { milliseconds, number, span } from '../game/schemas.ts';
-import { isKnown, OUTLINES, partOf, type Named } from '../protocols.ts';
+import type { Named } from '../game/protocol-id.ts';
+import { isKnown, OUTLINES, partOf } from '../protocols.ts';
 import type { RoomSettings } from './settings.ts';
 
 export const COMMON_SETTINGS = {

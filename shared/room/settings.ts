@@ -8,7 +8,8 @@ import {
 } from '../game/header.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import type { Scene } from '../game/scene/scene.ts';
-import { outlineOf, protocolField, type Named } from '../protocols.ts';
+import { protocolField, type Named } from '../game/protocol-id.ts';
+import { outlineOf } from '../protocols.ts';
 
 /** The room's lesson: content for the players, which the room itself does not read. */
 export interface LessonNote {

@@ -1,11 +1,8 @@
 /** The seats and the table of rules (docs/two-phase-commit.md). The rules' conditions are in rules.ts. */
-import type { Outline } from '../game/protocol.ts';
+import type { Outline } from '../game/outline.ts';
 import { acceptorsOf, type Seat } from '../game/seats.ts';
 import type * as Engine from '../game/verdict.ts';
-import type { PuzzleList } from '../puzzles/part.ts';
-import type { Syllabus } from '../questions/part.ts';
 import { CONCEPTS, MISCONCEPTIONS, RULE_CONCEPTS } from './concepts.ts';
-import type { ClassLengths } from '../class/part.ts';
 
 /** The coordinator. */
 export const OFFICER = 'P1';
@@ -41,12 +38,14 @@ export const outline = {
   nights: ['calm', 'raid', 'lost-decision', 'storm'],
   rules: RULES,
   classLengths: [20],
-  concepts: CONCEPTS,
-  core: ['unanimity', 'doubt'],
-  topics: CONCEPTS,
-  ownGameTopics: [],
-  misconceptions: MISCONCEPTIONS,
-  ruleConcepts: RULE_CONCEPTS satisfies Record<RuleId, string>,
+  syllabus: {
+    concepts: CONCEPTS,
+    core: ['unanimity', 'doubt'],
+    topics: CONCEPTS,
+    ownGameTopics: [],
+    misconceptions: MISCONCEPTIONS,
+    ruleConcepts: RULE_CONCEPTS satisfies Record<RuleId, string>,
+  },
   puzzles: ['majority-commit', 'leave-after-yes'],
   classPuzzles: ['majority-commit', 'leave-after-yes'],
-} as const satisfies Outline & ClassLengths & Syllabus & PuzzleList;
+} as const satisfies Outline;

@@ -2,7 +2,7 @@
 import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../class/part.ts';
 import { isRain } from '../game/events.ts';
 import { acceptorsOf, isAcceptor, quorumOf } from '../game/seats.ts';
-import type { RuleId as AnyRuleId } from '../protocols.ts';
+import type { RuleId as AnyRuleId } from '../game/verdict.ts';
 import { indexRecord } from '../replay/session-index.ts';
 import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';

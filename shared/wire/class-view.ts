@@ -13,7 +13,7 @@ import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
 import type { Activity, Agenda } from '../class/plan.ts';
 import type { OldDeskView, OldStudentView } from '../compat/views.ts';
-import type { RuleId } from '../protocols.ts';
+import type { RuleId } from '../game/verdict.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { ClassSettings, RehearsalStatus, SeatPlace, Student } from '../class/events.ts';
 

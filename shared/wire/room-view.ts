@@ -2,8 +2,7 @@
 import type { Parent, PlayerHeader } from '../game/header.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Stars } from '../game/verdict.ts';
-import type { RuleId } from '../protocols.ts';
+import type { Stars, RuleId } from '../game/verdict.ts';
 import type { Reaction } from '../room/campaign.ts';
 import type { Member } from '../room/events.ts';
 import type { PartView } from '../room/hosting.ts';

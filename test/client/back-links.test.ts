@@ -1,5 +1,5 @@
 /** The home page leads back to the rooms and classes that this browser was in lately. */
-import { cleanup, render, screen, waitFor } from '@testing-library/svelte';
+import { cleanup, render, screen, waitFor } from './support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import BackLinks from '../../client/home/BackLinks.svelte';

@@ -1,5 +1,5 @@
 /** The board's marks for friends who aren't playing their seats. */
-import { cleanup, render } from '@testing-library/svelte';
+import { cleanup, render } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import { friendsView } from './support/friends.ts';
 import LiveSeats from './support/LiveSeats.svelte';

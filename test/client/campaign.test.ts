@@ -1,5 +1,5 @@
 /** The panel between nights, the finale and its honours. */
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { conductIn, type Conduct } from '../../client/room/campaign/conduct.ts';
 import { honoursOf } from '../../client/room/campaign/honours.ts';

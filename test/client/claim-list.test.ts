@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import ClaimList from '../../client/dashboard/students/ClaimList.svelte';
 import { deskView, fakeModel, student } from './support/dashboard.ts';

@@ -1,5 +1,5 @@
 /** The desk, the wall and the phones of a class say the same, and nothing that is not so. */
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import WallEnd from '../../client/steps/end/WallEnd.svelte';
 import { deskView, ROOM } from './support/dashboard.ts';

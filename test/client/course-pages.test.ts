@@ -1,5 +1,5 @@
 /** The core path's pages on who knows the outcome and on the replicated log. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import {

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import ClassLessons from '../../client/dashboard/lessons/ClassLessons.svelte';

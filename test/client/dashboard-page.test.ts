@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor } from './support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseHost, chosenHost, hostsFor, joinLink } from '../../client/net/invite-address.ts';
 import ArrivalCard from '../../client/steps/arrive/ArrivalCard.svelte';

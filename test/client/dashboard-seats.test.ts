@@ -1,5 +1,5 @@
 /** The Students tab: one list that is also the seating plan, and one dialog for each student. */
-import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import { movesFor, presenceWords } from '../../client/dashboard/seats/seat-options.ts';
 import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';

@@ -1,5 +1,5 @@
 /** A seat during a night of a campaign: turns, back-off, the briefing, hunches, chimes and the clock. */
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { m } from '../../client/i18n/generated/messages.js';
 import ResumedNotice from '../../client/room/ResumedNotice.svelte';

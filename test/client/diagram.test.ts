@@ -1,4 +1,4 @@
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen } from './support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import Diagram from '../../client/diagram/Diagram.svelte';

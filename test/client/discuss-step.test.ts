@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { discuss } from '../../client/steps/discuss.svelte';
 import VoteNotes from '../../client/steps/discuss/VoteNotes.svelte';

@@ -1,5 +1,5 @@
 /** The way into a class by its code: the name, the wait where many come at once, and the way back to a place that was lost. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../shared/wire/refusal.ts';

@@ -1,4 +1,4 @@
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import EvidenceList from '../../client/class/EvidenceList.svelte';
 import OwnMarks from '../../client/class/OwnMarks.svelte';

@@ -1,6 +1,6 @@
 /** The course's exam: what it may ask, and its page. */
 import { createHash } from 'node:crypto';
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { recall, remember } from '../../client/browser/storage.ts';

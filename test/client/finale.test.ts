@@ -1,5 +1,5 @@
 /** The page on why an officer adopts the highest report. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
   CHOSEN,

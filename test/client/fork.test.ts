@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { keepRecord } from '../../client/library/store-session.ts';

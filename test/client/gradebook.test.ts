@@ -1,8 +1,8 @@
-import { fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import MarksTab from '../../client/dashboard/term/MarksTab.svelte';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { conceptWords } from '../../client/questions/words.ts';
+import { conceptWords } from '../../client/words/by-id.ts';
 import { questionSet } from '../../shared/class/assignments.ts';
 import { keyedOwn } from '../../shared/class/class-question.ts';
 import type { Evidence } from '../../shared/class/evidence.ts';

@@ -1,5 +1,5 @@
 /** Every rule, at every level of help, in either language: what the referee says before a move is sent. */
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import { hintWords } from '../../client/words/hints.ts';
 import { m } from '../../client/i18n/generated/messages.js';

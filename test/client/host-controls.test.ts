@@ -1,5 +1,5 @@
 /** What a host presses while a game is on. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { RoomModel } from '../../client/play/room-model.svelte.ts';
 import HostControls from '../../client/room/HostControls.svelte';

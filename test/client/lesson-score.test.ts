@@ -1,5 +1,5 @@
 /** What the red army reads of its score. */
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import LessonScore from '../../client/paxos/lessons/LessonScore.svelte';

@@ -1,5 +1,5 @@
 /** What comes of a lesson: its goals, its end, and what is kept of it. */
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';

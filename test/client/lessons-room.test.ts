@@ -1,5 +1,5 @@
 /** A lesson in its room: what stands above the table, what is asked meanwhile, and what comes of it. */
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';

@@ -1,4 +1,4 @@
-import { render, screen, waitFor, within } from '@testing-library/svelte';
+import { render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';

@@ -1,5 +1,5 @@
 /** From the home page into a campaign's lobby, and to a seat. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import * as navigation from '../../client/browser/navigation.ts';

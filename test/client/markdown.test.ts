@@ -1,5 +1,5 @@
 /** An instructor's Markdown is shown as elements, and everything outside the subset as the text that was typed. */
-import { cleanup, render } from '@testing-library/svelte';
+import { cleanup, render } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import Markdown from '../../client/parts/Markdown.svelte';
 import { firstLine } from '../../client/words/first-line.ts';

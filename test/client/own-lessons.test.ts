@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { checkLesson, parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import * as v from 'valibot';
 import { afterEach, expect, test } from 'vitest';
 import EvidenceList from '../../client/class/EvidenceList.svelte';

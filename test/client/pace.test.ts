@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import PlanRail from '../../client/dashboard/plan/PlanRail.svelte';
 import { startOf } from '../../client/net/debrief-follow.svelte.ts';

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';
 import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';

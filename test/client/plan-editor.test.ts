@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import PlanEditor from '../../client/puzzles/PlanEditor.svelte';
 import { tap } from './support/desk.ts';

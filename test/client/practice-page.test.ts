@@ -1,5 +1,5 @@
 /** The Practice page, and the card that asks a question. */
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { startRouter } from '../../client/browser/navigation.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';

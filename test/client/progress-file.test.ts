@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import ProgressFile from '../../client/lessons/ProgressFile.svelte';
 import { progress } from '../../client/lessons/progress.svelte.ts';

@@ -1,5 +1,5 @@
 /** How a puzzle's game ends: the charge, the stars, the hint in a lost position, and the pace of a film. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { createRawSnippet, flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import kit from '../../client/paxos/puzzles/kit.ts';
@@ -36,7 +36,7 @@ function wait(ms: number): void {
 
 function attack(attempt: Attempt): void {
   const won = { heading: 'Won', words: 'Why', stars: attempt.stars(6) };
-  render(AttackScreen, { props: { attempt, intro: 'Intro', won, onward: nothing } });
+  render(AttackScreen, { attempt, intro: 'Intro', won, onward: nothing });
 }
 
 // The search answers at once, without a worker.
@@ -154,16 +154,14 @@ describe('a lost position', () => {
 describe('a film', () => {
   const film = (attempt: Attempt, more = {}) =>
     render(FilmScreen, {
-      props: {
-        kit,
-        heading: 'Film',
-        setup: attempt.challenge,
-        positions: attempt.positions,
-        intro: 'The red army has found an attack in 14 moves.',
-        verdict: nothing,
-        onward: nothing,
-        ...more,
-      },
+      kit,
+      heading: 'Film',
+      setup: attempt.challenge,
+      positions: attempt.positions,
+      intro: 'The red army has found an attack in 14 moves.',
+      verdict: nothing,
+      onward: nothing,
+      ...more,
     });
   const caption = () => document.querySelector('.say')?.textContent.trim() ?? '';
 

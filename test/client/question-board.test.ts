@@ -1,5 +1,5 @@
 /** Every question's position is drawn on the board, and its options are stamps. */
-import { cleanup, render } from '@testing-library/svelte';
+import { cleanup, render } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import QuestionCard from '../../client/questions/QuestionCard.svelte';
 import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
@@ -85,6 +85,6 @@ test('a raid has its place in the story, and the letters before it are burnt', (
 test.each([true, false])('the players are named only in a position from their own game: %s', (own) => {
   const [question] = FORMS.get('Paxos promises-needed');
   const props = { question, own, answer: null, onanswer: () => undefined };
-  render(InCast, { props: { names: new Map([['A1', 'Ann']]), Component: QuestionCard, props } });
+  render(InCast, { names: new Map([['A1', 'Ann']]), Component: QuestionCard, props });
   expect(document.body.textContent.includes('Ann')).toBe(own);
 });

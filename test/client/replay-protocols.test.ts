@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { filterSessions, NO_FILTER, protocolsIn } from '../../client/library/filter.ts';
 import { library } from '../../client/library/library.ts';

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { tasksOf } from '../../client/paxos/replay/retry/tasks.ts';

@@ -1,5 +1,5 @@
 /** A campaign's nights are saved whole, and Past games lists them by campaign. */
-import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { judge, readRecord } from '../../shared/judge/judge.ts';
 import type { NightView, RoomView } from '../../shared/wire/room-view.ts';

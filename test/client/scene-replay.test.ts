@@ -1,5 +1,5 @@
 /** Replays and verdicts of scenes: rain and raids are shown as what they are, and are nobody's moves. */
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import paxos from '../../client/paxos/diagram.ts';
 import { loadPageParts } from './support/page-parts.ts';

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { classCredentials } from '../../client/net/student-credentials.ts';
 import { rememberOwnClass } from '../../client/net/instructor-credentials.ts';

@@ -1,5 +1,5 @@
 /** The steps in which the rooms play: Missions and Everyone plays. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import MissionsNow from '../../client/steps/missions/MissionsNow.svelte';
 import PlayEditor from '../../client/steps/play/PlayEditor.svelte';

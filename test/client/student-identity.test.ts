@@ -1,5 +1,5 @@
 /** Who a browser is at a homework's address: by personal link, by its class credential, or by name. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { recallAttempt, recallPlace, rememberAttempt, rememberPlace } from '../../client/net/credentials.ts';

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import * as files from '../../client/browser/save-file.ts';
 import PersonalLinks from '../../client/dashboard/students/PersonalLinks.svelte';

@@ -1,5 +1,5 @@
 /** The textbook's terms, beside the story's or alone, and the line of pseudocode at the table and in the replay. */
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { pseudocode } from '../../client/browser/pseudocode.svelte.ts';

@@ -1,5 +1,5 @@
 /** Input as people really type it: input methods, full-width characters, pasted links and other keyboard layouts. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';

@@ -1,5 +1,5 @@
 /** Full or blocked storage: the warning, the downloads that it offers, and reloading after a server upgrade. */
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { forget, recall, remember, tabMemory } from '../../client/browser/storage.ts';
 import { Unsaved, unsaved } from '../../client/browser/unsaved.svelte.ts';

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
 import WallReplay from '../../client/dashboard/wall/WallReplay.svelte';

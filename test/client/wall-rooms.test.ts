@@ -1,5 +1,5 @@
 /** What the projector shows while the rooms play. */
-import { cleanup, render, screen, within } from '@testing-library/svelte';
+import { cleanup, render, screen, within } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import WallGame from '../../client/steps/WallGame.svelte';
 import { deskRoom, fakeClass, type DeskRoom } from './support/board.ts';

@@ -22,7 +22,7 @@ const CHECKS = {
   'two-phase-commit': { rightOptions: commit.rightOptions, inGames: [], digest: 'd1db9372192883a3' },
 };
 
-describe.each(OUTLINES)('$id', ({ id: protocol, rules, misconceptions, topics, ownGameTopics }) => {
+describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconceptions, topics, ownGameTopics } }) => {
   const { rightOptions, inGames, digest } = CHECKS[protocol];
   const concepts = conceptsOf({ protocol });
   const generated = concepts.flatMap((concept) =>
@@ -72,7 +72,7 @@ describe.each(OUTLINES)('$id', ({ id: protocol, rules, misconceptions, topics, o
 });
 
 test('no two protocols share a topic, a misconception or a puzzle', () => {
-  const misconceptions = OUTLINES.flatMap((outline) => Object.keys(outline.misconceptions));
+  const misconceptions = OUTLINES.flatMap((outline) => Object.keys(outline.syllabus.misconceptions));
   for (const ids of [ALL_TOPICS, misconceptions, OUTLINES.flatMap(({ puzzles }) => puzzles)]) {
     expect(new Set(ids).size).toBe(ids.length);
   }

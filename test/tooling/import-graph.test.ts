@@ -12,7 +12,7 @@ type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 function sourcesIn(tree: string): Sources {
   const files = readdirSync(path.join(ROOT, tree), { recursive: true, encoding: 'utf8' })
     // The registry and its entries load protocols on demand for the folders that those protocols build on.
-    .filter((file) => /\.(ts|svelte)$/.test(file) && !/^(protocols|[\w-]+[/\\]parts)\.ts$/.test(file))
+    .filter((file) => /\.(ts|svelte)$/.test(file) && !/^(protocols?|registry|[\w-]+[/\\]parts)\.ts$/.test(file))
     .map((file) => path.join(tree, file));
   return new Map(files.map((file) => [file, readFileSync(path.join(ROOT, file), 'utf8')]));
 }

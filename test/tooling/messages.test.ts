@@ -273,7 +273,7 @@ const FAMILIES: readonly string[] = [
     ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`),
   ),
   ...[...SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
-  ...OUTLINES.flatMap(({ concepts }) => concepts).map((concept) => `concept_${concept}`),
+  ...OUTLINES.flatMap(({ syllabus }) => syllabus.concepts).map((concept) => `concept_${concept}`),
   ...OUTLINES.flatMap(({ puzzles }) => puzzles).map((id) => `puzzle_${underscored(id)}_title`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
   ...Object.keys(REFUSALS).map((code) => `refusal_${underscored(code)}`),

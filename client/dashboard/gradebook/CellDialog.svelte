@@ -21,7 +21,7 @@
   import { withRetry } from '../../net/retry-when-busy.ts';
   import Dialog from '../../parts/Dialog.svelte';
   import TextField from '../../parts/TextField.svelte';
-  import { conceptWords } from '../../questions/words.ts';
+  import { conceptWords } from '../../words/by-id.ts';
   import { deadlineWords, dateWords } from '../../words/dates.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';

@@ -5,7 +5,7 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import OwnResults from '../../class/OwnResults.svelte';
-  import { conceptWords } from '../../questions/words.ts';
+  import { conceptWords } from '../../words/by-id.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { marksFor, scopeOf } from './column-details.ts';

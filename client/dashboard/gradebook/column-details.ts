@@ -85,7 +85,9 @@ export async function fetchDetails(
 /** All the concepts of each protocol that anybody was asked about. */
 function conceptsIn({ marks }: MarksView): readonly Concept[] {
   const isAsked = (concept: Concept): boolean => Object.values(marks).some(({ byConcept }) => concept in byConcept);
-  const asked = OUTLINES.flatMap(({ concepts }): readonly Concept[] => (concepts.some(isAsked) ? concepts : []));
+  const asked = OUTLINES.flatMap(({ syllabus: { concepts } }): readonly Concept[] =>
+    concepts.some(isAsked) ? concepts : [],
+  );
   return asked.length > 0 ? asked : conceptsOf({});
 }
 

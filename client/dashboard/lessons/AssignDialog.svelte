@@ -13,10 +13,9 @@
   import Choice from '../../parts/Choice.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import TextField from '../../parts/TextField.svelte';
-  import { conceptWords } from '../../questions/words.ts';
+  import { conceptWords, puzzleTitle } from '../../words/by-id.ts';
   import { taskWords } from '../../words/homework.ts';
   import { recordLabel } from '../../words/identities.ts';
-  import { puzzleTitle } from '../../words/puzzles.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { byName } from '../by-name.ts';
   import DeadlineField from '../DeadlineField.svelte';

@@ -1,5 +1,6 @@
 <script lang="ts" generics="Item extends string">
-  import { OUTLINES, type Named } from '../../../shared/protocols.ts';
+  import type { Named } from '../../../shared/game/protocol-id.ts';
+  import { OUTLINES } from '../../../shared/protocols.ts';
   import { castOf } from '../../protocols.ts';
 
   /** Checkboxes for the concepts of a generated set, or for the puzzles to assign, grouped by protocol. */

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { jsonIn, type OwnLesson } from '../../lessons/own-lessons.svelte.ts';
 import { localized } from '../../words/lesson-texts.ts';
-import { protocolIdOf, type Named } from '../../../shared/protocols.ts';
+import { protocolIdOf, type Named } from '../../../shared/game/protocol-id.ts';
 
 export type Source = 'ladder' | 'class' | 'browser';
 

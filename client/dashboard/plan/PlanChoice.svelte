@@ -1,7 +1,8 @@
 <script lang="ts">
   import { digestOf } from '../../../shared/class/plan-edits.ts';
   import { PLANS, preparedLengths, type Step } from '../../../shared/class/plan.ts';
-  import { OUTLINES, protocolIdOf } from '../../../shared/protocols.ts';
+  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
+  import { OUTLINES } from '../../../shared/protocols.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

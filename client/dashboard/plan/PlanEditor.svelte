@@ -2,7 +2,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { keyOf } from '../../../shared/class/plan-edits.ts';
   import { minutesOf, PLAN_LIMITS, type StepKind } from '../../../shared/class/plan.ts';
-  import { protocolIdOf } from '../../../shared/protocols.ts';
+  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
   import { defaultSettings } from '../../../shared/room/settings.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { playedIn, readPlan, writePlan, type PlanFile } from '../../../shared/class/plan-file.ts';
   import { sizeFault } from '../../../shared/files/text-file.ts';
-  import { protocolIdOf } from '../../../shared/protocols.ts';
+  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { saveText } from '../../browser/save-file.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -2,7 +2,8 @@
 import { digestOf, isSame, keyOf, mergeSteps, withCurrent, withIds } from '../../../shared/class/plan-edits.ts';
 import { faultInPlan, playedIn, type PlanFault, type PlanFile } from '../../../shared/class/plan-file.ts';
 import type { Agenda } from '../../../shared/class/plan.ts';
-import { loadPart, OUTLINES, protocolIdOf } from '../../../shared/protocols.ts';
+import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
+import { loadPart, OUTLINES } from '../../../shared/protocols.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { StoredDraft } from '../../browser/stored-draft.svelte.ts';

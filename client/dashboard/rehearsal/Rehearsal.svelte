@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIdOf } from '../../../shared/protocols.ts';
+  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { Habit } from '../../../shared/simulation/habits.ts';
   import { loadForSimulation, SimulatedStudent } from '../../../shared/simulation/student.ts';

@@ -1,5 +1,5 @@
 /** Texts for a room's card. */
-import type { Named } from '../../../shared/protocols.ts';
+import type { Named } from '../../../shared/game/protocol-id.ts';
 import { classPart } from '../../class/load-parts.ts';
 import type { Task } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';

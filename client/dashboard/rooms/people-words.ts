@@ -3,6 +3,7 @@ import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import type { Doing, Person, Trouble } from './people.ts';
 import { undoneWords } from './card-words.ts';
+import { ruleWords } from '../../words/by-id.ts';
 
 const DOES: Readonly<Record<Doing, () => string>> = {
   reads: m.people_does_reads,
@@ -23,7 +24,7 @@ export function troubleWords(trouble: Trouble): string {
     case 'outbids':
       return m.people_stuck_outbids({ who: seatLabel(trouble.over) });
     case 'errs':
-      return m.people_stuck_errs({ rule: m[`rule_${trouble.rule}_name` as const]() });
+      return m.people_stuck_errs({ rule: ruleWords(trouble.rule) });
   }
 }
 

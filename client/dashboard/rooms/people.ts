@@ -1,5 +1,6 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
-import { protocolField, type Named, type RuleId } from '../../../shared/protocols.ts';
+import { protocolField, type Named } from '../../../shared/game/protocol-id.ts';
+import type { RuleId } from '../../../shared/game/verdict.ts';
 import { STILL_MS } from '../../class/protocol-parts.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StuckOn } from '../../../shared/wire/class-view.ts';

@@ -11,7 +11,7 @@ import { playerAt } from '../seats/seat-options.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
 import { summaryOf, follow, newTrace, type RoomSummary, type SummaryFold } from './room-summary.ts';
-import { protocolIdOf } from '../../../shared/protocols.ts';
+import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
 
 const LOOK_MS = 500;
 const DRAW_MS = 1000;

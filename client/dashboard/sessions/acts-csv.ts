@@ -4,7 +4,8 @@ import type { Players } from '../../../shared/wire/wire.ts';
 import { csvText } from '../csv-text.ts';
 import { identifierCells, identifierColumns, type Students } from '../gradebook/students.ts';
 import { letterSentBy, type GameEvent } from '../../../shared/game/events.ts';
-import { OUTLINES, partOf, protocolIdOf, type Named } from '../../../shared/protocols.ts';
+import { protocolIdOf, type Named } from '../../../shared/game/protocol-id.ts';
+import { OUTLINES, partOf } from '../../../shared/protocols.ts';
 
 /** The data that all acts of a game share: where it was played, and by whom. */
 export interface Setting extends Named {

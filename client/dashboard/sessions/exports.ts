@@ -1,9 +1,9 @@
 /** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
-import type { Verdict, Violation } from '../../../shared/game/verdict.ts';
+import type { Verdict, Violation, RuleId } from '../../../shared/game/verdict.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
-import { protocolField, type RuleId } from '../../../shared/protocols.ts';
+import { protocolField } from '../../../shared/game/protocol-id.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { safeName } from '../../browser/save-file.ts';

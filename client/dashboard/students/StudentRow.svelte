@@ -7,6 +7,7 @@
   import { doingWords } from '../rooms/people-words.ts';
   import { presenceWords, roleWords } from '../seats/seat-options.ts';
   import type { Row } from './student-list.ts';
+  import { ruleWords } from '../../words/by-id.ts';
 
   /** `since`: seconds since this view of the class arrived. */
   let { view, row, since, onopen }: { view: DeskView; row: Row; since: number; onopen: () => void } = $props();
@@ -20,7 +21,7 @@
       present && presenceWords(present, since),
       present && doingWords(present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
-      ...[...new Set(present?.broken)].map((rule) => m.people_broken({ rule: m[`rule_${rule}_name` as const]() })),
+      ...[...new Set(present?.broken)].map((rule) => m.people_broken({ rule: ruleWords(rule) })),
       stored?.unlisted !== undefined && m.desk_unlisted(),
       stored?.asksDeletion && m.students_requests(),
     ].filter(Boolean),

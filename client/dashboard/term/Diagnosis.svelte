@@ -4,7 +4,8 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Later from '../../parts/Later.svelte';
-  import { conceptWords, misconceptionWords } from '../../questions/words.ts';
+  import { conceptWords } from '../../words/by-id.ts';
+  import { misconceptionWords } from '../../questions/words.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { Fetched } from '../../net/fetched.svelte.ts';
 

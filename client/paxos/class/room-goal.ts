@@ -1,6 +1,6 @@
 /** Decides whether a room has reached its lesson's goals. Goals for a single player are ignored. */
 import type { Goal } from '../../../shared/lessons/lesson.ts';
-import type { RuleId } from '../../../shared/protocols.ts';
+import type { RuleId } from '../../../shared/game/verdict.ts';
 import type { GoalState } from '../../class/protocol-parts.ts';
 
 export interface RoomFacts {

@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
-  import { conceptWords } from '../../questions/words.ts';
+  import { conceptWords } from '../../words/by-id.ts';
   import { itemTitle } from '../../words/course.ts';
   import { questionWords } from '../questions/words.ts';
   import { itemTeaching } from './exam-questions.ts';

@@ -5,6 +5,7 @@
   import EventLink from '../../parts/EventLink.svelte';
   import RuleMark from '../../parts/RuleMark.svelte';
   import { castHere } from '../../parts/cast.ts';
+  import { ruleWords } from '../../words/by-id.ts';
 
   /** `under` is the level of the parent heading. */
   let { blame, under }: { blame: readonly Violation[]; under: number } = $props();
@@ -24,7 +25,7 @@
             words={m.at_event({ seq })}
           />
         </p>
-        <b>{m.rule_broken({ name: m[`rule_${rule}_name` as const]() })}</b>
+        <b>{m.rule_broken({ name: ruleWords(rule) })}</b>
       </li>
     {/each}
   </ul>

@@ -19,6 +19,7 @@
   import { lessonHeadline } from '../lessons/headline.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
   import { indexOf } from '../replayed-session.ts';
+  import { ruleWords } from '../../words/by-id.ts';
 
   /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
   let { model, view, lesson, verdict, session, game, outcome, layout, next }: EndingProps<Verdict> = $props();
@@ -90,7 +91,7 @@
       {#each view.lesson?.saboteurs ?? [] as { seat, rule } (seat)}
         <p class="saboteur">
           <SeatName who={seat} />
-          {m.lesson_saboteur({ name: m[`rule_${rule}_name` as const]() })}
+          {m.lesson_saboteur({ name: ruleWords(rule) })}
           {m.lesson_secret_words()}
         </p>
       {/each}

@@ -8,6 +8,7 @@
   import { progress } from '../../lessons/progress.svelte.ts';
   import { rulesMet } from './rule-cards.ts';
   import type { PlayerGame } from '../player-game.ts';
+  import { ruleWords } from '../../words/by-id.ts';
 
   /** The rule card of this seat. It shows only the rules that the player has met so far. */
   let { play }: { play: PlayerGame } = $props();
@@ -33,7 +34,7 @@
       <p>{words(play.view)}</p>
       <details class="muted">
         <summary class="tap-line">{m.letter_why()}</summary>
-        <p>{m[`rule_${ids[0]}_why` as const]()}</p>
+        <p>{ruleWords(ids[0], 'why')}</p>
       </details>
     </li>
   {/each}

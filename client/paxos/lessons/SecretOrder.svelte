@@ -5,6 +5,7 @@
   import { castHere } from '../../parts/cast.ts';
   import type { PlayerGame } from '../player-game.ts';
   import { secretWords } from './secret-words.ts';
+  import { ruleWords } from '../../words/by-id.ts';
 
   /** Shows a secret order, which only one seat receives. */
   let { rule, play }: { rule: RuleId; play: PlayerGame } = $props();
@@ -15,8 +16,8 @@
 <Note tone="warning">
   <details aria-label={m.lesson_secret()}>
     <summary>{secretWords(rule, play.view, cast)}</summary>
-    <p>{m[`rule_${rule}_done` as const]()}</p>
-    <p>{m.lesson_secret_rule({ name: m[`rule_${rule}_name` as const]() })}</p>
+    <p>{ruleWords(rule, 'done')}</p>
+    <p>{m.lesson_secret_rule({ name: ruleWords(rule) })}</p>
     <p>{m.lesson_secret_words()}</p>
   </details>
 </Note>

@@ -5,6 +5,7 @@ import type { Stop } from '../../../shared/paxos/replay/tour.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Cast } from '../../words/protocol-words.ts';
 import { listed } from '../../words/text.ts';
+import { ruleWords } from '../../words/by-id.ts';
 
 export function stopWords(stop: Stop, { label }: Cast): string {
   const listWords = (seats: readonly Seat[]) => listed(seats.toSorted((a, b) => armyOf(a) - armyOf(b)).map(label));
@@ -34,7 +35,7 @@ export function stopWords(stop: Stop, { label }: Cast): string {
         return m.tour_reused({ n, first: label(first), who: label(by), owner: label(meantFor) });
       }
       if (stop.switched !== undefined) return m.tour_switched({ who: label(by), ...stop.switched });
-      return m.tour_violation({ who: label(by), name: m[`rule_${rule}_name` as const]() });
+      return m.tour_violation({ who: label(by), name: ruleWords(rule) });
     }
     case 'mishap':
       return MISHAPS[stop.what].words({ who: label(stop.seat) });
@@ -66,7 +67,7 @@ export function stopWords(stop: Stop, { label }: Cast): string {
 export function stopReason(stop: Stop, { label }: Cast): string | null {
   switch (stop.type) {
     case 'violation':
-      return m[`rule_${stop.violation.rule}_why` as const]();
+      return ruleWords(stop.violation.rule, 'why');
     case 'mishap':
       return MISHAPS[stop.what].why();
     case 'forgot':

@@ -5,7 +5,7 @@
   import { chosenHost, hostsFor, isOwnMachine, joinLink } from '../../net/invite-address.ts';
   import AddressChoice from '../../parts/AddressChoice.svelte';
   import QrCode from '../../parts/QrCode.svelte';
-  import { conceptWords } from '../../questions/words.ts';
+  import { conceptWords } from '../../words/by-id.ts';
 
   let { view }: { view: DeskView } = $props();
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { SLIDES } from '../../../shared/class/plan.ts';
-  import type { Named } from '../../../shared/protocols.ts';
+  import type { Named } from '../../../shared/game/protocol-id.ts';
   import { classPart } from '../../class/load-parts.ts';
   import { provideCast } from '../../parts/cast.ts';
   import Part from '../../parts/Part.svelte';

@@ -10,7 +10,8 @@
   import Part from '../../parts/Part.svelte';
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
-  import { conceptWords, explanationWords, questionWords } from '../../questions/words.ts';
+  import { conceptWords } from '../../words/by-id.ts';
+  import { explanationWords, questionWords } from '../../questions/words.ts';
   import type { ReplayPart } from '../../replay/replay-part.ts';
   import { moverWords, optionLetter, originWords } from '../../words/discussion.ts';
   import { refusalWords } from '../../words/refusals.ts';

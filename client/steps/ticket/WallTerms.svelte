@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
-  import type { Named } from '../../../shared/protocols.ts';
+  import type { Named } from '../../../shared/game/protocol-id.ts';
   import { classPart } from '../../class/load-parts.ts';
 
   /** Maps the story's words to the textbook's. */

@@ -3,7 +3,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { formatMinutes } from '../../class/step-times.ts';
   import WallTerms from './WallTerms.svelte';
-  import type { Named } from '../../../shared/protocols.ts';
+  import type { Named } from '../../../shared/game/protocol-id.ts';
 
   /** `left`: the milliseconds left in this step, or null if it is not timed. */
   let { of, ticket, left }: { of: Named; ticket: TicketView; left: number | null } = $props();

@@ -5,7 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Part from '../../parts/Part.svelte';
   import type { Kit } from '../../puzzles/kit.ts';
-  import { puzzleTitle } from '../../words/puzzles.ts';
+  import { puzzleTitle } from '../../words/by-id.ts';
 
   /** How many have solved the warm-up, and the control that puts the shortest solution on the projector. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();

@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { castOf } from '../../protocols.ts';
   import SlideBoard from '../../puzzles/SlideBoard.svelte';
-  import { cast } from '../parts.ts';
+  import { cast } from '../cast.ts';
   import { sceneOf } from '../puzzles/scene.ts';
   import { turnWords } from '../puzzles/words.ts';
   import { lecture } from './lecture.ts';

@@ -3,7 +3,7 @@ import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
 import { OFFICER } from '../../../shared/two-phase-commit/outline.ts';
 import type { ClassWords } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { cast } from '../parts.ts';
+import { cast } from '../cast.ts';
 import { stateWords } from '../words.ts';
 
 const classWords: ClassWords = {

@@ -9,7 +9,7 @@ import { m } from '../../i18n/generated/messages.js';
 import { listed } from '../../words/text.ts';
 import { lecture } from './lecture.ts';
 import { goalIn, newReader, type Reading, type Todo } from './room-reader.ts';
-import { cast } from '../parts.ts';
+import { cast } from '../cast.ts';
 
 const OUTCOMES: Readonly<Record<Reading['result'], () => string>> = {
   broken: m.tpc_board_broken,

@@ -30,6 +30,7 @@
   import { addressable, adviceFor, isDue, stampsOf, taskOf, usualAddressees } from './turn.ts';
   import { answerPrompt, entryWords, hunchWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
+  import { ruleWords } from '../../words/by-id.ts';
 
   /** A seat in a game of two-phase commit. The upper row of stamps writes the notebook, and the lower one sends. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();
@@ -148,8 +149,8 @@
   <ul class="stack-2">
     {#each RULES[isGeneral ? 'general' : 'officer'] as rule (rule)}
       <li class="ruled">
-        <h3 class="heading-3">{m[`rule_${rule}_name` as const]()}</h3>
-        <p>{m[`rule_${rule}_why` as const]()}</p>
+        <h3 class="heading-3">{ruleWords(rule)}</h3>
+        <p>{ruleWords(rule, 'why')}</p>
       </li>
     {/each}
   </ul>

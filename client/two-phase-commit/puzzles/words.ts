@@ -15,7 +15,7 @@ import { terms } from '../../i18n/terms.svelte.ts';
 import type { PlanSection } from '../../parts/plan-sections.ts';
 import type { Hint } from '../../puzzles/kit.ts';
 import { capitalised } from '../../words/text.ts';
-import { cast } from '../parts.ts';
+import { cast } from '../cast.ts';
 
 const COMMIT = {
   majority: m.tpc_puzzle_plan_commit_majority,

@@ -7,7 +7,7 @@ import type { Option, PosedQuestion } from '../../../shared/two-phase-commit/que
 import { m } from '../../i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../questions/presenter.ts';
 import { listed } from '../../words/text.ts';
-import { cast } from '../parts.ts';
+import { cast } from '../cast.ts';
 import { glossWords, meansWords, stateWords } from '../words.ts';
 
 const faceOf = (kind: LetterKind) => ({ title: kind, detail: glossWords(kind) });

@@ -3,7 +3,7 @@ import type { Misconception } from '../../../shared/two-phase-commit/concepts.ts
 import type { PosedQuestion, Prompt, Question, Reason } from '../../../shared/two-phase-commit/questions/question.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { listed } from '../../words/text.ts';
-import { cast } from '../parts.ts';
+import { cast } from '../cast.ts';
 
 type Message = (params: { who: string }) => string;
 

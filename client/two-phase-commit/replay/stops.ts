@@ -6,6 +6,7 @@ import type { JudgedEvent, Verdict } from '../../../shared/two-phase-commit/judg
 import { OFFICER } from '../../../shared/two-phase-commit/outline.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Stop } from '../../replay/replay-part.ts';
+import { ruleWords } from '../../words/by-id.ts';
 
 /** A stop is made only for the first event with its key. */
 type Point = Omit<Stop, 'seq'> & { readonly key: string };
@@ -73,9 +74,8 @@ function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): reado
 function resultsIn({ move, broken, outcome }: JudgedEvent, verdict: Verdict): readonly Point[] {
   const violations = broken.flatMap((rule): Point[] => {
     if (move === null) return [];
-    const words: Stop['words'] = (cast) =>
-      m.tour_violation({ who: cast.label(move.seat), name: m[`rule_${rule}_name`]() });
-    return [{ key: rule, icon: 'warn', words, reason: m[`rule_${rule}_why`] }];
+    const words: Stop['words'] = (cast) => m.tour_violation({ who: cast.label(move.seat), name: ruleWords(rule) });
+    return [{ key: rule, icon: 'warn', words, reason: () => ruleWords(rule, 'why') }];
   });
   switch (outcome) {
     case 'broken': {

@@ -2,7 +2,7 @@
 import { isTaken, joinRoom } from '../../../shared/host/requests/join-room.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
-import { protocolIdOf } from '../../../shared/protocols.ts';
+import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
 import { numbered, tidyName } from '../../../shared/room/names.ts';
 import type { ClassCard } from '../../../shared/wire/class-view.ts';
 import { nameTaken, refused } from '../../../shared/wire/refusal.ts';

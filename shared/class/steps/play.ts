@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { lessonId } from '../../lessons/schema.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
-import { protocolIdOf } from '../../protocols.ts';
+import { protocolIdOf } from '../../game/protocol-id.ts';
 import { roomSettings } from '../../room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
 import { move, newRound } from '../decide-seats.ts';

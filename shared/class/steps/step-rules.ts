@@ -1,7 +1,7 @@
 /** What every step has, and what a kind of step tells the class about itself. */
 import * as v from 'valibot';
 import { number } from '../../game/schemas.ts';
-import type { Named } from '../../protocols.ts';
+import type { Named } from '../../game/protocol-id.ts';
 import type { ClassEvent } from '../events.ts';
 import { PLAN_LIMITS } from '../plan.ts';
 import type { ClassState } from '../state.ts';

@@ -1,5 +1,5 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
-import { protocolIdOf } from '../../protocols.ts';
+import { protocolIdOf } from '../../game/protocol-id.ts';
 import { classPuzzlesOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
 import type { ClassDecision } from '../decision.ts';
 import type { ClassEvent, Student } from '../events.ts';

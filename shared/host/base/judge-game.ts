@@ -2,10 +2,10 @@
 import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.ts';
 import { activityIn, type GameActivity } from '../../class/activity-by-person.ts';
 import { judge, readRecord, type Judged } from '../../judge/judge.ts';
-import type { Violation } from '../../game/verdict.ts';
+import type { Violation, RuleId } from '../../game/verdict.ts';
 import type { FinishedGame } from '../../class/instructive-moments.ts';
 import type { Upset } from '../../class/part.ts';
-import { partOf, type RuleId } from '../../protocols.ts';
+import { partOf } from '../../protocols.ts';
 
 /** The facts about a game that are requested for whole classes. */
 export interface GameSummary {

@@ -24,7 +24,7 @@ import { assignmentViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { AdmissionRequests } from '../base/admission-requests.ts';
-import { protocolField } from '../../protocols.ts';
+import { protocolField } from '../../game/protocol-id.ts';
 
 /** What the views are built from. */
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {

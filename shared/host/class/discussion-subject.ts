@@ -25,7 +25,8 @@ import { highlightedIn, momentId, type ShortlistEntry } from '../../class/shortl
 import { findGame, type ClassState, type Played } from '../../class/state.ts';
 import type { GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
-import { partOf, protocolIdOf } from '../../protocols.ts';
+import { protocolIdOf } from '../../game/protocol-id.ts';
+import { partOf } from '../../protocols.ts';
 import { sightsIn } from '../../room/state.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';

@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import type { Actor, Move } from '../../game/commands.ts';
 import type { Refusal } from '../../game/refusal.ts';
-import { partOf, type Named } from '../../protocols.ts';
+import type { Named } from '../../game/protocol-id.ts';
+import { partOf } from '../../protocols.ts';
 import type { Member } from '../../room/events.ts';
 import { seatOf, type RoomState } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';

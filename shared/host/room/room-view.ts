@@ -1,5 +1,5 @@
 /** Builds one member's view of the room. It is an allowlist: a new room field stays hidden until listed here. */
-import { protocolIdOf } from '../../protocols.ts';
+import { protocolIdOf } from '../../game/protocol-id.ts';
 import type { LessonForPlayers } from '../../lessons/for-players.ts';
 import type { Seat } from '../../game/seats.ts';
 import { nextLineup } from '../../room/campaign-seating.ts';

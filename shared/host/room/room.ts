@@ -2,7 +2,7 @@
 import { roomStream } from '../base/stream-names.ts';
 import { isEngineCommand, type Move } from '../../game/commands.ts';
 import type { Seat } from '../../game/seats.ts';
-import type { Named } from '../../protocols.ts';
+import type { Named } from '../../game/protocol-id.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal, decideRoom } from '../../room/decide.ts';
 import type { Member } from '../../room/events.ts';

@@ -1,5 +1,5 @@
 /** Sessions as they are opened, for tests of the replay. */
-import { render } from '@testing-library/svelte';
+import { render } from './render.ts';
 import { ReplayedGame } from '../../../client/replay/game.svelte.ts';
 import { Playhead } from '../../../client/replay/playhead.svelte.ts';
 import ReplayDesk from '../../../client/replay/ReplayDesk.svelte';

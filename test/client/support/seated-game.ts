@@ -1,5 +1,5 @@
 /** A game of either protocol on the real engine, without a server. One seat has its desk, and the test moves for the rest. */
-import { render } from '@testing-library/svelte';
+import { render } from './render.ts';
 import PaxosDesk from '../../../client/paxos/desk/Desk.svelte';
 import { LivePlayerGame } from '../../../client/play/live-player-game.svelte.ts';
 import CommitDesk from '../../../client/two-phase-commit/desk/Desk.svelte';
@@ -70,7 +70,7 @@ export class SeatedGame {
     };
     const props = { play: this.play, act, now: () => this.now, connected: true, paused: false, ...further };
     const cast = { named: this.play.header, names: new Map(Object.entries(names)) };
-    render(InCast, { props: { ...cast, Component: this.#desk, props } });
+    render(InCast, { ...cast, Component: this.#desk, props });
     await settled();
     return this;
   }

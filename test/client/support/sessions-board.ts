@@ -1,6 +1,6 @@
 /** The board of a class's sessions, with a server that answers when the test says so. */
 import { agenda, FIRST_STEP } from './plan.ts';
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from './render.ts';
 import { tick } from 'svelte';
 import { vi } from 'vitest';
 import type { ClassModel } from '../../../client/class/class-model.svelte.ts';

@@ -1,5 +1,5 @@
 /** A lesson played alone: the real pages, connected to the real host, which runs on a fake clock. */
-import { cleanup, render } from '@testing-library/svelte';
+import { cleanup, render } from './render.ts';
 import { tick } from 'svelte';
 import { onTestFinished, vi } from 'vitest';
 import { AloneSession, type AloneDeps } from '../../../client/net/alone-request-handlers.ts';

@@ -7,7 +7,7 @@ import { CONCEPTS } from '../../../../shared/paxos/questions/concepts.ts';
 import { m } from '../../../i18n/generated/messages.js';
 import { seatLabel } from '../../../words/judge.ts';
 import { kindWords } from '../../words/letters.ts';
-import { conceptWords } from '../../../questions/words.ts';
+import { ruleWords, conceptWords } from '../../../words/by-id.ts';
 
 type Options<Value extends string = string> = readonly (readonly [value: Value, words: string])[];
 
@@ -26,7 +26,7 @@ export function anyLetter(): Options {
 }
 
 export function ruleOptions(rules: readonly RuleId[]): Options<RuleId> {
-  return rules.map((rule) => [rule, m.lesson_cites({ rule, name: m[`rule_${rule}_name` as const]() })]);
+  return rules.map((rule) => [rule, m.lesson_cites({ rule, name: ruleWords(rule) })]);
 }
 
 /** Each begins with the step's name in the file, which fault messages use. */

@@ -13,6 +13,7 @@
   import AnswerAdvice from './AnswerAdvice.svelte';
   import { playBefore, RetrySession, type Task } from './retry-session.svelte.ts';
   import { uncapitalised } from '../../../words/text.ts';
+  import { ruleWords } from '../../../words/by-id.ts';
 
   let { tasks }: { tasks: readonly Task[] } = $props();
 
@@ -99,7 +100,7 @@
       <div class="note stack-3" role="note" aria-label={m.retry_hint()}>
         {#each task.mistake.remarks as hint (hint.sentence)}
           <Hint {hint} />
-          <p>{m.letter_right({ right: uncapitalised(m[`rule_${hint.rule}_right` as const]()) })}</p>
+          <p>{m.letter_right({ right: uncapitalised(ruleWords(hint.rule, 'right')) })}</p>
         {/each}
       </div>
     {/if}
@@ -119,7 +120,7 @@
         </p>
         {#if trial.right}
           {#each task.mistake.remarks as { rule } (rule)}
-            <p>{m[`rule_${rule}_why` as const]()}</p>
+            <p>{ruleWords(rule, 'why')}</p>
           {/each}
         {:else}
           {#each trial.remarks as hint (hint.sentence)}

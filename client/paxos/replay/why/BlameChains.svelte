@@ -7,6 +7,7 @@
   import EventLink from '../../../parts/EventLink.svelte';
   import RuleMark from '../../../parts/RuleMark.svelte';
   import { actWordsAt } from './act-words.ts';
+  import { ruleWords } from '../../../words/by-id.ts';
 
   /** Shows the chains from the two chosen times back to the blamed acts. */
   let { index, verdict }: { index: SessionIndex; verdict: Verdict } = $props();
@@ -39,8 +40,8 @@
           <p class="because muted">{i === 0 ? m.why_because_vote() : m.why_because()}</p>
           <EventLink {seq} words={m.why_act({ seq, words: actWordsAt(index, seq, cast) })} />
           {#if last}
-            <p><b>{m.rule_broken({ name: m[`rule_${blamed.rule}_name` as const]() })}</b></p>
-            <p class="quiet">{m[`rule_${blamed.rule}_why` as const]()}</p>
+            <p><b>{m.rule_broken({ name: ruleWords(blamed.rule) })}</b></p>
+            <p class="quiet">{ruleWords(blamed.rule, 'why')}</p>
           {/if}
         </div>
       </li>

@@ -1,0 +1,22 @@
+/** Code that is downloaded when it is first needed. */
+export class Lazy<Value> {
+  /** Reactive. Undefined until `load` has succeeded. */
+  value = $state.raw<Value | undefined>();
+  readonly #fetch: () => Promise<{ readonly default: Value }>;
+
+  constructor(fetch: () => Promise<{ readonly default: Value }>) {
+    this.#fetch = fetch;
+  }
+
+  /** After a failure, the next call tries again. */
+  async load(): Promise<Value> {
+    const { default: value } = await this.#fetch();
+    this.value = value;
+    return value;
+  }
+
+  /** Starts to load what will soon be shown. Whatever shows it reports a failure. */
+  prefetch(): void {
+    this.load().catch(() => undefined);
+  }
+}

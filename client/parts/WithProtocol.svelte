@@ -1,0 +1,30 @@
+<script lang="ts" generics="Full extends boolean = false">
+  import type { Snippet } from 'svelte';
+  import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
+  import { offeredProtocols, type PageProtocol, type TableProtocol } from '../protocol.ts';
+  import Later from './Later.svelte';
+  import ProtocolScope from './ProtocolScope.svelte';
+
+  /** Loads the protocol that `of` names, and hands it to everything inside. */
+  interface Props {
+    of: Named;
+    /** Without it, only what a game needs is loaded. */
+    full?: Full;
+    children: Snippet<[Full extends true ? PageProtocol : TableProtocol]>;
+  }
+  let { of, full, children }: Props = $props();
+
+  const protocols = offeredProtocols();
+  const offered = $derived(protocolIn(protocols, of));
+  const lazy = $derived(full === true ? offered.full : offered.table);
+</script>
+
+{#key lazy}
+  {#if lazy.value === undefined}
+    <Later part={async () => ({ default: await lazy.load() })} />
+  {:else}
+    <ProtocolScope table={lazy.value} full={full === true ? offered.full.value : undefined}>
+      {@render children(lazy.value as Parameters<typeof children>[0])}
+    </ProtocolScope>
+  {/if}
+{/key}

@@ -1,0 +1,35 @@
+/** All that Paxos supplies to the page. */
+import { paxos } from '../../shared/paxos/index.ts';
+import type { PageProtocol } from '../protocol.ts';
+import state from './boards/state.ts';
+import classWords from './class/class-words.ts';
+import dashboard from './class/dashboard.ts';
+import slide from './class/SlidePicture.svelte';
+import diagram from './diagram.ts';
+import ending from './judge/LessonDebrief.svelte';
+import verdict from './judge/VerdictSheet.svelte';
+import lessonSheet from './lessons/LessonSheet.svelte';
+import puzzleKit from './puzzles/kit.ts';
+import presenter from './questions/presenter.ts';
+import mistakes from './replay/mistakes.ts';
+import replay from './replay/replay.ts';
+import settingsFields from './SettingsFields.svelte';
+import table from './table.ts';
+
+export default {
+  ...paxos,
+  ...table,
+  diagram,
+  replay,
+  mistakes,
+  classWords,
+  dashboard,
+  slide,
+  presenter,
+  lessonSheet,
+  puzzleKit,
+  state,
+  verdict,
+  ending,
+  settingsFields,
+} as unknown as PageProtocol;

@@ -1,0 +1,89 @@
+/** What a protocol supplies to the page, and how the router hands that down. docs/adding-a-protocol.md is the guide. */
+import { getContext, setContext, type Component } from 'svelte';
+import type { Slide } from '../shared/class/plan.ts';
+import type { FullProtocol } from '../shared/full-protocol.ts';
+import type { Outline } from '../shared/game/outline.ts';
+import type { Protocol } from '../shared/game/protocol.ts';
+import type { Lesson } from '../shared/lessons/lesson.ts';
+import type { PlayerLog } from '../shared/replay/perspective.ts';
+import type { Lazy } from './browser/lazy.svelte.ts';
+import type { ClassWords, DashboardPart } from './class/protocol-parts.ts';
+import type { DiagramPart } from './diagram/diagram-part.ts';
+import type { Kit } from './puzzles/kit.ts';
+import type { Presenter } from './questions/presenter.ts';
+import type { ReplayPart } from './replay/replay-part.ts';
+import type { EndingProps, SettingsProps, StatePart, VerdictProps } from './room/protocol-parts.ts';
+import type { DeskProps } from './seat/desk-props.ts';
+import type { Cast, Words } from './words/protocol-words.ts';
+
+/** Enough to sit down and play. */
+export interface TableProtocol extends Protocol, Pick<FullProtocol, 'lessons'> {
+  readonly words: Words;
+  readonly desk: Component<DeskProps>;
+  /** Enough of the rules for a first game. */
+  readonly howToPlay?: Component<{ armies: number }>;
+}
+
+/** Everything else too: what comes after a game, the course, and teaching. */
+export interface PageProtocol extends FullProtocol, TableProtocol {
+  readonly diagram: DiagramPart;
+  readonly replay: ReplayPart;
+  readonly state?: StatePart;
+  readonly verdict?: Component<VerdictProps>;
+  readonly settingsFields?: Component<SettingsProps>;
+  /** The rules that a player broke, in mistakes that can be retried. */
+  readonly mistakes?: (log: PlayerLog) => readonly string[];
+  /** For a protocol with `lessons`. */
+  readonly ending?: Component<EndingProps>;
+  /** Prints a lesson, for playing it on paper. */
+  readonly lessonSheet?: Component<{ lesson: Lesson }>;
+  /** For a protocol with `questions`. */
+  readonly presenter?: Presenter;
+  /** For a protocol with `puzzles`. */
+  readonly puzzleKit?: Kit;
+  /** These three are for a protocol with `teaching`. */
+  readonly classWords?: ClassWords;
+  readonly dashboard?: DashboardPart;
+  /** The picture on a slide of the briefing, after `beat` moves of its story. */
+  readonly slide?: Component<{ slide: Slide; beat: number }>;
+}
+
+/** A protocol on offer. Its names are at hand, and its code loads when a page needs it. */
+export interface Offered {
+  readonly outline: Outline;
+  readonly cast: Cast;
+  /** A separate download, so that a first game doesn't wait for the rest. */
+  readonly table: Lazy<TableProtocol>;
+  readonly full: Lazy<PageProtocol>;
+}
+
+const OFFERED = Symbol('offered protocols');
+const TABLE = Symbol('table protocol');
+const FULL = Symbol('full protocol');
+
+/** The context of the root component. */
+export function rootContext(offered: readonly Offered[], protocol?: PageProtocol): Map<symbol, unknown> {
+  return new Map<symbol, unknown>([
+    [OFFERED, offered],
+    [TABLE, protocol],
+    [FULL, protocol],
+  ]);
+}
+
+/** Hands a protocol to the components below. `WithProtocol` calls it. */
+export function provideProtocol(table: TableProtocol, full?: PageProtocol): void {
+  setContext(TABLE, table);
+  setContext(FULL, full);
+}
+
+function provided<Value>(key: symbol): Value {
+  const value = getContext<Value | undefined>(key);
+  if (value === undefined) throw new Error(`No ${key.description} has been provided. Use WithProtocol.`);
+  return value;
+}
+
+export const offeredProtocols = (): readonly Offered[] => provided(OFFERED);
+/** The protocol of the nearest `WithProtocol`. */
+export const tableProtocol = (): TableProtocol => provided(TABLE);
+/** The protocol of the nearest `WithProtocol`, which must be `full`. */
+export const pageProtocol = (): PageProtocol => provided(FULL);

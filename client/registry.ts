@@ -1,0 +1,22 @@
+/** The protocols that the page offers. Only the page's entry points import this: everything else is handed what it needs. */
+import { outline as paxos } from '../shared/paxos/outline.ts';
+import { outline as twoPhaseCommit } from '../shared/two-phase-commit/outline.ts';
+import { Lazy } from './browser/lazy.svelte.ts';
+import { cast as paxosCast } from './paxos/cast.ts';
+import type { Offered } from './protocol.ts';
+import { cast as twoPhaseCommitCast } from './two-phase-commit/cast.ts';
+
+export const OFFERED: readonly Offered[] = [
+  {
+    outline: paxos,
+    cast: paxosCast,
+    table: new Lazy(() => import('./paxos/table.ts')),
+    full: new Lazy(() => import('./paxos/index.ts')),
+  },
+  {
+    outline: twoPhaseCommit,
+    cast: twoPhaseCommitCast,
+    table: new Lazy(() => import('./two-phase-commit/table.ts')),
+    full: new Lazy(() => import('./two-phase-commit/index.ts')),
+  },
+];

@@ -1,0 +1,31 @@
+/** All that two-phase commit supplies to the page. */
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
+import type { PageProtocol } from '../protocol.ts';
+import classWords from './class/class-words.ts';
+import dashboard from './class/dashboard.ts';
+import slide from './class/SlidePicture.svelte';
+import diagram from './diagram.ts';
+import puzzleKit from './puzzles/kit.ts';
+import presenter from './questions/presenter.ts';
+import replay from './replay/replay.ts';
+import settingsFields from './SettingsFields.svelte';
+import state from './state.ts';
+import ending from './verdict/LessonDebrief.svelte';
+import verdict from './verdict/VerdictSheet.svelte';
+import table from './table.ts';
+
+export default {
+  ...twoPhaseCommit,
+  ...table,
+  presenter,
+  puzzleKit,
+  diagram,
+  replay,
+  classWords,
+  dashboard,
+  slide,
+  state,
+  verdict,
+  ending,
+  settingsFields,
+} as unknown as PageProtocol;

@@ -1,0 +1,9 @@
+/** What a page needs to play two-phase commit. */
+import { lessons } from '../../shared/two-phase-commit/lessons/lessons.ts';
+import { protocol } from '../../shared/two-phase-commit/protocol.ts';
+import type { TableProtocol } from '../protocol.ts';
+import desk from './desk/Desk.svelte';
+import howToPlay from './HowToPlay.svelte';
+import words from './words.ts';
+
+export default { ...protocol, lessons, desk, howToPlay, words } as unknown as TableProtocol;

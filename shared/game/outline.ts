@@ -1,0 +1,52 @@
+/** The little that rooms, classes and lists need to know of a protocol. Every page loads it, so keep it to data. */
+import type { Seat } from './seats.ts';
+import type { RuleId, Severity } from './verdict.ts';
+
+export interface Outline {
+  readonly id: string;
+  readonly armies: { readonly least: number; readonly most: number };
+  /** Officers first. */
+  readonly seats: (armies: number) => readonly Seat[];
+  /** The officer shares no camp with a general, so every letter crosses the valley. */
+  readonly officerCampsAlone?: true;
+  /** The protocol's own settings in a new room. */
+  readonly defaults?: object;
+  /** Turns a room's settings into the header's secrets, where a plain copy of them won't do. */
+  readonly deal?: (settings: never) => object;
+  /** For a protocol whose free games grow with the company and rotate their seats: how this many people play. */
+  readonly seating?: (people: number) => { readonly armies: number; readonly red: boolean };
+  /** The nights of its campaign, in order. */
+  readonly nights: readonly string[];
+  /** No two protocols share a rule's id. */
+  readonly rules: readonly { readonly id: RuleId; readonly name: string; readonly severity: Severity }[];
+  /** For a protocol with questions. */
+  readonly syllabus?: Syllabus;
+  /** The ids of its puzzles, in the order of the course. No two protocols share one. */
+  readonly puzzles?: readonly string[];
+  /**
+   * The puzzles that a class can set. Don't change a released list: a stored class takes its warm-ups from it in turn, and
+   * an older page can't show a puzzle that it doesn't know.
+   */
+  readonly classPuzzles?: readonly string[];
+  /** The lengths of its prepared class plans, in minutes. */
+  readonly classLengths?: readonly number[];
+}
+
+/** What a protocol's chapter teaches. No two protocols share an id in it. */
+export interface Syllabus {
+  /** In the order in which they are taught. */
+  readonly concepts: readonly string[];
+  /** The concepts that graded questions give most weight to. */
+  readonly core: readonly string[];
+  /** What a scene can ask about: every concept, and perhaps narrower topics. */
+  readonly topics: readonly string[];
+  /** The topics whose questions are about the player's own position in a running game. */
+  readonly ownGameTopics: readonly string[];
+  /** The concept of each misconception. Every wrong option stands for one. */
+  readonly misconceptions: Readonly<Record<string, string>>;
+  /** The concept behind each rule. */
+  readonly ruleConcepts: Readonly<Record<string, string>>;
+}
+
+/** Protocols, for code that reads only their outlines. */
+export type Outlined = readonly { readonly outline: Outline }[];

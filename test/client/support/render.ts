@@ -1,0 +1,15 @@
+/** The testing library, with a `render` that hands the protocols down as the router does. */
+import { render as renderBare } from '@testing-library/svelte';
+import { rootContext } from '../../../client/protocol.ts';
+import { OFFERED } from '../../../client/registry.ts';
+
+export * from '@testing-library/svelte';
+
+await Promise.all(OFFERED.flatMap(({ table, full }) => [table.load(), full.load()]));
+
+export const [paxos, twoPhaseCommit] = OFFERED.map(({ full }) => full.value);
+
+/** `protocol` stands for a `WithProtocol` above the component. */
+export function render(Component, props = {}, protocol = paxos) {
+  return renderBare(Component, { props, context: rootContext(OFFERED, protocol) });
+}
