@@ -9,9 +9,9 @@ import { hasLessons } from './load.ts';
  * order of the rules.
  */
 export function toPractise(
-  mistakes: Readonly<Record<RuleId, number>>,
+  mistakes: Readonly<Partial<Record<RuleId, number>>>,
 ): { readonly protocol: string; readonly rule: RuleId; readonly lesson: Lesson | null } | null {
-  const worst = Math.max(0, ...Object.values(mistakes));
+  const worst = Math.max(0, ...Object.values(mistakes).map((count = 0) => count));
   for (const { id: protocol, rules } of worst === 0 ? [] : OUTLINES) {
     const rule = rules.find(({ id }) => mistakes[id] === worst)?.id;
     if (rule === undefined) continue;

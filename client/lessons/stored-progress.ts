@@ -64,7 +64,7 @@ export interface Progress {
   /** Course items other than lessons. They are stored apart, because a custom lesson may have any id. */
   readonly items?: Readonly<Record<string, Finished>>;
   /** How often each rule was broken, minus the later games in which it was not. */
-  readonly mistakes: Readonly<Record<RuleId, number>>;
+  readonly mistakes: Readonly<Partial<Record<RuleId, number>>>;
   /** Rules that were shown on the card. */
   readonly rules: readonly RuleId[];
   /** Correct commands in a row, capped at the number required. */
