@@ -5,10 +5,10 @@
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { explore, type Exploration } from '../shared/paxos/explore/explore.ts';
-import { MOST_NUMBERS, SETTINGS } from '../shared/paxos/explore/setting.ts';
-import { isSlipId, SLIPS, type SlipId } from '../shared/paxos/explore/slips/id.ts';
-import { shortestBreak } from '../shared/paxos/explore/slips/shortest-break.ts';
+import { explore, type Exploration } from './explorers/paxos/explore.ts';
+import { MOST_NUMBERS, SETTINGS } from './explorers/paxos/setting.ts';
+import { isSlipId, SLIPS, type SlipId } from './explorers/paxos/slips/id.ts';
+import { shortestBreak } from './explorers/paxos/slips/shortest-break.ts';
 import {
   attackOn,
   BALLOTS,
@@ -24,7 +24,7 @@ import { finish, search } from '../shared/puzzles/search.ts';
 import { RECORD_FORMAT } from '../shared/game/header.ts';
 import type { Header } from '../shared/paxos/play/header.ts';
 import { writeRecord } from '../shared/game/record.ts';
-import { explore as exploreTwoPhase } from '../shared/two-phase-commit/explore.ts';
+import { explore as exploreTwoPhase } from './explorers/two-phase-commit.ts';
 
 const USAGE = `usage: npm run explore -- [--numbers N]
        npm run --silent explore -- [--numbers N] --slip ID[,ID…] > FILE.jsonl

@@ -1,8 +1,8 @@
 /** The theorem, and proof that its invariants bite: a referee spoilt in one place is found out by the one that names it. */
 import { describe, expect, test } from 'vitest';
-import { explore } from '../../shared/paxos/explore/explore.ts';
-import type { Invariant } from '../../shared/paxos/explore/invariants.ts';
-import { REFEREE_RULES, type RefereeRules } from '../../shared/paxos/explore/referee-rules.ts';
+import { explore } from '../../tools/explorers/paxos/explore.ts';
+import type { Invariant } from '../../tools/explorers/paxos/invariants.ts';
+import { REFEREE_RULES, type RefereeRules } from '../../tools/explorers/paxos/referee-rules.ts';
 import { isLong } from '../support/seeds.ts';
 
 const FINE = { failure: null };

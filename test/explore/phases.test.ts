@@ -1,9 +1,9 @@
 /** A second look at the model itself: agreement is its own doing, so a model with a guard left out has to lose it. */
 import { expect, test } from 'vitest';
-import { acceptorState } from '../../shared/paxos/explore/acceptor.ts';
-import { weightOf, layoutFor, acceptorIn, officersIn, type Step } from '../../shared/paxos/explore/message-set.ts';
-import { mayPromise, mayVote, showsSafe } from '../../shared/paxos/explore/phases.ts';
-import { enter, newStateTable, pathTo } from '../../shared/paxos/explore/state-table.ts';
+import { acceptorState } from '../../tools/explorers/paxos/acceptor.ts';
+import { weightOf, layoutFor, acceptorIn, officersIn, type Step } from '../../tools/explorers/paxos/message-set.ts';
+import { mayPromise, mayVote, showsSafe } from '../../tools/explorers/paxos/phases.ts';
+import { enter, newStateTable, pathTo } from '../../tools/explorers/paxos/state-table.ts';
 
 const STEPS: readonly Step[] = [
   { action: 'Phase1a', n: 1 },

@@ -1,8 +1,8 @@
 /** The search behind `explore --slip`: each unsafe rule breaks agreement on its own, and the other rules never do. */
 import { describe, expect, test } from 'vitest';
-import { SETTINGS } from '../../shared/paxos/explore/setting.ts';
-import { shortestBreak, type ShortestBreak } from '../../shared/paxos/explore/slips/shortest-break.ts';
-import type { SlipId } from '../../shared/paxos/explore/slips/id.ts';
+import { SETTINGS } from '../../tools/explorers/paxos/setting.ts';
+import { shortestBreak, type ShortestBreak } from '../../tools/explorers/paxos/slips/shortest-break.ts';
+import type { SlipId } from '../../tools/explorers/paxos/slips/id.ts';
 import { RECORD_FORMAT } from '../../shared/game/header.ts';
 import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import { writeRecord } from '../../shared/game/record.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { explore } from '../../shared/two-phase-commit/explore.ts';
+import { explore } from '../../tools/explorers/two-phase-commit.ts';
 
 test('TwoPhase with three resource managers has TLC’s 288 states, and the referee agrees with it in each', () => {
   const { states, forbidden, failure } = explore(3);

@@ -1,5 +1,11 @@
 /** Puts every prepare and accept that an officer could possibly send before the referee. */
-import { newProposerState, noteAccept, notePrepare, notePromise, type ProposerState } from '../proposer-state.ts';
+import {
+  newProposerState,
+  noteAccept,
+  notePrepare,
+  notePromise,
+  type ProposerState,
+} from '../../../shared/paxos/proposer-state.ts';
 import { expectedOfOfficer, type OfficerView } from './expected-officer.ts';
 import { at, checkAct, type FailedInvariant, type Counts } from './invariants.ts';
 import { showsSafe, type Promises } from './phases.ts';

@@ -1,8 +1,14 @@
 /** The officers of the exploration with slips: what they sent, and what they may send next on the promises sent to them. */
-import { newProposerState, noteAccept, notePrepare, notePromise, type ProposerState } from '../../proposer-state.ts';
-import type { Pair, Request } from '../../letters.ts';
-import { judgeProposal } from '../../officer-rules.ts';
-import { proposersOf, type Proposer } from '../../../game/seats.ts';
+import {
+  newProposerState,
+  noteAccept,
+  notePrepare,
+  notePromise,
+  type ProposerState,
+} from '../../../../shared/paxos/proposer-state.ts';
+import type { Pair, Request } from '../../../../shared/paxos/letters.ts';
+import { judgeProposal } from '../../../../shared/paxos/officer-rules.ts';
+import { proposersOf, type Proposer } from '../../../../shared/game/seats.ts';
 import { ACCEPTORS, ARMIES, numbersUpTo, otherValue, QUORUM, VALUES, type Value } from '../setting.ts';
 import type { SentPromise } from './general.ts';
 import { slipOf, type SlipId } from './id.ts';

@@ -1,6 +1,6 @@
 /** The size of the explored model: three acceptors, any two of them a quorum, and two values. */
-import { acceptorsOf, quorumOf, type Acceptor } from '../../game/seats.ts';
-import type { RuleSettings } from '../settings.ts';
+import { acceptorsOf, quorumOf, type Acceptor } from '../../../shared/game/seats.ts';
+import type { RuleSettings } from '../../../shared/paxos/settings.ts';
 
 export const ARMIES = 3;
 export const SETTINGS: RuleSettings = { armies: ARMIES, acceptRule: 'textbook', tent: 'separate' };
