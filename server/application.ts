@@ -28,8 +28,10 @@ import { DiskBudget } from './limits/disk-budget.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
 import { createSockets } from './socket/socket-server.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
+import type { Protocols } from '../shared/full-protocol.ts';
 
 export interface ApplicationOptions {
+  readonly protocols: Protocols;
   /** The folder of the built client. */
   readonly page: string;
   readonly config: Omit<Config, 'port' | 'data' | 'database' | 'logLevel'>;
@@ -70,7 +72,7 @@ const FAREWELL_MS = 1000;
 
 export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
-  const { shared = false, wireVersion = WIRE_VERSION } = options;
+  const { protocols, shared = false, wireVersion = WIRE_VERSION } = options;
   const { host: address, base, limits, origins, classPassword } = config;
   const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
   // A server that takes over from another has to read hundreds of rooms at once.
@@ -78,6 +80,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const metrics = newMetrics();
   const disk = new DiskBudget(limits.diskBytes, options.store.diskUse, log);
   const host = createHost({
+    protocols,
     store,
     clock,
     wallTime,
@@ -116,6 +119,7 @@ export function createApplication(options: ApplicationOptions): Application {
   });
   const elsewhere = new Set<string>();
   const sockets = createSockets(http, {
+    protocols,
     elsewhere,
     handlers: HANDLERS,
     rooms,

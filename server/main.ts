@@ -14,6 +14,7 @@ import { nameOf, openDatabase } from './store/open-postgres.ts';
 import { openFolder } from './store/open-data-folder.ts';
 import { loadAllProtocols } from '../shared/protocols.ts';
 import type { Store } from '../shared/host/base/store.ts';
+import { PROTOCOLS } from '../shared/registry.ts';
 
 const ROOT = packageRoot();
 
@@ -48,6 +49,7 @@ const { port, host, base } = config;
 const log = newLog(config.logLevel);
 await loadAllProtocols();
 const { http, close } = createApplication({
+  protocols: PROTOCOLS,
   page: path.join(ROOT, 'dist', 'client'),
   config,
   store: await openStore(config, log),

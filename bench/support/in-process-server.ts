@@ -23,6 +23,7 @@ import { createHost, type Host } from '../../shared/host/host.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
 /** A whole campus shares one address, which is the hardest case for the limits. */
@@ -138,7 +139,7 @@ export class InProcessServer {
   #start(): { readonly host: Host; readonly deps: SessionDeps } {
     const { store, clock, wallTime } = this;
     const log = pino({ level: 'error', serializers: { error: pino.stdSerializers.err } }, process.stderr);
-    const both = { clock, limits: LIMITS, log, metrics: newMetrics() };
+    const both = { protocols: PROTOCOLS, clock, limits: LIMITS, log, metrics: newMetrics() };
     const host = createHost({
       ...{ ...both, store, wallTime },
       ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },

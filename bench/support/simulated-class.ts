@@ -21,6 +21,7 @@ import type { MarksView } from '../../shared/wire/marks-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 /** The time that a student takes for a move or an answer, in milliseconds. */
 const PACE = [8000, 25_000] as const;
@@ -61,6 +62,7 @@ async function startServer(seed: string) {
   async function listen(port: number) {
     const write = (line: string) => errors.push(line) && process.stderr.write(line);
     const application = createApplication({
+      protocols: PROTOCOLS,
       page: '/nowhere',
       config: configFrom({ HOST: '127.0.0.1' }, '/'),
       store,

@@ -7,6 +7,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
 import { fakeClock } from './fake-clock.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const LIMITS = {
   ...{ members: 80, students: 400, tailEvents: 10_000, idleMinutes: 15 },
@@ -49,6 +50,7 @@ export class SimulatedHost {
     const { id, clock, dice } = this;
     const note = (details: unknown): void => void this.errors.push(details);
     return createHost({
+      protocols: PROTOCOLS,
       store: this.#store,
       clock,
       wallTime: clock.now,

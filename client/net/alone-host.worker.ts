@@ -5,9 +5,8 @@ import { judge, readRecord } from '../../shared/judge/judge.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { createHost } from '../../shared/host/host.ts';
-// Most solo games are of Paxos. Importing it here saves the worker a second request.
-import '../../shared/paxos/protocol.ts';
-import '../../shared/paxos/room/hosting.ts';
+import { hosted as paxos } from '../../shared/paxos/hosted.ts';
+import { hosted as twoPhaseCommit } from '../../shared/two-phase-commit/hosted.ts';
 import { newToken } from './new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
 import { browserStore } from './indexeddb-store.ts';
@@ -35,6 +34,7 @@ const tellUnsaved = (stream: string): void => self.postMessage({ stream } satisf
 async function start(): Promise<AloneDeps> {
   const store = await fallbackStore(browserStore(Date.now), Date.now, tellUnsaved);
   const host = createHost({
+    protocols: [paxos, twoPhaseCommit],
     store,
     clock: {
       now: () => performance.now(),

@@ -10,8 +10,10 @@ import type { Metrics } from '../system/metrics.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';
 import type { ClientOf } from '../system/client-address.ts';
+import type { Protocols } from '../../shared/full-protocol.ts';
 
 export interface SocketDeps extends JoinDeps {
+  readonly protocols: Protocols;
   readonly rooms: Rooms;
   readonly classes: Classes;
   /** The password for opening a class. Null if anyone may open one. */

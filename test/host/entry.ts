@@ -3,3 +3,4 @@ export { sha256 } from '../../shared/game/chance.ts';
 export { createHost } from '../../shared/host/host.ts';
 export { memoryStore } from '../../shared/host/base/memory-store.ts';
 export { judgeGame } from '../../shared/host/base/judge-game.ts';
+export { PROTOCOLS } from '../../shared/registry.ts';

@@ -13,6 +13,7 @@ import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { settingsWith } from '../support/live-table.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const nothing = (): undefined => undefined;
 const clock = fakeClock();
@@ -20,6 +21,7 @@ let codes = 0;
 
 function hostOn(store: Store): Host {
   return createHost({
+    protocols: PROTOCOLS,
     store,
     clock,
     wallTime: () => 0,

@@ -13,9 +13,11 @@ import type { RoomSettings } from '../../shared/room/settings.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { FakeClock } from '../../bench/support/fake-clock.ts';
+import type { Protocols } from '../../shared/full-protocol.ts';
 
 /** What the page or a test takes of shared/host. */
 export interface HostModule {
+  readonly PROTOCOLS: Protocols;
   readonly createHost: typeof createHost;
   readonly memoryStore: typeof memoryStore;
   readonly judgeGame: (text: string) => JudgedGame;
@@ -38,6 +40,7 @@ const nothing = (): undefined => undefined;
 
 export function testHost(module: HostModule, clock: FakeClock, seed: string): Host {
   return module.createHost({
+    protocols: module.PROTOCOLS,
     store: module.memoryStore(() => 0),
     clock,
     wallTime: () => 0,

@@ -6,8 +6,10 @@ import type { JudgeGame } from './judge-game.ts';
 import type { Sha256 } from '../../game/chance.ts';
 import type { Clock } from './clock.ts';
 import type { Store } from './store.ts';
+import type { Protocols } from '../../full-protocol.ts';
 
 export interface HostDeps {
+  readonly protocols: Protocols;
   readonly store: Store;
   readonly clock: Clock;
   /** Milliseconds since 1970. It dates stored data, and decides deadlines and retention. */

@@ -20,6 +20,7 @@ import type { RoomSettings } from '../../../shared/room/settings.ts';
 import { fakeClock } from '../../../bench/support/fake-clock.ts';
 import { testHost } from '../../support/host-table.ts';
 import { builtIn } from './lessons.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 
 export interface SoloLesson {
   readonly model: () => RoomModel;
@@ -42,7 +43,7 @@ export async function soloLesson(
   const isOwn = typeof lesson !== 'string';
   const played = isOwn ? lesson : builtIn(lesson);
   const clock = fakeClock();
-  const host = testHost({ createHost, memoryStore, judgeGame, sha256 }, clock, `seed of ${played.id}`);
+  const host = testHost({ PROTOCOLS, createHost, memoryStore, judgeGame, sha256 }, clock, `seed of ${played.id}`);
   const deps: AloneDeps = { host, tokenHash: (token) => `hash of ${token}`, keepName: () => Promise.resolve() };
   const settings = { ...settingsOf(played, isOwn), ...further };
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });

@@ -1,0 +1,8 @@
+/** What a host needs to run a room of Paxos. The worker for solo games loads only this much. */
+import type { FullProtocol } from '../full-protocol.ts';
+import { protocol } from './protocol.ts';
+import { forking } from './room/forks.ts';
+import { hosting } from './room/hosting.ts';
+import { settingsSchema } from './room/settings-schema.ts';
+
+export const hosted = { ...protocol, hosting, settingsSchema, forking } as unknown as FullProtocol;
