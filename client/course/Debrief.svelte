@@ -24,7 +24,7 @@
   import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
   import DecideAgain from '../lessons/DecideAgain.svelte';
   import { definitionName, isDefinition } from '../lessons/glossary.ts';
-  import { isAlone } from '../lessons/lesson-at.ts';
+  import { isAlone } from '../play/room-view.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
   import { ruleWords } from '../words/by-id.ts';

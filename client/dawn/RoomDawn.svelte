@@ -10,7 +10,7 @@
   import { protocolOf } from '../../shared/protocols.ts';
   import type { GameView, RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { lessonPlayed } from '../lessons/lesson-at.ts';
+  import { lessonPlayed } from '../play/room-view.ts';
   import { castHere } from '../parts/cast.ts';
   import Part from '../parts/Part.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';

@@ -4,7 +4,7 @@
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
   import { lessonChapterTitle } from '../words/course.ts';
-  import { lessonAt, roleIn } from './lesson-at.ts';
+  import { lessonAt, roleIn } from '../play/room-view.ts';
   import Said from './Said.svelte';
 
   /** The bar above a lesson for people without a seat: the red army and spectators. */

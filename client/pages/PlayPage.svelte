@@ -3,7 +3,7 @@
   import { providePresence } from '../board/absence.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
   import Later from '../parts/Later.svelte';
-  import { isAlone, lessonAt } from '../lessons/lesson-at.ts';
+  import { isAlone, lessonAt } from '../play/room-view.ts';
   import { namesAt, provideCast } from '../parts/cast.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';

@@ -3,7 +3,7 @@
   import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import { lessonAt } from '../lessons/lesson-at.ts';
+  import { lessonAt } from '../play/room-view.ts';
   import LessonBar from '../lessons/LessonBar.svelte';
   import { hasLessons } from '../lessons/load.ts';
   import { loadQuestions } from '../questions/load.ts';

@@ -7,7 +7,7 @@
   import { m } from '../i18n/generated/messages.js';
   import AttemptOver from '../class/AttemptOver.svelte';
   import RoomDawn from '../dawn/RoomDawn.svelte';
-  import { lessonPlayed } from '../lessons/lesson-at.ts';
+  import { lessonPlayed } from '../play/room-view.ts';
   import { isAlone } from '../net/alone-room-code.ts';
   import { provideCast } from '../parts/cast.ts';
   import Fold from '../parts/Fold.svelte';

@@ -5,7 +5,7 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { progressOf, stopsBefore, type News, type Walker } from '../play/red-army-view.ts';
-  import { lessonAt } from '../lessons/lesson-at.ts';
+  import { lessonAt } from '../play/room-view.ts';
   import Briefing, { BRIEFING_MS } from '../seat/Briefing.svelte';
   import { refusalWords } from '../words/refusals.ts';
   import Catches from './Catches.svelte';

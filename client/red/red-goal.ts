@@ -1,7 +1,7 @@
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
-import { roleIn } from '../lessons/lesson-at.ts';
+import { roleIn } from '../play/room-view.ts';
 
 /** The goal that a lesson sets this member as the red army. Null if its goals are meant for the blue armies. */
 export function redGoalOf(lesson: LessonForPlayers | null, view: RoomView): Goal | null {

@@ -3,7 +3,7 @@
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { goToReplay } from '../browser/navigation.ts';
   import { offerGoTo } from '../parts/event-target.ts';
-  import { lessonPlayed } from '../lessons/lesson-at.ts';
+  import { lessonPlayed } from '../play/room-view.ts';
   import { openReplay, replayOpener } from './open-replay.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import Part from '../parts/Part.svelte';

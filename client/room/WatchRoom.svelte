@@ -7,7 +7,7 @@
   import { sidesOf } from '../board/layout.ts';
   import Note from '../board/Note.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { lessonAt } from '../lessons/lesson-at.ts';
+  import { lessonAt } from '../play/room-view.ts';
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
   import LiveBoard from '../red/LiveBoard.svelte';

@@ -1,7 +1,7 @@
 /** Short chimes and vibrations. They are synthesised, so nothing is fetched, and they stay silent where audio is blocked. */
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import { recall, remember } from '../browser/storage.ts';
-import { isAlone } from '../lessons/lesson-at.ts';
+import { isAlone } from '../play/room-view.ts';
 
 /** Notes in hertz, the seconds between them and for which each rings, and a vibration in milliseconds. */
 const CHIMES = {

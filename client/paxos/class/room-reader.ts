@@ -7,7 +7,7 @@ import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import { letterOf } from '../../../shared/game/message-log.ts';
 import { bitCount } from '../../../shared/paxos/tally.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import { lessonAt, lessonPlayed } from '../../lessons/lesson-at.ts';
+import { lessonAt, lessonPlayed } from '../../play/room-view.ts';
 import { battleOf } from '../../../shared/paxos/judge/battle.ts';
 import { goalIn } from './room-goal.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';

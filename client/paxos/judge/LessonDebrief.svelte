@@ -6,7 +6,7 @@
   import { scoreOf } from '../../../shared/paxos/lessons/score.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Debrief from '../../course/Debrief.svelte';
-  import { roleIn } from '../../lessons/lesson-at.ts';
+  import { roleIn } from '../../play/room-view.ts';
   import { progress } from '../../lessons/progress.svelte.ts';
   import Fold from '../../parts/Fold.svelte';
   import { stopsBefore } from '../../play/red-army-view.ts';

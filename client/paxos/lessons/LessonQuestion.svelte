@@ -11,7 +11,7 @@
   import { answers, type Answered } from './answers.ts';
   import AnswerGrade from './AnswerGrade.svelte';
   import AskForm from './AskForm.svelte';
-  import { isAlone, lessonAt } from '../../lessons/lesson-at.ts';
+  import { isAlone, lessonAt } from '../../play/room-view.ts';
   import { askWords } from './script-words.ts';
   import WhatIRead from './WhatIRead.svelte';
   import type { PlayerGame } from '../player-game.ts';

@@ -6,7 +6,7 @@ import { decisionAt } from '../../../shared/lessons/decisions.ts';
 import { actIn, classDecisions, missionDecisions } from '../../../shared/paxos/lessons/decisions.ts';
 import type { Decision } from '../../../shared/lessons/lesson.ts';
 import { noteChoice } from '../../lessons/choices.ts';
-import { hasCompany, lessonAt } from '../../lessons/lesson-at.ts';
+import { hasCompany, lessonAt } from '../../play/room-view.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { PartView } from '../../../shared/room/hosting.ts';
 import { actOf, isBound } from './part.ts';

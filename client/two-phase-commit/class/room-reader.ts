@@ -13,7 +13,7 @@ import { inDoubt, outcomeOf, type Outcome, type Referee } from '../../../shared/
 import { newView, viewEvent, type PlayerView } from '../../../shared/two-phase-commit/view.ts';
 import type { GameReader, GoalState, Reading as AnyReading, Task } from '../../class/protocol-parts.ts';
 import type { Goal } from '../../../shared/lessons/lesson.ts';
-import { lessonPlayed } from '../../lessons/lesson-at.ts';
+import { lessonPlayed } from '../../play/room-view.ts';
 
 export interface Reading extends AnyReading {
   readonly result: Outcome;

@@ -2,7 +2,7 @@
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { LessonView, RoomView } from '../../shared/wire/room-view.ts';
 import type { Role } from '../../shared/lessons/goals.ts';
-import { builtInLesson } from './load.ts';
+import { builtInLesson } from '../lessons/load.ts';
 
 /** Null for a lesson that this page does not know, or has not loaded yet. */
 export function lessonAt(view: LessonView): LessonForPlayers | null {
