@@ -1,6 +1,6 @@
 /** What a protocol supplies to the page, and how the router hands that down. docs/adding-a-protocol.md is the guide. */
 import { getContext, setContext, type Component } from 'svelte';
-import type { Slide } from '../shared/class/plan.ts';
+import type { Slide } from '../shared/class/model/plan.ts';
 import type { FullProtocol } from '../shared/full-protocol.ts';
 import type { Outline } from '../shared/game/outline.ts';
 import type { Protocol } from '../shared/game/protocol.ts';

@@ -1,7 +1,7 @@
 /** The page's registry of protocols. Every part loads on demand, so that a page downloads only the protocol that it shows. */
 import type { Component } from 'svelte';
 import type { Lesson } from '../shared/lessons/lesson.ts';
-import type { Slide } from '../shared/class/plan.ts';
+import type { Slide } from '../shared/class/model/plan.ts';
 import { protocolIdOf, type Named } from '../shared/game/protocol-id.ts';
 import type { PlayerLog } from '../shared/replay/perspective.ts';
 import type { DiagramPart } from './diagram/diagram-part.ts';

@@ -1,5 +1,5 @@
 /** Makes the requests of an instructor's dashboard that stays on its Now tab: it enters the class and every room. */
-import { roundOf } from '../../shared/class/discussion.ts';
+import { roundOf } from '../../shared/class/state/discussion.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';

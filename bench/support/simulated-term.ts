@@ -1,8 +1,8 @@
 /** One class of simulated students, week after week: a 50-minute meeting, a homework, and a restart of the server. */
 import { createHash } from 'node:crypto';
-import { questionSet } from '../../shared/class/assignments.ts';
-import { STAGES } from '../../shared/class/discussion.ts';
-import { PLANS } from '../../shared/class/plan.ts';
+import { questionSet } from '../../shared/class/state/assignments.ts';
+import { STAGES } from '../../shared/class/model/discussion.ts';
+import { PLANS } from '../../shared/class/model/plan.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';

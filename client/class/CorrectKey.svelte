@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { correctedOptions } from '../../shared/class/answer-keys.ts';
-  import { rightOptions, type KeyedOwn } from '../../shared/class/class-question.ts';
-  import { pickedAmong } from '../../shared/class/ticket-contents.ts';
+  import { correctedOptions } from '../../shared/class/state/answer-keys.ts';
+  import { rightOptions, type KeyedOwn } from '../../shared/class/model/questions.ts';
+  import { pickedAmong } from '../../shared/class/questions/ticket-contents.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
   import type { ClassModel } from './class-model.svelte.ts';
   import { Fetched } from '../net/fetched.svelte.ts';

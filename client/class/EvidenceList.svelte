@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isOwn, type KeyedOwn } from '../../shared/class/class-question.ts';
-  import type { AttemptOutcome } from '../../shared/class/marks.ts';
+  import { isOwn, type KeyedOwn } from '../../shared/class/model/questions.ts';
+  import type { AttemptOutcome } from '../../shared/class/marks/marks.ts';
   import type { EvidenceView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MoveSource } from '../../shared/class/evidence.ts';
+  import type { MoveSource } from '../../shared/class/model/evidence.ts';
   import { protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
   import { provideCast } from '../parts/cast.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { FEWEST_ANSWERS } from '../../shared/class/marks.ts';
+  import { FEWEST_ANSWERS } from '../../shared/class/marks/marks.ts';
   import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
   import type { EvidenceView, WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';

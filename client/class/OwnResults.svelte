@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { rightOptions } from '../../shared/class/class-question.ts';
-  import type { TicketView } from '../../shared/class/quiz.ts';
-  import { pickedAmong } from '../../shared/class/ticket-contents.ts';
+  import { rightOptions } from '../../shared/class/model/questions.ts';
+  import type { TicketView } from '../../shared/class/questions/quiz.ts';
+  import { pickedAmong } from '../../shared/class/questions/ticket-contents.ts';
   import { m } from '../i18n/generated/messages.js';
   import CorrectKey from './CorrectKey.svelte';
   import OptionStamps from '../questions/OptionStamps.svelte';

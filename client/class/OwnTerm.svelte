@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { averageOf } from '../../shared/class/gradebook.ts';
+  import { averageOf } from '../../shared/class/marks/gradebook.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Reply } from '../net/response.ts';

@@ -5,7 +5,7 @@
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
-  } from '../../shared/class/gradebook.ts';
+  } from '../../shared/class/marks/gradebook.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import { withRetry } from '../net/retry-when-busy.ts';

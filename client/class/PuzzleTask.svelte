@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { Solve } from '../../shared/class/steps/warm-up.ts';
+  import type { Solve } from '../../shared/class/model/commands.ts';
   import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';

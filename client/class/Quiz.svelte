@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { QuizCommand, QuizView } from '../../shared/class/quiz.ts';
+  import type { QuizCommand } from '../../shared/class/model/commands.ts';
+  import type { QuizView } from '../../shared/class/questions/quiz.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Refusal } from '../net/retry-when-busy.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';

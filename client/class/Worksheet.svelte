@@ -1,7 +1,8 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { Task } from '../../shared/class/assignments.ts';
-  import type { WorksheetCommand, WorksheetView } from '../../shared/class/worksheets.ts';
+  import type { Task } from '../../shared/class/model/homework.ts';
+  import type { WorksheetCommand } from '../../shared/class/model/commands.ts';
+  import type { WorksheetView } from '../../shared/class/questions/worksheets.ts';
   import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import Part from '../parts/Part.svelte';

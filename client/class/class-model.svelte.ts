@@ -2,7 +2,7 @@
  * The client's model of a class: the server's view of it, and the rooms that this member has access to.
  * They all share one connection. Like a room, the class is entered again after every reconnect.
  */
-import type { ClassCommand, StudentCommand } from '../../shared/class/commands.ts';
+import type { ClassCommand, StudentCommand } from '../../shared/class/model/commands.ts';
 import type { ClassView } from '../../shared/wire/class-view.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';

@@ -1,6 +1,6 @@
 /** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
-import type { MoveSource } from '../../shared/class/evidence.ts';
-import type { Slide } from '../../shared/class/plan.ts';
+import type { MoveSource } from '../../shared/class/model/evidence.ts';
+import type { Slide } from '../../shared/class/model/plan.ts';
 import type { WatchedGame } from '../../shared/diagram/watched-game.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';

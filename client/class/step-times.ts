@@ -1,5 +1,5 @@
 /** Start times and remaining time for the plan's steps. */
-import type { Agenda, Step } from '../../shared/class/plan.ts';
+import type { Agenda, Step } from '../../shared/class/model/plan.ts';
 
 type Timed = Pick<Agenda, 'at' | 'elapsed'> & { readonly steps: readonly Pick<Step, 'minutes'>[] };
 

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { isSame, mergeSteps } from '../../shared/class/plan-edits.ts';
 import type { PlanFile } from '../../shared/class/plan-file.ts';
-import type { Agenda } from '../../shared/class/plan.ts';
+import type { Agenda } from '../../shared/class/model/plan.ts';
 import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import { StoredDraft } from '../browser/stored-draft.svelte.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { isLongPassphrase, LEAST_PASSPHRASE } from '../../shared/class/passphrase-rules.ts';
+  import { isLongPassphrase, LEAST_PASSPHRASE } from '../../shared/class/model/people.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';

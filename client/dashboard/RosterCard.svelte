@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { rosterChange } from '../../shared/class/roster.ts';
+  import { rosterChange } from '../../shared/class/students/roster.ts';
   import { FILE_LIMITS, sizeFault } from '../../shared/files/text-file.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import { MOST_NAMES } from '../../shared/room/names.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
+  import { grouped } from '../../shared/class/collections.ts';
   import {
-    grouped,
     identifiersOf,
     LONGEST_ID,
     type RosterChange,
     type RosterEntry,
-  } from '../../shared/class/roster.ts';
+  } from '../../shared/class/students/roster.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { withIdentifier } from '../words/identities.ts';

@@ -6,7 +6,7 @@ import {
   LONGEST_ID,
   sameStudent,
   type RosterEntry,
-} from '../../shared/class/roster.ts';
+} from '../../shared/class/students/roster.ts';
 import { LONGEST_NAME, MOST_NAMES, nameKey, sameName, tidyName, tidyText } from '../../shared/room/names.ts';
 import {
   findHeadings,

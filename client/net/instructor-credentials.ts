@@ -1,5 +1,5 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
-import { PLANS, type Step } from '../../shared/class/plan.ts';
+import { PLANS, type Step } from '../../shared/class/model/plan.ts';
 import { BASE } from '../browser/base.ts';
 import { newToken } from './new-token.ts';
 import { tokenIn, type Credential } from './credentials.ts';
@@ -9,7 +9,7 @@ import { noteVisit } from './recent-places.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
 import { askToPersist, forget, recall, remember } from '../browser/storage.ts';
-import type { ClassSettings } from '../../shared/class/events.ts';
+import type { ClassSettings } from '../../shared/class/model/events.ts';
 
 /** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
 const asked = new Map<string, string>();

@@ -1,5 +1,5 @@
 /** Requests that are sent before entering a room or a class. Each uses its own short-lived connection. */
-import type { Introduction } from '../../shared/class/identify.ts';
+import type { Introduction } from '../../shared/class/students/identify.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isOwn, type PosedClassQuestion } from '../../shared/class/class-question.ts';
+  import { isOwn, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
   import Notebook from '../board/Notebook.svelte';
   import Stamp from '../board/Stamp.svelte';
   import { m } from '../i18n/generated/messages.js';

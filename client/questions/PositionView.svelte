@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isOwn, type PosedClassQuestion } from '../../shared/class/class-question.ts';
+  import { isOwn, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
   import { protocolOfTopic } from '../../shared/questions/concepts.ts';
   import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';

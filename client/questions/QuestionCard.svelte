@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/class-question.ts';
+  import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
   import { m } from '../i18n/generated/messages.js';
   import { explanationWords, faceWords, misconceptionWords, optionFaces } from './words.ts';
   import OptionStamps from './OptionStamps.svelte';

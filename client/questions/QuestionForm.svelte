@@ -1,7 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { keyedOwn } from '../../shared/class/class-question.ts';
-  import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/own-question.ts';
+  import { keyedOwn, QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/model/questions.ts';
   import type { Named } from '../../shared/game/protocol-id.ts';
   import { conceptsOf } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';

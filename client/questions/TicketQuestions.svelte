@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/own-question.ts';
+  import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/model/questions.ts';
   import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import SureButton from '../parts/SureButton.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DiscussionView } from '../../shared/class/discussion-views.ts';
+  import type { DiscussionView } from '../../shared/class/questions/discussion-views.ts';
   import { m } from '../i18n/generated/messages.js';
   import OptionStamps from './OptionStamps.svelte';
 

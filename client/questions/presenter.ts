@@ -1,5 +1,5 @@
 import type { Component, ComponentProps } from 'svelte';
-import type { Held, MoveSource } from '../../shared/class/evidence.ts';
+import type { Held, MoveSource } from '../../shared/class/model/evidence.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../shared/questions/question.ts';

@@ -1,5 +1,5 @@
 /** An instructor's question while it is being written. The plan's schema refuses it until it has no faults. */
-import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/own-question.ts';
+import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/model/questions.ts';
 import { m } from '../i18n/generated/messages.js';
 
 const NO_ANSWER = -1;

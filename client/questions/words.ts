@@ -1,5 +1,5 @@
 /** The text of questions. A generated one is in the reader's language, and its words are empty until they have loaded. */
-import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/class-question.ts';
+import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
 import { conceptOfMisconception, type Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion } from '../../shared/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';

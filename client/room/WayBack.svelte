@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { Introduction } from '../../shared/class/identify.ts';
+  import type { Introduction } from '../../shared/class/students/identify.ts';
   import { m } from '../i18n/generated/messages.js';
   import { claimPlace, comeIn } from '../net/join-requests.ts';
   import type { Refusal } from '../net/retry-when-busy.ts';

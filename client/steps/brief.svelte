@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import { SLIDES } from '../../shared/class/plan.ts';
+  import { SLIDES } from '../../shared/class/model/plan.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import { placeBeside } from './brief/slide-order.ts';
   import type { DashboardProps, PhoneProps, Press, ProjectorProps, StepViews } from './step-views.ts';

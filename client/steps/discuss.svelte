@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { DeskDiscussion } from '../../shared/class/discussion-views.ts';
+  import type { DeskDiscussion } from '../../shared/class/questions/discussion-views.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import type { AtStep, Press, StepViews } from './step-views.ts';

@@ -1,5 +1,5 @@
 /** A step's notes: the built-in ones, and the instructor's own text that replaces them. */
-import { SLIDES, type Step } from '../../shared/class/plan.ts';
+import { SLIDES, type Step } from '../../shared/class/model/plan.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { Lecture, Notes } from '../class/protocol-parts.ts';
 import { m } from '../i18n/generated/messages.js';

@@ -3,8 +3,8 @@
  * can't have a `<style>`: the build drops it along with the module's unused component.
  */
 import type { Snippet } from 'svelte';
-import type { ClassCommand } from '../../shared/class/commands.ts';
-import type { StepKind, StepOf } from '../../shared/class/plan.ts';
+import type { ClassCommand } from '../../shared/class/model/commands.ts';
+import type { StepKind, StepOf } from '../../shared/class/model/plan.ts';
 import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
 import type { ClassModel } from '../class/class-model.svelte.ts';
 import type { Lecture, Notes } from '../class/protocol-parts.ts';

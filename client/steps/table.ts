@@ -1,5 +1,5 @@
 /** The views of every kind of step. A kind or a view that is missing here is a compile error. */
-import type { Step, StepKind } from '../../shared/class/plan.ts';
+import type { Step, StepKind } from '../../shared/class/model/plan.ts';
 import { arrive } from './arrive.svelte';
 import { brief } from './brief.svelte';
 import { discuss } from './discuss.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { OwnQuestion } from '../../shared/class/own-question.ts';
+  import type { OwnQuestion } from '../../shared/class/model/questions.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';

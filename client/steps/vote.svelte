@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { OwnQuestion } from '../../shared/class/own-question.ts';
+  import type { OwnQuestion } from '../../shared/class/model/questions.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { BLANK_QUESTION } from '../questions/question-draft.ts';

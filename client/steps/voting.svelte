@@ -1,7 +1,8 @@
 <script lang="ts" module>
   /** Vote, talk, vote again and reveal: the presses and views that a discussion shares with an instructor's own question. */
-  import { stageAfter, type DiscussionStage } from '../../shared/class/discussion.ts';
-  import type { StepKind } from '../../shared/class/plan.ts';
+  import { stageAfter } from '../../shared/class/state/discussion.ts';
+  import type { DiscussionStage } from '../../shared/class/model/discussion.ts';
+  import type { StepKind } from '../../shared/class/model/plan.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import type { AtStep, PhoneProps, Press, StepViews } from './step-views.ts';

@@ -1,7 +1,7 @@
 /** The text of a class discussion. */
-import { isOwn, type PosedClassQuestion } from '../../shared/class/class-question.ts';
-import type { DiscussionStage, Origin } from '../../shared/class/discussion.ts';
-import type { DiscussionView } from '../../shared/class/discussion-views.ts';
+import { isOwn, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
+import type { DiscussionStage, Origin } from '../../shared/class/model/discussion.ts';
+import type { DiscussionView } from '../../shared/class/questions/discussion-views.ts';
 import type { DeskView, Student } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';
 import { ruleWords } from './by-id.ts';

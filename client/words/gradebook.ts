@@ -1,5 +1,5 @@
 /** Names the gradebook's columns and the states of its cells. */
-import type { Cell, GradebookColumn } from '../../shared/class/gradebook.ts';
+import type { Cell, GradebookColumn } from '../../shared/class/marks/gradebook.ts';
 import { m } from '../i18n/generated/messages.js';
 import { dayWords } from './dates.ts';
 import { homeworkTitle } from './homework.ts';

@@ -1,5 +1,5 @@
 /** Names an assignment. */
-import type { Task } from '../../shared/class/assignments.ts';
+import type { Task } from '../../shared/class/model/homework.ts';
 import type { OpenHomework } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';
 import { localized } from './lesson-texts.ts';

@@ -1,6 +1,7 @@
 /** Tells students apart on the dashboard, by their identifiers on the roster. */
-import type { RecordView } from '../../shared/class/records.ts';
-import { grouped, identifiersOf, keysOf, type Identifiers, type RosterEntry } from '../../shared/class/roster.ts';
+import type { RecordView } from '../../shared/class/students/records.ts';
+import { grouped } from '../../shared/class/collections.ts';
+import { identifiersOf, keysOf, type Identifiers, type RosterEntry } from '../../shared/class/students/roster.ts';
 import { plainKey } from '../../shared/room/names.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';

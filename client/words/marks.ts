@@ -1,5 +1,6 @@
 /** Words for the attempts behind a mark. */
-import type { AttemptOutcome, MarkKind } from '../../shared/class/marks.ts';
+import type { AttemptOutcome } from '../../shared/class/marks/marks.ts';
+import type { MarkKind } from '../../shared/class/model/marks.ts';
 import { m } from '../i18n/generated/messages.js';
 
 export function markWords(kind: MarkKind): string {

@@ -4,7 +4,7 @@ import type { GameEvent } from '../../shared/game/events.ts';
 import type { GameHeader } from '../../shared/game/header.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import { outlineOf, protocolOf } from '../../shared/protocols.ts';
-import { findGame } from '../../shared/class/state.ts';
+import { findGame } from '../../shared/class/state/games.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { SHARE_DAYS, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { Classes } from '../../shared/host/class/classes.ts';

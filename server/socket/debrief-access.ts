@@ -1,6 +1,6 @@
 /** Access to a debrief. The audience is everyone in a class, or everyone in one room. */
-import { isAnswerSecret } from '../../shared/class/discussion.ts';
-import { findGame } from '../../shared/class/state.ts';
+import { isAnswerSecret } from '../../shared/class/state/discussion.ts';
+import { findGame } from '../../shared/class/state/games.ts';
 import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
 import type { DebriefSubscriber, Presenter } from '../../shared/host/base/debrief-presenter.ts';
 import { questionResults } from '../../shared/host/class/question-results.ts';

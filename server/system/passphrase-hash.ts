@@ -1,6 +1,6 @@
 /** A passphrase is stored as a scrypt hash, with its own salt. */
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
-import { tidyPassphrase } from '../../shared/class/passphrase-rules.ts';
+import { tidyPassphrase } from '../../shared/class/model/people.ts';
 import { oneAtATime } from '../../shared/host/base/one-at-a-time.ts';
 
 const BYTES = 32;

@@ -14,8 +14,8 @@ import type { Mark } from '../lessons/result.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../questions/question.ts';
 import type { Reply } from '../room/events.ts';
-import type { GroundTruth, Guess, GuessGrades } from './events.ts';
-import type { Evidence } from './evidence.ts';
+import type { GroundTruth, Guess, GuessGrades } from './model/legacy.ts';
+import type { Evidence } from './model/evidence.ts';
 import type { RoomSettings } from '../room/settings.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */

@@ -1,7 +1,7 @@
 /** An instructor may edit the plan on two devices at once. Neither edit may silently undo the other. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { Agenda, Step as BareStep } from './plan.ts';
+import type { Agenda, Step as BareStep } from './model/plan.ts';
 
 type Steps = Agenda['steps'];
 type Step = Steps[number];

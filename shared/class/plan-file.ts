@@ -6,7 +6,7 @@ import { customLessonIn, lessonWith } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { protocolIdOf, type Named } from '../game/protocol-id.ts';
 import { isKnown } from '../protocols.ts';
-import { PLAN_LIMITS, type Step } from './plan.ts';
+import { PLAN_LIMITS, type Step } from './model/plan.ts';
 import { planSteps, rulesOf } from './steps/table.ts';
 
 const FORMAT = 'three-armies-plan';

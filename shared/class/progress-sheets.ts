@@ -2,50 +2,9 @@
  * Progress sheets: summaries of the lessons that students played in their own browsers, which the server cannot verify.
  * Today's pages use assignments instead, but wire version 1 offers sheets and stored classes contain them.
  */
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { RuleId } from '../game/verdict.ts';
-
-export interface SheetLesson {
-  /** How often the lesson was played to the end. */
-  readonly times: number;
-  /** The most goals reached in one game, out of `goals`. */
-  readonly best: number;
-  readonly goals: number;
-  /** When all goals were first reached, in milliseconds since 1970. */
-  readonly done?: number;
-}
-
-export interface Sheet {
-  /** By lesson id. */
-  readonly lessons: Readonly<Record<string, SheetLesson>>;
-  readonly mistakes: Readonly<Partial<Record<RuleId, number>>>;
-}
-
-export interface Sheets {
-  /** The instructor is asking everyone for a sheet. */
-  readonly collecting: boolean;
-  /** By `sheetKey`. `student` is null unless the student chose to be named. */
-  readonly byKey: ReadonlyMap<string, { readonly sheet: Sheet; readonly student: string | null }>;
-  /** Increases whenever a sheet is uploaded, withdrawn or deleted. */
-  readonly changes: number;
-}
-
-export const NO_SHEETS: Sheets = { collecting: false, byKey: new Map(), changes: 0 };
-
-export type SheetCommand = { readonly type: 'collect'; readonly on: boolean } | { readonly type: 'drop-sheets' };
-
-/** Replaces the student's previous sheet. Null withdraws it. */
-export interface HandIn {
-  readonly type: 'hand-in';
-  readonly sheet: Sheet | null;
-  readonly named: boolean;
-}
-
-export type SheetEvent =
-  | { readonly type: 'collecting'; readonly on: boolean }
-  | { readonly type: 'handed-in'; readonly key: string; readonly student: string | null; readonly sheet: Sheet | null }
-  | { readonly type: 'sheets-dropped' };
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { HandIn, Sheet, SheetCommand, SheetEvent, Sheets } from './model/legacy.ts';
 
 /** A sheet as the instructor sees it. */
 export interface SheetView {

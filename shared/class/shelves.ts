@@ -2,14 +2,14 @@
  * Settled work leaves the state of a class for a shelf, one for each meeting and assignment. Only requests for its details
  * need it again. Unfinished homework stays in the state, because a deadline can always be extended.
  */
-import { withCurrentKeys } from './answer-keys.ts';
-import { assignmentIn } from './assignments.ts';
-import { firstAttempts, scopeKey, workIn, type Scope, type Work } from './evidence.ts';
-import { marksOf } from './marks.ts';
-import { withEntry } from './persistent-map.ts';
-import type { Quizzes } from './quiz.ts';
-import type { ClassState } from './state.ts';
-import { worksheetScore } from './worksheets.ts';
+import { withCurrentKeys } from './state/answer-keys.ts';
+import { assignmentIn } from './state/assignments.ts';
+import { firstAttempts, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';
+import { marksOf } from './marks/marks.ts';
+import { withEntry } from './collections.ts';
+import type { Quizzes } from './model/questions.ts';
+import type { ClassState } from './model/state.ts';
+import { worksheetScore } from './marks/scope-marks.ts';
 
 export interface Shelf {
   /** By student or person. */

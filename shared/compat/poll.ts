@@ -1,51 +1,11 @@
 /** The poll of older clients: the games stop, every student guesses what has been chosen, and the class then sees the truth. */
-import { done, refuse, type ClassDecision, type DecisionContext } from '../class/decision.ts';
-import type { GradedGuess, GroundTruth, Guess, GuessGrades, Moment, SeatPlace, Student } from '../class/events.ts';
-import { legacyGrades } from '../class/legacy-grades.ts';
-import { withEntry } from '../class/persistent-map.ts';
-import type { ClassState } from '../class/state.ts';
+import { withEntry } from '../class/collections.ts';
+import { legacyGrades } from '../class/marks/legacy-grades.ts';
+import { done, refuse, type ClassDecision, type DecisionContext } from '../class/model/decision.ts';
+import type { Ask, Guess, PollEvent } from '../class/model/legacy.ts';
+import type { Student } from '../class/model/people.ts';
+import type { ClassState } from '../class/model/state.ts';
 import { partOf } from '../protocols.ts';
-
-/** A question to all students during a pause. */
-export interface Ask {
-  readonly rooms: readonly string[];
-  readonly truths: Readonly<Record<string, GroundTruth>>;
-  /** The position at which each room's game was paused. A room is missing if that was not recorded. */
-  readonly moments: Readonly<Record<string, Moment>>;
-  /** The students asked, with their room and seat. An answer counts for that seat, even if the student moves later. */
-  readonly asked: ReadonlyMap<Student, SeatPlace>;
-  readonly guesses: ReadonlyMap<Student, GradedGuess>;
-  /** No more answers are accepted. The games resume for the last orders. */
-  readonly closed: boolean;
-  readonly shown: boolean;
-  /** The question is active. */
-  readonly on: boolean;
-}
-
-export type PollEvent =
-  /** These rooms are paused, and everyone in them is asked. Asks are counted from 1. */
-  | {
-      readonly type: 'frozen';
-      readonly ask: number;
-      readonly rooms: readonly string[];
-      /** By room. */
-      readonly truths: Readonly<Record<string, GroundTruth>>;
-      /** The position at which each game was paused, by room. Missing in older logs. */
-      readonly moments?: Readonly<Record<string, Moment>>;
-    }
-  | {
-      readonly type: 'guessed';
-      readonly ask: number;
-      readonly student: Student;
-      readonly guess: Guess;
-      /** Missing in older logs, where `legacyGrades` supplies them. */
-      readonly grades?: GuessGrades;
-    }
-  /** No more answers are accepted. The ground truth is shown once these games are over. */
-  | { readonly type: 'closed'; readonly ask: number }
-  /** The class sees the answers and the ground truth. */
-  | { readonly type: 'shown'; readonly ask: number }
-  | { readonly type: 'thawed'; readonly ask: number };
 
 /** The active question with its number, or null. */
 export function askThatIsOn({ asks }: ClassState): (Ask & { readonly number: number }) | null {

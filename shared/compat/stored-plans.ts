@@ -2,27 +2,20 @@
  * The plans of earlier releases, which ran a class in rounds: seat everyone, play, poll, debrief. Such a plan stays as it
  * is stored for as long as older clients run it. Today's pages see it upgraded, and their first command stores the upgrade.
  */
-import type { ClassCommand } from '../class/commands.ts';
-import type { ClassEvent } from '../class/events.ts';
-import { memo } from '../class/memo.ts';
-import { minutesOf, PLANS, stepId, type Agenda, type Plan, type Step, type StoredStep } from '../class/plan.ts';
-import type { ClassState } from '../class/state.ts';
-import type { StepBase } from '../class/steps/step-rules.ts';
-
-export type RetiredStep = StepBase<'sit' | 'ask' | 'look-back'>;
-
-/** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
-export const FIRST_STEPS: readonly StoredStep[] = [
-  { kind: 'arrive', minutes: 4 },
-  { kind: 'sit', minutes: 2 },
-  { kind: 'play', minutes: 10, lesson: null },
-  { kind: 'ask', minutes: 3 },
-  { kind: 'look-back', minutes: 7 },
-  { kind: 'play', minutes: 9, lesson: 'all-at-once' },
-  { kind: 'ask', minutes: 3 },
-  { kind: 'look-back', minutes: 8 },
-  { kind: 'end', minutes: 4 },
-];
+import { memo } from '../class/collections.ts';
+import type { ClassCommand } from '../class/model/commands.ts';
+import type { ClassEvent } from '../class/model/events.ts';
+import {
+  PLANS,
+  minutesOf,
+  stepId,
+  type Agenda,
+  type Plan,
+  type RetiredStep,
+  type Step,
+  type StoredStep,
+} from '../class/model/plan.ts';
+import type { ClassState } from '../class/model/state.ts';
 
 const isRetired = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
 

@@ -1,38 +1,21 @@
 /** The fields of a class's views that only older clients read. They name only the kinds of step that those clients know. */
-import { isAnswerSecret } from '../class/discussion.ts';
-import type { GroundTruth, Guess, GuessGrades, Student } from '../class/events.ts';
-import { memo } from '../class/memo.ts';
-import type { Plan, StoredStep } from '../class/plan.ts';
-import type { ClassState } from '../class/state.ts';
+import { memo } from '../class/collections.ts';
+import {
+  OLD_KINDS,
+  SCENES,
+  type Ask,
+  type GroundTruth,
+  type Guess,
+  type GuessGrades,
+  type OldKind,
+  type OldStep,
+  type WallScene,
+} from '../class/model/legacy.ts';
+import type { Student } from '../class/model/people.ts';
+import type { Plan, StoredStep } from '../class/model/plan.ts';
+import type { ClassState } from '../class/model/state.ts';
+import { isAnswerSecret } from '../class/state/discussion.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Ask } from './poll.ts';
-
-/** Each kind's scene on the projector. `result`: the poll's answers and the ground truth. */
-const SCENES = {
-  arrive: 'code',
-  brief: 'brief',
-  'warm-up': 'warm-up',
-  missions: 'missions',
-  discuss: 'discuss',
-  ticket: 'ticket',
-  end: 'end',
-  sit: 'seats',
-  play: 'game',
-  ask: 'result',
-  'look-back': 'replay',
-} as const;
-
-export type OldKind = keyof typeof SCENES;
-export const OLD_KINDS = Object.keys(SCENES) as readonly OldKind[];
-
-export const WALL_SCENES = [...Object.values(SCENES), 'question', 'rooms'] as const;
-export type WallScene = (typeof WALL_SCENES)[number];
-
-export interface OldStep {
-  readonly kind: OldKind;
-  readonly minutes: number | null;
-  readonly lesson?: string | null;
-}
 
 export interface OldDeskView {
   readonly round: number;

@@ -3,13 +3,13 @@
  * An instructor may choose how long the games of a class are kept.
  */
 import { classStream, roomStream, rosterStream, sessionStream } from './base/stream-names.ts';
-import { KEEP_DAYS } from '../class/retention-days.ts';
-import type { ClassEvent } from '../class/events.ts';
-import type { Scope } from '../class/evidence.ts';
-import { hasUnstoredGrades } from '../class/marking.ts';
-import type { LegacyGrades } from '../class/meetings.ts';
+import { KEEP_DAYS } from '../class/model/commands.ts';
+import type { ClassEvent } from '../class/model/events.ts';
+import type { Scope } from '../class/model/evidence.ts';
+import { hasUnstoredGrades } from '../class/state/games.ts';
+import type { LegacyGrades } from '../class/model/legacy.ts';
 import { scopesOf } from '../class/shelves.ts';
-import type { ClassState } from '../class/state.ts';
+import type { ClassState } from '../class/model/state.ts';
 import type { RoomEvent } from '../room/events.ts';
 import type { Clock } from './base/clock.ts';
 import { inSteps } from './base/time-slicing.ts';

@@ -1,5 +1,5 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
-import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/class-question.ts';
+import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/model/questions.ts';
 import type { Move } from '../game/commands.ts';
 import type { Dice } from '../game/dice.ts';
 import type { PlayerView } from '../game/view.ts';

@@ -2,9 +2,10 @@
  * A simulated student. It attends a class over the wire and sees only what a student's page is sent. Rehearsals and the
  * teaching benchmark use it. It has no timers: its owner calls `tick` about once a second.
  */
-import { roundOf } from '../class/discussion.ts';
-import type { QuizCommand, QuizView } from '../class/quiz.ts';
-import { answeredBy } from '../class/evidence.ts';
+import { roundOf } from '../class/state/discussion.ts';
+import type { QuizCommand } from '../class/model/commands.ts';
+import type { QuizView } from '../class/questions/quiz.ts';
+import { answeredBy } from '../class/model/evidence.ts';
 import type { Move } from '../game/commands.ts';
 import type { PlayerEvent, RedEvent } from '../game/redact.ts';
 import type { PlayerView } from '../game/view.ts';

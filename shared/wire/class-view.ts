@@ -1,21 +1,21 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
-import type { Person, Task } from '../class/assignments.ts';
-import type { QuizView, TicketView } from '../class/quiz.ts';
+import type { Person, RecordId, SeatPlace, Student } from '../class/model/people.ts';
+import type { Task } from '../class/model/homework.ts';
+import type { QuizView, TicketView } from '../class/questions/quiz.ts';
 import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
-import type { WorksheetScore } from '../class/worksheets.ts';
-import type { DeskDiscussion, StudentDiscussion } from '../class/discussion-views.ts';
-import type { RecordId } from '../class/records.ts';
-import type { MarkKind, Marks } from '../class/marks.ts';
-import type { RosterEntry, StudentKey } from '../class/roster.ts';
+import type { WorksheetScore } from '../class/marks/scope-marks.ts';
+import type { DeskDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
+import type { MarkKind, Marks } from '../class/model/marks.ts';
+import type { RosterEntry, StudentKey } from '../class/students/roster.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
-import type { Activity, Agenda } from '../class/plan.ts';
+import type { Activity, Agenda } from '../class/model/plan.ts';
 import type { OldDeskView, OldStudentView } from '../compat/views.ts';
 import type { RuleId } from '../game/verdict.ts';
 import type { Concept } from '../questions/concepts.ts';
-import type { ClassSettings, RehearsalStatus, SeatPlace, Student } from '../class/events.ts';
+import type { ClassSettings, RehearsalStatus } from '../class/model/events.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {

@@ -1,6 +1,6 @@
 /** A presented debrief: everybody shares one cursor in a finished game. The cursor is not written to any log. */
-import type { GroundTruth } from '../class/events.ts';
-import type { GradeCounts } from '../class/guess-grades.ts';
+import type { GroundTruth } from '../class/model/legacy.ts';
+import type { GradeCounts } from '../class/marks/guess-grades.ts';
 import type { Seat } from '../game/seats.ts';
 import type { Tally } from '../compat/views.ts';
 

@@ -1,7 +1,7 @@
 /** Schemas for the requests of wire version 1 that today's pages no longer send. */
 import * as v from 'valibot';
 import { numberOrNone } from '../game/schemas.ts';
-import type { Sheet } from '../class/progress-sheets.ts';
+import type { Sheet } from '../class/model/legacy.ts';
 import { outlineOf } from '../protocols.ts';
 
 const MOST_LESSONS = 60;

@@ -1,12 +1,13 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
-import { outcomeOf, type AttemptOutcome, type Marks } from '../class/marks.ts';
-import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/evidence.ts';
-import type { ClassQuestion } from '../class/class-question.ts';
-import type { Difficulty } from '../class/diagnosis.ts';
-import type { Grade } from '../class/grade.ts';
-import type { ClassState } from '../class/state.ts';
-import type { OwnResult } from '../class/ticket-contents.ts';
-import { marksFor } from '../class/worksheets.ts';
+import { outcomeOf, type AttemptOutcome } from '../class/marks/marks.ts';
+import type { Marks } from '../class/model/marks.ts';
+import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/model/evidence.ts';
+import type { ClassQuestion } from '../class/model/questions.ts';
+import type { Difficulty } from '../class/marks/diagnosis.ts';
+import type { Grade } from '../class/model/legacy.ts';
+import type { ClassState } from '../class/model/state.ts';
+import type { OwnResult } from '../class/questions/ticket-contents.ts';
+import { marksFor } from '../class/marks/scope-marks.ts';
 import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
 import { generateQuestion } from '../questions/question.ts';
 

@@ -1,5 +1,5 @@
 /** Why a request is not carried out. Codes are stable; each has a sentence in every language. */
-import type { ClassRefusal } from '../class/commands.ts';
+import type { ClassRefusal } from '../class/model/decision.ts';
 import type { RefusalCode } from '../game/refusal.ts';
 import type { RoomRefusal } from '../room/commands.ts';
 import { isNamesake, sameName } from '../room/names.ts';

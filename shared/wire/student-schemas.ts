@@ -1,7 +1,7 @@
 /** Schemas for saying who a student is, and for the instructor's changes to the roster and the records. */
 import * as v from 'valibot';
-import { LONGEST_NOTE, type RecordCommand } from '../class/records.ts';
-import type { RosterEntry } from '../class/roster.ts';
+import { LONGEST_NOTE, type RecordCommand } from '../class/students/records.ts';
+import type { RosterEntry } from '../class/students/roster.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 
 export const rawName = v.pipe(v.string(), v.maxLength(200));

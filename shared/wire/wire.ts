@@ -4,17 +4,15 @@
  */
 import type { ViewEvent } from '../game/redact.ts';
 import type { Verdict } from '../game/verdict.ts';
-import type { Gradebook } from '../class/gradebook.ts';
-import type { RecordId, RecordView } from '../class/records.ts';
-import type { RuleBreak } from '../class/violations-by-person.ts';
-import type { StudentActivity } from '../class/activity-by-person.ts';
-import type { Student } from '../class/events.ts';
+import type { Gradebook } from '../class/marks/gradebook.ts';
+import type { RecordId, Student } from '../class/model/people.ts';
+import type { RecordView } from '../class/students/records.ts';
+import type { RuleBreak, StudentActivity } from '../class/marks/activity-by-person.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Extent } from '../judge/judge.ts';
-import type { DiscussionNotes } from '../class/discussion-views.ts';
-import type { ShortlistEntry } from '../class/shortlist.ts';
+import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discussion-views.ts';
 import type { SheetView } from '../class/progress-sheets.ts';
-import type { WorksheetView } from '../class/worksheets.ts';
+import type { WorksheetView } from '../class/questions/worksheets.ts';
 import type { Member } from '../room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
 import type { AssignmentCard, AttemptView, ClassCard, ClassView, WorksheetResult } from './class-view.ts';

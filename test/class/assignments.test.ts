@@ -1,18 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import {
-  attemptsAt,
-  MOST_ASSIGNMENTS,
-  MOST_ATTEMPTS,
-  peopleIn,
-  spareAttempt,
-  type Attempting,
-} from '../../shared/class/assignments.ts';
-import type { ClassCommand } from '../../shared/class/commands.ts';
-import { decideClass } from '../../shared/class/decide.ts';
-import { decideClassInternal } from '../../shared/class/decide-internal.ts';
-import type { ClassDecision } from '../../shared/class/decision.ts';
-import type { ClassEvent } from '../../shared/class/events.ts';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
+import { attemptsAt, peopleIn, spareAttempt } from '../../shared/class/state/assignments.ts';
+import { MOST_ASSIGNMENTS, MOST_ATTEMPTS, type Attempting } from '../../shared/class/model/homework.ts';
+import type { ClassCommand } from '../../shared/class/model/commands.ts';
+import { decideClass } from '../../shared/class/decide/class.ts';
+import { decideClassInternal } from '../../shared/class/decide/internal.ts';
+import type { ClassDecision } from '../../shared/class/model/decision.ts';
+import type { ClassEvent } from '../../shared/class/model/events.ts';
+import { CLASS_DEFAULTS, NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
+import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 

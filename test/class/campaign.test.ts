@@ -1,10 +1,11 @@
 /** Which night each of a class's rooms plays, and who commands the red army. */
 import { describe, expect, test } from 'vitest';
-import { decideClassInternal } from '../../shared/class/decide-internal.ts';
-import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
-import { placesIn } from '../../shared/class/steps/missions.ts';
-import { quizAtStep } from '../../shared/class/quiz.ts';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../shared/class/state.ts';
+import { decideClassInternal } from '../../shared/class/decide/internal.ts';
+import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
+import { placesIn } from '../../shared/class/state/seating.ts';
+import { quizAtStep } from '../../shared/class/questions/quiz.ts';
+import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
+import { evolveClass } from '../../shared/class/state/evolve.ts';
 
 const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 const STEPS = ['arrive', 'missions', 'look-back', 'missions', 'play'].map((kind) => ({ kind, minutes: null }));

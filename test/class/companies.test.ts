@@ -1,11 +1,11 @@
 /** Seating where a room's game grows with its company. */
 import { expect, test } from 'vitest';
-import { decideClassInternal } from '../../shared/class/decide-internal.ts';
-import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
-import { placesIn } from '../../shared/class/steps/missions.ts';
-import { PLANS } from '../../shared/class/plan.ts';
-import { seatCompany, settingsIn } from '../../shared/class/seating.ts';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../shared/class/state.ts';
+import { decideClassInternal } from '../../shared/class/decide/internal.ts';
+import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
+import { placesIn, seatCompany, settingsIn } from '../../shared/class/state/seating.ts';
+import { PLANS } from '../../shared/class/model/plan.ts';
+import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
+import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
 
 const COMMIT = defaultSettings({ protocol: 'two-phase-commit' });

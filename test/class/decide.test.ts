@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand, ClassRefusal } from '../../shared/class/commands.ts';
-import { decideClass, decideStudent, MOST_LESSONS, newRoomsFor } from '../../shared/class/decide.ts';
-import { decideClassInternal } from '../../shared/class/decide-internal.ts';
-import type { DecisionContext, ClassDecision } from '../../shared/class/decision.ts';
-import type { ClassEvent, Guess, SeatPlace, GroundTruth } from '../../shared/class/events.ts';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
+import type { ClassCommand } from '../../shared/class/model/commands.ts';
+import type { ClassRefusal, DecisionContext, ClassDecision } from '../../shared/class/model/decision.ts';
+import { decideClass, decideStudent, MOST_LESSONS, newRoomsFor } from '../../shared/class/decide/class.ts';
+import { decideClassInternal } from '../../shared/class/decide/internal.ts';
+import type { ClassEvent } from '../../shared/class/model/events.ts';
+import type { Guess, GroundTruth } from '../../shared/class/model/legacy.ts';
+import type { SeatPlace } from '../../shared/class/model/people.ts';
+import { CLASS_DEFAULTS, NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
+import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnosisOf } from '../../shared/class/diagnosis.ts';
+import { diagnosisOf } from '../../shared/class/marks/diagnosis.ts';
 
 const answer = (concept: string | null, right: boolean, rest = {}) => ({
   ...{ concept, right, helped: false, source: { kind: 'question', topic: concept, seed: 's', option: 'a' } },

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { evolvePortfolio, workIn } from '../../shared/class/evidence.ts';
-import { evidenceIn } from '../../shared/class/game-evidence.ts';
-import { marksOf } from '../../shared/class/marks.ts';
+import { evolvePortfolio } from '../../shared/class/state/evolve.ts';
+import { workIn } from '../../shared/class/model/evidence.ts';
+import { evidenceIn } from '../../shared/class/marks/game-evidence.ts';
+import { marksOf } from '../../shared/class/marks/marks.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Guess, GroundTruth } from '../../shared/class/events.ts';
-import { countGrades, isAllRight, QUESTIONS } from '../../shared/class/guess-grades.ts';
+import type { Guess, GroundTruth } from '../../shared/class/model/legacy.ts';
+import { countGrades, isAllRight, QUESTIONS } from '../../shared/class/marks/guess-grades.ts';
 import { gradeGuess as gradeAgainst } from '../../shared/paxos/class/grade-guess.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { withDeductions } from '../support/guesses.ts';

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Subject } from '../../shared/class/discussion.ts';
-import { filmAround } from '../../shared/class/film.ts';
+import type { Subject } from '../../shared/class/model/discussion.ts';
 import {
+  filmAround,
   candidatesIn,
   mostInstructive,
   questionsOn,
   type FinishedGame,
-} from '../../shared/class/instructive-moments.ts';
+} from '../../shared/class/questions/instructive-moments.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { fold } from '../../shared/paxos/play/game.ts';
@@ -21,7 +21,7 @@ import { readRecord } from '../../shared/judge/judge.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { partOf, protocolOf } from '../../shared/protocols.ts';
 import { conceptOfRule } from '../../shared/questions/concepts.ts';
-import { momentId } from '../../shared/class/shortlist.ts';
+import { momentId } from '../../shared/class/state/discussion.ts';
 import { headerFor } from '../support/play.ts';
 import { randomGame } from '../support/random-game.ts';
 

@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import {
-  answerEvidence,
-  evolvePortfolio,
-  workIn,
-  type Evidence,
-  type EvidenceEvent,
-} from '../../shared/class/evidence.ts';
-import { NO_CLASS } from '../../shared/class/state.ts';
-import { marksOf } from '../../shared/class/marks.ts';
+import { answerEvidence, workIn, type Evidence } from '../../shared/class/model/evidence.ts';
+import { evolvePortfolio } from '../../shared/class/state/evolve.ts';
+import type { EvidenceEvent } from '../../shared/class/model/events.ts';
+import { NO_CLASS } from '../../shared/class/model/state.ts';
+import { marksOf } from '../../shared/class/marks/marks.ts';
 import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import { workView } from '../../shared/wire/marks-view.ts';

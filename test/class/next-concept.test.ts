@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../shared/class/evidence.ts';
-import { marksOf } from '../../shared/class/marks.ts';
-import { nextConcept } from '../../shared/class/next-concept.ts';
+import type { Evidence } from '../../shared/class/model/evidence.ts';
+import { marksOf } from '../../shared/class/marks/marks.ts';
+import { nextConcept } from '../../shared/class/questions/blueprint.ts';
 import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
 import { Dice } from '../../shared/game/dice.ts';
 

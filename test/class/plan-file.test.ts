@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readPlan, writePlan, type PlanFile } from '../../shared/class/plan-file.ts';
-import { PLANS, type Step } from '../../shared/class/plan.ts';
+import { PLANS, type Step } from '../../shared/class/model/plan.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { partOf } from '../../shared/protocols.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';

@@ -1,13 +1,14 @@
 /** The plan of a class: a step brings about what the instructor could do one by one. */
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand } from '../../shared/class/commands.ts';
-import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
-import { decideClassInternal } from '../../shared/class/decide-internal.ts';
-import type { DecisionContext } from '../../shared/class/decision.ts';
-import type { ClassEvent } from '../../shared/class/events.ts';
-import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../shared/class/plan.ts';
+import type { ClassCommand } from '../../shared/class/model/commands.ts';
+import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
+import { decideClassInternal } from '../../shared/class/decide/internal.ts';
+import type { DecisionContext } from '../../shared/class/model/decision.ts';
+import type { ClassEvent } from '../../shared/class/model/events.ts';
+import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../shared/class/model/plan.ts';
 import { sceneOf } from '../../shared/compat/views.ts';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
+import { CLASS_DEFAULTS, NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
+import { evolveClass } from '../../shared/class/state/evolve.ts';
 
 const OPENED = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS } as const;
 const TRUTH = { chosen: [], open: true, known: [] };

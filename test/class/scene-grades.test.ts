@@ -1,9 +1,8 @@
 /** A student is graded on their own moves, and never on what a scene does in their seat. */
 import { describe, expect, test } from 'vitest';
-import { activityIn } from '../../shared/class/activity-by-person.ts';
-import { actRows } from '../../shared/class/acts-spreadsheet.ts';
-import { assignmentGrade } from '../../shared/class/grade.ts';
-import { ruleBreaksOf } from '../../shared/class/violations-by-person.ts';
+import { activityIn, ruleBreaksOf } from '../../shared/class/marks/activity-by-person.ts';
+import { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
+import { assignmentGrade } from '../../shared/class/marks/grade.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { hasActed } from '../../shared/lessons/decisions.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isProposer, seatsOf, type Seat } from '../../shared/game/seats.ts';
-import { newRooms, nextSeats, spread, type Board, type Leftovers } from '../../shared/class/seating.ts';
+import { newRooms, nextSeats, spread, type Board } from '../../shared/class/state/seating.ts';
+import type { Leftovers } from '../../shared/class/model/people.ts';
 
 const students = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
 const fresh = (count: number, armies: number): readonly Board[] =>

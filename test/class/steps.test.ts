@@ -1,13 +1,14 @@
 /** Moving through a plan in both directions, and editing it on the way. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { gamesOf } from '../../shared/class/decide-plan.ts';
-import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
+import { gamesOf } from '../../shared/class/decide/plan.ts';
+import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
 import { digestOf } from '../../shared/class/plan-edits.ts';
-import { PLANS } from '../../shared/class/plan.ts';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../shared/class/state.ts';
+import { PLANS, FIRST_STEPS } from '../../shared/class/model/plan.ts';
+import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
+import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { planSteps, STEP_KINDS } from '../../shared/class/steps/table.ts';
-import { FIRST_STEPS, upgrade, upgradedPlan } from '../../shared/compat/stored-plans.ts';
+import { upgrade, upgradedPlan } from '../../shared/compat/stored-plans.ts';
 import { oldDeskView } from '../../shared/compat/views.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
 

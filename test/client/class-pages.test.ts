@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from './support/render.ts'
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { explanationWords, questionWords } from '../../client/questions/words.ts';
-import type { StudentDiscussion } from '../../shared/class/discussion-views.ts';
+import type { StudentDiscussion } from '../../shared/class/questions/discussion-views.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import { refused } from '../../shared/wire/refusal.ts';

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from './support/r
 import { afterEach, expect, test } from 'vitest';
 import { movesFor, presenceWords } from '../../client/dashboard/seats/seat-options.ts';
 import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
-import type { RecordView } from '../../shared/class/records.ts';
+import type { RecordView } from '../../shared/class/students/records.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import { deskView, fakeModel, OTHER, ROOM, student, STUDENTS } from './support/dashboard.ts';

@@ -2,8 +2,8 @@ import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import EvidenceList from '../../client/class/EvidenceList.svelte';
 import OwnMarks from '../../client/class/OwnMarks.svelte';
-import { NO_WORK } from '../../shared/class/evidence.ts';
-import { ticketMarks } from '../../shared/class/marks.ts';
+import { NO_WORK } from '../../shared/class/model/evidence.ts';
+import { ticketMarks } from '../../shared/class/marks/marks.ts';
 
 afterEach(cleanup);
 

@@ -5,8 +5,12 @@ import { namedCast } from '../../client/parts/cast.ts';
 import { pagePartOf } from '../../client/protocols.ts';
 import { openBody } from '../../client/replay/open-session.ts';
 import { partOfStory } from '../../client/steps/discuss/shots.ts';
-import { filmAround } from '../../shared/class/film.ts';
-import { candidatesIn, mostInstructive, questionsOn } from '../../shared/class/instructive-moments.ts';
+import {
+  filmAround,
+  candidatesIn,
+  mostInstructive,
+  questionsOn,
+} from '../../shared/class/questions/instructive-moments.ts';
 import { trailsOf } from '../../shared/replay/letter-trails.ts';
 import { loadPart, partOf, protocolOf } from '../../shared/protocols.ts';
 import { headerFor } from '../support/play.ts';

@@ -7,10 +7,10 @@ import OwnResults from '../../client/class/OwnResults.svelte';
 import { BLANK_QUESTION } from '../../client/questions/question-draft.ts';
 import QuestionForm from '../../client/questions/QuestionForm.svelte';
 import { splitText } from '../../client/questions/words.ts';
-import { keyedOwn } from '../../shared/class/class-question.ts';
-import { NO_WORK } from '../../shared/class/evidence.ts';
-import { ticketMarks } from '../../shared/class/marks.ts';
-import { ownQuestion, type OwnQuestion } from '../../shared/class/own-question.ts';
+import { keyedOwn, type OwnQuestion } from '../../shared/class/model/questions.ts';
+import { NO_WORK } from '../../shared/class/model/evidence.ts';
+import { ticketMarks } from '../../shared/class/marks/marks.ts';
+import { ownQuestion } from '../../shared/class/steps/step-rules.ts';
 
 afterEach(cleanup);
 

@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import OwnTerm from '../../client/class/OwnTerm.svelte';
-import { keyedOwn } from '../../shared/class/class-question.ts';
-import type { Gradebook } from '../../shared/class/gradebook.ts';
+import { keyedOwn } from '../../shared/class/model/questions.ts';
+import type { Gradebook } from '../../shared/class/marks/gradebook.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { StudentView } from '../../shared/wire/class-view.ts';
 import { studentDiscussion, studentView } from './support/classes.ts';

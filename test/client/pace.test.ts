@@ -3,7 +3,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vi
 import PlanRail from '../../client/dashboard/plan/PlanRail.svelte';
 import { startOf } from '../../client/net/debrief-follow.svelte.ts';
 import { pagePart } from '../../client/protocols.ts';
-import { PLANS, type Agenda, type Step } from '../../shared/class/plan.ts';
+import { PLANS, type Agenda, type Step } from '../../shared/class/model/plan.ts';
 import { deskView, fakeModel, ROOM } from './support/dashboard.ts';
 import { agenda } from './support/plan.ts';
 

@@ -6,7 +6,7 @@ import SlidePicture from '../../client/paxos/class/SlidePicture.svelte';
 import CommitPicture from '../../client/two-phase-commit/class/SlidePicture.svelte';
 import { lecture as commitLecture } from '../../client/two-phase-commit/class/lecture.ts';
 import { attendanceOf, rollOf } from '../../client/words/identities.ts';
-import { PLANS, SLIDES, type Step } from '../../shared/class/plan.ts';
+import { PLANS, SLIDES, type Step } from '../../shared/class/model/plan.ts';
 import { deskView, fakeModel, student } from './support/dashboard.ts';
 import { agenda } from './support/plan.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import { actsCsv, nameFor, zipOf, type JudgedGame } from '../../client/dashboard/sessions/exports.ts';
 import type { Students } from '../../client/dashboard/gradebook/students.ts';
-import { actRows, type ActRow } from '../../shared/class/acts-spreadsheet.ts';
+import { actRows, type ActRow } from '../../shared/class/marks/acts-spreadsheet.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';

@@ -6,7 +6,7 @@ import RecordNotices from '../../client/dashboard/students/RecordNotices.svelte'
 import { likelyMatches } from '../../client/dashboard/students/search.ts';
 import StudentDialog from '../../client/dashboard/students/StudentDialog.svelte';
 import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
-import type { RecordView } from '../../shared/class/records.ts';
+import type { RecordView } from '../../shared/class/students/records.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import { listed } from '../support/listed.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';

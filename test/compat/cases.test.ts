@@ -3,7 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
-import { cellOf } from '../../shared/class/gradebook.ts';
+import { cellOf } from '../../shared/class/marks/gradebook.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';

@@ -1,5 +1,5 @@
 /** What the parts of the scenario share: the recorder's interface, scripted clients and room settings. */
-import type { WorksheetView } from '../../shared/class/worksheets.ts';
+import type { WorksheetView } from '../../shared/class/questions/worksheets.ts';
 import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { Action } from './transcript.ts';

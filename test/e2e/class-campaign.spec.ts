@@ -1,5 +1,5 @@
 /** A class's campaign on the students' phones, the dashboard and the projector. */
-import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
+import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend } from './table/class.ts';

@@ -5,8 +5,8 @@ import { systemClock } from '../../server/system/system-clock.ts';
 import { deleteOld, type RetentionOptions } from '../../shared/host/retention.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import type { ClassEvent } from '../../shared/class/events.ts';
-import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
+import type { ClassEvent } from '../../shared/class/model/events.ts';
+import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
 
 const DAY = 86_400_000;
 

@@ -5,7 +5,7 @@ import { openLink } from '../../server/http/replay-links.ts';
 import { linkFor } from '../../server/http/signed-link.ts';
 import { randomIds } from '../../server/system/random-ids.ts';
 import { systemClock } from '../../server/system/system-clock.ts';
-import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
+import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
 import { GroupCommit } from '../../shared/host/base/group-commit.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';

@@ -1,7 +1,8 @@
 /** The search for a discussion's shortlist, among the games of a very large class. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../shared/class/state.ts';
+import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
+import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { chosenSubject, shortlistOf } from '../../shared/host/class/discussion-subject.ts';

@@ -1,13 +1,14 @@
 /** A class that is opened from a snapshot answers exactly as one that replays its whole log. */
 import { describe, expect, test } from 'vitest';
-import { assignmentIn } from '../../shared/class/assignments.ts';
-import type { ClassEvent } from '../../shared/class/events.ts';
-import { scopeKey, workIn } from '../../shared/class/evidence.ts';
-import { conceptsToRevisit, meetingsOf } from '../../shared/class/meetings.ts';
-import { isMap } from '../../shared/class/persistent-map.ts';
+import { assignmentIn, worksheetsAt } from '../../shared/class/state/assignments.ts';
+import type { ClassEvent } from '../../shared/class/model/events.ts';
+import { scopeKey, workIn } from '../../shared/class/model/evidence.ts';
+import { conceptsToRevisit } from '../../shared/class/marks/diagnosis.ts';
+import { meetingsOf, marksIn, worksheetScore } from '../../shared/class/marks/scope-marks.ts';
+import { isMap } from '../../shared/class/collections.ts';
 import { scopesOf } from '../../shared/class/shelves.ts';
-import { evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
-import { marksIn, worksheetsAt, worksheetScore } from '../../shared/class/worksheets.ts';
+import { evolveClass } from '../../shared/class/state/evolve.ts';
+import { NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import { GroupCommit } from '../../shared/host/base/group-commit.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';

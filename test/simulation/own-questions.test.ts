@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keyedOwn, withoutKey } from '../../shared/class/class-question.ts';
+import { keyedOwn, withoutKey } from '../../shared/class/model/questions.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import { optionFor } from '../../shared/simulation/habits.ts';
 

@@ -1,4 +1,4 @@
-import type { GroundTruth, Guess, SeatDeduction } from '../../shared/class/events.ts';
+import type { GroundTruth, Guess, SeatDeduction } from '../../shared/class/model/legacy.ts';
 import { gradeGuess } from '../../shared/paxos/class/grade-guess.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { AskView } from '../../shared/wire/class-view.ts';

@@ -1,9 +1,9 @@
 /** The log of a term, written directly and so much faster than a class could play it. Each batch is one command's events. */
-import { questionSet } from '../../shared/class/assignments.ts';
-import type { ClassEvent } from '../../shared/class/events.ts';
-import type { Evidence, Scope } from '../../shared/class/evidence.ts';
-import { PLANS } from '../../shared/class/plan.ts';
-import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
+import { questionSet } from '../../shared/class/state/assignments.ts';
+import type { ClassEvent } from '../../shared/class/model/events.ts';
+import type { Evidence, Scope } from '../../shared/class/model/evidence.ts';
+import { PLANS } from '../../shared/class/model/plan.ts';
+import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';

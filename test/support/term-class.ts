@@ -1,11 +1,11 @@
 /** A class on a real server that runs exit tickets and homework, for tests about students' records and marks. */
 import { expect } from 'vitest';
 import { newToken } from '../../server/system/random-ids.ts';
-import type { ClassCommand } from '../../shared/class/commands.ts';
-import { cellOf } from '../../shared/class/gradebook.ts';
-import type { QuizView } from '../../shared/class/quiz.ts';
-import type { RecordCommand } from '../../shared/class/records.ts';
-import type { RosterEntry } from '../../shared/class/roster.ts';
+import type { ClassCommand } from '../../shared/class/model/commands.ts';
+import { cellOf } from '../../shared/class/marks/gradebook.ts';
+import type { QuizView } from '../../shared/class/questions/quiz.ts';
+import type { RecordCommand } from '../../shared/class/students/records.ts';
+import type { RosterEntry } from '../../shared/class/students/roster.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { partOf } from '../../shared/protocols.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';

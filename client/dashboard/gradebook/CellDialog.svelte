@@ -6,9 +6,9 @@
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
-  } from '../../../shared/class/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '../../../shared/class/marks.ts';
-  import { LONGEST_NOTE, type Adjustment } from '../../../shared/class/records.ts';
+  } from '../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '../../../shared/class/model/marks.ts';
+  import { LONGEST_NOTE, type Adjustment } from '../../../shared/class/students/records.ts';
   import { protocolOfLesson } from '../../../shared/course/lesson-outlines.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import { plainText } from '../../../shared/room/typed-text.ts';

@@ -1,6 +1,11 @@
 <script lang="ts">
-  import { cellOf, type Gradebook, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
-  import { MARK_KINDS } from '../../../shared/class/marks.ts';
+  import {
+    cellOf,
+    type Gradebook,
+    type GradebookColumn,
+    type GradebookRow,
+  } from '../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
   import { ALL_CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { countedColumns, type Gradebook, type GradebookColumn } from '../../../shared/class/gradebook.ts';
+  import { countedColumns, type Gradebook, type GradebookColumn } from '../../../shared/class/marks/gradebook.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import type { Scope } from '../../../shared/class/evidence.ts';
-  import { averageOf, cellOf, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
-  import { MARK_KINDS } from '../../../shared/class/marks.ts';
+  import type { Scope } from '../../../shared/class/model/evidence.ts';
+  import { averageOf, cellOf, type GradebookColumn, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Cell, GradebookColumn } from '../../../shared/class/gradebook.ts';
+  import type { Cell, GradebookColumn } from '../../../shared/class/marks/gradebook.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { cellWords } from '../../words/gradebook.ts';
 

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { GradebookRow } from '../../../shared/class/gradebook.ts';
-  import { grouped, identifiersOf } from '../../../shared/class/roster.ts';
+  import type { GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+  import { grouped } from '../../../shared/class/collections.ts';
+  import { identifiersOf } from '../../../shared/class/students/roster.ts';
   import { plainKey } from '../../../shared/room/names.ts';
   import { keyOf } from '../../browser/keyboard.ts';
   import { m } from '../../i18n/generated/messages.js';

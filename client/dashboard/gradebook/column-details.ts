@@ -1,9 +1,10 @@
 /** Fetches what the spreadsheet of one meeting or homework has besides the gradebook's cells. */
-import type { Scope } from '../../../shared/class/evidence.ts';
-import { assignmentGrade, classGrade, type Grade, type GradedGame, type Part } from '../../../shared/class/grade.ts';
-import type { GradebookColumn, GradebookRow } from '../../../shared/class/gradebook.ts';
-import type { Marks } from '../../../shared/class/marks.ts';
-import { SESSIONS_AT_ONCE } from '../../../shared/class/violations-by-person.ts';
+import type { Scope } from '../../../shared/class/model/evidence.ts';
+import { assignmentGrade, classGrade, type GradedGame } from '../../../shared/class/marks/grade.ts';
+import type { Grade, Part } from '../../../shared/class/model/legacy.ts';
+import type { GradebookColumn, GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+import type { Marks } from '../../../shared/class/model/marks.ts';
+import { SESSIONS_AT_ONCE } from '../../../shared/class/marks/activity-by-person.ts';
 import { OUTLINES } from '../../../shared/protocols.ts';
 import { conceptsOf, type Concept } from '../../../shared/questions/concepts.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';

@@ -3,9 +3,9 @@
  * are not translated, so that a later import finds the same grade items. docs/grades.md describes the formats.
  */
 import Papa from 'papaparse';
-import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/gradebook.ts';
-import { MARK_KINDS } from '../../../shared/class/marks.ts';
-import { identifierKey } from '../../../shared/class/roster.ts';
+import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
+import { identifierKey } from '../../../shared/class/students/roster.ts';
 import { nameKey } from '../../../shared/room/names.ts';
 import { FORMULA } from '../../../shared/files/csv.ts';
 import { csvText } from '../csv-text.ts';

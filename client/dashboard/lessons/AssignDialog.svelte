@@ -1,8 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { questionSet, type Task } from '../../../shared/class/assignments.ts';
-  import type { Difficulty } from '../../../shared/class/diagnosis.ts';
-  import type { RecordId } from '../../../shared/class/records.ts';
+  import { questionSet } from '../../../shared/class/state/assignments.ts';
+  import type { Task } from '../../../shared/class/model/homework.ts';
+  import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
+  import type { RecordId } from '../../../shared/class/model/people.ts';
   import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
   import { CLASS_PUZZLES, classPuzzlesOf } from '../../../shared/puzzles/puzzles.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';

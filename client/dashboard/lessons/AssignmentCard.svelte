@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isTaking } from '../../../shared/class/assignments.ts';
+  import { isTaking } from '../../../shared/class/state/assignments.ts';
   import type { AssignmentView, DeskView, LessonAssignmentView } from '../../../shared/wire/class-view.ts';
   import { Copying } from '../../browser/clipboard.svelte.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -2,7 +2,7 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import * as v from 'valibot';
   import { digestOf, keyOf } from '../../../shared/class/plan-edits.ts';
-  import { PLAN_LIMITS } from '../../../shared/class/plan.ts';
+  import { PLAN_LIMITS } from '../../../shared/class/model/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { StoredDraft } from '../../browser/stored-draft.svelte.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

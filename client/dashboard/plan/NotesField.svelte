@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PLAN_LIMITS } from '../../../shared/class/plan.ts';
+  import { PLAN_LIMITS } from '../../../shared/class/model/plan.ts';
   import { m } from '../../i18n/generated/messages.js';
   import LimitedField from '../../parts/LimitedField.svelte';
   import SureButton from '../../parts/SureButton.svelte';

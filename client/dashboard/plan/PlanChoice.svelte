@@ -1,6 +1,6 @@
 <script lang="ts">
   import { digestOf } from '../../../shared/class/plan-edits.ts';
-  import { PLANS, preparedLengths, type Step } from '../../../shared/class/plan.ts';
+  import { PLANS, preparedLengths, type Step } from '../../../shared/class/model/plan.ts';
   import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
   import { OUTLINES } from '../../../shared/protocols.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import { keyOf } from '../../../shared/class/plan-edits.ts';
-  import { minutesOf, PLAN_LIMITS, type StepKind } from '../../../shared/class/plan.ts';
+  import { minutesOf, PLAN_LIMITS, type StepKind } from '../../../shared/class/model/plan.ts';
   import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
   import { defaultSettings } from '../../../shared/room/settings.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { HELD_SCENES, type Agenda } from '../../../shared/class/plan.ts';
+  import { HELD_SCENES, type Agenda } from '../../../shared/class/model/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { formatMinutes, startTimes, timeLeft } from '../../class/step-times.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { minutesOf, PLANS } from '../../../shared/class/plan.ts';
+  import { minutesOf, PLANS } from '../../../shared/class/model/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { Lecture } from '../../class/protocol-parts.ts';
   import { m } from '../../i18n/generated/messages.js';

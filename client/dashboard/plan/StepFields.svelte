@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PLAN_LIMITS, type StepKind } from '../../../shared/class/plan.ts';
+  import { PLAN_LIMITS, type StepKind } from '../../../shared/class/model/plan.ts';
   import { plainText } from '../../../shared/room/typed-text.ts';
   import { classPart } from '../../class/load-parts.ts';
   import { m } from '../../i18n/generated/messages.js';

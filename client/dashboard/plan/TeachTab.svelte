@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StepKind } from '../../../shared/class/plan.ts';
+  import type { StepKind } from '../../../shared/class/model/plan.ts';
   import { classPart } from '../../class/load-parts.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';

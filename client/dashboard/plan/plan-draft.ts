@@ -1,7 +1,7 @@
 /** The plan as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
 import { digestOf, isSame, keyOf, mergeSteps, withCurrent, withIds } from '../../../shared/class/plan-edits.ts';
 import { faultInPlan, playedIn, type PlanFault, type PlanFile } from '../../../shared/class/plan-file.ts';
-import type { Agenda } from '../../../shared/class/plan.ts';
+import type { Agenda } from '../../../shared/class/model/plan.ts';
 import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
 import { loadPart, OUTLINES } from '../../../shared/protocols.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';

@@ -2,7 +2,7 @@
  * A rehearsal is a separate class, so that its simulated students never appear among the real ones. The server knows that it
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
-import type { RehearsalStatus } from '../../../shared/class/events.ts';
+import type { RehearsalStatus } from '../../../shared/class/model/events.ts';
 import { defaultSettings } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { forget, recall, remember } from '../../browser/storage.ts';

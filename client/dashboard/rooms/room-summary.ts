@@ -1,5 +1,5 @@
 /** Computes the summary on a room's card. The trace follows the game's log; the summary is computed from both. */
-import { moverOf } from '../../../shared/class/acts-spreadsheet.ts';
+import { moverOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import { isWaitingItsTurn } from '../../../shared/diagram/messenger-progress.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/game/seats.ts';

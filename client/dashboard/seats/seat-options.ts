@@ -1,7 +1,7 @@
 /** Who sits where in a class, the labels for those places, and the options for moving one student. */
-import type { ClassCommand } from '../../../shared/class/commands.ts';
-import type { SeatPlace } from '../../../shared/class/events.ts';
-import { seatsIn } from '../../../shared/class/seating.ts';
+import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import type { SeatPlace } from '../../../shared/class/model/people.ts';
+import { seatsIn } from '../../../shared/class/state/seating.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';

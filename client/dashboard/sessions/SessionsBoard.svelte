@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { KEEP_DAYS } from '../../../shared/class/retention-days.ts';
+  import { KEEP_DAYS } from '../../../shared/class/model/commands.ts';
   import { oneAtATime } from '../../../shared/host/base/one-at-a-time.ts';
   import type { DeskView, PlayedGame } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';

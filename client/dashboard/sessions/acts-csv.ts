@@ -1,5 +1,5 @@
 /** Acts as comma-separated values for a spreadsheet. */
-import type { ActRow, Broken } from '../../../shared/class/acts-spreadsheet.ts';
+import type { ActRow, Broken } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { csvText } from '../csv-text.ts';
 import { identifierCells, identifierColumns, type Students } from '../gradebook/students.ts';

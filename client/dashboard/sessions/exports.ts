@@ -1,6 +1,6 @@
 /** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
-import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
+import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import type { Verdict, Violation, RuleId } from '../../../shared/game/verdict.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
 import { protocolField } from '../../../shared/game/protocol-id.ts';

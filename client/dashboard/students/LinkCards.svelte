@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { RecordView } from '../../../shared/class/records.ts';
+  import type { RecordView } from '../../../shared/class/students/records.ts';
 
   export interface LinkCard {
     readonly student: RecordView;
@@ -8,7 +8,7 @@
 </script>
 
 <script lang="ts">
-  import { identifiersOf } from '../../../shared/class/roster.ts';
+  import { identifiersOf } from '../../../shared/class/students/roster.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { formatCode } from '../../net/credentials.ts';
   import QrCode from '../../parts/QrCode.svelte';

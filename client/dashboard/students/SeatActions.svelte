@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClassCommand } from '../../../shared/class/commands.ts';
+  import type { ClassCommand } from '../../../shared/class/model/commands.ts';
   import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { RecordCommand, RecordId } from '../../../shared/class/records.ts';
-  import { identifiersOf } from '../../../shared/class/roster.ts';
+  import type { RecordCommand } from '../../../shared/class/students/records.ts';
+  import type { RecordId } from '../../../shared/class/model/people.ts';
+  import { identifiersOf } from '../../../shared/class/students/roster.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { Refusal } from '../../net/retry-when-busy.ts';

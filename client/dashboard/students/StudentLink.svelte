@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RecordId } from '../../../shared/class/records.ts';
+  import type { RecordId } from '../../../shared/class/model/people.ts';
   import { Copying } from '../../browser/clipboard.svelte.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClassSettings } from '../../../shared/class/events.ts';
-  import { isSeatedByCompany, type Leftovers } from '../../../shared/class/seating.ts';
+  import type { ClassSettings } from '../../../shared/class/model/events.ts';
+  import { isSeatedByCompany } from '../../../shared/class/state/seating.ts';
+  import type { Leftovers } from '../../../shared/class/model/people.ts';
   import { outlineOf } from '../../../shared/protocols.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

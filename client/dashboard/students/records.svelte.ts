@@ -1,5 +1,5 @@
 /** The class's student records. They are large, so they are fetched only while a component shows them. */
-import type { RecordCommand, RecordView } from '../../../shared/class/records.ts';
+import type { RecordCommand, RecordView } from '../../../shared/class/students/records.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
 import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
 import { Fetched } from '../../net/fetched.svelte.ts';

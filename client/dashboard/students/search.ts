@@ -1,6 +1,6 @@
 /** Helps the instructor to find a record. It only suggests: the server alone decides who is who. */
-import type { RecordCommand, RecordView } from '../../../shared/class/records.ts';
-import { identifiersOf } from '../../../shared/class/roster.ts';
+import type { RecordCommand, RecordView } from '../../../shared/class/students/records.ts';
+import { identifiersOf } from '../../../shared/class/students/roster.ts';
 import { plainKey, withoutNumber } from '../../../shared/room/names.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { recordLabel } from '../../words/identities.ts';

@@ -1,9 +1,10 @@
 /** Everyone in a class as one list, grouped by where they are. */
-import type { RecordId, RecordView } from '../../../shared/class/records.ts';
-import { seatsIn } from '../../../shared/class/seating.ts';
+import type { RecordId } from '../../../shared/class/model/people.ts';
+import type { RecordView } from '../../../shared/class/students/records.ts';
+import { seatsIn } from '../../../shared/class/state/seating.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
-import { grouped } from '../../../shared/class/roster.ts';
+import { grouped } from '../../../shared/class/collections.ts';
 import { plainKey } from '../../../shared/room/names.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { withIdentifier } from '../../words/identities.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Scope } from '../../../shared/class/evidence.ts';
+  import type { Scope } from '../../../shared/class/model/evidence.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -5,8 +5,8 @@
 
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Scope } from '../../../shared/class/evidence.ts';
-  import { homeworkColumn } from '../../../shared/class/gradebook.ts';
+  import type { Scope } from '../../../shared/class/model/evidence.ts';
+  import { homeworkColumn } from '../../../shared/class/marks/gradebook.ts';
   import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

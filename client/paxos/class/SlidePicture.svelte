@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Slide } from '../../../shared/class/plan.ts';
+  import type { Slide } from '../../../shared/class/model/plan.ts';
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
   import { movesNamed, positionsOf, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import NetworkPicture from '../../course/NetworkPicture.svelte';

@@ -1,5 +1,5 @@
 /** Extracts the facts from a game's record that, with its verdict, make it worth discussing. */
-import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
+import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import type { RecordEvent } from '../../../shared/game/record.ts';
 import type { SessionRecord } from '../../../shared/paxos/play/record.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';

@@ -1,5 +1,5 @@
 /** Puts the positions and options of Paxos's questions on the board. */
-import type { Held, MoveSource } from '../../../shared/class/evidence.ts';
+import type { Held, MoveSource } from '../../../shared/class/model/evidence.ts';
 import { fits, toReply } from '../../../shared/paxos/answer.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../shared/game/seats.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { grouped } from '../../../shared/class/roster.ts';
+  import { grouped } from '../../../shared/class/collections.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { SLIDES } from '../../../shared/class/plan.ts';
+  import { SLIDES } from '../../../shared/class/model/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { classPart } from '../../class/load-parts.ts';

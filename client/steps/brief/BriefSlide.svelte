@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { SLIDES } from '../../../shared/class/plan.ts';
+  import { SLIDES } from '../../../shared/class/model/plan.ts';
   import type { Named } from '../../../shared/game/protocol-id.ts';
   import { classPart } from '../../class/load-parts.ts';
   import { provideCast } from '../../parts/cast.ts';

@@ -1,5 +1,5 @@
 /** The order of a briefing: each slide, and within an animated one each move. */
-import { SLIDES } from '../../../shared/class/plan.ts';
+import { SLIDES } from '../../../shared/class/model/plan.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { classPart } from '../../class/load-parts.ts';
 

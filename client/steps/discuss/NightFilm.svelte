@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { FilmView, Origin } from '../../../shared/class/discussion.ts';
+  import type { FilmView, Origin } from '../../../shared/class/model/discussion.ts';
   import type { Verdict } from '../../../shared/game/verdict.ts';
   import type { SessionIndex } from '../../../shared/replay/session-index.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { highlightedIn, type ShortlistEntry } from '../../../shared/class/shortlist.ts';
+  import { highlightedIn, type ShortlistEntry } from '../../../shared/class/questions/discussion-views.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClassCommand } from '../../../shared/class/commands.ts';
-  import { roundOf } from '../../../shared/class/discussion.ts';
-  import type { DeskDiscussion, DiscussionNotes } from '../../../shared/class/discussion-views.ts';
+  import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+  import { roundOf } from '../../../shared/class/state/discussion.ts';
+  import type { DeskDiscussion, DiscussionNotes } from '../../../shared/class/questions/discussion-views.ts';
   import type { DeskView, Student } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { roundOf } from '../../../shared/class/discussion.ts';
-  import type { StudentDiscussion } from '../../../shared/class/discussion-views.ts';
+  import { roundOf } from '../../../shared/class/state/discussion.ts';
+  import type { StudentDiscussion } from '../../../shared/class/questions/discussion-views.ts';
   import { m } from '../../i18n/generated/messages.js';
   import PositionView from '../../questions/PositionView.svelte';
   import VoteOptions from '../../questions/VoteOptions.svelte';

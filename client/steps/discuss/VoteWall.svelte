@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isOwn } from '../../../shared/class/class-question.ts';
+  import { isOwn } from '../../../shared/class/model/questions.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import PositionView from '../../questions/PositionView.svelte';

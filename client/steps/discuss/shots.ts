@@ -1,6 +1,5 @@
 /** What each picture of a discussion's film shows and says. */
-import type { FilmView, Origin } from '../../../shared/class/discussion.ts';
-import type { Shot } from '../../../shared/class/film.ts';
+import type { FilmView, Origin, Shot } from '../../../shared/class/model/discussion.ts';
 import { isAcceptor } from '../../../shared/game/seats.ts';
 import { trailsOf } from '../../../shared/replay/letter-trails.ts';
 import type { SessionIndex } from '../../../shared/replay/session-index.ts';

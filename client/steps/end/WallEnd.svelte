@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isTaking } from '../../../shared/class/assignments.ts';
+  import { isTaking } from '../../../shared/class/state/assignments.ts';
   import { lessonWith } from '../../../shared/lessons/built-in.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { classPart } from '../../class/load-parts.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlayStep } from '../../../shared/class/steps/play.ts';
+  import type { PlayStep } from '../../../shared/class/model/plan.ts';
   import { defaultSettings } from '../../../shared/room/settings.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { SLIDE_LIMITS } from '../../../shared/class/steps/slides.ts';
+  import { SLIDE_LIMITS } from '../../../shared/class/model/plan.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import LimitedField from '../../parts/LimitedField.svelte';

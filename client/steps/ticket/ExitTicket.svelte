@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { QuizView } from '../../../shared/class/quiz.ts';
+  import type { QuizView } from '../../../shared/class/questions/quiz.ts';
   import type { StudentView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

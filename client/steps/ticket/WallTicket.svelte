@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TicketView } from '../../../shared/class/quiz.ts';
+  import type { TicketView } from '../../../shared/class/questions/quiz.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { formatMinutes } from '../../class/step-times.ts';
   import WallTerms from './WallTerms.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Slide } from '../../../shared/class/plan.ts';
+  import type { Slide } from '../../../shared/class/model/plan.ts';
   import { GAME, type Challenge } from '../../../shared/two-phase-commit/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { castOf } from '../../protocols.ts';

@@ -1,5 +1,5 @@
 /** Two-phase commit on the instructor's dashboard. */
-import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
+import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import type { SessionRecord } from '../../../shared/game/record.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import { timeline, type Verdict } from '../../../shared/two-phase-commit/judge.ts';

@@ -1,5 +1,5 @@
 /** Puts the positions and options of two-phase commit's questions on the board. */
-import type { Held, MoveSource } from '../../../shared/class/evidence.ts';
+import type { Held, MoveSource } from '../../../shared/class/model/evidence.ts';
 import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
 import type { LetterKind, Notebook, NotebookState } from '../../../shared/two-phase-commit/letters.ts';
 import { outline } from '../../../shared/two-phase-commit/outline.ts';

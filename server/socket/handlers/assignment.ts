@@ -1,10 +1,10 @@
 /** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
-import { assignmentIn, attemptWith, isAssignedTo } from '../../../shared/class/assignments.ts';
-import { recordsIn, type StudentRecord } from '../../../shared/class/records.ts';
-import { extensionOf } from '../../../shared/class/term-marks.ts';
+import { assignmentIn, attemptWith, isAssignedTo, worksheetWith } from '../../../shared/class/state/assignments.ts';
+import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
+import { extensionOf } from '../../../shared/class/marks/term-marks.ts';
 import { type Caller } from '../../../shared/host/class/attempts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { worksheetView, worksheetWith } from '../../../shared/class/worksheets.ts';
+import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
 import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/host/class/assignment-views.ts';
 import { scriptAt } from '../../lessons/version-1.ts';
 import { hashOf } from '../../system/random-ids.ts';

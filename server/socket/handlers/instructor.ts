@@ -1,8 +1,8 @@
 /** Handlers for requests that only the instructor of a class may send. */
-import { discussionNotes } from '../../../shared/class/discussion-views.ts';
+import { discussionNotes } from '../../../shared/class/questions/discussion-views.ts';
 import { sheetViews } from '../../../shared/class/progress-sheets.ts';
-import { findGame } from '../../../shared/class/state.ts';
-import type { RuleBreak } from '../../../shared/class/violations-by-person.ts';
+import { findGame } from '../../../shared/class/state/games.ts';
+import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { scriptFor } from '../../lessons/version-1.ts';
 import { hashOf } from '../../system/random-ids.ts';

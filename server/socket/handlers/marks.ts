@@ -1,15 +1,16 @@
 /** Handlers for marks: everyone's for the instructor, and their own for a student. */
-import { attemptWith } from '../../../shared/class/assignments.ts';
-import { diagnosisOf } from '../../../shared/class/diagnosis.ts';
-import { NO_WORK, workIn } from '../../../shared/class/evidence.ts';
-import type { Gradebook } from '../../../shared/class/gradebook.ts';
-import { recordsIn, type RecordId } from '../../../shared/class/records.ts';
-import { countedIn, gradebookOf } from '../../../shared/class/term-marks.ts';
-import { ownResults } from '../../../shared/class/ticket-contents.ts';
+import { attemptWith } from '../../../shared/class/state/assignments.ts';
+import { diagnosisOf } from '../../../shared/class/marks/diagnosis.ts';
+import { NO_WORK, workIn } from '../../../shared/class/model/evidence.ts';
+import type { Gradebook } from '../../../shared/class/marks/gradebook.ts';
+import { recordsIn } from '../../../shared/class/students/records.ts';
+import type { RecordId } from '../../../shared/class/model/people.ts';
+import { countedIn, gradebookOf } from '../../../shared/class/marks/term-marks.ts';
+import { ownResults } from '../../../shared/class/questions/ticket-contents.ts';
 import { workForVersion } from '../../../shared/compat/own-questions.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { hasLegacyGrades, sessionsIn } from '../../../shared/class/marking.ts';
-import { marksIn } from '../../../shared/class/worksheets.ts';
+import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
+import { marksIn } from '../../../shared/class/marks/scope-marks.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { workView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';

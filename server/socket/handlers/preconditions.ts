@@ -1,5 +1,5 @@
 /** Preconditions that many handlers share: the sender is the instructor, the class code exists, or a name is valid. */
-import type { Introduction } from '../../../shared/class/identify.ts';
+import type { Introduction } from '../../../shared/class/students/identify.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { isNamesake, sameName, tidyName } from '../../../shared/room/names.ts';

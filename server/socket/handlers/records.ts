@@ -1,9 +1,8 @@
 /** Handlers for the roster, the students' records and their personal links. */
-import { peopleIn } from '../../../shared/class/assignments.ts';
-import { askingIn } from '../../../shared/class/departures.ts';
-import { isStudent } from '../../../shared/class/meetings.ts';
-import { recordViews } from '../../../shared/class/records.ts';
-import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/roster.ts';
+import { peopleIn } from '../../../shared/class/state/assignments.ts';
+import { askingIn, isStudent } from '../../../shared/class/state/students.ts';
+import { recordViews } from '../../../shared/class/students/records.ts';
+import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/students/roster.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { sameName, tidyName } from '../../../shared/room/names.ts';

@@ -1,12 +1,7 @@
 /** The briefing: the protocol's built-in slides. */
 import * as v from 'valibot';
-import { SLIDES, type Slide } from '../plan.ts';
-import { notesText, stepSchema, type StepBase, type StepRules } from './step-rules.ts';
-
-export interface BriefStep extends StepBase<'brief'> {
-  /** These replace the built-in notes of single slides. */
-  readonly slideNotes?: Readonly<Partial<Record<Slide, string>>>;
-}
+import { SLIDES, type BriefStep } from '../model/plan.ts';
+import { notesText, stepSchema, type StepRules } from './step-rules.ts';
 
 export const brief: StepRules<BriefStep> = {
   schema: stepSchema('brief', {

@@ -1,15 +1,17 @@
 /** The missions: each room plays a campaign at its own pace. This decides which night a room is seated for, and how seats change. */
+import { isProposer, type Seat } from '../../game/seats.ts';
+import { outlineOf } from '../../protocols.ts';
 import { FEWEST_WITH_RED, nightOf } from '../../room/campaign.ts';
 import { rotatedSeat } from '../../room/missions.ts';
-import type { ClassEvent, SeatPlace, Student } from '../events.ts';
-import type { ClassState } from '../state.ts';
-import { outlineOf } from '../../protocols.ts';
-import { COMPANY, isSeatedByCompany, seatCompany } from '../seating.ts';
-import { isProposer, type Seat } from '../../game/seats.ts';
 import { placeAfter } from '../../room/seating.ts';
 import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
-import { gamesAt, isPaused } from '../plan.ts';
-import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
+import type { NextMission } from '../model/commands.ts';
+import type { ClassEvent } from '../model/events.ts';
+import type { SeatPlace, Student } from '../model/people.ts';
+import { gamesAt, isPaused, type StepBase } from '../model/plan.ts';
+import type { ClassState } from '../model/state.ts';
+import { COMPANY, isSeatedByCompany, placesIn, seatCompany } from '../state/seating.ts';
+import { stepSchema, type StepRules } from './step-rules.ts';
 
 export const missions: StepRules<StepBase<'missions'>> = {
   schema: stepSchema('missions', {}),
@@ -21,26 +23,6 @@ export const missions: StepRules<StepBase<'missions'>> = {
 function withoutLesson({ settings }: ClassState): readonly ClassEvent[] {
   if (settings.room.lesson === undefined) return [];
   return [{ type: 'settled', settings: { ...settings, room: defaultSettings(settings.room) } }];
-}
-
-/** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
-export interface MissionSet {
-  readonly type: 'mission-set';
-  readonly room: string;
-  readonly number: number;
-  readonly after: string | null;
-  /** The mission is a night of a campaign. */
-  readonly campaign?: true;
-  /** The student who commands the red army for this night only. */
-  readonly drafted?: Student;
-}
-
-/** A room is ready for its next mission. `present`: the students who have the class open. */
-export interface NextMission {
-  readonly type: 'next-mission';
-  readonly room: string;
-  readonly after: string | null;
-  readonly present: readonly Student[];
 }
 
 /** Fewer latecomers than this join the existing rooms rather than a room of bots. */
@@ -188,10 +170,6 @@ function leastShared(places: Places): SeatPlace | null {
 
 function holders(places: Places, seat: SeatPlace['seat'], role: SeatPlace['role']): readonly Student[] {
   return [...places].filter(([, place]) => place.seat === seat && place.role === role).map(([student]) => student);
-}
-
-export function placesIn({ students }: ClassState, room: string): Map<Student, SeatPlace> {
-  return new Map([...students].flatMap(([student, { place }]) => (place?.room === room ? [[student, place]] : [])));
 }
 
 function waitingIn({ students }: ClassState): readonly Student[] {

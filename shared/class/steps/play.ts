@@ -1,24 +1,19 @@
 /** Everyone plays one game: a lesson, or a free game with the given settings. */
 import * as v from 'valibot';
+import { protocolIdOf } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { lessonId } from '../../lessons/schema.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
-import { protocolIdOf } from '../../game/protocol-id.ts';
 import { roomSettings } from '../../room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
-import { move, newRound } from '../decide-seats.ts';
-import { eventsOf } from '../decision.ts';
-import type { ClassEvent } from '../events.ts';
-import { inTurn, type ClassState } from '../state.ts';
+import { move, newRound } from '../decide/seats.ts';
+import { eventsOf } from '../model/decision.ts';
+import type { ClassEvent } from '../model/events.ts';
+import type { PlayStep } from '../model/plan.ts';
+import type { ClassState } from '../model/state.ts';
+import { inTurn } from '../state/evolve.ts';
 import { returnOfDrafted } from './missions.ts';
-import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
-
-/** With neither field, the rooms keep their settings. */
-export interface PlayStep extends StepBase<'play'> {
-  /** The id of the class's own or a built-in lesson. Null: a guided game without a story. */
-  readonly lesson?: string | null;
-  readonly settings?: RoomSettings;
-}
+import { stepSchema, type StepRules } from './step-rules.ts';
 
 export const play: StepRules<PlayStep> = {
   schema: stepSchema('play', {

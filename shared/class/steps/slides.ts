@@ -1,14 +1,7 @@
 /** The instructor's own slides. */
 import * as v from 'valibot';
-import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
-
-/** The slides in one step, and the characters on one slide. */
-export const SLIDE_LIMITS = { slides: 30, text: 2000 } as const;
-
-export interface SlidesStep extends StepBase<'slides'> {
-  /** The Markdown of each slide. */
-  readonly slides: readonly string[];
-}
+import { SLIDE_LIMITS, type SlidesStep } from '../model/plan.ts';
+import { stepSchema, type StepRules } from './step-rules.ts';
 
 const slide = v.pipe(v.string(), v.maxLength(SLIDE_LIMITS.text));
 

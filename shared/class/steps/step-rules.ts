@@ -1,20 +1,12 @@
-/** What every step has, and what a kind of step tells the class about itself. */
+/** What a kind of step tells the class about itself, and the schemas that several kinds share. */
 import * as v from 'valibot';
-import { number } from '../../game/schemas.ts';
 import type { Named } from '../../game/protocol-id.ts';
-import type { ClassEvent } from '../events.ts';
-import { PLAN_LIMITS } from '../plan.ts';
-import type { ClassState } from '../state.ts';
-
-export interface StepBase<Kind extends string> {
-  readonly kind: Kind;
-  /** Null: no time limit. */
-  readonly minutes: number | null;
-  readonly id?: string;
-  /** These replace the built-in name and notes. */
-  readonly title?: string;
-  readonly notes?: string;
-}
+import { number, numberOrNone } from '../../game/schemas.ts';
+import { ALL_CONCEPTS } from '../../questions/concepts.ts';
+import type { ClassEvent } from '../model/events.ts';
+import { PLAN_LIMITS } from '../model/plan.ts';
+import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
+import type { ClassState } from '../model/state.ts';
 
 export interface StepRules<Step> {
   readonly schema: v.GenericSchema<unknown, Step>;
@@ -55,3 +47,24 @@ export function stepSchema<const Kind extends string, const Fields extends v.Obj
     ...fields,
   });
 }
+
+const filled = (most: number) => v.pipe(v.string(), v.maxLength(most), v.regex(/\S/, 'blank'));
+
+export const ownQuestion: v.GenericSchema<unknown, OwnQuestion> = v.pipe(
+  v.strictObject({
+    text: filled(QUESTION_LIMITS.text),
+    options: v.pipe(
+      v.array(filled(QUESTION_LIMITS.option)),
+      v.minLength(2),
+      v.maxLength(QUESTION_LIMITS.options),
+      v.check((options) => new Set(options.map((option) => option.trim())).size === options.length, 'repeated'),
+    ),
+    answer: numberOrNone,
+    explanation: v.exactOptional(v.pipe(v.string(), v.maxLength(QUESTION_LIMITS.explanation))),
+    concept: v.exactOptional(v.picklist(ALL_CONCEPTS)),
+  }),
+  v.forward(
+    v.check(({ options, answer }) => answer < options.length, 'answer'),
+    ['answer'],
+  ),
+);

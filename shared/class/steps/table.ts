@@ -1,37 +1,42 @@
-/** Every kind of step. To add one, write its module and list it here; the compiler then asks for its views. */
+/** The rules of every kind of step. To add a kind, list it in `Step`; the compiler then asks for its rules and its views. */
 import * as v from 'valibot';
-import { PLAN_LIMITS, stepId, type StoredStep } from '../plan.ts';
+import {
+  PLAN_LIMITS,
+  stepId,
+  type Step,
+  type StepBase,
+  type StepKind,
+  type StepOf,
+  type StoredStep,
+} from '../model/plan.ts';
 import { brief } from './brief.ts';
-import { discuss } from './discuss.ts';
 import { missions } from './missions.ts';
 import { play } from './play.ts';
 import { slides } from './slides.ts';
-import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
+import { stepSchema, type StepRules } from './step-rules.ts';
 import { ticket } from './ticket.ts';
 import { vote } from './vote.ts';
 import { warmUp } from './warm-up.ts';
 
-/** A kind that only shows something, and so has no state or commands. */
+/** A kind that has no fields of its own, and does nothing when the class enters or leaves it. */
 const plain = <Kind extends string>(kind: Kind): StepRules<StepBase<Kind>> => ({
   schema: stepSchema(kind, {}) as v.GenericSchema<unknown, StepBase<Kind>>,
 });
 
-const STEP_RULES = {
+const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   arrive: plain('arrive'),
   brief,
   slides,
   'warm-up': warmUp,
   missions,
   play,
-  discuss,
+  // `decide/discussion.ts` runs it, as it does a vote.
+  discuss: plain('discuss'),
   vote,
   ticket,
   // Its first slide lets students finish the ticket, and its second shows the key points regardless.
   end: { ...plain('end'), slides: () => 2 },
-} as const;
-
-export type StepKind = keyof typeof STEP_RULES;
-export type Step = v.InferOutput<(typeof STEP_RULES)[StepKind]['schema']>;
+};
 
 export const STEP_KINDS = Object.keys(STEP_RULES) as readonly StepKind[];
 

@@ -1,13 +1,9 @@
-/** The exit ticket. `quiz.ts` poses and marks its questions, as it does for homework. */
+/** The exit ticket. `questions/quiz.ts` poses and marks its questions, as it does for homework. */
 import * as v from 'valibot';
-import { ownQuestion, QUESTION_LIMITS, type OwnQuestion } from '../own-question.ts';
-import { closeTicket } from '../quiz.ts';
-import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
-
-export interface TicketStep extends StepBase<'ticket'> {
-  /** The instructor's own questions, which are asked after the generated ones. */
-  readonly questions?: readonly OwnQuestion[];
-}
+import type { TicketStep } from '../model/plan.ts';
+import { QUESTION_LIMITS } from '../model/questions.ts';
+import { closeTicket } from '../questions/quiz.ts';
+import { ownQuestion, stepSchema, type StepRules } from './step-rules.ts';
 
 export const ticket: StepRules<TicketStep> = {
   schema: stepSchema('ticket', {

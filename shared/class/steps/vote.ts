@@ -1,12 +1,8 @@
-/** A vote on the instructor's own question. `discussion.ts` runs it. */
-import { keyedOwn, withoutKey } from '../class-question.ts';
-import { currentDiscussion } from '../discussion.ts';
-import { ownQuestion, type OwnQuestion } from '../own-question.ts';
-import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
-
-export interface VoteStep extends StepBase<'vote'> {
-  readonly question: OwnQuestion;
-}
+/** A vote on the instructor's own question. `decide/discussion.ts` runs it. */
+import type { VoteStep } from '../model/plan.ts';
+import { keyedOwn, withoutKey } from '../model/questions.ts';
+import { currentDiscussion } from '../state/discussion.ts';
+import { ownQuestion, stepSchema, type StepRules } from './step-rules.ts';
 
 export const vote: StepRules<VoteStep> = {
   schema: stepSchema('vote', { question: ownQuestion }),

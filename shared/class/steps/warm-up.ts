@@ -1,42 +1,15 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
 import { protocolIdOf } from '../../game/protocol-id.ts';
 import { classPuzzlesOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
-import type { ClassDecision } from '../decision.ts';
-import type { ClassEvent, Student } from '../events.ts';
-import { withEntry } from '../persistent-map.ts';
-import { stepId } from '../plan.ts';
-import type { ClassState } from '../state.ts';
-import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
+import type { ShowSolution, Solve } from '../model/commands.ts';
+import type { ClassDecision } from '../model/decision.ts';
+import type { ClassEvent } from '../model/events.ts';
+import type { Student } from '../model/people.ts';
+import { stepId, type StepBase } from '../model/plan.ts';
+import type { ClassState } from '../model/state.ts';
+import { stepSchema, type StepRules } from './step-rules.ts';
 
 export const warmUp: StepRules<StepBase<'warm-up'>> = { schema: stepSchema('warm-up', {}), leave: closeWarmUp };
-
-export const MOST_MOVES = 200;
-
-export interface WarmUp {
-  /** Each student's shortest solution as move ids, in the order in which they first solved the puzzle. */
-  readonly solutions: ReadonlyMap<Student, readonly string[]>;
-  /** The solution on the projector. */
-  readonly shown: { readonly student: Student; readonly moves: readonly string[] } | null;
-}
-
-export const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
-
-/** Hands in a solution, in the warm-up or as homework. `moves` are named as `moveId` names them. */
-export interface Solve {
-  readonly type: 'solve';
-  readonly puzzle: PuzzleId;
-  readonly moves: readonly string[];
-}
-
-export interface ShowSolution {
-  readonly type: 'show-solution';
-  readonly on: boolean;
-}
-
-export type WarmUpEvent =
-  | { readonly type: 'warmed-up'; readonly student: Student; readonly moves: readonly string[] }
-  /** Null hides the solution again. */
-  | { readonly type: 'solution-shown'; readonly student: Student | null };
 
 export interface WarmUpView {
   readonly puzzle: PuzzleId;
@@ -73,12 +46,6 @@ export function decideShowSolution({ warmUp: { solutions, shown } }: ClassState,
 function closeWarmUp(state: ClassState): readonly ClassEvent[] {
   const counts = state.warmUp.solutions.size > 0 && !state.plan.finished.includes(stepId(state.plan));
   return counts ? [participation(state, [...state.students.keys()], false)] : [];
-}
-
-export function evolveWarmUp({ solutions, shown }: WarmUp, event: WarmUpEvent): WarmUp {
-  if (event.type === 'warmed-up') return { solutions: withEntry(solutions, event.student, event.moves), shown };
-  const { student } = event;
-  return { solutions, shown: student === null ? null : { student, moves: solutions.get(student) ?? [] } };
 }
 
 export function warmUpView(state: ClassState, nameOf: (student: Student) => string | null): WarmUpView {

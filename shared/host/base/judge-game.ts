@@ -1,9 +1,8 @@
 /** Judges the record of a game for a host. The host does not depend on where this runs. */
-import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.ts';
-import { activityIn, type GameActivity } from '../../class/activity-by-person.ts';
+import { ruleBreaksOf, activityIn, type RuleBreak, type GameActivity } from '../../class/marks/activity-by-person.ts';
 import { judge, readRecord, type Judged } from '../../judge/judge.ts';
 import type { Violation, RuleId } from '../../game/verdict.ts';
-import type { FinishedGame } from '../../class/instructive-moments.ts';
+import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
 import type { Upset } from '../../class/part.ts';
 import { partOf } from '../../protocols.ts';
 

@@ -6,18 +6,20 @@ import {
   isAssignedTo,
   isTaking,
   questionCount,
-  type Assignment,
-} from '../../class/assignments.ts';
-import { scopeKey } from '../../class/evidence.ts';
-import { homeworkColumn } from '../../class/gradebook.ts';
-import { memo } from '../../class/memo.ts';
-import type { StudentRecord } from '../../class/records.ts';
-import { extensionOf } from '../../class/term-marks.ts';
-import { findGame, type ClassState } from '../../class/state.ts';
+  worksheetsAt,
+} from '../../class/state/assignments.ts';
+import type { Assignment } from '../../class/model/homework.ts';
+import { scopeKey } from '../../class/model/evidence.ts';
+import { homeworkColumn } from '../../class/marks/gradebook.ts';
+import { memo } from '../../class/collections.ts';
+import type { StudentRecord } from '../../class/students/records.ts';
+import { extensionOf } from '../../class/marks/term-marks.ts';
+import { findGame } from '../../class/state/games.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import { forPlayers } from '../../lessons/for-players.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { worksheetsAt, worksheetScore } from '../../class/worksheets.ts';
+import { worksheetScore } from '../../class/marks/scope-marks.ts';
 import type {
   AssignmentCard,
   AssignmentView,

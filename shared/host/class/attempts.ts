@@ -10,16 +10,18 @@ import {
   isAssignedTo,
   lessonOf,
   spareAttempt,
-  type Attempt,
-  type Person,
-} from '../../class/assignments.ts';
+  worksheetWith,
+} from '../../class/state/assignments.ts';
+import type { Attempt, Worksheet } from '../../class/model/homework.ts';
+import type { Person } from '../../class/model/people.ts';
 import { readRecord } from '../../judge/judge.ts';
 import { partOf } from '../../protocols.ts';
-import type { Introduction } from '../../class/identify.ts';
-import type { StudentRecord } from '../../class/records.ts';
-import { countedIn, extensionOf } from '../../class/term-marks.ts';
-import { findGame, type ClassState } from '../../class/state.ts';
-import { marksIn, worksheetWith, type Worksheet } from '../../class/worksheets.ts';
+import type { Introduction } from '../../class/students/identify.ts';
+import type { StudentRecord } from '../../class/students/records.ts';
+import { countedIn, extensionOf } from '../../class/marks/term-marks.ts';
+import { findGame } from '../../class/state/games.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { marksIn } from '../../class/marks/scope-marks.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import type { Role } from '../../lessons/goals.ts';
@@ -35,7 +37,7 @@ import type { ClassRooms } from './class-rooms.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames, Newcomer } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
-import type { InternalClassCommand } from '../../class/commands.ts';
+import type { InternalClassCommand } from '../../class/model/commands.ts';
 
 /** Unless `returning` is false, a known name continues that student's work. */
 type Named = Introduction & { readonly returning?: boolean };

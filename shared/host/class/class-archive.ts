@@ -1,5 +1,5 @@
 /** Keeps a class quick to open: it shelves settled work, takes snapshots, and fetches shelved work on request. */
-import { scopeKey, workIn, type Scope } from '../../class/evidence.ts';
+import { scopeKey, workIn, type Scope } from '../../class/model/evidence.ts';
 import {
   EMPTY_SHELF,
   scopesOf,
@@ -10,7 +10,7 @@ import {
   withShelf,
   type Shelf,
 } from '../../class/shelves.ts';
-import type { ClassState } from '../../class/state.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import { sizeOf, type Append } from '../base/store.ts';
 import type { ClassDeps } from './deps.ts';
 import {

@@ -1,9 +1,10 @@
 /** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
-import { decideClassInternal } from '../../class/decide-internal.ts';
-import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
-import type { ClassDecision } from '../../class/decision.ts';
-import type { ClassEvent } from '../../class/events.ts';
-import { evolveClass, type ClassState } from '../../class/state.ts';
+import { decideClassInternal } from '../../class/decide/internal.ts';
+import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
+import type { ClassDecision } from '../../class/model/decision.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
+import { evolveClass } from '../../class/state/evolve.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { LogBudget, type Payer } from '../base/log-budget.ts';

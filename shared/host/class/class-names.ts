@@ -1,6 +1,6 @@
 /** The personal data of a class: the names that people typed, and the register. No log contains them, so they can be deleted. */
-import { peopleIn } from '../../class/assignments.ts';
-import { identify, type Identity, type Introduction } from '../../class/identify.ts';
+import { peopleIn } from '../../class/state/assignments.ts';
+import { identify, type Identity, type Introduction } from '../../class/students/identify.ts';
 import {
   partCalled,
   recordOf,
@@ -8,14 +8,14 @@ import {
   withoutPseudonyms,
   withPseudonym,
   type NameOf,
-  type RecordId,
   type Register,
   type StoredRecord,
   type StudentRecord,
-} from '../../class/records.ts';
-import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/roster.ts';
-import type { ClassState } from '../../class/state.ts';
-import { registerIn, rowsOf } from '../../class/stored-records.ts';
+} from '../../class/students/records.ts';
+import type { RecordId } from '../../class/model/people.ts';
+import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/students/roster.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { registerIn, rowsOf } from '../../class/students/stored-records.ts';
 import { isNamesake, numbered } from '../../room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';

@@ -1,5 +1,5 @@
 /** Tracks the subscribers of a class, and how long everybody else has been away. */
-import type { Student } from '../../class/events.ts';
+import type { Student } from '../../class/model/people.ts';
 import type { ClassView, StuckOn, Whereabouts } from '../../wire/class-view.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { Clock } from '../base/clock.ts';

@@ -1,10 +1,10 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
-import { decideClassInternal } from '../../class/decide-internal.ts';
-import { isAnswerSecret } from '../../class/discussion.ts';
-import type { Student } from '../../class/events.ts';
+import { decideClassInternal } from '../../class/decide/internal.ts';
+import { isAnswerSecret } from '../../class/state/discussion.ts';
+import type { Student } from '../../class/model/people.ts';
 import { decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
-import { isPaused } from '../../class/plan.ts';
-import type { ClassState } from '../../class/state.ts';
+import { isPaused } from '../../class/model/plan.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import { isStill } from '../../compat/poll.ts';
 import { isAfterPlay } from '../../compat/rounds.ts';
 import type { Room } from '../room/room.ts';
@@ -12,10 +12,10 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import type { Attempt } from '../../class/assignments.ts';
+import type { Attempt } from '../../class/model/homework.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { Refused } from '../../wire/refusal.ts';
-import { isSeatedByCompany, placesOf, settingsIn } from '../../class/seating.ts';
+import { isSeatedByCompany, placesOf, settingsIn } from '../../class/state/seating.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 
 /** A value that matches no token's hash. */

@@ -1,9 +1,9 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
 import { classStream, rosterStream } from '../base/stream-names.ts';
-import type { InternalClassCommand } from '../../class/commands.ts';
-import type { ClassSettings } from '../../class/events.ts';
-import type { StoredStep } from '../../class/plan.ts';
-import { CLASS_DEFAULTS } from '../../class/state.ts';
+import type { InternalClassCommand } from '../../class/model/commands.ts';
+import type { ClassSettings } from '../../class/model/events.ts';
+import type { StoredStep } from '../../class/model/plan.ts';
+import { CLASS_DEFAULTS } from '../../class/model/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';

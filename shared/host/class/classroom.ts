@@ -4,14 +4,21 @@
  * logs.
  */
 import { sessionStream } from '../base/stream-names.ts';
-import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
-import { peopleIn } from '../../class/assignments.ts';
-import { extensionOf } from '../../class/term-marks.ts';
-import { decideStudent } from '../../class/decide.ts';
-import type { Student } from '../../class/events.ts';
-import { everyStudent } from '../../class/meetings.ts';
-import { findGame, studentWith, type ClassState } from '../../class/state.ts';
-import { decideWorksheet, type Worksheet, type WorksheetCommand } from '../../class/worksheets.ts';
+import type {
+  ClassCommand,
+  InternalClassCommand,
+  StudentCommand,
+  WorksheetCommand,
+} from '../../class/model/commands.ts';
+import { peopleIn } from '../../class/state/assignments.ts';
+import { extensionOf } from '../../class/marks/term-marks.ts';
+import { decideStudent } from '../../class/decide/class.ts';
+import type { Student } from '../../class/model/people.ts';
+import { everyStudent, studentWith } from '../../class/state/students.ts';
+import { findGame } from '../../class/state/games.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { decideWorksheet } from '../../class/questions/worksheets.ts';
+import type { Worksheet } from '../../class/model/homework.ts';
 import { refused } from '../../wire/refusal.ts';
 import type { ClassView, Keeping, LimitWarning } from '../../wire/class-view.ts';
 import type { Running } from '../base/registry.ts';

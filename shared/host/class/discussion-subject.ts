@@ -1,14 +1,9 @@
 /** Reads the games of the current meeting, and draws up the shortlist of a discussion. */
+import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
+import type { Opening, Subject } from '../../class/model/discussion.ts';
+import { workIn } from '../../class/model/evidence.ts';
 import {
-  discussionsOfMeeting,
-  discussionsOfStep,
-  highlightedMoment,
-  type Opening,
-  type Subject,
-} from '../../class/discussion.ts';
-import { workIn } from '../../class/evidence.ts';
-import { filmAround } from '../../class/film.ts';
-import {
+  filmAround,
   candidatesIn,
   FEWEST_MOMENTS,
   mostInstructive,
@@ -17,12 +12,12 @@ import {
   type FinishedGame,
   type Found,
   type RankedSubject,
-} from '../../class/instructive-moments.ts';
-import { sessionsIn } from '../../class/marking.ts';
-import { memo } from '../../class/memo.ts';
+} from '../../class/questions/instructive-moments.ts';
+import { sessionsIn, findGame } from '../../class/state/games.ts';
+import { memo } from '../../class/collections.ts';
 import type { Upset } from '../../class/part.ts';
-import { highlightedIn, momentId, type ShortlistEntry } from '../../class/shortlist.ts';
-import { findGame, type ClassState, type Played } from '../../class/state.ts';
+import { highlightedIn, type ShortlistEntry } from '../../class/questions/discussion-views.ts';
+import type { ClassState, Played } from '../../class/model/state.ts';
 import type { GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
 import { protocolIdOf } from '../../game/protocol-id.ts';

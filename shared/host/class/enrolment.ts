@@ -2,11 +2,11 @@
  * Admits students, and carries out the changes to their records that also concern the log or the rooms. The log is always
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
-import { peopleIn } from '../../class/assignments.ts';
-import type { InternalClassCommand } from '../../class/commands.ts';
-import type { Student } from '../../class/events.ts';
-import { withRoster, type Introduction } from '../../class/identify.ts';
-import { everyStudent, isStudent } from '../../class/meetings.ts';
+import { peopleIn } from '../../class/state/assignments.ts';
+import type { InternalClassCommand } from '../../class/model/commands.ts';
+import type { Student, RecordId } from '../../class/model/people.ts';
+import { withRoster, type Introduction } from '../../class/students/identify.ts';
+import { everyStudent, isStudent, studentWith } from '../../class/state/students.ts';
 import {
   adjusted,
   linkOf,
@@ -20,10 +20,9 @@ import {
   withPseudonym,
   withRecords,
   type RecordCommand,
-  type RecordId,
   type Register,
   type StudentRecord,
-} from '../../class/records.ts';
+} from '../../class/students/records.ts';
 import {
   identifierKey,
   identifiersOf,
@@ -31,9 +30,8 @@ import {
   type RosterEntry,
   type StudentKey,
   type UploadMode,
-} from '../../class/roster.ts';
-import { studentWith } from '../../class/state.ts';
-import { rowsOf } from '../../class/stored-records.ts';
+} from '../../class/students/roster.ts';
+import { rowsOf } from '../../class/students/stored-records.ts';
 import { MOST_NAMES, sameName } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';

@@ -1,14 +1,15 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
-import { activityByStudent } from '../../class/activity-by-person.ts';
-import { hasEvidence, workIn, type EvidenceEvent, type Scope } from '../../class/evidence.ts';
-import { evidenceIn, type PersonInGame } from '../../class/game-evidence.ts';
-import { isGradedByTicket } from '../../class/meetings.ts';
+import { activityByStudent } from '../../class/marks/activity-by-person.ts';
+import { hasEvidence, workIn, type Scope } from '../../class/model/evidence.ts';
+import type { EvidenceEvent } from '../../class/model/events.ts';
+import { evidenceIn, type PersonInGame } from '../../class/marks/game-evidence.ts';
+import { isGradedByTicket } from '../../class/state/meetings.ts';
 import type { SessionRecord } from '../../game/record.ts';
 import { readRecord } from '../../judge/judge.ts';
 import { partOf } from '../../protocols.ts';
-import type { Played } from '../../class/state.ts';
+import type { Played } from '../../class/model/state.ts';
 import { hasActed } from '../../lessons/decisions.ts';
-import { lessonOf } from '../../class/assignments.ts';
+import { lessonOf } from '../../class/state/assignments.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import type { Member } from '../../room/events.ts';
 import { sightsIn, type RoomState, type Sight } from '../../room/state.ts';

@@ -1,7 +1,7 @@
 /** The limits that a class is approaching, for its dashboard. */
-import { MOST_ASSIGNMENTS, MOST_ATTEMPTS } from '../../class/assignments.ts';
-import { MOST_LESSONS } from '../../class/decide.ts';
-import type { ClassState } from '../../class/state.ts';
+import { MOST_ASSIGNMENTS, MOST_ATTEMPTS } from '../../class/model/homework.ts';
+import { MOST_LESSONS } from '../../class/decide/class.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import type { LimitWarning } from '../../wire/class-view.ts';
 import type { HostDeps } from '../base/deps.ts';
 import { assignmentViews } from './assignment-views.ts';

@@ -1,6 +1,6 @@
 /** Compares a class's answers to the questions in one game with the ground truth. The results are anonymous. */
-import { countGrades } from '../../class/guess-grades.ts';
-import type { ClassState } from '../../class/state.ts';
+import { countGrades } from '../../class/marks/guess-grades.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import type { DebriefAsk } from '../../wire/debrief.ts';
 import { tallyOf } from '../../compat/views.ts';
 

@@ -2,11 +2,13 @@
  * Reads a class from its snapshot and the lines that follow it. The log remains the only truth. Snapshots and shelves are
  * caches, so whatever is missing, damaged or of another version is computed from the log again (ADR 33).
  */
-import { peopleIn, type Person } from '../../class/assignments.ts';
-import type { ClassEvent } from '../../class/events.ts';
-import { scopeKey, type Scope } from '../../class/evidence.ts';
+import { peopleIn } from '../../class/state/assignments.ts';
+import type { Person } from '../../class/model/people.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
+import { scopeKey, type Scope } from '../../class/model/evidence.ts';
 import type { Shelf } from '../../class/shelves.ts';
-import { evolveClass, NO_CLASS, type ClassState } from '../../class/state.ts';
+import { evolveClass } from '../../class/state/evolve.ts';
+import { NO_CLASS, type ClassState } from '../../class/model/state.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
 import { sizeOf, type Store, type Stretch } from '../base/store.ts';

@@ -1,8 +1,8 @@
 /** Computes each student's activity in the games of a class, from the records and the room logs. */
-import { activityByStudent, type StudentActivity } from '../../class/activity-by-person.ts';
-import { classGrade } from '../../class/grade.ts';
-import type { LegacyGrades } from '../../class/meetings.ts';
-import type { ClassState, Played } from '../../class/state.ts';
+import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
+import { classGrade } from '../../class/marks/grade.ts';
+import type { LegacyGrades } from '../../class/model/legacy.ts';
+import type { ClassState, Played } from '../../class/model/state.ts';
 import { sightsIn } from '../../room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';

@@ -1,12 +1,15 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
-import type { ClassCommand } from '../../class/commands.ts';
-import { decideClass, newRoomsFor } from '../../class/decide.ts';
-import { isDiscussStep, wantsSubject, type Opening } from '../../class/discussion.ts';
-import type { ClassEvent, Moment, GroundTruth } from '../../class/events.ts';
-import { effectOf, gamesStep } from '../../class/decide-plan.ts';
-import { isPaused, stepId } from '../../class/plan.ts';
-import type { ShortlistEntry } from '../../class/shortlist.ts';
-import type { ClassState } from '../../class/state.ts';
+import type { ClassCommand } from '../../class/model/commands.ts';
+import { decideClass, newRoomsFor } from '../../class/decide/class.ts';
+import { isDiscussStep } from '../../class/state/discussion.ts';
+import { wantsSubject } from '../../class/decide/discussion.ts';
+import type { Opening } from '../../class/model/discussion.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
+import type { Moment, GroundTruth } from '../../class/model/legacy.ts';
+import { effectOf, gamesStep } from '../../class/decide/plan.ts';
+import { isPaused, stepId } from '../../class/model/plan.ts';
+import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import { askThatIsOn } from '../../compat/poll.ts';
 import { oldStepEndsGames } from '../../compat/rounds.ts';
 import { needsUpgrade, upgradedPlan } from '../../compat/stored-plans.ts';
@@ -20,7 +23,7 @@ import type { ClassDeps } from './deps.ts';
 import { GameMarker } from './game-marker.ts';
 import { bestSubject, chosenSubject, shortlistOf } from './discussion-subject.ts';
 import { TermKeeper } from './term-keeper.ts';
-import type { DecisionContext, ClassDecision } from '../../class/decision.ts';
+import type { DecisionContext, ClassDecision } from '../../class/model/decision.ts';
 import { payerOf, type ClassLog, type Decision } from './class-log.ts';
 
 /** An instructor acts for a whole class. */

@@ -1,7 +1,8 @@
 /** Carries a class from one meeting to the next: who is present, its last use, and the grades of an earlier release. */
-import type { Student } from '../../class/events.ts';
-import { hasUnstoredGrades } from '../../class/marking.ts';
-import type { LegacyGrades, TermRecord } from '../../class/meetings.ts';
+import type { Student } from '../../class/model/people.ts';
+import { hasUnstoredGrades } from '../../class/state/games.ts';
+import type { LegacyGrades } from '../../class/model/legacy.ts';
+import type { TermRecord } from '../../class/model/events.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';

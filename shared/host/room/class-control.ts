@@ -1,8 +1,8 @@
 /** The operations that a class performs on one of its rooms. They are idempotent. */
-import type { Moment, GroundTruth } from '../../class/events.ts';
+import type { Moment, GroundTruth } from '../../class/model/legacy.ts';
 import { reconcileMembers, type DesiredMember } from '../../room/reconcile-members.ts';
 import { campaignSettings } from '../../room/campaign.ts';
-import type { MissionSet } from '../../class/steps/missions.ts';
+import type { MissionSet } from '../../class/model/events.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';

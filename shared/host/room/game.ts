@@ -1,6 +1,6 @@
 /** One running game: its log, its game time, and each viewer's stream. */
 import { sessionStream } from '../base/stream-names.ts';
-import type { GroundTruth } from '../../class/events.ts';
+import type { GroundTruth } from '../../class/model/legacy.ts';
 import type { Sha256 } from '../../game/chance.ts';
 import type { Actor, Command } from '../../game/commands.ts';
 import { decide } from '../../game/decide.ts';

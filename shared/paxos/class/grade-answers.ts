@@ -13,7 +13,7 @@ import type { Mark } from '../../lessons/result.ts';
 import type { ProtocolEvent } from '../events.ts';
 import { advance, newReferee } from '../referee.ts';
 import type { Reply } from '../../room/events.ts';
-import type { Evidence } from '../../class/evidence.ts';
+import type { Evidence } from '../../class/model/evidence.ts';
 import type { GradeReplies } from '../../class/part.ts';
 
 /** The fixed questions are all about what the player can know in their own game. */

@@ -6,7 +6,7 @@ import { knowledgeOf, roundsIn, type Referee } from '../referee.ts';
 import { seatsOf, type Seat } from '../../game/seats.ts';
 import { deduce } from '../questions/deductions.ts';
 import { positionFrom } from '../questions/knowledge.ts';
-import type { GroundTruth, SeatDeduction } from '../../class/events.ts';
+import type { GroundTruth, SeatDeduction } from '../../class/model/legacy.ts';
 
 /** Runs a search for every seat, so call it only when a question is asked. */
 export function groundTruthOf(referee: Referee, header: GameHeader): GroundTruth {

@@ -1,9 +1,9 @@
 /** Classes as the server shows them, as short as a test can say it. */
-import type { StudentDiscussion } from '../../../shared/class/discussion-views.ts';
+import type { StudentDiscussion } from '../../../shared/class/questions/discussion-views.ts';
 import type { Question } from '../../../shared/paxos/questions/question.ts';
-import { marksOf } from '../../../shared/class/marks.ts';
+import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { agenda, FIRST_STEP } from './plan.ts';
-import { CLASS_DEFAULTS } from '../../../shared/class/state.ts';
+import { CLASS_DEFAULTS } from '../../../shared/class/model/state.ts';
 import type { DeskView, StudentView } from '../../../shared/wire/class-view.ts';
 import { KEEPING } from './retention.ts';
 

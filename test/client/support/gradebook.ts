@@ -1,6 +1,6 @@
 /** Gradebooks as the server answers them. */
-import { questionSet } from '../../../shared/class/assignments.ts';
-import type { Gradebook, GradebookColumn, GradebookRow } from '../../../shared/class/gradebook.ts';
+import { questionSet } from '../../../shared/class/state/assignments.ts';
+import type { Gradebook, GradebookColumn, GradebookRow } from '../../../shared/class/marks/gradebook.ts';
 
 export const meeting = (number: number, rest = {}): GradebookColumn => ({
   ...{ id: `meeting_${number}`, meeting: number, began: null },

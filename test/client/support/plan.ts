@@ -1,6 +1,5 @@
-import type { Agenda, Step } from '../../../shared/class/plan.ts';
-import { PLANS } from '../../../shared/class/plan.ts';
-import { NO_CLASS } from '../../../shared/class/state.ts';
+import { PLANS, type Agenda, type Step } from '../../../shared/class/model/plan.ts';
+import { NO_CLASS } from '../../../shared/class/model/state.ts';
 import { upgradedSteps } from '../../../shared/compat/stored-plans.ts';
 import { oldDeskView } from '../../../shared/compat/views.ts';
 

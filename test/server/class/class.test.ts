@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseRoster } from '../../../client/dashboard/roster.ts';
-import { LONGEST_EMAIL, LONGEST_ID } from '../../../shared/class/roster.ts';
+import { LONGEST_EMAIL, LONGEST_ID } from '../../../shared/class/students/roster.ts';
 import { LONGEST_NAME, MOST_NAMES } from '../../../shared/room/names.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';

@@ -1,6 +1,6 @@
 /** The lessons of a class: its own, and what its rooms play. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { MOST_LESSONS } from '../../../shared/class/decide.ts';
+import { MOST_LESSONS } from '../../../shared/class/decide/class.ts';
 import { crossing } from '../../../shared/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { StudentCommand } from '../../../shared/class/commands.ts';
-import type { DiscussionStage } from '../../../shared/class/discussion.ts';
-import type { OwnQuestion } from '../../../shared/class/own-question.ts';
-import type { Step } from '../../../shared/class/plan.ts';
+import type { StudentCommand } from '../../../shared/class/model/commands.ts';
+import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
+import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
+import type { Step } from '../../../shared/class/model/plan.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { shelfStream } from '../../../shared/host/base/stream-names.ts';

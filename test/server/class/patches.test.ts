@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { InProcessServer, type Line } from '../../../bench/support/in-process-server.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { questionSet } from '../../../shared/class/assignments.ts';
-import type { ClassCommand } from '../../../shared/class/commands.ts';
-import { stageAfter } from '../../../shared/class/discussion.ts';
-import { PLANS } from '../../../shared/class/plan.ts';
+import { questionSet } from '../../../shared/class/state/assignments.ts';
+import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import { stageAfter } from '../../../shared/class/state/discussion.ts';
+import { PLANS } from '../../../shared/class/model/plan.ts';
 import { Dice } from '../../../shared/game/dice.ts';
 import { SimulatedStudent, type StudentSocket } from '../../../shared/simulation/student.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';

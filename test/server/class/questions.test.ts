@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import type { Guess } from '../../../shared/class/events.ts';
+import type { Guess } from '../../../shared/class/model/legacy.ts';
 import type { StudentView } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { instructorAt, studentsAt, type LiveInstructor } from '../../support/live-class.ts';

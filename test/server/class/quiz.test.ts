@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { questionSet } from '../../../shared/class/assignments.ts';
-import type { StudentCommand } from '../../../shared/class/commands.ts';
-import type { WorksheetCommand } from '../../../shared/class/worksheets.ts';
+import { questionSet } from '../../../shared/class/state/assignments.ts';
+import type { StudentCommand, WorksheetCommand } from '../../../shared/class/model/commands.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { moveId } from '../../../shared/paxos/puzzles/position.ts';

@@ -1,8 +1,9 @@
 /** Records under strain: work between a merge and its undo, simultaneous requests, and a server that stops halfway. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { newToken } from '../../../server/system/random-ids.ts';
-import type { ClassEvent } from '../../../shared/class/events.ts';
-import { evolveClass, NO_CLASS } from '../../../shared/class/state.ts';
+import type { ClassEvent } from '../../../shared/class/model/events.ts';
+import { evolveClass } from '../../../shared/class/state/evolve.ts';
+import { NO_CLASS } from '../../../shared/class/model/state.ts';
 import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
 import { eventually } from '../../support/eventually.ts';
 import { accepted, entry, TermClass } from '../../support/term-class.ts';

@@ -3,7 +3,7 @@ import Papa from 'papaparse';
 import { expect, test, vi } from 'vitest';
 import { gradeFile, itemTitle } from '../../../client/dashboard/gradebook/grade-files.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/gradebook.ts';
+import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
 import { Dice } from '../../../shared/game/dice.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 import { accepted, DAY, entry, TermClass, type Said } from '../../support/term-class.ts';

@@ -1,7 +1,7 @@
 /** Choosing a discussion on a real server, after a game that the instructor cut short. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { DiscussionStage } from '../../../shared/class/discussion.ts';
-import type { ClassEvent } from '../../../shared/class/events.ts';
+import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
+import type { ClassEvent } from '../../../shared/class/model/events.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { classStream } from '../../../shared/host/base/stream-names.ts';

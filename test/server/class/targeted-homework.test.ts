@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { fetchDetails } from '../../../client/dashboard/gradebook/column-details.ts';
 import { gradeFile } from '../../../client/dashboard/gradebook/grade-files.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { averageOf } from '../../../shared/class/gradebook.ts';
+import { averageOf } from '../../../shared/class/marks/gradebook.ts';
 import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
 import { accepted, DAY, entry, TermClass } from '../../support/term-class.ts';
 

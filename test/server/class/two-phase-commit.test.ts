@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../bench/support/simulated-class.ts';
 import { actsCsv } from '../../../client/dashboard/sessions/exports.ts';
-import { questionSet } from '../../../shared/class/assignments.ts';
-import { PLANS } from '../../../shared/class/plan.ts';
+import { questionSet } from '../../../shared/class/state/assignments.ts';
+import { PLANS } from '../../../shared/class/model/plan.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
 import { protocolOf } from '../../../shared/protocols.ts';
 import { conceptsOf } from '../../../shared/questions/concepts.ts';

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { questionResults } from '../../../shared/host/class/question-results.ts';
-import type { ClassEvent, Guess, GroundTruth } from '../../../shared/class/events.ts';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../../shared/class/state.ts';
+import type { ClassEvent } from '../../../shared/class/model/events.ts';
+import type { Guess, GroundTruth } from '../../../shared/class/model/legacy.ts';
+import { CLASS_DEFAULTS, NO_CLASS } from '../../../shared/class/model/state.ts';
+import { evolveClass } from '../../../shared/class/state/evolve.ts';
 import type { Proposer } from '../../../shared/game/seats.ts';
 
 const OPEN: GroundTruth = { chosen: [], open: true, known: [], ruledOut: [] };

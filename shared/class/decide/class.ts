@@ -1,0 +1,237 @@
+/** Turns a command from the instructor or a student into events of the class's log, or a refusal code. */
+import { decideGuess } from '../../compat/poll.ts';
+import { decideRounds, oldChangeFor } from '../../compat/rounds.ts';
+import { upgradedSteps, withoutRounds } from '../../compat/stored-plans.ts';
+import { protocolIdOf } from '../../game/protocol-id.ts';
+import { lessonWith } from '../../lessons/built-in.ts';
+import { defaultSettings } from '../../room/settings.ts';
+import { homeworkColumn } from '../marks/gradebook.ts';
+import type { ClassCommand, StudentCommand } from '../model/commands.ts';
+import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
+import type { ClassEvent, ClassSettings } from '../model/events.ts';
+import { MOST_ASSIGNMENTS, type Homework } from '../model/homework.ts';
+import type { Student } from '../model/people.ts';
+import type { ClassState } from '../model/state.ts';
+import { digestOf } from '../plan-edits.ts';
+import { decideHandIn, decideSheets, sheetKey } from '../progress-sheets.ts';
+import { decideQuiz, quizAtStep } from '../questions/quiz.ts';
+import { assignmentIn } from '../state/assignments.ts';
+import { evolveClass } from '../state/evolve.ts';
+import { sessionsIn } from '../state/games.ts';
+import { isStudent } from '../state/students.ts';
+import { decideShowSolution, decideWarmUp } from '../steps/warm-up.ts';
+import { decideDiscussion, decideVote, opening } from './discussion.ts';
+import { adoptTickets, correctKey, decideMarking, endMeeting } from './marks.ts';
+import {
+  beforeSeating,
+  changeFor,
+  leaveStep,
+  repeatedPlan,
+  setSteps,
+  showSlide,
+  takeStep,
+  type StepChange,
+} from './plan.ts';
+import { deleting, leaving, move, roomsToSeat, seat, swap } from './seats.ts';
+
+/** Each is up to 12 KiB, and the class is held in memory. */
+export const MOST_LESSONS = 20;
+
+/** The number of new rooms that a command needs. The caller must supply that many room codes. */
+export function newRoomsFor(state: ClassState, command: ClassCommand, context: DecisionContext): number {
+  if (command.type === 'go' || command.type === 'step') {
+    const change = stepChange(state, command, context);
+    const prepared = change && beforeSeating(state, change);
+    return prepared === null ? 0 : roomsToSeat(prepared, false);
+  }
+  return command.type === 'seat' ? roomsToSeat(state, command.all) : 0;
+}
+
+export function decideClass(state: ClassState, command: ClassCommand, context: DecisionContext): ClassDecision {
+  const { playing } = context;
+  switch (command.type) {
+    case 'settle':
+      return settle(state, command.settings, context);
+    case 'next-meeting':
+      return nextMeeting(state, command.from);
+    case 'lock':
+      return done(...(state.locked === command.on ? [] : [{ type: 'locked', on: command.on } as const]));
+    case 'end-rehearsal':
+      return state.rehearsal === 'on' ? done({ type: 'rehearsal-set', status: 'ended' }) : done();
+    case 'keep':
+      return done(...(state.keepDays === command.days ? [] : [{ type: 'kept', days: command.days } as const]));
+    case 'seat':
+      return seat(state, command.all, context);
+    case 'move':
+      return move(state, command.student, command.place);
+    case 'swap':
+      return swap(state, command.students);
+    case 'dismiss':
+    case 'remove':
+      return putOut(state, command, context);
+    case 'require-links':
+      return requireLinks(state, command.on);
+    case 'close':
+      if (playing.has(command.room)) return refuse('game-on');
+      return state.rooms.includes(command.room)
+        ? done({ type: 'unroomed', room: command.room })
+        : refuse('not-in-class');
+    case 'grade-by':
+    case 'count-column':
+      return done(...decideMarking(state.marking, command));
+    case 'correct-key':
+      return correctKey(state, command, context.recalled);
+    case 'keep-lesson': {
+      const { lesson } = command;
+      const full = state.lessons.size >= MOST_LESSONS && !state.lessons.has(lesson.id);
+      return full ? refuse('too-many-lessons') : done({ type: 'lesson-kept', lesson });
+    }
+    case 'drop-lesson':
+      return done(
+        ...(state.lessons.has(command.lesson) ? [{ type: 'lesson-dropped', lesson: command.lesson } as const] : []),
+      );
+    case 'assign':
+      return assign(state, command);
+    case 'set-assignment': {
+      const { assignment: number, open, until } = command;
+      const assignment = assignmentIn(state, number);
+      if (assignment === null) return refuse('unknown-assignment');
+      if (assignment.open === open && assignment.until === until) return done();
+      return done({ type: 'assignment-set', assignment: number, open, until });
+    }
+    case 'drop-assignment': {
+      const { assignment } = command;
+      return done(
+        ...(assignmentIn(state, assignment) === null ? [] : [{ type: 'assignment-dropped', assignment } as const]),
+      );
+    }
+    case 'show-solution':
+      return decideShowSolution(state, command);
+    case 'collect':
+    case 'drop-sheets':
+      return done(...decideSheets(state.sheets, command));
+    case 'discuss':
+    case 'advance-discussion':
+    case 'show-shortlist':
+    case 'open-moment':
+    case 'show-shot':
+      return decideDiscussion(state, command, context.subject);
+    case 'next-round':
+    case 'freeze':
+    case 'show':
+    case 'thaw':
+      return decideRounds(state, command, context);
+    case 'plan':
+      return withProtocol(state, command.protocol, decideRounds(state, command, context), context);
+    case 'set-steps':
+      if (command.replaces !== undefined && command.replaces !== digestOf(upgradedSteps(state.plan.steps)))
+        return refuse('unknown-step');
+      return withProtocol(state, command.protocol, setSteps(state, command.steps), context);
+    case 'go':
+    case 'step': {
+      if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
+      const change = stepChange(state, command, context);
+      return change === null ? done() : done(...takeStep(state, change, context), ...opening(context.subject));
+    }
+    case 'slide':
+      return showSlide(state, command);
+    case 'hold-nights':
+      return (state.plan.nightsHeld ?? false) === command.on ? done() : done({ type: 'nights-held', on: command.on });
+    case 'hold-wall':
+      return done(...(state.plan.held === command.scene ? [] : [{ type: 'wall-held', scene: command.scene } as const]));
+  }
+}
+
+/** `now`: milliseconds since 1970. `aliases`: all pseudonyms of this student. */
+export function decideStudent(
+  state: ClassState,
+  command: StudentCommand,
+  by: Student,
+  now: number,
+  aliases: readonly string[] = [],
+): ClassDecision {
+  const enrolled = state.students.get(by);
+  if (!enrolled) return refuse('unknown-student');
+  if (command.type === 'leave') return done(...leaving(state, by, command.keep !== true));
+  if (command.type === 'pose' || command.type === 'pick')
+    return decideQuiz(state, quizAtStep(state, by, now, aliases), command);
+  if (command.type === 'solve') return decideWarmUp(state, command, by);
+  if (command.type === 'vote') return decideVote(state, command, by);
+  if (command.type === 'hand-in')
+    return done(...decideHandIn(state.sheets, command, by, sheetKey(state.code, enrolled.token)));
+  return decideGuess(state, command.guess, by);
+}
+
+function putOut(
+  state: ClassState,
+  { type, student }: Extract<ClassCommand, { type: 'remove' | 'dismiss' }>,
+  { people = [] }: DecisionContext,
+): ClassDecision {
+  if (!isStudent(state, student)) return refuse('unknown-student');
+  return done(...(type === 'dismiss' ? leaving(state, student, false) : deleting(state, [student, ...people])));
+}
+
+/** Anybody may have opened a worksheet under a classmate's name until now. */
+function requireLinks({ linksOnly }: ClassState, on: boolean): ClassDecision {
+  if (linksOnly === on) return done();
+  return done({ type: 'links-required', on }, ...(on ? [{ type: 'signed-out', people: null } as const] : []));
+}
+
+/** A meeting is about one protocol, so that can change only before it begins. The rooms then close, because seats differ. */
+function settle(state: ClassState, settings: ClassSettings, { playing }: DecisionContext): ClassDecision {
+  if (playing.size > 0) return refuse('game-on');
+  const settled: ClassEvent = { type: 'settled', settings };
+  if (protocolIdOf(settings.room) === protocolIdOf(state.settings.room)) return done(settled);
+  const hasBegun = state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
+  if (hasBegun) return refuse('meeting-begun');
+  return done(...state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })), settled);
+}
+
+/** Changes the meeting's protocol together with its plan. */
+function withProtocol(
+  state: ClassState,
+  protocol: string | undefined,
+  planned: ClassDecision,
+  context: DecisionContext,
+): ClassDecision {
+  if (!planned.ok || protocol === undefined || protocol === protocolIdOf(state.settings.room)) return planned;
+  const settled = settle(state, { ...state.settings, room: defaultSettings({ protocol }) }, context);
+  return settled.ok ? done(...settled.events, ...planned.events) : settled;
+}
+
+function stepChange(
+  state: ClassState,
+  command: Extract<ClassCommand, { type: 'go' | 'step' }>,
+  context: DecisionContext,
+): StepChange | null {
+  return command.type === 'go' ? changeFor(state, command, context) : oldChangeFor(state, command, context);
+}
+
+function nextMeeting(state: ClassState, from: number): ClassDecision {
+  if (from !== state.meeting) return done();
+  const steps = repeatedPlan(withoutRounds(state.plan.steps));
+  const closing = leaveStep(state);
+  return done(...closing, ...adoptTickets(state, from + 1), endMeeting(closing.reduce(evolveClass, state), steps));
+}
+
+function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assign' }>): ClassDecision {
+  const homework =
+    'task' in command ? ({ task: command.task, uniform: true } as const) : lessonToAssign(state, command);
+  if (homework === null) return refuse('unknown-lesson');
+  const assignment = state.assignments.length + 1;
+  const kept = state.assignments.filter(({ gone }) => !gone).length;
+  if (kept >= MOST_ASSIGNMENTS) return refuse('too-many-assignments');
+  const { title, until, records, leftOut = false } = command;
+  return done(
+    { type: 'assigned', assignment, ...homework, title, until, ...(records && { records }) },
+    ...decideMarking(state.marking, { type: 'count-column', column: homeworkColumn(assignment), on: !leftOut }),
+  );
+}
+
+function lessonToAssign(
+  { lessons }: ClassState,
+  { lesson: id, own, script }: Extract<ClassCommand, { own: boolean }>,
+): Homework | null {
+  const lesson = (own ? lessons.get(id) : (script ?? lessonWith(id))) ?? null;
+  return lesson && { lesson, own };
+}

@@ -1,0 +1,124 @@
+/** Decides the commands that the server issues itself. */
+import { upgrade } from '../../compat/stored-plans.ts';
+import type { InternalClassCommand } from '../model/commands.ts';
+import { done, refuse, type ClassDecision } from '../model/decision.ts';
+import type { ClassEvent } from '../model/events.ts';
+import type { Student } from '../model/people.ts';
+import type { ClassState } from '../model/state.ts';
+import { decideBeginWorksheet } from '../questions/worksheets.ts';
+import { againstAttempt, attemptWith } from '../state/assignments.ts';
+import { findGame, scopeOfRoom } from '../state/games.ts';
+import { everyStudent, studentWith } from '../state/students.ts';
+import { decideNextMission } from '../steps/missions.ts';
+import { adoptTickets, decideMarking } from './marks.ts';
+import { arrive, deleting } from './seats.ts';
+
+/** `mostStudents` is a limit of the server. */
+export function decideClassInternal(
+  state: ClassState,
+  command: InternalClassCommand,
+  mostStudents: number,
+): ClassDecision {
+  switch (command.type) {
+    case 'open': {
+      const { code, link, passphrase, settings, plan } = command;
+      const opened: ClassEvent = { type: 'opened', code, link, passphrase, settings };
+      const planned: readonly ClassEvent[] = plan === undefined ? [] : [{ type: 'planned', steps: plan }];
+      const rehearsed: readonly ClassEvent[] = command.rehearsal ? [{ type: 'rehearsal-set', status: 'on' }] : [];
+      return done(opened, ...rehearsed, ...planned, ...adoptTickets(state));
+    }
+    case 'relink':
+      return done({ type: 'relinked', link: command.link });
+    case 'arrive':
+      return admit(state, command, mostStudents);
+    case 'deleted':
+      return done(...deleting(state, command.who));
+    case 'return': {
+      const token = state.absent.get(command.student);
+      return token === undefined ? done() : arrive(state, token, command.student);
+    }
+    case 'went-home':
+    case 'legacy-graded':
+    case 'passphrase-set':
+    case 'visited':
+    case 'deletion-declined':
+    case 'signed-out':
+      return done(command);
+    case 'rekey':
+      return rekey(state, command.student, command.token);
+    case 'mark':
+      return done(...decideMarking(state.marking, command));
+    case 'list':
+      return done(...(state.listedOnly === command.only ? [] : [{ type: 'listed', only: command.only } as const]));
+    case 'erase': {
+      const { session, due } = command;
+      if (findGame(state, session) === null) return done();
+      return done(due ? { type: 'erased', session, due } : { type: 'erased', session });
+    }
+    case 'enrol': {
+      const known = state.members.get(command.room);
+      const news = Object.entries(command.members).filter(([member, student]) => known?.get(member) !== student);
+      if (news.length === 0) return done();
+      return done({ type: 'enrolled', room: command.room, members: Object.fromEntries(news) });
+    }
+    case 'next-mission':
+      return done(...decideNextMission(state, command));
+    case 'play':
+      if (state.expired.has(command.session)) return done();
+      if (state.played.findLast(({ session }) => session === command.session)) return done();
+      return state.rooms.includes(command.room) || state.attempts.has(command.room)
+        ? done(...adoptTickets(state), { ...command, type: 'played', scope: scopeOfRoom(state, command.room) })
+        : refuse('not-in-class');
+    case 'attempt': {
+      // A retry after a lost response refers to the same attempt.
+      if (attemptWith(state, command.token) !== null) return done();
+      const reason = againstAttempt(state, command);
+      if (reason !== null) return refuse(reason);
+      const { assignment, person, token, room, role, at, script } = command;
+      const isKept = 'script' in (state.assignments[assignment - 1] ?? {});
+      const scripted = script && ({ scripted: true, ...(!isKept && { script }) } as const);
+      return done({ type: 'attempted', assignment, person, token, room, role, at, ...scripted });
+    }
+    case 'begin-worksheet':
+      return decideBeginWorksheet(state, command);
+    case 'reveal': {
+      const ask = state.asks.at(-1);
+      const isDue = ask?.closed === true && !ask.shown;
+      return done(...(isDue ? [{ type: 'shown', ask: state.asks.length } as const] : []));
+    }
+    case 'upgrade':
+      return done(...upgrade(state));
+    case 'score': {
+      const { room, result } = command;
+      const attempt = state.attempts.get(room);
+      // A result is final once it says whether the player acted.
+      const isOpen = attempt !== undefined && attempt.result?.acted === undefined;
+      return done(...(isOpen ? [{ type: 'scored', room, result } as const] : []));
+    }
+  }
+}
+
+/** Students who have left free their places, but their records remain, so those are limited too. */
+function admit(
+  state: ClassState,
+  { token, student, isInvited }: Extract<InternalClassCommand, { type: 'arrive' }>,
+  most: number,
+): ClassDecision {
+  if (state.locked && !isInvited) return refuse('class-locked');
+  const isFull = state.students.size + state.absent.size >= most || (student === null && state.left.size >= 2 * most);
+  if (isFull) return refuse('class-full');
+  const who = student ?? `s${state.arrived + 1}`;
+  // A link may be opened just for homework, so its student is absent until they enter the class.
+  return isInvited
+    ? done({ type: 'arrived', student: who, token }, { type: 'went-home', students: [who] })
+    : arrive(state, token, who);
+}
+
+/** Replaces a student's token. Refuses a token that already belongs to another student or to the instructor. */
+function rekey(state: ClassState, student: Student, token: string): ClassDecision {
+  const current = everyStudent(state).get(student);
+  if (current === undefined) return refuse('unknown-student');
+  if (current === token) return done();
+  if (token === state.link || studentWith(state, token) !== null) return refuse('claim-over');
+  return done({ type: 'rekeyed', student, token });
+}

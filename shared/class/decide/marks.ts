@@ -1,0 +1,54 @@
+/** Decides what changes the marks: a marked game, a corrected key, the end of a meeting, and the choices in the gradebook. */
+import { currentMarks, meetingMarks } from '../marks/scope-marks.ts';
+import type { CorrectKey, CountColumn, GradeBy, MarkGame } from '../model/commands.ts';
+import { done, refuse, type ClassDecision } from '../model/decision.ts';
+import type { EvidenceEvent, MarkingEvent, MeetingEvent } from '../model/events.ts';
+import { scopeKey, workIn } from '../model/evidence.ts';
+import type { Marking } from '../model/marks.ts';
+import type { StoredStep } from '../model/plan.ts';
+import { rightOptions } from '../model/questions.ts';
+import type { ClassState } from '../model/state.ts';
+import { correctedOptions, evolveKeys } from '../state/answer-keys.ts';
+import { hasLegacyGrades, sessionsIn } from '../state/games.ts';
+
+export function decideMarking(
+  marking: Marking,
+  command: GradeBy | CountColumn | MarkGame,
+): readonly (MarkingEvent | EvidenceEvent)[] {
+  if (command.type === 'grade-by')
+    return marking.gradeBy === command.mark ? [] : [{ type: 'graded-by', mark: command.mark }];
+  if (command.type === 'count-column')
+    return marking.leftOut.includes(command.column) === command.on ? [{ ...command, type: 'column-counted' }] : [];
+  const { session, found } = command;
+  return marking.games.get(session)?.marked === false ? [...found, { type: 'marked', session }] : [];
+}
+
+/** `recalled`: the class with that meeting's answers, if they have been shelved. */
+export function correctKey(state: ClassState, command: CorrectKey, recalled = state): ClassDecision {
+  const { meeting, question: index, key } = command;
+  const question = state.term.ticketQuestions[meeting]?.[index];
+  if (question?.options.some(({ id }) => id === key) !== true) return refuse('not-offered');
+  if (correctedOptions(question, command).join() === rightOptions(question).join()) return done();
+  const event = { ...command, type: 'key-corrected' } as const;
+  if (meeting === state.meeting) return done(event);
+  const { portfolio } = state.shelves.has(scopeKey({ meeting })) ? recalled : state;
+  const corrected = evolveKeys({ ...state, portfolio }, event);
+  const marks = [...workIn(corrected.portfolio, { meeting })].map(
+    ([who, work]) => [who, meetingMarks(corrected, meeting, work).understanding] as const,
+  );
+  return done({ ...event, understanding: Object.fromEntries(marks) });
+}
+
+/** A meeting keeps the rule under which it began, so an older class changes rules with the first one that hasn't. */
+export function adoptTickets(state: ClassState, from = state.meeting): readonly MeetingEvent[] {
+  const { term, meeting, portfolio } = state;
+  if (term.ticketsFrom !== null) return [];
+  const scope = { meeting };
+  const hasGames = hasLegacyGrades(state, scope) || sessionsIn(state, scope).length > 0;
+  const hasBegun = term.began !== null || hasGames || workIn(portfolio, scope).size > 0;
+  return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
+}
+
+export function endMeeting(state: ClassState, steps: readonly StoredStep[]): MeetingEvent {
+  return { type: 'meeting-ended', meeting: state.meeting, marks: currentMarks(state), steps };
+}

@@ -1,0 +1,158 @@
+/** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
+import type { Go, ShowSlide } from '../model/commands.ts';
+import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
+import type { ClassEvent } from '../model/events.ts';
+import { workIn } from '../model/evidence.ts';
+import {
+  PLAN_LIMITS,
+  gamesAt,
+  isPaused,
+  minutesOf,
+  stepId,
+  type Games,
+  type Plan,
+  type Step,
+  type StoredStep,
+} from '../model/plan.ts';
+import type { ClassState } from '../model/state.ts';
+import { hasSeenTicket } from '../questions/quiz.ts';
+import { discussionsOfMeeting } from '../state/discussion.ts';
+import { evolveClass, inTurn } from '../state/evolve.ts';
+import { sessionsIn } from '../state/games.ts';
+import { rulesOf } from '../steps/table.ts';
+import { adoptTickets } from './marks.ts';
+import { newRound, seat } from './seats.ts';
+
+/** A change of step, before the waiting students are seated. */
+export interface StepChange {
+  readonly prepare: (state: ClassState) => readonly ClassEvent[];
+  readonly seats: (state: ClassState) => boolean;
+  readonly stepped: Omit<Extract<ClassEvent, { type: 'stepped' }>, 'type' | 'at'>;
+}
+
+const hasGames = (step: StoredStep | undefined): boolean => rulesOf(step).games !== undefined;
+const slidesOf = (step: StoredStep | undefined): number => (step && rulesOf(step).slides?.(step)) ?? 0;
+
+export function gamesOf(plan: Plan): Games {
+  if (isPaused(plan)) return 'paused';
+  return hasGames(plan.steps[gamesAt(plan)]) ? 'on' : 'none';
+}
+
+/** The id of the step whose games are on or paused. */
+export function gamesStep(plan: Plan): string | null {
+  return gamesOf(plan) === 'none' ? null : stepId(plan, gamesAt(plan));
+}
+
+/**
+ * What a move does to the games. Back must lose nothing, so it pauses them. Returning to a finished step starts none,
+ * because a game that is cut short again would count against the students' participation. Null: the move does nothing.
+ */
+export function effectOf(plan: Plan, { from, to }: Go, isPlaying: boolean) {
+  const { steps, at, finished } = plan;
+  if (from !== at || !(to in steps)) return null;
+  const running = gamesOf(plan) === 'none' ? -1 : gamesAt(plan);
+  if (to === running && isPaused(plan)) return 'resume';
+  if (to === at) return hasGames(steps[at]) && !(running === at && isPlaying) ? 'start' : null;
+  if (to < running) return 'pause';
+  return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
+}
+
+/** Null if the move does nothing. */
+export function changeFor(state: ClassState, go: Go, { playing }: DecisionContext): StepChange | null {
+  const { plan, rooms } = state;
+  const effect = effectOf(plan, go, playing.size > 0);
+  const step = plan.steps[go.to];
+  if (effect === null || step === undefined) return null;
+  const games = effect === 'start' ? rulesOf(step).games : undefined;
+  const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
+  const pauses = effect === 'pause' && rooms.length > 0;
+  return {
+    prepare: (before) =>
+      games
+        ? inTurn(
+            before,
+            (now) => games.prepare(now, step),
+            (now) => newRound(now, false),
+          )
+        : [],
+    // Students may have come, or lost their seats, while the games were paused.
+    seats: (now) => (effect === 'start' || effect === 'resume') && rulesOf(step).games?.seats(now) === true,
+    stepped: {
+      step: go.to,
+      slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
+      campaign: true,
+      ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
+      ...(hasGames(step) && (effect === 'pause' || effect === 'end') && { idle: true }),
+      ...(isAtStart && !pauses && isUntouched(state) && { afresh: true }),
+    },
+  };
+}
+
+/** Whether no student has played, solved, voted or seen a question of the ticket in this meeting. */
+function isUntouched(state: ClassState): boolean {
+  const scope = { meeting: state.meeting };
+  return (
+    sessionsIn(state, scope).length + workIn(state.portfolio, scope).size === 0 &&
+    discussionsOfMeeting(state).every(({ first, second }) => first.size + second.size === 0) &&
+    [...state.students.keys()].every((student) => !hasSeenTicket(state, student))
+  );
+}
+
+/** The class as it will be when the waiting students are seated. Null if the change seats nobody. */
+export function beforeSeating(state: ClassState, { prepare, seats }: StepChange): ClassState | null {
+  const prepared = prepare(state).reduce(evolveClass, state);
+  return seats(prepared) ? prepared : null;
+}
+
+export function takeStep(state: ClassState, change: StepChange, context: DecisionContext): readonly ClassEvent[] {
+  return inTurn(
+    state,
+    adoptTickets,
+    leaveStep,
+    change.prepare,
+    (now) => (change.seats(now) ? eventsOf(seat(now, false, context)) : []),
+    () => [{ type: 'stepped', ...change.stepped, at: context.now }],
+    enterStep,
+  );
+}
+
+export function leaveStep(state: ClassState): readonly ClassEvent[] {
+  return rulesOf(state.plan.steps[state.plan.at]).leave?.(state) ?? [];
+}
+
+function enterStep(state: ClassState): readonly ClassEvent[] {
+  const step = state.plan.steps[state.plan.at];
+  return (step && rulesOf(step).enter?.(state, step)) ?? [];
+}
+
+export function showSlide({ plan }: ClassState, { slide, beat = 0 }: ShowSlide): ClassDecision {
+  if (slide >= slidesOf(plan.steps[plan.at])) return refuse('unknown-step');
+  if (slide === plan.slide && beat === plan.beat) return done();
+  return done({ type: 'slide-shown', slide, ...(beat > 0 && { beat }) });
+}
+
+/** The class stays at its step, wherever that now is. Only the first step can be replaced under it. */
+export function setSteps(state: ClassState, steps: readonly Step[]): ClassDecision {
+  const { plan } = state;
+  const found = steps.findIndex(
+    ({ kind }, at) => stepId({ steps, at }) === stepId(plan) && kind === plan.steps[plan.at]?.kind,
+  );
+  if (found === -1 && plan.at > 0) return refuse('current-step');
+  const step = Math.max(0, found);
+  const slide = Math.max(0, Math.min(plan.slide, slidesOf(steps[step]) - 1));
+  const idle = found === -1 && hasGames(steps[step]);
+  return done(...inTurn(state, () => [{ type: 'planned', steps, step, slide, ...(idle && { idle }) }], enterStep));
+}
+
+/** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first missions. */
+export function repeatedPlan(last: readonly StoredStep[]): readonly StoredStep[] {
+  const rest = last.flatMap((step) => {
+    const rules = rulesOf(step);
+    return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
+  });
+  if (rest.length === 0) return last;
+  const first = rest.find(({ kind }) => kind === 'missions');
+  const freed = minutesOf(last) - minutesOf(rest);
+  const longer = (minutes: number | null) => minutes && Math.min(PLAN_LIMITS.minutes, minutes + freed);
+  return rest.map((one) => (one === first ? { ...one, minutes: longer(one.minutes) } : one));
+}

@@ -1,0 +1,78 @@
+/** The acts of a game as rows for a spreadsheet, one for each act of each player. Players are named by pseudonym. */
+import { isRain, type GameEvent } from '../../game/events.ts';
+import type { RecordEvent, SessionRecord } from '../../game/record.ts';
+import type { Seat } from '../../game/seats.ts';
+import type { RuleId, Violation } from '../../game/verdict.ts';
+
+export interface Broken {
+  readonly rule: RuleId;
+  /** False if it only follows from an earlier mistake. */
+  readonly root: boolean;
+}
+
+export interface ActRow {
+  readonly seq: number;
+  /** Game time, in milliseconds. */
+  readonly at: number;
+  readonly seat: Seat;
+  /** The room pseudonym of the seat's player. Null if the seat has no player. */
+  readonly player: string | null;
+  /** A bot or a student's program acted. */
+  readonly bot: boolean;
+  readonly event: RecordEvent;
+  readonly broken: readonly Broken[];
+}
+
+/** `violations`: the judge's findings for this record. */
+export function actRows(
+  { header, events }: SessionRecord,
+  violations: readonly Violation<RuleId>[],
+): readonly ActRow[] {
+  const said = new Map<number, Broken[]>();
+  // What the world did is nobody's move, and what follows from it is nobody's mistake.
+  for (const { seq, rule, root, world } of violations) {
+    if (world === true) continue;
+    const one = { rule, root };
+    const others = said.get(seq);
+    if (others) others.push(one);
+    else said.set(seq, [one]);
+  }
+  const seated = new Map<string, { readonly player: string | null; readonly bot: boolean }>();
+  // Bots play the prologue of a scene, before anybody is seated.
+  const unseated = { player: null, bot: header['scene'] !== undefined };
+  const rows: ActRow[] = [];
+  for (const event of events) {
+    if (isSeating(event)) seated.set(event.seat, { player: event.player, bot: event.bot || event.program === true });
+    const seat = moverOf(event);
+    if (seat === null) continue;
+    const { player, bot } = seated.get(seat) ?? unseated;
+    rows.push({ seq: event.seq, at: event.at, seat, player, bot, event, broken: said.get(event.seq) ?? [] });
+  }
+  return rows;
+}
+
+/** The seat whose move this is. Null for what the valley, the weather, the room or the host does. */
+export function moverOf(any: RecordEvent): Seat | null {
+  const event = any as GameEvent;
+  if (event.type === 'sent') return event.letter.from;
+  // A protocol's own moves name their seat in the same way.
+  return 'by' in event && !isRain(event) ? event.by : null;
+}
+
+interface Seating extends RecordEvent {
+  readonly seat: Seat;
+  readonly player: string | null;
+  readonly bot: boolean;
+  readonly program?: unknown;
+}
+
+/** The record reader validates only protocol events, so other events may have any shape. */
+export function isSeating(event: RecordEvent): event is Seating {
+  const { type, seat, player, bot } = event as Partial<Record<keyof Seating, unknown>>;
+  return (
+    type === 'seated' &&
+    typeof seat === 'string' &&
+    (player === null || typeof player === 'string') &&
+    typeof bot === 'boolean'
+  );
+}

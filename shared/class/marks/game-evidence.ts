@@ -1,0 +1,179 @@
+/** Finds each person's first attempts in a finished game, from its record and the aid that their pages reported. */
+import type { Move } from '../../game/commands.ts';
+import { personSeated, type GameEvent } from '../../game/events.ts';
+import { evolve, newGame, newRedactor } from '../../game/evolve.ts';
+import type { GameHeader } from '../../game/header.ts';
+import type { SessionRecord } from '../../game/record.ts';
+import type { PlayerEvent } from '../../game/redact.ts';
+import type { Seat } from '../../game/seats.ts';
+import type { PlayerView } from '../../game/view.ts';
+import { seedAt } from '../../lessons/scene-questions.ts';
+import { partOf, protocolOf } from '../../protocols.ts';
+import { ALL_TOPICS, conceptOfRule, type Topic } from '../../questions/concepts.ts';
+import { generateQuestion, type Question } from '../../questions/question.ts';
+import type { Aided, Member } from '../../room/events.ts';
+import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
+import type { Decisions, Marking } from '../part.ts';
+
+export interface PersonInGame {
+  readonly evidence: readonly Evidence[];
+  /** The game ended while a scene was waiting for this person. */
+  readonly leftEarly: boolean;
+}
+
+/** More letters than this would not fit on a phone's board. A mistake also keeps a few that may have misled the player. */
+const MOST_HELD = { grounds: 10, others: 4 };
+
+/** Bots' moves count for nobody. */
+export function evidenceIn(
+  record: SessionRecord,
+  aids: readonly Aided[],
+  decisions: Decisions,
+): ReadonlyMap<Member, PersonInGame> {
+  const header = record.header as GameHeader;
+  const protocol = protocolOf(header);
+  const state = newGame(protocol, header);
+  const seenBy = newRedactor(protocol, state.referee);
+  const seats = protocol.outline.seats(header.armies).map((seat) => new SeatAttempts(header, seat, decisions));
+  for (const event of record.events as readonly GameEvent[]) {
+    const reported = aids.filter(({ seq }) => seq === event.seq);
+    for (const seat of seats) {
+      seat.before(event);
+      const seen = seenBy(event, { role: 'player', seat: seat.view.seat });
+      if (seen !== null) protocol.viewEvent(seat.view, seen as PlayerEvent);
+      seat.after(event, reported);
+    }
+    evolve(protocol, state, event);
+  }
+  return new Map(seats.flatMap((seat) => seat.people()));
+}
+
+/** Follows one seat through a game. */
+class SeatAttempts {
+  readonly view: PlayerView;
+  readonly #header: GameHeader;
+  readonly #marking: Marking;
+  readonly #decisions: Decisions;
+  readonly #evidence = new Map<Member, Evidence[]>();
+  /** The decisions that have had their first attempt, and those for which help was shown. */
+  readonly #tried = new Set<string>();
+  readonly #helped = new Set<string>();
+  /** Each person's routine moves count once for each concept. */
+  readonly #routine = new Set<string>();
+  /** Null while a bot or a program plays. */
+  #player: Member | null = null;
+  /** The scene's open question. It is generated when it is asked, because its key may depend on the letters so far. */
+  #asked: { readonly topic: Topic; readonly question: Question } | null = null;
+
+  constructor(header: GameHeader, seat: Seat, decisions: Decisions) {
+    const { newView, playerHeader } = protocolOf(header);
+    this.#marking = partOf(header, 'teaching').marking;
+    this.view = newView(playerHeader(header, seat), seat);
+    this.#header = header;
+    this.#decisions = decisions;
+  }
+
+  before(event: GameEvent): void {
+    const { seat } = this.view;
+    if (event.type === 'seated' && event.seat === seat) {
+      this.#player = personSeated(event);
+      this.#add();
+    }
+    if (event.type === 'chose' && event.seat === seat) this.#answer(event.option);
+    const command = this.#marking.moveIn(event, this.view);
+    if (command !== null) this.#attempt(command, event.seq, false);
+  }
+
+  after(event: GameEvent, aids: readonly Aided[]): void {
+    if (event.type === 'cued' && event.seat === this.view.seat) {
+      const topic = ALL_TOPICS.find((one) => one === event.cue.topic);
+      this.#asked = topic ? { topic, question: generateQuestion(topic, seedAt(this.view), this.view) } : null;
+      this.#answer(null);
+    }
+    for (const { member, aid, seq } of aids) {
+      if (member !== this.#player) continue;
+      if (aid.type === 'stopped') this.#attempt(aid.command, seq, true);
+      else this.#helped.add(aid.re === null ? this.#nextMove : `answer ${aid.re}`);
+    }
+  }
+
+  people(): readonly (readonly [Member, PersonInGame])[] {
+    const task = this.view.cue?.task;
+    const leftEarly = task !== undefined && task !== 'play' && task !== 'obey';
+    return [...this.#evidence].map(([member, evidence]) => [member, { evidence, leftEarly }]);
+  }
+
+  /** A stopped move and its correction have the same key, because nothing is sent between them. */
+  get #nextMove(): string {
+    return `move ${this.#marking.progressOf(this.view)}`;
+  }
+
+  #answer(option: string | null): void {
+    if (this.#asked === null) return;
+    this.#add(answerEvidence(this.#asked.question, this.#asked.topic, seedAt(this.view), option));
+  }
+
+  #attempt(command: Move, seq: number, stopped: boolean): void {
+    const { view } = this;
+    const { faultOf, testOf, isPrompted, isStaged } = this.#marking;
+    const re = answeredBy(command);
+    const decision = re === null ? this.#nextMove : `answer ${re}`;
+    if (this.#player === null) return;
+    if (this.#tried.has(decision)) return stopped ? undefined : this.#noteInsisting(decision, command, seq);
+    const rule = faultOf(view, command);
+    // The player may still make a harmless move after its warning, and it counts then.
+    if (stopped && rule === null) return;
+    const isGiven =
+      rule === null
+        ? isPrompted(this.#header, view, command, this.#decisions)
+        : isStaged?.(this.#header, view.seat, rule);
+    if (isGiven === true) return;
+    const test = rule === null ? testOf(view, command) : { concept: conceptOfRule(rule), routine: false };
+    if (test === null) return;
+    this.#tried.add(decision);
+    const routine = `${this.#player} ${test.concept}`;
+    if (test.routine && this.#routine.has(routine)) return;
+    if (test.routine) this.#routine.add(routine);
+    const letter = re === null ? undefined : view.received.get(re)?.letter;
+    const held = this.#held(command, rule !== null);
+    const move = { session: this.#header.id, seq, seat: view.seat, decision, command, rule, stopped, held };
+    this.#add({
+      concept: test.concept,
+      right: rule === null,
+      helped: this.#helped.has(decision) || this.#helped.has(this.#nextMove),
+      source: { kind: 'move', ...move, ...(letter === undefined ? {} : { letter }) },
+    });
+  }
+
+  /** A page reports every objection as a stop. Only the record shows whether the player then made the mistake anyway. */
+  #noteInsisting(decision: string, command: Move, seq: number): void {
+    const own = this.#evidence.get(this.#player ?? '') ?? [];
+    const index = own.findIndex(
+      ({ source }) => source.kind === 'move' && source.stopped && source.decision === decision,
+    );
+    const first = own[index];
+    if (first?.source.kind !== 'move' || first.source.rule !== this.#marking.faultOf(this.view, command)) return;
+    const held = this.#held(command, true);
+    own[index] = { ...first, source: { ...first.source, seq, command, stopped: false, warned: true, held } };
+  }
+
+  #held(command: Move, isWrong: boolean): Held {
+    const { header, notebook, received } = this.view;
+    const all = [...received.values()].filter(({ letter }) => letter.id !== answeredBy(command));
+    const grounds = all.filter(({ letter }) => this.#marking.bearsOn(letter, command)).slice(-MOST_HELD.grounds);
+    const others = isWrong ? all.filter((one) => !grounds.includes(one)).slice(-MOST_HELD.others) : [];
+    const letters = all
+      .filter((one) => grounds.includes(one) || others.includes(one))
+      .flatMap(({ letter, arrivals }) => {
+        const fields = Object.entries(letter).filter(([field]) => !['id', 'to', 're'].includes(field));
+        const face = Object.fromEntries(fields) as Held['letters'][number];
+        return arrivals > 1 ? [face, face] : [face];
+      });
+    return { armies: header.armies, notebook, letters };
+  }
+
+  #add(...evidence: Evidence[]): void {
+    const player = this.#player;
+    if (player !== null) this.#evidence.set(player, [...(this.#evidence.get(player) ?? []), ...evidence]);
+  }
+}

@@ -1,0 +1,112 @@
+/**
+ * The gradebook of a term: a row for each record, and a column for each meeting and each homework. Every table and
+ * export reads it through `cellOf`, so they cannot disagree.
+ */
+import type { Lesson } from '../../lessons/lesson.ts';
+import type { Task } from '../model/homework.ts';
+import type { ColumnId, MarkKind, MarkPair } from '../model/marks.ts';
+import type { Adjustment, RecordView } from '../students/records.ts';
+
+export type GradebookColumn = {
+  readonly id: ColumnId;
+  /** The instructor has left it out of the average. */
+  readonly leftOut?: true;
+} & (
+  | {
+      readonly meeting: number;
+      /** Milliseconds since 1970. Null if no step of its plan was taken. */
+      readonly began: number | null;
+      /** `legacy`: an earlier release gave a single grade. `continued`: the work done in that meeting since. */
+      readonly part?: 'legacy' | 'continued';
+      /** The meeting has had no exit ticket, so it gives no understanding mark. */
+      readonly ungraded?: true;
+    }
+  | {
+      readonly assignment: number;
+      readonly title: string | null;
+      readonly what: { readonly task: Task } | { readonly lesson: Pick<Lesson, 'title'> };
+      /** The deadline for everyone without an extension, in milliseconds since 1970. */
+      readonly until: number | null;
+      /** They may still do it. */
+      readonly open?: true;
+      /** Nobody has a mark in it, so it doesn't count yet. */
+      readonly unmarked?: true;
+    }
+);
+
+export interface GradebookRow extends RecordView {
+  /** By column, with the instructor's overrides. Null if the student was absent or never began the homework. */
+  readonly marks: readonly (MarkPair | null)[];
+  /** The cells that the instructor has adjusted, each with the marks that the server computed. */
+  readonly adjusted?: Readonly<
+    Record<ColumnId, { readonly adjustment: Adjustment; readonly computed: MarkPair | null }>
+  >;
+  /** The columns whose work is unfinished and not yet due. */
+  readonly pending?: readonly ColumnId[];
+  /** The homework that only other students were given. */
+  readonly unassigned?: readonly ColumnId[];
+}
+
+export interface Gradebook {
+  readonly columns: readonly GradebookColumn[];
+  readonly rows: readonly GradebookRow[];
+  /** The mark that the instructor has picked as the grade. */
+  readonly gradeBy: MarkKind;
+  /** Milliseconds until the next deadline changes what is pending. Null if there is none. */
+  readonly staleIn: number | null;
+}
+
+export function homeworkColumn(assignment: number): ColumnId {
+  return `homework_${assignment}`;
+}
+
+export type CellState =
+  | 'marked'
+  | 'overridden'
+  | 'excused'
+  | 'incomplete'
+  | 'missing'
+  | 'pending'
+  | 'ungraded'
+  | 'unassigned';
+
+export interface Cell {
+  readonly state: CellState;
+  /** What is averaged and exported. Null is a blank. */
+  readonly grade: number | null;
+  readonly computed: number | null;
+  readonly adjustment: Adjustment;
+}
+
+export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number, kind: MarkKind): Cell {
+  const column = columns[index];
+  if (column === undefined) throw new RangeError(`The gradebook has no column ${index}`);
+  const { adjustment = {}, computed: marks = row.marks[index] ?? null } = row.adjusted?.[column.id] ?? {};
+  const isUngraded = kind === 'understanding' && 'ungraded' in column;
+  const computed = isUngraded ? null : (marks?.[kind] ?? null);
+  const cell = (state: CellState, grade: number | null): Cell => ({ state, grade, computed, adjustment });
+  const override = adjustment[kind];
+  if (adjustment.excused) return cell('excused', null);
+  if (override !== undefined) return cell('overridden', override);
+  if (row.unassigned?.includes(column.id)) return cell('unassigned', null);
+  if (isUngraded) return cell('ungraded', null);
+  if (row.pending?.includes(column.id)) return cell('pending', null);
+  if (marks === null) return cell('missing', 0);
+  return kind === 'understanding' && 'incomplete' in marks ? cell('incomplete', 0) : cell('marked', computed);
+}
+
+/** The indices of the columns that make up the average. */
+export function countedColumns(book: Gradebook, kind: MarkKind): readonly number[] {
+  return book.columns.flatMap((column, i) => {
+    const isBlank = (row: GradebookRow): boolean => cellOf(book, row, i, kind).grade === null;
+    return column.leftOut || 'unmarked' in column || ('ungraded' in column && book.rows.every(isBlank)) ? [] : [i];
+  });
+}
+
+/** Every counted column weighs the same, and a blank doesn't count. Null if nothing counts. */
+export function averageOf(book: Gradebook, row: GradebookRow, kind: MarkKind): number | null {
+  const grades = book.columns.flatMap((column, i) =>
+    column.leftOut || 'unmarked' in column ? [] : (cellOf(book, row, i, kind).grade ?? []),
+  );
+  return grades.length === 0 ? null : Math.round(grades.reduce((sum, grade) => sum + grade, 0) / grades.length);
+}

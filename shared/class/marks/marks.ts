@@ -1,0 +1,90 @@
+/** A student's two marks, computed from their stored work. docs/grades.md explains the rule to instructors. */
+import { ALL_CONCEPTS, type Concept } from '../../questions/concepts.ts';
+import { memo } from '../collections.ts';
+import { NO_WORK, isUnanswered, type Evidence, type Work } from '../model/evidence.ts';
+import type { ConceptCount, Marks } from '../model/marks.ts';
+
+/** A ticket with fewer answers is incomplete. */
+export const FEWEST_ANSWERS = 4;
+
+/** What a wrong attempt costs. With four options, random guesses then add up to nothing. */
+const PENALTY = 1 / 3;
+
+export type AttemptOutcome = 'right' | 'wrong' | 'helped' | 'unanswered';
+
+export function outcomeOf(evidence: Evidence): AttemptOutcome {
+  if (evidence.helped) return 'helped';
+  if (evidence.right) return 'right';
+  return isUnanswered(evidence) ? 'unanswered' : 'wrong';
+}
+
+/** The marks for a meeting whose exit ticket has `size` questions. Everything else only informs the diagnosis. */
+export function ticketMarks(work: Work, size: number): Marks {
+  const marks = gradedMarks(work, size, ({ ticket }) => ticket === true);
+  return size > 0 && marks.graded.answered < FEWEST_ANSWERS ? { ...marks, understanding: 0, incomplete: true } : marks;
+}
+
+/**
+ * The marks for a set of `size` questions. A missing answer counts as a wrong one. Students see each result at once, so
+ * otherwise it could pay to stop after a lucky start.
+ */
+export function gradedMarks(
+  work: Work,
+  size: number,
+  isGraded: (evidence: Evidence) => boolean = () => true,
+): Marks & Required<Pick<Marks, 'graded'>> {
+  const answers = work.evidence.filter((one) => isGraded(one) && !isUnanswered(one));
+  const right = answers.filter((one) => one.right).length;
+  const understanding = percent(right - PENALTY * (size - right), size);
+  return { ...marksOf(work), understanding, graded: { size, answered: answers.length, right } };
+}
+
+/**
+ * The marks where every attempt counts. Every concept weighs the same, so that many routine moves on one concept cannot
+ * outweigh the others.
+ */
+export function marksOf(work: Work = NO_WORK): Marks {
+  return MARKS([work], () => countMarks(work));
+}
+
+const MARKS = memo<Marks>();
+
+function countMarks({ evidence, activities, shelved }: Work): Marks {
+  const counts = ALL_CONCEPTS.map((concept) => [concept, countOf(evidence, concept)] as const).filter(
+    ([, { asked }]) => asked > 0,
+  );
+  // An instructor's questions without a concept weigh as much as one more.
+  const groups = [...counts.map(([, count]) => count), countOf(evidence, null)].filter(({ asked }) => asked > 0);
+  const points = groups.reduce((sum, { right, wrong, asked }) => sum + (right - PENALTY * wrong) / asked, 0);
+  const offered = Object.values(activities);
+  const done = offered.filter(Boolean).length;
+  return {
+    participation: percent(done, offered.length),
+    understanding: shelved?.understanding ?? percent(points, groups.length),
+    activities: { done, offered: offered.length },
+    byConcept: Object.fromEntries(counts),
+    weakest: weakestOf(counts),
+  };
+}
+
+function countOf(evidence: readonly Evidence[], concept: Concept | null): ConceptCount {
+  const outcomes = evidence.filter((one) => one.concept === concept).map(outcomeOf);
+  const count = (outcome: AttemptOutcome): number => outcomes.filter((one) => one === outcome).length;
+  return { asked: outcomes.length, right: count('right'), wrong: count('wrong'), helped: count('helped') };
+}
+
+/**
+ * Ranks by counts rather than shares, because three misses in four say more than one slip in one. A miss weighs nearly
+ * twice as much as a right attempt, since a student who understands rarely slips while one who doesn't is often lucky.
+ */
+function weakestOf(counts: readonly (readonly [Concept, ConceptCount])[]): readonly Concept[] {
+  const doubts = counts
+    .filter(([, { wrong, helped }]) => wrong + helped > 0)
+    .map(([concept, { right, wrong, helped }]) => ({ concept, doubt: 9 * (wrong + helped) - 5 * right }));
+  const most = Math.max(...doubts.map(({ doubt }) => doubt));
+  return doubts.filter(({ doubt }) => doubt === most).map(({ concept }) => concept);
+}
+
+function percent(part: number, whole: number): number {
+  return whole === 0 ? 0 : Math.max(0, Math.round((100 * part) / whole));
+}

@@ -1,0 +1,109 @@
+/** Everyone's marks in one meeting or one assignment, under the rule that applies there. */
+import { NO_WORK, workIn, type Scope, type Work } from '../model/evidence.ts';
+import type { Task, Worksheet } from '../model/homework.ts';
+import type { Marks, Meeting } from '../model/marks.ts';
+import type { Person, Student } from '../model/people.ts';
+import type { ClassState } from '../model/state.ts';
+import { assignmentIn, isUniform, worksheetsAt } from '../state/assignments.ts';
+import { isGradedByTicket } from '../state/meetings.ts';
+import { gradedMarks, marksOf, ticketMarks } from './marks.ts';
+
+/** Everyone's marks in a scope. */
+export function marksIn(
+  state: ClassState,
+  scope: Scope,
+  studentOf: (person: Person) => Student | null = () => null,
+): Readonly<Record<string, Marks>> {
+  const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];
+  const everyone = new Set([...sheets.map(({ person }) => person), ...workIn(state.portfolio, scope).keys()]);
+  return Object.fromEntries([...everyone].map((who) => [who, marksFor(state, scope, who, studentOf)]));
+}
+
+/** One student's or person's marks, under the scope's rule. On a worksheet, the understanding mark is its grade. */
+export function marksFor(
+  state: ClassState,
+  scope: Scope,
+  who: string,
+  studentOf: (person: Person) => Student | null = () => null,
+): Marks {
+  const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
+  if ('meeting' in scope) return meetingMarks(state, scope.meeting, work);
+  const assignment = assignmentIn(state, scope.assignment);
+  const sheet = state.worksheets.get(scope.assignment)?.get(who);
+  if (assignment === null || !('task' in assignment) || !sheet) return marksOf(work);
+  const { task, uniform } = assignment;
+  const { size, done: answered, right, grade } = worksheetScore(state, task, sheet);
+  return {
+    ...marksOf(work),
+    understanding: grade,
+    ...(uniform && task.kind === 'questions' && { graded: { size, answered, right } }),
+    weakest: weakestSince(state, task, work, studentOf(who)),
+  };
+}
+
+/** One student's marks in a meeting, under that meeting's rule. */
+export function meetingMarks(state: ClassState, meeting: number, work: Work = NO_WORK): Marks {
+  return isGradedByTicket(state, meeting) ? ticketMarks(work, state.term.ticketSizes[meeting] ?? 0) : marksOf(work);
+}
+
+export function currentMarks(state: ClassState): Meeting['marks'] {
+  const { portfolio, meeting } = state;
+  return Object.fromEntries(
+    [...workIn(portfolio, { meeting })].map(([student, work]) => {
+      const { participation, understanding, incomplete } = meetingMarks(state, meeting, work);
+      return [student, { participation, understanding, ...(incomplete && { incomplete }) }];
+    }),
+  );
+}
+
+/** The ended meetings and the current one, in order. */
+export function meetingsOf(state: ClassState): readonly Meeting[] {
+  const { term, plan } = state;
+  return [...term.ended, { began: term.began, marks: currentMarks(state) }].map((meeting, i): Meeting => {
+    if (!isGradedByTicket(state, i + 1)) return meeting;
+    if (term.ticketSizes[i + 1] === undefined) return { ...meeting, ticket: 'none' };
+    const isOpen = i + 1 === state.meeting && plan.steps[plan.at]?.kind === 'ticket';
+    return { ...meeting, ticket: isOpen ? 'open' : 'closed' };
+  });
+}
+
+export interface WorksheetScore {
+  /** The number of questions or puzzles, and how many of them are answered or solved. */
+  readonly size: number;
+  readonly done: number;
+  readonly right: number;
+  /** From 0 to 100: the share of the puzzles solved, or the understanding mark for the questions. */
+  readonly grade: number;
+}
+
+export function worksheetScore(state: ClassState, task: Task, sheet: Worksheet): WorksheetScore {
+  if (task.kind === 'puzzles') {
+    const [size, done] = [task.puzzles.length, sheet.solved.length];
+    return { size, done, right: done, grade: Math.round((100 * done) / size) };
+  }
+  const work = workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person) ?? NO_WORK;
+  if (work.shelved) {
+    const { answered: done, right, understanding: grade } = work.shelved;
+    return { size: task.count, done, right, grade };
+  }
+  const { understanding, graded } = gradedMarks(work, task.count);
+  const { size, answered: done, right } = graded;
+  // Earlier releases took the mean of the concepts, times the share of the set that was answered.
+  const grade = isUniform(state, sheet.assignment)
+    ? understanding
+    : Math.round((marksOf(work).understanding * done) / size);
+  return { size, done, right, grade };
+}
+
+/** Homework has few questions on each concept, so its diagnosis also rests on the last two meetings. */
+function weakestSince(
+  { portfolio, meeting }: ClassState,
+  task: Task,
+  homework: Work,
+  student: Student | null,
+): Marks['weakest'] {
+  const earlier = [meeting - 1, meeting]
+    .flatMap((number) => workIn(portfolio, { meeting: number }).get(student ?? '')?.evidence ?? [])
+    .filter(({ concept }) => concept !== null && task.kind === 'questions' && task.concepts.includes(concept));
+  return marksOf({ ...homework, evidence: [...earlier, ...homework.evidence] }).weakest;
+}

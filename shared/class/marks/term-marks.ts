@@ -1,0 +1,207 @@
+/** Fills the gradebook from the log and the register. */
+import type { Result } from '../../lessons/result.ts';
+import { memo } from '../collections.ts';
+import { scopeKey, type Scope } from '../model/evidence.ts';
+import type { Assignment } from '../model/homework.ts';
+import type { LegacyGrades } from '../model/legacy.ts';
+import type { MarkPair, Meeting } from '../model/marks.ts';
+import type { RecordId } from '../model/people.ts';
+import type { ClassState } from '../model/state.ts';
+import { assignmentIn, attemptsAt, isAssignedTo, isTaking, questionCount } from '../state/assignments.ts';
+import { hasLegacyGrades } from '../state/games.ts';
+import { askingIn } from '../state/students.ts';
+import {
+  recordViews,
+  recordsIn,
+  type Adjustment,
+  type NameOf,
+  type Register,
+  type StudentRecord,
+} from '../students/records.ts';
+import { assignmentGrade, isBetter } from './grade.ts';
+import { homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from './gradebook.ts';
+import { marksIn, meetingsOf, worksheetScore } from './scope-marks.ts';
+
+interface Column {
+  readonly heading: GradebookColumn;
+  readonly marksOf: (record: StudentRecord) => MarkPair | null;
+  readonly isPending: (record: StudentRecord, marks: MarkPair | null) => boolean;
+  readonly isAssigned?: (record: StudentRecord) => boolean;
+}
+
+interface Names {
+  readonly register: Register;
+  readonly of: NameOf;
+}
+
+/** With `only`, it has just that student's row, and leaves out the homework that they weren't given. */
+export function gradebookOf(
+  state: ClassState,
+  legacy: LegacyGrades,
+  names: Names,
+  now: number,
+  only?: RecordId,
+): Gradebook {
+  const records = recordsIn(names.register);
+  const own = records.find(({ id }) => id === only);
+  const columns = [...meetingColumns(state, legacy), ...homeworkColumns(state, now)].filter(
+    ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
+  );
+  const rows = recordViews(names.register, names.of, askingIn(state)).flatMap((view, i) => {
+    const record = records[i];
+    return record === undefined || record.id !== (only ?? record.id) ? [] : [{ ...view, ...cellsOf(record, columns) }];
+  });
+  const isUnmarked = ({ heading, marksOf }: Column): boolean =>
+    'assignment' in heading && records.every((one) => overridden(marksOf(one), one.adjustments[heading.id]) === null);
+  const deadlines = [
+    ...state.assignments.flatMap(({ until, gone }) => (gone ? [] : (until ?? []))),
+    ...records.flatMap(({ adjustments }) => Object.values(adjustments).flatMap(({ until }) => until ?? [])),
+  ].filter((until) => until > now);
+  return {
+    columns: columns.map((column) => ({
+      ...column.heading,
+      ...(state.marking.leftOut.includes(column.heading.id) && { leftOut: true }),
+      ...(isUnmarked(column) && { unmarked: true }),
+    })),
+    rows,
+    gradeBy: state.marking.gradeBy,
+    staleIn: deadlines.length === 0 ? null : Math.min(...deadlines) - now,
+  };
+}
+
+function cellsOf(
+  record: StudentRecord,
+  columns: readonly Column[],
+): Pick<GradebookRow, 'marks' | 'adjusted' | 'pending' | 'unassigned'> {
+  const cells = columns.map(({ heading: { id }, marksOf, isPending }) => {
+    const computed = marksOf(record);
+    return { id, computed, adjustment: record.adjustments[id], isPending: isPending(record, computed) };
+  });
+  const adjusted = cells.flatMap(({ id, adjustment, computed }) =>
+    adjustment ? [[id, { adjustment, computed }] as const] : [],
+  );
+  const pending = cells.filter(({ isPending }) => isPending).map(({ id }) => id);
+  const unassigned = columns
+    .filter(({ isAssigned }) => isAssigned?.(record) === false)
+    .map(({ heading }) => heading.id);
+  return {
+    marks: cells.map(({ computed, adjustment }) => overridden(computed, adjustment)),
+    ...(adjusted.length > 0 && { adjusted: Object.fromEntries(adjusted) }),
+    ...(pending.length > 0 && { pending }),
+    ...(unassigned.length > 0 && { unassigned }),
+  };
+}
+
+function overridden(computed: MarkPair | null, { understanding, participation }: Adjustment = {}): MarkPair | null {
+  if (understanding === undefined && participation === undefined) return computed;
+  return {
+    participation: participation ?? computed?.participation ?? 0,
+    understanding: understanding ?? computed?.understanding ?? 0,
+  };
+}
+
+/**
+ * Whose work counts for a student who has worked under several pseudonyms: the most complete, and then the earliest.
+ * It is never simply the best, so a second name is not a second try.
+ */
+export function countedIn(
+  state: ClassState,
+  scope: Scope,
+  marks: Meeting['marks'],
+  { pseudonyms }: Pick<StudentRecord, 'pseudonyms'>,
+): string | null {
+  const rank = (who: string): number => {
+    const own = marks[who];
+    return own === undefined
+      ? -1
+      : (progressOf(state, scope, who) ?? ('incomplete' in own ? 0 : 1000) + own.participation);
+  };
+  return pseudonyms.filter((who) => who in marks).sort((a, b) => rank(b) - rank(a))[0] ?? null;
+}
+
+/** The questions answered or the puzzles solved. Null if there is no such worksheet. */
+function progressOf(state: ClassState, scope: Scope, who: string): number | null {
+  if ('meeting' in scope) return null;
+  const assignment = assignmentIn(state, scope.assignment);
+  const sheet = state.worksheets.get(scope.assignment)?.get(who);
+  return sheet && assignment && 'task' in assignment ? worksheetScore(state, assignment.task, sheet).done : null;
+}
+
+/** The deadline that the instructor has given this student alone. */
+export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
+  return record?.adjustments[homeworkColumn(assignment)]?.until;
+}
+
+/** A meeting in which nobody was marked has no column. */
+function meetingColumns(state: ClassState, legacy: LegacyGrades): readonly Column[] {
+  const given = Object.fromEntries(Object.entries(legacy).map(([student, { grade }]) => [student, both(grade)]));
+  return meetingsOf(state).flatMap(({ began, marks, ticket }, i) => {
+    const column = (heading: GradebookColumn, all: Meeting['marks']): readonly Column[] => {
+      const marksOf = (record: StudentRecord) => all[countedIn(state, { meeting: i + 1 }, all, record) ?? ''] ?? null;
+      const isPending: Column['isPending'] = (_, own) => ticket === 'open' && (own === null || 'incomplete' in own);
+      return Object.keys(all).length === 0 ? [] : [{ heading, marksOf, isPending }];
+    };
+    const heading = { id: `meeting_${i + 1}`, meeting: i + 1, began };
+    const own = { ...heading, ...(ticket === 'none' && ({ ungraded: true } as const)) };
+    if (i > 0 || Object.keys(given).length === 0) return column(own, marks);
+    return [
+      ...column({ ...heading, part: 'legacy' }, given),
+      ...column({ ...own, id: `${heading.id}_continued`, part: 'continued' }, marks),
+    ];
+  });
+}
+
+function homeworkColumns(state: ClassState, now: number): readonly Column[] {
+  return state.assignments.flatMap((assignment, i): Column[] => {
+    if (assignment.gone) return [];
+    const { title, until } = assignment;
+    const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
+    const open = isTaking(assignment, now) && ({ open: true } as const);
+    // An earlier release gave one grade, which doesn't say whether the work is finished.
+    const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
+    const isPending: Column['isPending'] = (record, marks) => {
+      const extension = extensionOf(record, i + 1);
+      // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.
+      const waitsForEnd = 'uniform' in assignment || (!isLegacy && (extension ?? until) !== null);
+      return isTaking(assignment, now, extension) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
+    };
+    const heading = { id: homeworkColumn(i + 1), assignment: i + 1, title, what, until, ...open };
+    const isAssigned = (record: StudentRecord): boolean => isAssignedTo(state, i + 1, record);
+    return [{ heading, marksOf: homeworkMarks(state, assignment, i + 1, isLegacy), isPending, isAssigned }];
+  });
+}
+
+/** Every student can ask for their own term, and most of its homework has not changed since the last one did. */
+const HOMEWORK = memo<Meeting['marks']>();
+
+function homeworkMarks(
+  state: ClassState,
+  assignment: Assignment,
+  number: number,
+  isLegacy: boolean,
+): Column['marksOf'] {
+  const scope = { assignment: number };
+  if ('task' in assignment || !isLegacy) {
+    const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
+    const all = HOMEWORK(inputs, () => marksIn(state, scope));
+    return (record) => {
+      const own = all[countedIn(state, scope, all, record) ?? ''];
+      return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
+    };
+  }
+  const attempts = attemptsAt(state, number);
+  return ({ pseudonyms }) => {
+    const own = attempts.filter(({ person }) => pseudonyms.includes(person));
+    if (own.length === 0) return null;
+    const results = own.flatMap(({ result }) => result ?? []);
+    const best = results.reduce<Result | null>(
+      (one, other) => (one === null || isBetter(other, one) ? other : one),
+      null,
+    );
+    return both(assignmentGrade(results.length, best, questionCount(assignment.lesson), 0).grade);
+  };
+}
+
+function both(grade: number): MarkPair {
+  return { participation: grade, understanding: grade };
+}

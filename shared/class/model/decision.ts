@@ -1,0 +1,96 @@
+/** What a class's commands are decided from, and what a decision is. */
+import type { Opening } from './discussion.ts';
+import type { ClassEvent } from './events.ts';
+import type { GroundTruth, Moment } from './legacy.ts';
+import type { ClassState } from './state.ts';
+
+export type ClassDecision =
+  | { readonly ok: true; readonly events: readonly ClassEvent[] }
+  | { readonly ok: false; readonly code: ClassRefusal };
+
+export const done = (...events: ClassEvent[]): ClassDecision => ({ ok: true, events });
+export const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
+/** The events of a decision that may be skipped if it is refused. */
+export const eventsOf = (decision: ClassDecision): readonly ClassEvent[] => (decision.ok ? decision.events : []);
+
+/** The context of a decision: the current state of the class's rooms. */
+export interface DecisionContext {
+  /** The codes of rooms that were opened for this command, `newRoomsFor` of them. */
+  readonly fresh: readonly string[];
+  /** Rooms where a game is on. */
+  readonly playing: ReadonlySet<string>;
+  /** The ground truth of each of these rooms. It is costly, so it is computed on demand. */
+  readonly truths: Readonly<Record<string, () => GroundTruth>>;
+  /** The current position of each of these games. */
+  readonly moments: Readonly<Record<string, Moment>>;
+  /** The subject of the next discussion, for a command that opens one. */
+  readonly subject?: Opening;
+  /** For `remove`: the student's pseudonyms in homework. */
+  readonly people?: readonly string[];
+  /** For `correct-key`: the class with that meeting's shelved answers. */
+  readonly recalled?: ClassState;
+  /** Milliseconds since 1970. */
+  readonly now: number;
+}
+
+export type ClassRefusal =
+  /** The class is locked and admits no new students. */
+  | 'class-locked'
+  /** The class was a rehearsal, which is over. */
+  | 'rehearsal-ended'
+  /** The class has the maximum number of students. */
+  | 'class-full'
+  /** This claim to rejoin is no longer pending. */
+  | 'claim-over'
+  /** Not in this class. */
+  | 'unknown-student'
+  /** Not a room of this class. */
+  | 'not-in-class'
+  /** Somebody else sits there. */
+  | 'place-taken'
+  /** A partner can only join a seat that has a player. */
+  | 'nobody-to-pair'
+  /** These rooms have no such seat. */
+  | 'no-such-seat'
+  /** Nobody waits for a seat. */
+  | 'nobody-waits'
+  /** A game is running in one of the affected rooms. */
+  | 'game-on'
+  /** No game is on in these rooms. */
+  | 'nothing-runs'
+  /** The class is paused for a question. */
+  | 'frozen'
+  /** No question is active. */
+  | 'not-frozen'
+  /** This student's room was not asked. */
+  | 'not-asked'
+  /** This question, option or puzzle is not on offer now. */
+  | 'not-offered'
+  /** The moves don't solve the puzzle, or there is no solution to show. */
+  | 'not-solved'
+  /** The current step is not a discussion. */
+  | 'no-discussion'
+  /** This question accepts no votes at the moment. */
+  | 'vote-closed'
+  /** The question has no such option. */
+  | 'no-such-option'
+  /** A replay could give away the answer to the open question. */
+  | 'answer-hidden'
+  /** The meeting has begun, so its protocol can't change. */
+  | 'meeting-begun'
+  /** The plan has no such step. */
+  | 'unknown-step'
+  /** The new plan lacks the step that the class is at. */
+  | 'current-step'
+  /** The class has no such lesson. */
+  | 'unknown-lesson'
+  /** The class has the maximum number of lessons. */
+  | 'too-many-lessons'
+  /** The assignment does not exist or was removed. */
+  | 'unknown-assignment'
+  /** The assignment accepts no new attempts. */
+  | 'assignment-closed'
+  /** The class has the maximum number of assignments. */
+  | 'too-many-assignments'
+  /** The limit on attempts is reached. */
+  | 'attempts-used';

@@ -1,0 +1,71 @@
+/** A discussion by peer instruction: students vote alone, talk to a neighbour, vote again, and then see the answer. */
+import type { Seat } from '../../game/seats.ts';
+import type { RuleId } from '../../game/verdict.ts';
+import type { Student } from './people.ts';
+import type { ClassQuestion } from './questions.ts';
+
+export const STAGES = ['first-vote', 'talk', 'second-vote', 'revealed'] as const;
+export type DiscussionStage = (typeof STAGES)[number];
+
+/** The moment of a game that a question is about. */
+export interface Origin {
+  readonly session: string;
+  /** The last event before the move, and its game time. */
+  readonly seq: number;
+  readonly at: number;
+  readonly seat: Seat;
+  /** `alone`: the army attacked alone. `staged`: a bot broke the rule, or the lesson asked a student to. */
+  readonly what: 'broken' | 'stopped' | 'alone' | 'staged' | 'correct';
+  readonly rule: RuleId | null;
+  /** The students whose move it was. */
+  readonly students: readonly Student[];
+  /** The real position makes no fair question, so the question is a generated one on the same concept. */
+  readonly similar: boolean;
+}
+
+export interface Subject {
+  readonly question: ClassQuestion;
+  /** Null if the class has no game to discuss, or the instructor wrote the question. */
+  readonly origin: Origin | null;
+}
+
+export type Votes = ReadonlyMap<Student, string>;
+
+/** One picture. A number is the index of a turning point in the game's story. `pause` is just before the move. */
+export type Shot = 'opening' | 'pause' | 'move' | 'charge' | number;
+
+/** A night's dawn as a discussion shows it: up to the move under discussion, and after the answer on to the charge. */
+export interface Film {
+  readonly before: readonly Shot[];
+  readonly after: readonly Shot[];
+}
+
+export interface Discussion extends Subject {
+  /** Counted from 1 over all meetings. */
+  readonly number: number;
+  readonly meeting: number;
+  /** The id of its step. */
+  readonly step: string;
+  readonly stage: DiscussionStage;
+  readonly first: Votes;
+  readonly second: Votes;
+  /** Missing without a game, and for a question that an older client opened. */
+  readonly film?: Film;
+  /** The index of the film's picture on the projector. The film is no stage, because older pages know only four. */
+  readonly shot?: number | null;
+  /** The instructor went back to the shortlist, or chose another question from it. */
+  readonly aside?: boolean;
+  /** The answer was revealed without a second vote. */
+  readonly skipped?: boolean;
+  /** The answer was revealed, and the instructor then went back. */
+  readonly seen?: true;
+}
+
+export interface FilmView extends Pick<Origin, 'session' | 'seq' | 'seat'> {
+  readonly shots: readonly Shot[];
+  /** Null while the projector shows the question. */
+  readonly shot: number | null;
+}
+
+/** A new question, or the number of one that was set aside. */
+export type Opening = (Subject & { readonly film?: Film }) | { readonly resume: number };

@@ -1,0 +1,228 @@
+/** The log of a class: students, rooms, seats and questions. Names are stored elsewhere. */
+import type { Role } from '../../lessons/goals.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import type { Result } from '../../lessons/result.ts';
+import type { PuzzleId } from '../../puzzles/puzzles.ts';
+import type { Member } from '../../room/events.ts';
+import type { RoomSettings } from '../../room/settings.ts';
+import type { DiscussionStage, Film, Subject } from './discussion.ts';
+import type { Activity, Evidence, Scope } from './evidence.ts';
+import type { Beginning, Homework } from './homework.ts';
+import type { LegacyGrades, PollEvent, SheetEvent, WallScene } from './legacy.ts';
+import type { ColumnId, MarkKind, Meeting } from './marks.ts';
+import type { Leftovers, Person, SeatPlace, Student } from './people.ts';
+import type { Plan, StoredStep } from './plan.ts';
+import type { ClassQuestion, KeyedOwn, Posed } from './questions.ts';
+
+export interface ClassSettings {
+  /** The default settings for every room of the class. */
+  readonly room: RoomSettings;
+  readonly leftovers: Leftovers;
+}
+
+/** A rehearsal is a class with simulated students. Once it has ended, it admits nobody. */
+export type RehearsalStatus = 'on' | 'ended';
+
+export type ClassEvent =
+  /** `link` and `passphrase` are hashes of the credentials for the instructor's dashboard. */
+  | {
+      readonly type: 'opened';
+      readonly code: string;
+      readonly link: string;
+      readonly passphrase: string;
+      readonly settings: ClassSettings;
+    }
+  /** The instructor's link is replaced. The old link stops working. */
+  | { readonly type: 'relinked'; readonly link: string }
+  | { readonly type: 'settled'; readonly settings: ClassSettings }
+  /** Whether only students on the roster are admitted. The roster is stored with the names. */
+  | { readonly type: 'listed'; readonly only: boolean }
+  | { readonly type: 'links-required'; readonly on: boolean }
+  | { readonly type: 'rehearsal-set'; readonly status: RehearsalStatus }
+  /** A locked class admits no new students. */
+  | { readonly type: 'locked'; readonly on: boolean }
+  /** `token` is the SHA-256 of the token that the student's browser holds. */
+  | { readonly type: 'arrived'; readonly student: Student; readonly token: string }
+  /** The student's token is replaced. The old token stops working. */
+  | { readonly type: 'rekeyed'; readonly student: Student; readonly token: string }
+  | DepartureEvent
+  | MeetingEvent
+  | { readonly type: 'roomed'; readonly room: string }
+  | { readonly type: 'unroomed'; readonly room: string }
+  /** Null: back in the waiting room. */
+  | { readonly type: 'placed'; readonly student: Student; readonly place: SeatPlace | null }
+  /** Maps the members of a room to students. The room's games use the member pseudonyms. */
+  | { readonly type: 'enrolled'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }
+  | MissionSet
+  /** The next round (2 or higher) begins. Games played from now on belong to it. */
+  | { readonly type: 'round'; readonly round: number }
+  /** `at`: the start time in milliseconds since 1970, missing in older logs. `lesson`: the id of the game's lesson. */
+  | {
+      readonly type: 'played';
+      readonly room: string;
+      readonly session: string;
+      readonly at?: number;
+      /** What the game counts towards. Missing in older logs. */
+      readonly scope?: Scope;
+      readonly lesson?: string;
+    }
+  /** The record of this game is deleted. `due`: its retention period ended, so it was not deleted by hand. */
+  | { readonly type: 'erased'; readonly session: string; readonly due?: true }
+  /** Replaces any lesson with the same id. */
+  | { readonly type: 'lesson-kept'; readonly lesson: Lesson }
+  | { readonly type: 'lesson-dropped'; readonly lesson: string }
+  /** Assignments are counted from 1. */
+  | (Homework & {
+      readonly type: 'assigned';
+      readonly assignment: number;
+      readonly title: string | null;
+      readonly until: number | null;
+      readonly records?: readonly string[];
+    })
+  | {
+      readonly type: 'assignment-set';
+      readonly assignment: number;
+      readonly open: boolean;
+      readonly until: number | null;
+    }
+  | { readonly type: 'assignment-dropped'; readonly assignment: number }
+  /** `token` is the SHA-256 of the token for this attempt's room. */
+  | {
+      readonly type: 'attempted';
+      readonly assignment: number;
+      readonly person: Person;
+      readonly token: string;
+      readonly room: string;
+      readonly role: Role;
+      readonly at: number;
+      readonly scripted?: true;
+      /** Only the assignment's first scripted attempt carries the lesson. */
+      readonly script?: Lesson;
+    }
+  | WorksheetEvent
+  | QuizEvent
+  | KeyCorrected
+  | WarmUpEvent
+  | { readonly type: 'scored'; readonly room: string; readonly result: Result }
+  | EvidenceEvent
+  | MarkingEvent
+  | SheetEvent
+  | DiscussionEvent
+  /** Days to keep finished games. Null: the server's setting applies. */
+  | { readonly type: 'kept'; readonly days: number | null }
+  | PollEvent
+  | PlanEvent;
+
+export type DepartureEvent =
+  /** The student's token stops working. `asks`: they want to be deleted. */
+  | { readonly type: 'withdrew'; readonly student: Student; readonly asks: boolean }
+  | { readonly type: 'deletion-declined'; readonly students: readonly Student[] }
+  /** These pseudonyms are deleted with all their work. */
+  | { readonly type: 'deleted'; readonly who: readonly string[] }
+  /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
+  | { readonly type: 'signed-out'; readonly people: readonly Person[] | null }
+  /** Earlier releases deleted a student who left. */
+  | { readonly type: 'left'; readonly student: Student };
+
+/** The server issues these itself, and each is logged as it is. */
+export type TermRecord =
+  /** These students had the class open before the meeting began, but are no longer there. */
+  | { readonly type: 'went-home'; readonly students: readonly Student[] }
+  | { readonly type: 'legacy-graded'; readonly grades: LegacyGrades }
+  /** `passphrase` is a hash. */
+  | { readonly type: 'passphrase-set'; readonly passphrase: string }
+  /** The instructor opened the class. This counts as use, so it postpones the class's deletion. */
+  | { readonly type: 'visited' };
+
+export type MeetingEvent =
+  | TermRecord
+  | { readonly type: 'tickets-graded'; readonly from: number }
+  | { readonly type: 'ticket-begun'; readonly size: number; readonly questions?: readonly KeyedOwn[] }
+  /** The next meeting begins with nobody present, and with `steps` as its plan. */
+  | {
+      readonly type: 'meeting-ended';
+      readonly meeting: number;
+      readonly marks: Meeting['marks'];
+      readonly steps: readonly StoredStep[];
+    };
+
+export type PlanEvent =
+  /** The whole plan. `step`: the current step's new index. */
+  | (Pick<Plan, 'steps' | 'idle'> & { readonly type: 'planned'; readonly step?: number; readonly slide?: number })
+  /** The class goes to this step. `at`: when, in milliseconds since 1970. */
+  | (Pick<Plan, 'campaign' | 'idle' | 'paused'> & {
+      readonly type: 'stepped';
+      readonly step: number;
+      readonly at: number;
+      readonly slide?: number;
+      /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
+      readonly afresh?: true;
+    })
+  | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
+  | { readonly type: 'nights-held'; readonly on: boolean }
+  | { readonly type: 'wall-held'; readonly scene: WallScene | null };
+
+/** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
+export interface MissionSet {
+  readonly type: 'mission-set';
+  readonly room: string;
+  readonly number: number;
+  readonly after: string | null;
+  /** The mission is a night of a campaign. */
+  readonly campaign?: true;
+  /** The student who commands the red army for this night only. */
+  readonly drafted?: Student;
+}
+
+export type WarmUpEvent =
+  | { readonly type: 'warmed-up'; readonly student: Student; readonly moves: readonly string[] }
+  /** Null hides the solution again. */
+  | { readonly type: 'solution-shown'; readonly student: Student | null };
+
+export type DiscussionEvent =
+  | (Subject & { readonly type: 'discussion-opened'; readonly film?: Film })
+  | { readonly type: 'discussion-resumed'; readonly discussion: number }
+  | { readonly type: 'shortlist-shown'; readonly moment: string | null }
+  /** The instructor's question has a new key or explanation, and keeps its votes. */
+  | { readonly type: 'vote-corrected'; readonly question: ClassQuestion }
+  | { readonly type: 'shot-shown'; readonly shot: number | null }
+  | { readonly type: 'discussion-advanced'; readonly stage: DiscussionStage }
+  | { readonly type: 'discussion-voted'; readonly student: Student; readonly option: string };
+
+export type QuizEvent = Posed & { readonly type: 'posed'; readonly quiz: string };
+
+export type WorksheetEvent =
+  | (Beginning & { readonly type: 'worksheet-begun' })
+  | { readonly type: 'solved'; readonly assignment: number; readonly person: Person; readonly puzzle: PuzzleId };
+
+/** `question` counts the instructor's questions in that meeting's ticket from 0, and `key` is an option's id. */
+export interface Correction {
+  readonly meeting: number;
+  readonly question: number;
+  readonly key: string;
+  /** The answers that were right until now stay right. */
+  readonly keep?: boolean;
+}
+
+/** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
+export type KeyCorrected = Correction & {
+  readonly type: 'key-corrected';
+  readonly understanding?: Readonly<Record<Student, number>>;
+};
+
+export type EvidenceEvent =
+  /** A later attempt at the same decision, question or vote is ignored. */
+  | { readonly type: 'observed'; readonly scope: Scope; readonly who: string; readonly evidence: readonly Evidence[] }
+  /** These students were offered an activity (`done` is false), or took part in it. Taking part is never undone. */
+  | {
+      readonly type: 'participated';
+      readonly scope: Scope;
+      readonly who: readonly string[];
+      readonly activity: Activity;
+      readonly done: boolean;
+    };
+
+export type MarkingEvent =
+  | { readonly type: 'graded-by'; readonly mark: MarkKind }
+  | { readonly type: 'column-counted'; readonly column: ColumnId; readonly on: boolean }
+  | { readonly type: 'marked'; readonly session: string };

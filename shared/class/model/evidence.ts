@@ -1,0 +1,146 @@
+/**
+ * The evidence behind the marks: each student's first attempts, and the activities that they were offered. It is stored in
+ * the class's log, so it outlives the games.
+ */
+import type { Move } from '../../game/commands.ts';
+import type { Letter } from '../../game/message-log.ts';
+import type { Seat } from '../../game/seats.ts';
+import type { RuleId } from '../../game/verdict.ts';
+import type { Concept, Misconception, Topic } from '../../questions/concepts.ts';
+import type { Question } from '../../questions/question.ts';
+
+/** A decision in a game. It holds enough to describe the move after the game has been deleted. */
+export interface MoveSource {
+  readonly kind: 'move';
+  readonly session: string;
+  /** The move's event, or the last event before a move that was stopped. */
+  readonly seq: number;
+  readonly seat: Seat;
+  /** Identifies the decision within its game. */
+  readonly decision: string;
+  readonly command: Move;
+  /** The letter that the move answered. */
+  readonly letter?: Letter;
+  /** The rule that the move broke. */
+  readonly rule: RuleId | null;
+  /** The referee stopped the move, so it is not in the game's record. */
+  readonly stopped: boolean;
+  /** The referee warned of the move, and the player sent it anyway. */
+  readonly warned?: true;
+  /** Missing in older logs. */
+  readonly held?: Held;
+}
+
+/** What the player had just before a move. A term stores many of these, so it has only what bears on the move. */
+export interface Held {
+  readonly armies: number;
+  readonly notebook: object;
+  /** In order of arrival, without their ids and recipient. A letter that arrived again is listed twice. */
+  readonly letters: readonly Omit<Letter, 'id' | 'to'>[];
+}
+
+/** The id of the letter that a move answers, if any. */
+export function answeredBy(move: Move): string | null {
+  return 're' in move && typeof move.re === 'string' ? move.re : null;
+}
+
+/** A generated question. `option` is null while it is unanswered, and the answer then replaces this evidence. */
+interface QuestionSource {
+  readonly kind: 'question';
+  readonly topic: Topic;
+  readonly seed: string;
+  readonly option: string | null;
+}
+
+/** An instructor's question in an exit ticket. Its wording is stored once, in `Term.ticketQuestions`. */
+interface OwnSource {
+  readonly kind: 'own';
+  readonly index: number;
+  readonly option: string;
+}
+
+/** A student's first vote in a discussion. Students can read their evidence, so store it only once the answer is revealed. */
+interface VoteSource {
+  readonly kind: 'vote';
+  /** Identifies the discussion within its class. */
+  readonly discussion: number;
+  readonly option: string | null;
+}
+
+/** One first attempt. */
+export interface Evidence {
+  /** Null for an instructor's question that names none. It is then left out of the diagnosis. */
+  readonly concept: Concept | null;
+  readonly right: boolean;
+  /** The student used a hint or a help button first. */
+  readonly helped: boolean;
+  readonly misconception?: Misconception;
+  /** It belongs to an exit ticket. Missing in older logs. */
+  readonly ticket?: true;
+  readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
+}
+
+/** What a pair of marks is for. Both are counted from 1. */
+export type Scope = { readonly meeting: number } | { readonly assignment: number };
+
+/** Something to take part in. The suffix tells several of one kind apart. */
+export type Activity = `${'game' | 'warm-up' | 'vote' | 'ticket' | 'homework'}${'' | ` ${string}`}`;
+
+/** One student's work in one scope. */
+export interface Work {
+  readonly evidence: readonly Evidence[];
+  /** The activities that the student was offered, and whether they took part. */
+  readonly activities: Readonly<Partial<Record<Activity, boolean>>>;
+  /** Stands for homework's evidence while that is on its shelf. */
+  readonly shelved?: { readonly understanding: number; readonly answered: number; readonly right: number };
+}
+
+export const NO_WORK: Work = { evidence: [], activities: {} };
+
+/** By scope, and then by student (in a meeting) or person (in an assignment). */
+export type Portfolio = ReadonlyMap<string, ReadonlyMap<string, Work>>;
+
+/** The evidence of an answer to a generated question. Null stands for a question that was asked but not answered. */
+export function answerEvidence(question: Question, topic: Topic, seed: string, option: string | null): Evidence {
+  const misconception = option === null ? undefined : question.explanation.misconceptions[option];
+  return {
+    concept: question.concept,
+    right: option === question.key,
+    helped: false,
+    ...(misconception === undefined ? {} : { misconception }),
+    source: { kind: 'question', topic, seed, option },
+  };
+}
+
+/** Everyone's work in a scope. */
+export function workIn(portfolio: Portfolio, scope: Scope): ReadonlyMap<string, Work> {
+  return portfolio.get(scopeKey(scope)) ?? new Map();
+}
+
+export function hasEvidence({ evidence, shelved }: Work = NO_WORK): boolean {
+  return evidence.length > 0 || shelved !== undefined;
+}
+
+export function isUnanswered({ source }: Evidence): boolean {
+  return source.kind !== 'move' && source.option === null;
+}
+
+export function firstAttempts(known: readonly Evidence[], added: readonly Evidence[]): readonly Evidence[] {
+  const byItem = new Map<string, Evidence>();
+  for (const one of [...known, ...added]) {
+    const item = itemKey(one);
+    const first = byItem.get(item);
+    if (first === undefined || isUnanswered(first)) byItem.set(item, one);
+  }
+  return [...byItem.values()];
+}
+
+function itemKey({ source }: Evidence): string {
+  if (source.kind === 'move') return `move ${source.session} ${source.decision}`;
+  if (source.kind === 'own') return `own ${source.index}`;
+  return source.kind === 'vote' ? `vote ${source.discussion}` : `question ${source.topic} ${source.seed}`;
+}
+
+export function scopeKey(scope: Scope): string {
+  return 'meeting' in scope ? `meeting ${scope.meeting}` : `assignment ${scope.assignment}`;
+}

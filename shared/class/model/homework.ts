@@ -1,0 +1,95 @@
+/** Homework: a lesson, puzzles or generated questions that students do alone by a link. The server marks it. */
+import type { Role } from '../../lessons/goals.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import type { Result } from '../../lessons/result.ts';
+import type { PuzzleId } from '../../puzzles/puzzles.ts';
+import type { Concept } from '../../questions/concepts.ts';
+import type { Person, RecordId } from './people.ts';
+
+/** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
+export const MOST_ASSIGNMENTS = 40;
+/**
+ * The limit per assignment: ten for each student of the largest class. There is no limit per name, because anybody could use
+ * up another person's attempts.
+ */
+export const MOST_ATTEMPTS = 4000;
+
+export const MOST_SET_QUESTIONS = 40;
+
+/** Homework that is done on a worksheet, without a room. */
+export type Task =
+  | { readonly kind: 'questions'; readonly concepts: readonly Concept[]; readonly count: number }
+  | { readonly kind: 'puzzles'; readonly puzzles: readonly PuzzleId[] };
+
+/** What is assigned. */
+export type Homework =
+  | {
+      /** A copy of the lesson when it was assigned, unaffected by later edits. It is played as an examination. */
+      readonly lesson: Lesson;
+      /** The lesson is the class's own, not a built-in one. */
+      readonly own: boolean;
+      /** The version-1 lesson of the same id, once a client that can't play scenes has attempted it. */
+      readonly script?: Lesson;
+    }
+  | {
+      readonly task: Task;
+      /** Everybody's questions follow one blueprint. Earlier releases chose and weighed them for each student. */
+      readonly uniform?: true;
+    };
+
+export type Assignment = Homework & AssignmentTerms;
+
+export interface AssignmentTerms {
+  readonly title: string | null;
+  /** The deadline for starting an attempt or working on a worksheet, in milliseconds since 1970. */
+  readonly until: number | null;
+  readonly open: boolean;
+  /** The only students who get it. Missing if it is for the whole class. */
+  readonly records?: readonly RecordId[];
+  /** The assignment was removed. It and its results are hidden. */
+  readonly gone: boolean;
+}
+
+export interface Attempt {
+  readonly assignment: number;
+  readonly person: Person;
+  /** The number of this attempt among the person's attempts, from 1. */
+  readonly number: number;
+  /** The hash of the token for the attempt's room. */
+  readonly token: string;
+  readonly room: string;
+  readonly role: Role;
+  /** Milliseconds since 1970. */
+  readonly at: number;
+  /** It plays the assignment's `script`. */
+  readonly scripted?: true;
+  /** Null until its game has begun. */
+  readonly session: string | null;
+  /** Null until the attempt is over. An abandoned attempt never gets a result. */
+  readonly result: Result | null;
+}
+
+export interface Attempting {
+  readonly assignment: number;
+  readonly person: Person;
+  readonly role: Role;
+  readonly at: number;
+  readonly extension?: number | undefined;
+}
+
+export interface Worksheet {
+  readonly assignment: number;
+  readonly person: Person;
+  /** When it was begun, in milliseconds since 1970. */
+  readonly at: number;
+  /** Hashes of the tokens that open it. */
+  readonly tokens: readonly string[];
+  readonly solved: readonly PuzzleId[];
+}
+
+export interface Beginning {
+  readonly assignment: number;
+  readonly person: Person;
+  readonly token: string;
+  readonly at: number;
+}

@@ -1,0 +1,90 @@
+/** A student's two marks, and what a class stores about the marks of its term. */
+import type { Named } from '../../game/protocol-id.ts';
+import type { Concept } from '../../questions/concepts.ts';
+import type { Scope } from './evidence.ts';
+import type { LegacyGrades } from './legacy.ts';
+import type { Student } from './people.ts';
+import type { KeyedOwn } from './questions.ts';
+
+/** The mark that the `grade` column of an export carries. */
+export const MARK_KINDS = ['understanding', 'participation'] as const;
+export type MarkKind = (typeof MARK_KINDS)[number];
+
+/** First attempts at one concept. Those that are neither right, wrong nor helped were left unanswered. */
+export interface ConceptCount {
+  readonly asked: number;
+  readonly right: number;
+  readonly wrong: number;
+  readonly helped: number;
+}
+
+export interface Marks {
+  /** From 0 to 100: the share of the offered activities that the student took part in. */
+  readonly participation: number;
+  /** From 0 to 100. It is 0 if the student was asked nothing. */
+  readonly understanding: number;
+  /** The student gave too few answers in the exit ticket. Their understanding is then 0. */
+  readonly incomplete?: true;
+  /**
+   * The graded questions, from which alone the understanding mark comes. `size` is 0 in a meeting without a ticket.
+   * Missing where every attempt counts: in a lesson, and in the meetings and homework of earlier releases.
+   */
+  readonly graded?: { readonly size: number; readonly answered: number; readonly right: number };
+  readonly activities: { readonly done: number; readonly offered: number };
+  /** Only the concepts that the student was asked about. */
+  readonly byConcept: Readonly<Partial<Record<Concept, ConceptCount>>>;
+  /** Empty if the student missed nothing. There are several only in a tie. */
+  readonly weakest: readonly Concept[];
+}
+
+export type MarkPair = Pick<Marks, 'participation' | 'understanding' | 'incomplete'>;
+
+/** A column of the gradebook: `meeting_1`, `meeting_1_continued` or `homework_1`. */
+export type ColumnId = string;
+
+export interface Marking {
+  /** The games that count, by session. Games that an earlier release began are missing, and keep their old grades. */
+  readonly games: ReadonlyMap<string, { readonly scope: Scope; readonly marked: boolean }>;
+  readonly gradeBy: MarkKind;
+  /** The columns that don't count towards the average. */
+  readonly leftOut: readonly ColumnId[];
+  /** Increases whenever evidence is stored, so that a page can tell when to fetch the marks again. */
+  readonly changes: number;
+}
+
+export const NO_MARKING: Marking = { games: new Map(), gradeBy: 'understanding', leftOut: [], changes: 0 };
+
+export interface Meeting extends Named {
+  /** When its first step was taken, in milliseconds since 1970. Null if none was. */
+  readonly began: number | null;
+  /** Only the students who were offered something to do. */
+  readonly marks: Readonly<Record<Student, MarkPair>>;
+  /**
+   * `none`: nobody has answered an exit ticket, so the meeting gives no understanding marks. `open`: the class is at that
+   * step. Missing if the meeting began under an earlier release, whose marks also count moves and votes.
+   */
+  readonly ticket?: 'none' | 'open' | 'closed';
+}
+
+export interface Term {
+  /** The meetings that have ended, with their marks as they stood then. */
+  readonly ended: readonly Meeting[];
+  readonly began: Meeting['began'];
+  /** Null until they are stored: when that meeting ends, or before one of the class's games is deleted. */
+  readonly legacyGrades: LegacyGrades | null;
+  /** The first meeting that is graded by its exit ticket. Null while the class is still under an earlier release's rule. */
+  readonly ticketsFrom: number | null;
+  /** The number of questions in each meeting's ticket. The first answer fixes it, whatever happens to the plan. */
+  readonly ticketSizes: Readonly<Record<number, number>>;
+  /** The instructor's questions among those, fixed at the same moment. A meeting without any is missing. */
+  readonly ticketQuestions: Readonly<Record<number, readonly KeyedOwn[]>>;
+}
+
+export const NO_TERM: Term = {
+  ended: [],
+  began: null,
+  legacyGrades: null,
+  ticketsFrom: null,
+  ticketSizes: {},
+  ticketQuestions: {},
+};

@@ -1,0 +1,35 @@
+/** The people of a class: students' pseudonyms and places, and the instructor's passphrase. */
+import type { Seat } from '../../game/seats.ts';
+
+/** A pseudonym, `s1`, `s2` …, in order of arrival. */
+export type Student = string;
+
+/** A pseudonym, `p1`, `p2` … A person who plays assignments need not be a student of the class. */
+export type Person = string;
+
+/** `r1` for a record that the instructor made, or `rs1` and `rp1` for one that began with that pseudonym. */
+export type RecordId = string;
+
+/** Where a student is: on a seat, beside another player on it, watching, or the commander of the red army. */
+export interface SeatPlace {
+  /** The room's code. */
+  readonly room: string;
+  /** Null for a watcher, and for the red army. */
+  readonly seat: Seat | null;
+  readonly role: 'player' | 'partner' | 'watcher' | 'red';
+}
+
+/** A bot for each empty seat; two students on one seat; or students who watch. */
+export type Leftovers = 'bots' | 'pairs' | 'watch';
+
+/** Characters. */
+export const LEAST_PASSPHRASE = 8;
+
+/** Normalizes a passphrase, so that equivalent ways to type it compare equal. */
+export function tidyPassphrase(words: string): string {
+  return words.normalize('NFKC').trim();
+}
+
+export function isLongPassphrase(words: string): boolean {
+  return [...tidyPassphrase(words)].length >= LEAST_PASSPHRASE;
+}

@@ -1,0 +1,190 @@
+/** A meeting is a list of steps. This is the list, and the class's position in it. `steps/` has the rules of each kind of step. */
+import { protocolIdOf, type Named } from '../../game/protocol-id.ts';
+import { OUTLINES } from '../../protocols.ts';
+import type { RoomSettings } from '../../room/settings.ts';
+import type { WallScene } from './legacy.ts';
+import type { OwnQuestion } from './questions.ts';
+
+export interface StepBase<Kind extends string> {
+  readonly kind: Kind;
+  /** Null: no time limit. */
+  readonly minutes: number | null;
+  readonly id?: string;
+  /** These replace the built-in name and notes. */
+  readonly title?: string;
+  readonly notes?: string;
+}
+
+export interface BriefStep extends StepBase<'brief'> {
+  /** These replace the built-in notes of single slides. */
+  readonly slideNotes?: Readonly<Partial<Record<Slide, string>>>;
+}
+
+export interface SlidesStep extends StepBase<'slides'> {
+  /** The Markdown of each slide. */
+  readonly slides: readonly string[];
+}
+
+/** With neither field, the rooms keep their settings. */
+export interface PlayStep extends StepBase<'play'> {
+  /** The id of the class's own or a built-in lesson. Null: a guided game without a story. */
+  readonly lesson?: string | null;
+  readonly settings?: RoomSettings;
+}
+
+export interface VoteStep extends StepBase<'vote'> {
+  readonly question: OwnQuestion;
+}
+
+export interface TicketStep extends StepBase<'ticket'> {
+  /** The instructor's own questions, which are asked after the generated ones. */
+  readonly questions?: readonly OwnQuestion[];
+}
+
+/** Every kind of step. The compiler asks for the rules and the views of each. */
+export type Step =
+  | StepBase<'arrive'>
+  | BriefStep
+  | SlidesStep
+  | StepBase<'warm-up'>
+  | StepBase<'missions'>
+  | PlayStep
+  | StepBase<'discuss'>
+  | VoteStep
+  | TicketStep
+  | StepBase<'end'>;
+
+export type StepKind = Step['kind'];
+
+export type StepOf<Kind extends StepKind> = Extract<Step, { readonly kind: Kind }>;
+
+export type RetiredStep = StepBase<'sit' | 'ask' | 'look-back'>;
+
+/** A log may also contain the kinds of step that only earlier releases offered. */
+export type StoredStep = Step | RetiredStep;
+
+/** The slides of a `brief` step. Every protocol's briefing follows this outline. */
+export const SLIDES = ['problem', 'roles', 'phase-1', 'phase-2', 'failure', 'purpose'] as const;
+export type Slide = (typeof SLIDES)[number];
+
+/** Lengths are in characters. `size` is that of the whole plan as JSON, which has to fit into one request. */
+export const PLAN_LIMITS = { steps: 40, minutes: 180, title: 80, notes: 3000, size: 48_000 } as const;
+
+/** The slides in one step, and the characters on one slide. */
+export const SLIDE_LIMITS = { slides: 30, text: 2000 } as const;
+
+/** What the instructor can put on the projector instead of the step's own view. */
+export const HELD_SCENES = ['code', 'seats'] as const;
+
+export interface Plan {
+  readonly steps: readonly StoredStep[];
+  /** The index of the current step in `steps`. */
+  readonly at: number;
+  /** The slide shown, and the clicks made within it. Both are counted from 0. */
+  readonly slide: number;
+  readonly beat: number;
+  /** When the current step began, in milliseconds since 1970. Null until the first step is taken. */
+  readonly since: number | null;
+  /** The round that is played at this step. */
+  readonly round: number;
+  /** The scene that the instructor holds on the projector until the next step. */
+  readonly held: WallScene | null;
+  /** The missions of this step are the nights of a campaign. */
+  readonly campaign?: true;
+  /** The current step has games, but the class has only returned to it, so none is started. */
+  readonly idle?: true;
+  /** The id of the step from which the class went back. Its games wait until the class returns. */
+  readonly paused?: string;
+  /** The instructor has paused the class, so no room starts its next night. */
+  readonly nightsHeld?: boolean;
+  /** The ids of the steps from which the class has moved on. */
+  readonly finished: readonly string[];
+  /** The last meeting's steps. */
+  readonly previous: readonly StoredStep[] | null;
+}
+
+/** `on`: the current step's games run. `paused`: those of a later step wait for the class to return. */
+export type Games = 'on' | 'paused' | 'none';
+
+/** The plan as the dashboard and the projector see it. */
+export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat' | 'finished'> {
+  readonly steps: readonly (Step & { readonly id: string })[];
+  /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
+  readonly elapsed: number | null;
+  readonly held: (typeof HELD_SCENES)[number] | null;
+  readonly games: Games;
+  readonly nightsHeld: boolean;
+  /** The index of the step whose games are on or paused. Null if there is none. */
+  readonly gamesAt: number | null;
+  readonly previous: readonly Step[] | null;
+}
+
+/** The current step as a student sees it. */
+export interface Activity {
+  readonly kind: StepKind;
+  readonly games: Games;
+  /** The Markdown of the instructor's slide that is being shown. */
+  readonly slide?: string;
+}
+
+const stepsOf = <Kind extends StepKind>(...steps: readonly (readonly [Kind, number | null])[]) =>
+  steps.map(([kind, minutes]) => ({ kind, minutes }));
+
+/** The prepared plans, by class length in minutes. `free` has no time limits, and plays single games. */
+export const PLANS = {
+  20: stepsOf(['arrive', 1], ['brief', 3], ['warm-up', 2], ['missions', 7], ['discuss', 3], ['ticket', 3], ['end', 1]),
+  50: stepsOf(['arrive', 3], ['brief', 7], ['warm-up', 5], ['missions', 18], ['discuss', 8], ['ticket', 6], ['end', 3]),
+  90: [
+    ...stepsOf(['arrive', 4], ['brief', 10], ['warm-up', 10]),
+    ...stepsOf(['missions', 18], ['discuss', 10], ['missions', 16], ['discuss', 9]),
+    ...stepsOf(['ticket', 8], ['end', 5]),
+  ],
+  free: [
+    ...stepsOf(['arrive', null]),
+    ...[1, 2, 3].flatMap(() => stepsOf(['play', null], ['discuss', null])),
+    ...stepsOf(['ticket', null], ['end', null]),
+  ],
+} satisfies Readonly<Record<string, readonly Step[]>>;
+
+/** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
+export const FIRST_STEPS: readonly StoredStep[] = [
+  { kind: 'arrive', minutes: 4 },
+  { kind: 'sit', minutes: 2 },
+  { kind: 'play', minutes: 10, lesson: null },
+  { kind: 'ask', minutes: 3 },
+  { kind: 'look-back', minutes: 7 },
+  { kind: 'play', minutes: 9, lesson: 'all-at-once' },
+  { kind: 'ask', minutes: 3 },
+  { kind: 'look-back', minutes: 8 },
+  { kind: 'end', minutes: 4 },
+];
+
+/** The lengths of the plans that are prepared for this protocol, shortest first. */
+export function preparedLengths(named: Named): readonly Exclude<keyof typeof PLANS, 'free'>[] {
+  return OUTLINES.find(({ id }) => id === protocolIdOf(named))?.classLengths ?? [];
+}
+
+export function minutesOf(steps: readonly Pick<Step, 'minutes'>[]): number {
+  return steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
+}
+
+/** A plan before its first step. */
+export function newPlan(steps: readonly StoredStep[], round = 1, previous: Plan['previous'] = null): Plan {
+  return { steps, at: 0, slide: 0, beat: 0, since: null, round, held: null, finished: [], previous };
+}
+
+/** A step keeps its id when the plan is edited. One that has none is known by its index. */
+export function stepId({ steps, at }: Pick<Plan, 'steps' | 'at'>, index = at): string {
+  return steps[index]?.id ?? String(index);
+}
+
+/** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */
+export function gamesAt(plan: Plan): number {
+  if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);
+  // A first step waits until its games are started. In an older client's plan, which has no ids, seating starts them.
+  return plan.idle || (plan.since === null && plan.steps[plan.at]?.id !== undefined) ? -1 : plan.at;
+}
+
+export function isPaused(plan: Plan): boolean {
+  return plan.paused !== undefined && gamesAt(plan) !== -1;
+}

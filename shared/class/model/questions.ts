@@ -1,0 +1,79 @@
+/** A question as a class meets it, in a vote or an exit ticket. It is either generated, or written by the instructor. */
+import type { Named } from '../../game/protocol-id.ts';
+import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
+import type { PosedQuestion, Question } from '../../questions/question.ts';
+
+/** The part of an instructor's question that a student may see before answering. */
+export interface PosedOwn {
+  readonly concept: Concept | null;
+  /** Markdown. */
+  readonly text: string;
+  /** In the instructor's order, because an option may refer to the others. */
+  readonly options: readonly { readonly id: string; readonly text: string }[];
+}
+
+export interface KeyedOwn extends PosedOwn {
+  readonly key: string;
+  /** Earlier keys that still count as right. */
+  readonly alsoRight?: readonly string[];
+  /** How often the key has been corrected since the exit ticket began. */
+  readonly corrections?: number;
+  /** `text` may be empty. No misconception is known for a wrong option. */
+  readonly explanation: { readonly text: string; readonly misconceptions: Readonly<Record<string, Misconception>> };
+}
+
+export type PosedClassQuestion = PosedQuestion | PosedOwn;
+export type ClassQuestion = Question | KeyedOwn;
+
+/** A question of the plan, as it is asked in a meeting on this protocol. Another protocol's concept is dropped. */
+export function keyedOwn({ text, options, answer, explanation = '', concept }: OwnQuestion, named: Named): KeyedOwn {
+  const idOf = (index: number): string => 'abcdef'.charAt(index);
+  return {
+    concept: conceptsOf(named).find((one) => one === concept) ?? null,
+    text,
+    options: options.map((option, i) => ({ id: idOf(i), text: option })),
+    key: idOf(answer),
+    explanation: { text: explanation, misconceptions: {} },
+  };
+}
+
+/** The ids of the options that count as right, beginning with the key. */
+export function rightOptions({ key, alsoRight = [] }: Pick<KeyedOwn, 'key' | 'alsoRight'>): readonly string[] {
+  return [key, ...alsoRight];
+}
+
+export function isOwn(question: PosedClassQuestion): question is PosedOwn {
+  return 'text' in question;
+}
+
+export function withoutKey(question: ClassQuestion): PosedClassQuestion {
+  if (isOwn(question)) return { concept: question.concept, text: question.text, options: question.options };
+  const { concept, prompt, position, options } = question;
+  return { concept, prompt, position, options };
+}
+
+/** Lengths are in characters. */
+export const QUESTION_LIMITS = { text: 1000, option: 200, options: 6, explanation: 1000, inTicket: 8 } as const;
+
+/** A multiple-choice question as the instructor has written it. */
+export interface OwnQuestion {
+  /** Markdown. */
+  readonly text: string;
+  readonly options: readonly string[];
+  /** The index of the right option. */
+  readonly answer: number;
+  readonly explanation?: string;
+  /** With a concept, the answers also feed the diagnosis. */
+  readonly concept?: Concept;
+}
+
+export interface Generated {
+  readonly concept: Concept;
+  readonly seed: string;
+}
+
+/** `own` is an index in `Quiz.own`. */
+export type Posed = Generated | { readonly own: number };
+
+/** The questions posed so far, by `quizId`. All but the last of each are answered. */
+export type Quizzes = ReadonlyMap<string, readonly Posed[]>;

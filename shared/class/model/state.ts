@@ -1,0 +1,154 @@
+/** The state of a class. `state/evolve.ts` computes it from the log. */
+import type { Lesson } from '../../lessons/lesson.ts';
+import type { Member } from '../../room/events.ts';
+import { ROOM_DEFAULTS } from '../../room/settings.ts';
+import type { Discussion } from './discussion.ts';
+import type { ClassSettings, MissionSet, RehearsalStatus } from './events.ts';
+import type { Portfolio } from './evidence.ts';
+import type { Assignment, Attempt, Worksheet } from './homework.ts';
+import { NO_SHEETS, type Ask, type Sheets } from './legacy.ts';
+import { NO_MARKING, NO_TERM, type Marking, type Term } from './marks.ts';
+import type { Person, SeatPlace, Student } from './people.ts';
+import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
+import type { Quizzes } from './questions.ts';
+
+export const CLASS_DEFAULTS: ClassSettings = { room: ROOM_DEFAULTS, leftovers: 'bots' };
+
+export interface Enrolled {
+  /** The hash of the student's token. */
+  readonly token: string;
+  /** Null while the student waits. */
+  readonly place: SeatPlace | null;
+}
+
+export interface Played {
+  readonly round: number;
+  readonly room: string;
+  readonly session: string;
+  /** The start time in milliseconds since 1970. Null if it was not recorded. */
+  readonly at: number | null;
+  /** The id of the game's lesson. */
+  readonly lesson: string | null;
+  /** The game was deleted because its retention period ended. */
+  readonly gone: boolean;
+  /** The number of the assignment, for games that were attempts at one. */
+  readonly assignment?: number;
+}
+
+export interface WarmUp {
+  /** Each student's shortest solution as move ids, in the order in which they first solved the puzzle. */
+  readonly solutions: ReadonlyMap<Student, readonly string[]>;
+  /** The solution on the projector. */
+  readonly shown: { readonly student: Student; readonly moves: readonly string[] } | null;
+}
+
+export const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
+
+export interface ClassState {
+  readonly code: string;
+  readonly link: string;
+  readonly passphrase: string;
+  readonly settings: ClassSettings;
+  readonly locked: boolean;
+  /** Null for a real class. */
+  readonly rehearsal: RehearsalStatus | null;
+  /** Only students on the roster are admitted. */
+  readonly listedOnly: boolean;
+  /** Homework and a student's own marks need a personal link. */
+  readonly linksOnly: boolean;
+  /** The current meeting, counted from 1. */
+  readonly meeting: number;
+  readonly term: Term;
+  /** Everyone who has come to the current meeting, in order of arrival. */
+  readonly students: ReadonlyMap<Student, Enrolled>;
+  /** The students of earlier meetings who have not come to this one, with the hashes of their tokens. */
+  readonly absent: ReadonlyMap<Student, string>;
+  /** The students who have left, and whether each has asked to be deleted. */
+  readonly left: ReadonlyMap<Student, { readonly asks: boolean }>;
+  /** The pseudonyms that the instructor has deleted. */
+  readonly deleted: ReadonlySet<string>;
+  /** The number of students who ever arrived. It determines the next pseudonym. */
+  readonly arrived: number;
+  /** Codes, in order of opening. */
+  readonly rooms: readonly string[];
+  /** Maps each room's current and former members to students. Closed rooms are included. */
+  readonly members: ReadonlyMap<string, ReadonlyMap<Member, Student>>;
+  /** The current round, counted from 1. New games belong to it. */
+  readonly round: number;
+  readonly played: readonly Played[];
+  /** The rooms of deleted games that are too old to be listed in `played`, by session. */
+  readonly expired: ReadonlyMap<string, string>;
+  /** Each room's current mission, by the room's code. */
+  readonly missions: ReadonlyMap<string, MissionSet>;
+  /** The class's own lessons, by id. */
+  readonly lessons: ReadonlyMap<string, Lesson>;
+  /** The first one is number 1. */
+  readonly assignments: readonly Assignment[];
+  /** By the code of the room that each is played in. */
+  readonly attempts: ReadonlyMap<string, Attempt>;
+  /** The rooms of the attempts, by assignment and person. Those of deleted attempts stay listed. */
+  readonly attemptRooms: ReadonlyMap<number, ReadonlyMap<Person, readonly string[]>>;
+  /** The rooms of the attempts that have no result, each with its assignment. Those of deleted attempts stay listed. */
+  readonly unscored: ReadonlyMap<string, number>;
+  /** By assignment and person. */
+  readonly worksheets: ReadonlyMap<number, ReadonlyMap<Person, Worksheet>>;
+  readonly quizzes: Quizzes;
+  readonly warmUp: WarmUp;
+  /** The number of people who ever began an attempt or a worksheet. It determines the next pseudonym. */
+  readonly people: number;
+  /** The evidence behind the marks. */
+  readonly portfolio: Portfolio;
+  /** The scopes with work on a shelf, each with the length of the log when its shelf was written. No event changes this. */
+  readonly shelves: ReadonlyMap<string, number>;
+  readonly marking: Marking;
+  /** Days to keep finished games. Null: the server's setting applies. */
+  readonly keepDays: number | null;
+  /** The first one is number 1. */
+  readonly asks: readonly Ask[];
+  readonly discussions: readonly Discussion[];
+  /** The entry of a discussion's shortlist that the instructor last highlighted. */
+  readonly highlight?: { readonly meeting: number; readonly step: string; readonly moment: string | null };
+  readonly plan: Plan;
+  readonly sheets: Sheets;
+}
+
+export const NO_CLASS: ClassState = {
+  code: '',
+  link: '',
+  passphrase: '',
+  settings: CLASS_DEFAULTS,
+  locked: false,
+  rehearsal: null,
+  listedOnly: false,
+  linksOnly: false,
+  meeting: 1,
+  term: NO_TERM,
+  students: new Map(),
+  absent: new Map(),
+  left: new Map(),
+  deleted: new Set(),
+  arrived: 0,
+  rooms: [],
+  members: new Map(),
+  round: 1,
+  played: [],
+  expired: new Map(),
+  missions: new Map(),
+  lessons: new Map(),
+  assignments: [],
+  attempts: new Map(),
+  attemptRooms: new Map(),
+  unscored: new Map(),
+  worksheets: new Map(),
+  quizzes: new Map(),
+  warmUp: NO_WARM_UP,
+  people: 0,
+  portfolio: new Map(),
+  shelves: new Map(),
+  marking: NO_MARKING,
+  keepDays: null,
+  asks: [],
+  discussions: [],
+  plan: newPlan(FIRST_STEPS),
+  sheets: NO_SHEETS,
+};

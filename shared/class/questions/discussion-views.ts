@@ -1,0 +1,126 @@
+/** What students, the projector and the instructor see of a discussion. */
+import type { Verdict } from '../../game/verdict.ts';
+import { memo } from '../collections.ts';
+import type { Discussion, DiscussionStage, FilmView, Origin, Subject, Votes } from '../model/discussion.ts';
+import type { Student } from '../model/people.ts';
+import { withoutKey, type ClassQuestion, type PosedClassQuestion } from '../model/questions.ts';
+import type { ClassState } from '../model/state.ts';
+import { currentDiscussion, filmView, stageBefore } from '../state/discussion.ts';
+import type { RankedSubject } from './instructive-moments.ts';
+
+/** The number of votes for each option that got any. */
+type VoteTally = Readonly<Record<string, number>>;
+
+/** What phones and the projector get. */
+export interface DiscussionView {
+  readonly number: number;
+  readonly stage: DiscussionStage;
+  readonly question: PosedClassQuestion;
+  /** The position comes from one of the class's games. */
+  readonly played: boolean;
+  /** Null until the instructor reveals the answer. */
+  readonly outcome: {
+    readonly question: ClassQuestion;
+    readonly first: VoteTally;
+    readonly second: VoteTally;
+    readonly origin: Omit<Origin, 'students'> | null;
+  } | null;
+}
+
+export interface StudentDiscussion extends DiscussionView {
+  /** This student's own votes. */
+  readonly first: string | null;
+  readonly second: string | null;
+  /** The projector is showing the film that leads up to the question. */
+  readonly watching: boolean;
+}
+
+export interface DeskDiscussion extends DiscussionView {
+  /** The stage that Back leads to. */
+  readonly previous: DiscussionStage | null;
+  /** Students have seen the answer, although it is hidden again. */
+  readonly seen: boolean;
+  /** The part of the film that belongs to this stage. Null if there is none, or the game has been deleted. */
+  readonly film: FilmView | null;
+  /** How many students have voted in each round. */
+  readonly voted: { readonly first: number; readonly second: number };
+}
+
+/** The instructor's notes. They are in no view, because the projector gets the same view as the dashboard. */
+export interface DiscussionNotes extends Subject {
+  readonly number: number;
+  readonly votes: readonly {
+    readonly student: Student;
+    readonly first: string | null;
+    readonly second: string | null;
+  }[];
+}
+
+function viewOf({ number, stage, question, origin, first, second }: Discussion): DiscussionView {
+  const view = { number, stage, question: withoutKey(question), played: origin?.similar === false };
+  if (stage !== 'revealed') return { ...view, outcome: null };
+  return {
+    ...view,
+    outcome: { question, first: tallyOf(first), second: tallyOf(second), origin: origin && anonymous(origin) },
+  };
+}
+
+function anonymous({ session, seq, at, seat, what, rule, similar }: Origin): Omit<Origin, 'students'> {
+  return { session, seq, at, seat, what, rule, similar };
+}
+
+const TALLIES = memo<VoteTally>();
+
+function tallyOf(votes: Votes): VoteTally {
+  return TALLIES([votes], () => {
+    const tally: Record<string, number> = {};
+    for (const option of votes.values()) tally[option] = (tally[option] ?? 0) + 1;
+    return tally;
+  });
+}
+
+export function studentDiscussion(state: ClassState, student: Student): StudentDiscussion | null {
+  const discussion = currentDiscussion(state);
+  if (discussion === null) return null;
+  const { first, second } = discussion;
+  const watching = discussion.stage === 'first-vote' && (filmView(state, discussion)?.shot ?? null) !== null;
+  return { ...viewOf(discussion), first: first.get(student) ?? null, second: second.get(student) ?? null, watching };
+}
+
+export function deskDiscussion(state: ClassState): DeskDiscussion | null {
+  const discussion = currentDiscussion(state);
+  if (discussion === null) return null;
+  return {
+    ...viewOf(discussion),
+    voted: { first: discussion.first.size, second: discussion.second.size },
+    previous: stageBefore(discussion),
+    seen: discussion.seen === true,
+    film: filmView(state, discussion),
+  };
+}
+
+export function discussionNotes(state: ClassState): DiscussionNotes | null {
+  const discussion = currentDiscussion(state);
+  if (discussion === null) return null;
+  const { number, question, origin, first, second } = discussion;
+  const votes = [...new Set([...first.keys(), ...second.keys()])].map((student) => ({
+    student,
+    first: first.get(student) ?? null,
+    second: second.get(student) ?? null,
+  }));
+  return { number, question, origin, votes };
+}
+
+/** One of the moments from which the instructor chooses a question. Only the instructor may see them. */
+export interface ShortlistEntry extends RankedSubject {
+  readonly id: string;
+  /** Null for a generated position, or if the game has been deleted. `night` is null outside missions. */
+  readonly game: { readonly room: string; readonly night: number | null; readonly verdict: Verdict } | null;
+  /** Set once the question has been opened at this step. `voters`: how many students have voted on it. */
+  readonly asked: { readonly number: number; readonly stage: DiscussionStage; readonly voters: number } | null;
+}
+
+/** The entry that Next opens: the instructor's choice, or else the first that the class hasn't met. */
+export function highlightedIn(entries: readonly ShortlistEntry[], moment: string | null): ShortlistEntry | undefined {
+  return entries.find(({ id }) => id === moment) ?? entries.find(({ asked }) => asked === null) ?? entries[0];
+}

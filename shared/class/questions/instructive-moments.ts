@@ -1,0 +1,263 @@
+/** Finds the moments of a class's games that are most worth discussing, and turns each into a question. */
+import { personSeated, type GameEvent } from '../../game/events.ts';
+import type { GameHeader } from '../../game/header.ts';
+import type { Named } from '../../game/protocol-id.ts';
+import type { Verdict } from '../../game/verdict.ts';
+import { partOf } from '../../protocols.ts';
+import { conceptOfRule, type Concept } from '../../questions/concepts.ts';
+import { generateQuestion, type Question } from '../../questions/question.ts';
+import type { Member } from '../../room/events.ts';
+import { memo } from '../collections.ts';
+import type { Film, Origin, Subject } from '../model/discussion.ts';
+import type { MoveSource } from '../model/evidence.ts';
+import type { Student } from '../model/people.ts';
+import { isOwn } from '../model/questions.ts';
+import type { Turn, Upset } from '../part.ts';
+
+export interface FinishedGame {
+  readonly session: string;
+  readonly room: string;
+  readonly header: GameHeader;
+  readonly events: readonly GameEvent[];
+  readonly verdict: Verdict;
+  /** The students of the game's room. */
+  readonly students: ReadonlyMap<Member, Student>;
+  /** The moves that the referee stopped. They are not among the events. */
+  readonly stopped: readonly { readonly student: Student; readonly source: MoveSource }[];
+}
+
+export interface Candidate extends Turn {
+  readonly game: FinishedGame;
+  readonly what: Origin['what'];
+  /** Null for a bot. */
+  readonly student: Student | null;
+  /** Set if this move made the game's agreement fail. */
+  readonly upset?: Upset['kind'];
+}
+
+/** A subject, with the reasons for its rank. */
+export interface RankedSubject extends Subject {
+  readonly upset: Upset['kind'] | null;
+  /** How many students made a mistake on the same concept. */
+  readonly erring: number;
+}
+
+/** Every decision in the game. */
+export function candidatesIn(game: FinishedGame): readonly Candidate[] {
+  const { header, events, verdict, students } = game;
+  const { marking, discussing } = partOf(header, 'teaching');
+  const seatings = events.filter((event) => event.type === 'seated');
+  const played = withUpset(discussing.turnsIn(header, events), discussing.upsetIn(header, events, verdict)).map(
+    (turn): Candidate => {
+      const { seq, seat, rule, alone } = turn;
+      const seated = seatings.findLast((event) => event.seat === seat && event.seq <= seq);
+      const student = students.get((seated && personSeated(seated)) ?? '') ?? null;
+      // A lesson may ask a student to break a rule, and that is not the student's mistake.
+      const isTheirs = rule !== null && student !== null && marking.isStaged?.(header, seat, rule) !== true;
+      const what = alone ? 'alone' : rule === null ? 'correct' : isTheirs ? 'broken' : 'staged';
+      return { ...turn, game, what, student };
+    },
+  );
+  const stopped = game.stopped.flatMap(({ student, source: { seq, seat, command: move, rule } }): Candidate[] =>
+    rule === null || !discussing.isMistake(rule)
+      ? []
+      : [{ game, seq, seat, move, rule, what: 'stopped', student, interest: 2 }],
+  );
+  return [...played, ...stopped];
+}
+
+/** Marks the decisive turns, and gives them the rule that the referee blames. */
+function withUpset(turns: readonly Turn[], upset: Upset | null): readonly (Turn & Pick<Candidate, 'upset'>)[] {
+  if (upset === null) return turns;
+  const blamed = new Map(
+    upset.causes.map(({ seq, seat, rule }) => {
+      const own = turns.filter((turn) => turn.seat === seat);
+      // The first copy of a letter stands for them all. Rain is nobody's move, so the seat's next move stands for it.
+      const turn = rule === null ? own.find((one) => one.seq >= seq - 1) : own.findLast((one) => one.seq < seq);
+      return [turn ?? own.at(-1), rule];
+    }),
+  );
+  return turns.map((turn) =>
+    blamed.has(turn) ? { ...turn, rule: blamed.get(turn) ?? turn.rule, upset: upset.kind } : turn,
+  );
+}
+
+export const FEWEST_MOMENTS = 3;
+const MOST_MOMENTS = 6;
+
+/** Each try folds a game, so only this many moves of one kind are tried. */
+const TRIES = 8;
+
+const TIERS = { split: 4, upset: 3, alone: 2, broken: 2, stopped: 2, staged: 1, correct: 0 } as const;
+
+function tierOf({ upset, what }: Candidate): number {
+  return TIERS[upset === undefined ? what : upset === 'split' ? upset : 'upset'];
+}
+
+/** Gives each question its own seed, so that the keys of a shortlist don't share a letter. */
+type Seeds = (name: string) => string;
+
+export interface Found extends RankedSubject {
+  readonly question: Question;
+  readonly candidate: Candidate;
+}
+
+/**
+ * The best moments that have not been discussed, at least `fewest` of them. Games whose agreement failed come first,
+ * then students' mistakes, mistakes made on purpose, correct moves and generated positions.
+ */
+export function mostInstructive(
+  tried: readonly Found[],
+  earlier: readonly Subject[],
+  seedFor: Seeds,
+  named: Named = {},
+  fewest = FEWEST_MOMENTS,
+): readonly [RankedSubject, ...RankedSubject[]] {
+  const discussed = new Set(earlier.map(({ question }) => question.concept));
+  const asked = new Set(earlier.flatMap(({ question }) => (isOwn(question) ? [] : gistOf(question))));
+  const found = tried.filter(
+    ({ question, origin, upset }) =>
+      upset !== null || (origin?.similar ? !discussed.has(question.concept) : !asked.has(gistOf(question))),
+  );
+
+  const list: Found[] = [];
+  const isNewConcept = ({ question }: Subject) => list.every((one) => one.question.concept !== question.concept);
+  const isNewRoom = ({ candidate }: Found) => list.every((one) => one.candidate.game.room !== candidate.game.room);
+  const isMistake = ({ candidate }: Found) => tierOf(candidate) > TIERS.correct;
+  const isRepeat = (one: Found) =>
+    list.some(({ question, candidate }) =>
+      one.upset === null ? gistOf(question) === gistOf(one.question) : candidate.game === one.candidate.game,
+    ) ||
+    (one.upset === null && one.origin?.similar === true && !isNewConcept(one));
+  const meritsOf = (one: Found): readonly number[] => [
+    tierOf(one.candidate),
+    Number(one.upset !== null && one.candidate.rule !== null),
+    Number(one.upset !== null && one.candidate.student !== null),
+    Number(!discussed.has(one.question.concept)),
+    one.erring,
+    Number(one.origin?.similar === false),
+    Math.min(one.candidate.interest, 3),
+    Number(isNewRoom(one)),
+    one.candidate.interest,
+  ];
+  const fill = (size: number, fits: (one: Found) => boolean): void => {
+    while (list.length < size) {
+      const [best] = found
+        .filter((one) => fits(one) && !isRepeat(one))
+        .sort((a, b) => descending(meritsOf(a), meritsOf(b)));
+      if (best === undefined) return;
+      list.push(best);
+    }
+  };
+  const most = Math.max(MOST_MOMENTS, fewest);
+  fill(most, (one) => isMistake(one) && isNewConcept(one));
+  fill(most, (one) => one.upset !== null && isNewRoom(one));
+  fill(most, isNewConcept);
+  fill(most, (one) => isMistake(one) && isNewRoom(one));
+  fill(fewest, () => true);
+
+  const moments = list
+    .toSorted((a, b) => tierOf(b.candidate) - tierOf(a.candidate))
+    .map(({ question, origin, upset, erring }) => ({ question, origin, upset, erring }));
+  const used = [...earlier, ...moments].map(({ question }) => question.concept);
+  const uses = (concept: Concept): number => used.filter((one) => one === concept).length;
+  const generated = partOf(named, 'teaching')
+    .discussing.fallbacks.toSorted((a, b) => uses(a) - uses(b))
+    .slice(0, Math.max(0, fewest - moments.length))
+    .map((concept) => generateQuestion(concept, seedFor(concept)));
+  const all = [...moments, ...generated.map((question) => ({ question, origin: null, upset: null, erring: 0 }))];
+  // A protocol has at least one fallback.
+  return all as [RankedSubject, ...RankedSubject[]];
+}
+
+/** Compares by the first merit that differs. */
+function descending(a: readonly number[], b: readonly number[]): number {
+  return a.map((merit, i) => (b[i] ?? 0) - merit).find((difference) => difference !== 0) ?? 0;
+}
+
+/** Tries a few moves of every kind, from as many rooms as possible. It is lazy, so the caller can pause between tries. */
+export function* questionsOn(
+  candidates: readonly Candidate[],
+  earlier: readonly Subject[],
+  seedFor: Seeds,
+): Generator<Found> {
+  const erring = new Map<Concept, Set<Student>>();
+  for (const { rule, student, what } of candidates) {
+    if (rule === null || student === null || what === 'staged') continue;
+    erring.set(conceptOfRule(rule), (erring.get(conceptOfRule(rule)) ?? new Set<Student>()).add(student));
+  }
+  const isFresh = ({ game, seq, seat }: Candidate): boolean =>
+    earlier.every(({ origin }) => origin?.session !== game.session || origin.seq !== seq || origin.seat !== seat);
+  // A game leads the list only once.
+  const shown = new Set(earlier.map(({ origin }) => origin?.session));
+  const counts = new Map<string, number>();
+  const count = (key: string): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
+  const kindOf = ({ upset, what, rule, move, interest, student }: Candidate): string =>
+    [upset, what, rule, move.type, interest, student === null].join();
+  const toTry = candidates
+    .filter(isFresh)
+    .map(({ upset, ...rest }): Candidate =>
+      upset === undefined || shown.has(rest.game.session) ? rest : { ...rest, upset },
+    )
+    .map((candidate) => ({ candidate, nth: count(`${kindOf(candidate)} ${candidate.game.room}`) }))
+    .sort((a, b) => a.nth - b.nth)
+    .filter(({ candidate }) => count(kindOf(candidate)) <= TRIES);
+  for (const { candidate } of toTry) {
+    const { rule, upset = null, game } = candidate;
+    const subject = subjectOf(candidate, seedFor, () => candidates.filter((one) => one.game === game && isFresh(one)));
+    const students = rule === null ? 0 : (erring.get(conceptOfRule(rule))?.size ?? 0);
+    if (subject !== null) yield { ...subject, candidate, upset, erring: students };
+  }
+}
+
+/** A mistake or an upset whose own position makes no fair question gets the nearest one that is fair. */
+function subjectOf(
+  candidate: Candidate,
+  seedFor: Seeds,
+  sameGame: () => readonly Candidate[],
+): Pick<Found, 'question' | 'origin'> | null {
+  const { game, rule, seq, upset } = candidate;
+  const { questionBefore, fallbacks } = partOf(game.header, 'teaching').discussing;
+  const concept = rule === null ? null : conceptOfRule(rule);
+  const nearby = (upset === undefined ? [] : sameGame())
+    .filter((one) => concept === null || (one.rule !== null && conceptOfRule(one.rule) === concept))
+    .sort((a, b) => Math.abs(a.seq - seq) - Math.abs(b.seq - seq))
+    .filter((one) => one.seq !== seq || one.seat !== candidate.seat);
+  for (const turn of [candidate, ...nearby.slice(0, TRIES)]) {
+    const before = game.events.slice(0, turn.seq);
+    const question = questionBefore(game.header, before, turn, seedFor(`${turn.seq}`));
+    if (question !== null) return { question, origin: originOf(turn, false) };
+  }
+  if (upset === undefined && (concept === null || tierOf(candidate) < TIERS.broken)) return null;
+  return { question: generateQuestion(concept ?? fallbacks[0], seedFor(`${seq}`)), origin: originOf(candidate, true) };
+}
+
+function originOf({ game, seq, seat, what, rule, student }: Candidate, similar: boolean): Origin {
+  const at = game.events[seq - 1]?.at ?? 0;
+  return { session: game.session, seq, at, seat, what, rule, students: student === null ? [] : [student], similar };
+}
+
+/** Equal for questions that read the same, although they come from different games or seats. */
+function gistOf(question: Question): string {
+  const { prompt, options, key, explanation } = question;
+  return GISTS([question], () =>
+    JSON.stringify([prompt, options.map(({ id }) => id).toSorted(), key, explanation.reason.code]),
+  );
+}
+
+const GISTS = memo<string>();
+
+interface Point {
+  readonly seq: number;
+  readonly letters: readonly unknown[];
+}
+
+/** Cuts the story's turning points at the move. Until the answer is out, only letters are shown, so the others are left out. */
+export function filmAround({ seq, what }: Pick<Origin, 'seq' | 'what'>, points: readonly Point[]): Film {
+  const where = (fits: (point: Point) => boolean) => points.flatMap((point, i) => (fits(point) ? [i] : []));
+  const isInStory = what !== 'stopped' && points.some((point) => point.seq === seq + 1);
+  return {
+    before: ['opening', ...where((point) => point.seq <= seq && point.letters.length > 0), 'pause'],
+    after: [...(isInStory ? [] : (['move'] as const)), ...where((point) => point.seq > seq), 'charge'],
+  };
+}

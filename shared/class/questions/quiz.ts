@@ -1,0 +1,355 @@
+/**
+ * Series of questions in a class: the exit ticket, homework, and predictions during older clients' missions. Pages contain
+ * the generator, so a generated question's seed is as secret as its key. Answers are stored only once, as evidence.
+ */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
+import { generateQuestion, type Question } from '../../questions/question.ts';
+import { memo } from '../collections.ts';
+import type { QuizCommand } from '../model/commands.ts';
+import type { ClassDecision } from '../model/decision.ts';
+import type { ClassEvent } from '../model/events.ts';
+import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from '../model/evidence.ts';
+import type { Student } from '../model/people.ts';
+import {
+  rightOptions,
+  withoutKey,
+  type ClassQuestion,
+  type Generated,
+  type KeyedOwn,
+  type Posed,
+  type PosedClassQuestion,
+} from '../model/questions.ts';
+import type { ClassState } from '../model/state.ts';
+import { isGradedByTicket } from '../state/meetings.ts';
+import { blueprint, nextConcept } from './blueprint.ts';
+import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
+
+/** Whoever has begun a ticket and runs out of time can finish it during this many milliseconds of the wrap-up, or until its key points. */
+const EXTRA_TIME_MS = 10 * 60_000;
+/** How many seeds are tried for a question about a new situation, and how many for one that is new at all. */
+const TRIES = { situation: 12, question: 100 };
+/** Per student and meeting. It bounds the log, and lasts for half an hour of waiting. */
+const MOST_PREDICTIONS = 120;
+
+/** One person's series of questions. */
+export interface Quiz {
+  readonly purpose: 'ticket' | 'prediction' | 'homework';
+  readonly scope: Scope;
+  /** A student in a meeting, or a person in an assignment. */
+  readonly who: string;
+  /** The student whose meetings guide the choice of questions, if that is known. */
+  readonly student: Student | null;
+  readonly concepts: readonly Concept[];
+  readonly size: number;
+  /**
+   * The instructor's questions, which `size` includes. They come last, so the ticket is fixed before anybody is shown one,
+   * and no edit of the plan can change a question that is on a screen.
+   */
+  readonly own: readonly KeyedOwn[];
+  /** The concept of each generated question. Null: it is chosen by what is least certain about the student. */
+  readonly blueprint: (() => readonly Concept[]) | null;
+}
+
+export interface QuizView {
+  readonly purpose: Quiz['purpose'];
+  readonly size: number;
+  readonly answered: number;
+  readonly right: number;
+  /** The latest question, with its key and explanation once it is answered. Null before the first. */
+  readonly current:
+    | { readonly id: string; readonly question: PosedClassQuestion; readonly answer: null }
+    | { readonly id: string; readonly question: ClassQuestion; readonly answer: string }
+    | null;
+}
+
+/** The exit ticket of the current meeting, for the instructor. */
+export interface TicketView {
+  /** How many students are in the meeting, and how many of them have answered every question. */
+  readonly students: number;
+  readonly finished: number;
+  /** How many have been shown a question, but have not finished. */
+  readonly finishing: number;
+  /** Somebody has answered, so changes to the plan no longer affect the ticket. */
+  readonly fixed: boolean;
+  readonly own: readonly OwnResult[];
+  /** The concepts with wrong answers, most missed first, each with its commonest misconception. */
+  readonly revisit: readonly {
+    readonly concept: Concept;
+    readonly answered: number;
+    readonly wrong: number;
+    readonly misconception: Misconception | null;
+  }[];
+}
+
+/**
+ * The questions that the plan's current step offers this student. `now`: milliseconds since 1970. `aliases`: all their
+ * pseudonyms, which share one exit ticket.
+ */
+export function quizAtStep(
+  state: ClassState,
+  student: Student,
+  now: number,
+  aliases: readonly string[] = [],
+): Quiz | null {
+  const kind = state.plan.steps[state.plan.at]?.kind;
+  if (kind === 'missions' && !state.plan.campaign)
+    return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS, own: [], blueprint: null };
+  const ticket = ticketOf(state, ticketHolder(state, student, aliases));
+  if (kind === 'ticket') return ticket;
+  const isExtraTime = kind === 'end' && state.plan.slide === 0 && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
+  if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
+  return isFinishing(state, ticket) ? ticket : null;
+}
+
+/** Whether the student has been shown a question and has more to answer. A ticket that nobody answered was skipped. */
+function isFinishing(state: ClassState, ticket: Quiz): boolean {
+  return (
+    ticketContents(state).fixed && posedIn(state, ticket).length > 0 && answersTo(state, ticket).length < ticket.size
+  );
+}
+
+/** The pseudonym under which a student has got furthest in this meeting's ticket. */
+export function ticketHolder(state: ClassState, student: Student, aliases: readonly string[]): Student {
+  const others = aliases.filter((who) => who !== student && who.startsWith('s'));
+  const answered = (who: Student): number => answersTo(state, ticketOf(state, who)).length;
+  return others.reduce((best, who) => (answered(who) > answered(best) ? who : best), student);
+}
+
+export function hasSeenTicket(state: ClassState, student: Student): boolean {
+  return posedIn(state, ticketOf(state, student)).length > 0;
+}
+
+export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCommand): ClassDecision {
+  if (quiz === null) return { ok: false, code: 'not-offered' };
+  const posed = posedIn(state, quiz);
+  const isWaiting = answersTo(state, quiz).length < posed.length;
+  if (command.type === 'pose') {
+    if (isWaiting || posed.length >= quiz.size) return { ok: true, events: [] };
+    const own = posed.length - (quiz.size - quiz.own.length);
+    const next = own < 0 ? draw(state, quiz, generatedIn(posed)) : { own };
+    // The answers so far may date from a release that didn't fix tickets.
+    return {
+      ok: true,
+      events: [{ type: 'posed', quiz: quizId(quiz), ...next }, ...(own < 0 ? [] : fixing(state, quiz))],
+    };
+  }
+  const index = posed.findIndex((_, i) => questionId(quiz, i) === command.question);
+  const asked = posed[index];
+  if (asked === undefined) return { ok: false, code: 'not-offered' };
+  if (!isWaiting || index < posed.length - 1) return { ok: true, events: [] };
+  const answer = evidenceFor(quiz, asked, command.option);
+  if (answer === null) return { ok: false, code: 'not-offered' };
+  const { purpose, scope, who } = quiz;
+  const isTicket = purpose === 'ticket';
+  const events: ClassEvent[] = [
+    { type: 'observed', scope, who, evidence: [isTicket ? { ...answer, ticket: true } : answer] },
+  ];
+  if (isTicket && index === 0) events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
+  return { ok: true, events: isTicket ? [...events, ...fixing(state, quiz)] : events };
+}
+
+function fixing({ term, meeting }: ClassState, { size, own }: Quiz): readonly ClassEvent[] {
+  if (term.ticketSizes[meeting] !== undefined) return [];
+  return [{ type: 'ticket-begun', size, ...(own.length > 0 && { questions: own }) }];
+}
+
+/** Null if the question has no such option. */
+function evidenceFor(quiz: Quiz, asked: Posed, option: string): Evidence | null {
+  const question = questionIn(quiz, asked);
+  if (question?.options.some(({ id }) => id === option) !== true) return null;
+  if ('seed' in asked) return answerEvidence(questionOf(asked), asked.concept, asked.seed, option);
+  const source = { kind: 'own', index: asked.own, option } as const;
+  return { concept: question.concept, right: rightOptions(question).includes(option), helped: false, source };
+}
+
+/**
+ * When the class leaves the ticket step, a student who answered nothing has missed the question that they were shown.
+ * A ticket that nobody answered was skipped, and does not count.
+ */
+export function closeTicket(state: ClassState): readonly ClassEvent[] {
+  if (state.plan.steps[state.plan.at]?.kind !== 'ticket') return [];
+  const tickets = [...state.students.keys()].map((student) => ticketOf(state, student));
+  if (tickets.every((quiz) => answersTo(state, quiz).length === 0)) return [];
+  const scope = { meeting: state.meeting };
+  const unanswered = tickets.flatMap((quiz): ClassEvent[] => {
+    if (answersTo(state, quiz).length > 0) return [];
+    const evidence = generatedIn(posedIn(state, quiz))
+      .filter(({ seed }) => evidenceOf(state, quiz, seed) === undefined)
+      .map(({ concept, seed }): Evidence => {
+        return {
+          concept,
+          right: false,
+          helped: false,
+          ticket: true,
+          source: { kind: 'question', topic: concept, seed, option: null },
+        };
+      });
+    return evidence.length === 0 ? [] : [{ type: 'observed', scope, who: quiz.who, evidence }];
+  });
+  const who = [...state.students.keys()];
+  return [...unanswered, { type: 'participated', scope, who, activity: 'ticket', done: false }];
+}
+
+const LATEST = memo<ClassQuestion | undefined>();
+
+export function quizView(state: ClassState, quiz: Quiz): QuizView {
+  const posed = posedIn(state, quiz);
+  const answers = answersTo(state, quiz);
+  const { purpose, size } = quiz;
+  const counts = { purpose, size, answered: answers.length, right: answers.filter(({ right }) => right).length };
+  const last = posed.at(-1);
+  const question = last && LATEST('own' in last ? [posed, quiz.own] : [posed], () => questionIn(quiz, last));
+  if (question === undefined) return { ...counts, current: null };
+  const id = questionId(quiz, posed.length - 1);
+  const source = answers[posed.length - 1]?.source;
+  const answer = source === undefined || source.kind === 'move' ? null : source.option;
+  if (answer !== null) return { ...counts, current: { id, question, answer } };
+  return { ...counts, current: { id, question: withoutKey(question), answer } };
+}
+
+const TICKETS = memo<TicketView>();
+
+export function ticketView(state: ClassState): TicketView {
+  const { students, portfolio, meeting, settings } = state;
+  return TICKETS([students, workIn(portfolio, { meeting }), settings, ticketContents(state), state.quizzes], () =>
+    countTickets(state),
+  );
+}
+
+function countTickets(state: ClassState): TicketView {
+  const byStudent = [...state.students.keys()].map((student) => answersTo(state, ticketOf(state, student)));
+  const all = byStudent.flat();
+  const revisit = conceptsOf(state.settings.room).map((concept) => {
+    const answers = all.filter((one) => one.concept === concept);
+    const beliefs = answers.flatMap(({ misconception }) => misconception ?? []);
+    const count = (belief: Misconception): number => beliefs.filter((one) => one === belief).length;
+    const [misconception = null] = [...new Set(beliefs)].sort((a, b) => count(b) - count(a));
+    return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
+  });
+  const { size, own, fixed } = ticketContents(state);
+  return {
+    students: byStudent.length,
+    finished: byStudent.filter(({ length }) => length >= size).length,
+    finishing: [...state.students.keys()].filter((student) => isFinishing(state, ticketOf(state, student))).length,
+    fixed,
+    own: ownResults(own, all),
+    revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),
+  };
+}
+
+function ticketOf(state: ClassState, student: Student): Quiz {
+  const { meeting } = state;
+  const [concepts, { size, own }] = [conceptsOf(state.settings.room), ticketContents(state)];
+  return {
+    purpose: 'ticket',
+    scope: { meeting },
+    who: student,
+    student,
+    concepts,
+    size,
+    own,
+    blueprint: isGradedByTicket(state, meeting) ? () => blueprint(concepts, size - own.length, meeting - 1) : null,
+  };
+}
+
+function quizId({ purpose, scope, who }: Quiz): string {
+  return `${purpose}-${'meeting' in scope ? scope.meeting : scope.assignment}-${who}`;
+}
+
+function questionId(quiz: Quiz, index: number): string {
+  return `${quizId(quiz)}-${index + 1}`;
+}
+
+function posedIn({ quizzes }: ClassState, quiz: Quiz): readonly Posed[] {
+  return quizzes.get(quizId(quiz)) ?? [];
+}
+
+function generatedIn(posed: readonly Posed[]): readonly Generated[] {
+  return posed.filter((one) => 'seed' in one);
+}
+
+function questionIn({ own }: Quiz, posed: Posed): ClassQuestion | undefined {
+  return 'own' in posed ? own[posed.own] : questionOf(posed);
+}
+
+function evidenceIn({ portfolio }: ClassState, scope: Scope, who: string | null): readonly Evidence[] {
+  return (who === null ? undefined : workIn(portfolio, scope).get(who))?.evidence ?? [];
+}
+
+function evidenceOf(state: ClassState, { scope, who }: Quiz, seed: string): Evidence | undefined {
+  return evidenceIn(state, scope, who).find(({ source }) => source.kind === 'question' && source.seed === seed);
+}
+
+/** In the order of the questions. */
+function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
+  const posed = posedIn(state, quiz);
+  if (posed.length === 0) return [];
+  const evidence = evidenceIn(state, quiz.scope, quiz.who);
+  return ANSWERS([posed, evidence], () => {
+    const seeds = new Set(generatedIn(posed).map(({ seed }) => seed));
+    const isPosed = ({ source }: Evidence): boolean =>
+      source.kind === 'own' ? quiz.purpose === 'ticket' : source.kind === 'question' && seeds.has(source.seed);
+    return evidence.filter((one) => isPosed(one) && !isUnanswered(one));
+  });
+}
+
+const ANSWERS = memo<readonly Evidence[]>();
+
+/** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
+function draw(state: ClassState, quiz: Quiz, posed: readonly Generated[]): Generated {
+  const seed = hashOf(`${state.link} ${questionId(quiz, posed.length)}`);
+  const concept = quiz.blueprint?.()[posed.length] ?? conceptInDoubt(state, quiz, posed.at(-1)?.concept, seed);
+  const seen = new Set(posed.flatMap((one) => Object.values(likenessOf(one))));
+  for (let tries = 0; ; tries += 1) {
+    const next = { concept, seed: tries === 0 ? seed : `${seed}-${tries}` };
+    const { situation, question } = likenessOf(next);
+    const isRepeat = seen.has(question) || (tries < TRIES.situation && seen.has(situation));
+    if (!isRepeat || tries >= TRIES.question) return next;
+  }
+}
+
+/** A question is needed to draw it, to show it, to mark it and to draw the next, and generating it takes a millisecond. */
+const RECENT = new Map<string, Question>();
+const MOST_RECENT = 1000;
+
+function questionOf({ concept, seed }: Generated): Question {
+  const key = `${concept} ${seed}`;
+  const question = RECENT.get(key) ?? generateQuestion(concept, seed);
+  const [oldest = ''] = RECENT.set(key, question).keys();
+  if (RECENT.size > MOST_RECENT) RECENT.delete(oldest);
+  return question;
+}
+
+/** Hashes that two questions share if they differ only in the order of their options, or only in seats and letters. */
+type Likeness = Readonly<Record<keyof typeof TRIES, string>>;
+
+/** Each new question is compared with all before it, which would otherwise be generated again and again. */
+const LIKENESSES = new WeakMap<Generated, Likeness>();
+
+function likenessOf(posed: Generated): Likeness {
+  const known = LIKENESSES.get(posed);
+  if (known !== undefined) return known;
+  const { prompt, position, key, explanation } = questionOf(posed);
+  const likeness = {
+    situation: hashOf(`${prompt.form} ${explanation.reason.code} ${key}`),
+    question: hashOf(JSON.stringify([prompt, position])),
+  };
+  LIKENESSES.set(posed, likeness);
+  return likeness;
+}
+
+function hashOf(text: string): string {
+  return bytesToHex(sha256(utf8ToBytes(text))).slice(0, 20);
+}
+
+function conceptInDoubt(state: ClassState, quiz: Quiz, last: Concept | undefined, seed: string): Concept {
+  const meeting = (number: number) => evidenceIn(state, { meeting: number }, quiz.student);
+  // Homework may be done after the next meeting has been started, so it looks one meeting further back.
+  const evidence =
+    'meeting' in quiz.scope
+      ? meeting(state.meeting)
+      : [...meeting(state.meeting - 1), ...meeting(state.meeting), ...evidenceIn(state, quiz.scope, quiz.who)];
+  return nextConcept(quiz.concepts, evidence, last, seed);
+}

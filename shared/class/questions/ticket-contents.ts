@@ -1,0 +1,56 @@
+/** What a meeting's exit ticket asks. It follows the plan until the first answer, and is fixed from then on. */
+import type { Named } from '../../game/protocol-id.ts';
+import { memo } from '../collections.ts';
+import type { Evidence } from '../model/evidence.ts';
+import type { StoredStep } from '../model/plan.ts';
+import { keyedOwn, type KeyedOwn } from '../model/questions.ts';
+import type { ClassState } from '../model/state.ts';
+
+/** An exit ticket has two more generated questions than its step has minutes, within these bounds. */
+const GENERATED = { least: 5, most: 8 };
+
+interface TicketContents {
+  /** The number of all its questions. */
+  readonly size: number;
+  readonly own: readonly KeyedOwn[];
+  readonly fixed: boolean;
+}
+
+const CONTENTS = memo<TicketContents>();
+
+export function ticketContents({ plan: { steps }, term, meeting, settings }: ClassState): TicketContents {
+  return CONTENTS([steps, term, meeting, settings], () => {
+    const size = term.ticketSizes[meeting];
+    if (size === undefined) return plannedTicket(steps, settings.room);
+    return { size, own: term.ticketQuestions[meeting] ?? [], fixed: true };
+  });
+}
+
+/** An instructor's question, with the number of answers for every option that got any. */
+export interface OwnResult {
+  readonly question: KeyedOwn;
+  readonly tally: Readonly<Record<string, number>>;
+}
+
+export function ownResults(questions: readonly KeyedOwn[], evidence: readonly Evidence[]): readonly OwnResult[] {
+  return questions.map((question, index) => {
+    const tally: Record<string, number> = {};
+    for (const { source } of evidence)
+      if (source.kind === 'own' && source.index === index) tally[source.option] = (tally[source.option] ?? 0) + 1;
+    return { question, tally };
+  });
+}
+
+/** How many students picked one of these options. */
+export function pickedAmong(tally: OwnResult['tally'], options: readonly string[]): number {
+  return options.reduce((sum, id) => sum + (tally[id] ?? 0), 0);
+}
+
+/** A meeting has one ticket, however many steps open it. It asks the questions of them all, each once. */
+function plannedTicket(steps: readonly StoredStep[], named: Named): TicketContents {
+  const tickets = steps.filter((step) => step.kind === 'ticket');
+  const all = tickets.flatMap(({ questions = [] }) => questions.map((question) => keyedOwn(question, named)));
+  const own = [...new Map(all.map((one) => [JSON.stringify([one.text, one.options]), one])).values()];
+  const generated = Math.min(GENERATED.most, Math.max(GENERATED.least, (tickets[0]?.minutes ?? Infinity) + 2));
+  return { size: generated + own.length, own, fixed: false };
+}

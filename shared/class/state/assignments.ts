@@ -1,0 +1,170 @@
+/** A class's assignments, with the attempts at their lessons and the worksheets of their questions and puzzles. */
+import type { Lesson } from '../../lessons/lesson.ts';
+import { askingSteps } from '../../lessons/scene-questions.ts';
+import { conceptsOf, type Concept } from '../../questions/concepts.ts';
+import { memo, withEntry } from '../collections.ts';
+import type { ClassEvent, WorksheetEvent } from '../model/events.ts';
+import { workIn } from '../model/evidence.ts';
+import {
+  MOST_ATTEMPTS,
+  type Assignment,
+  type AssignmentTerms,
+  type Attempt,
+  type Attempting,
+  type Task,
+  type Worksheet,
+} from '../model/homework.ts';
+import type { Person } from '../model/people.ts';
+import type { ClassState } from '../model/state.ts';
+import type { StudentRecord } from '../students/records.ts';
+
+/** A generated set that is long enough to tell a misconception from a slip: about two questions on each lesser concept. */
+export function questionSet(concepts: readonly Concept[] = conceptsOf({})): Task {
+  return { kind: 'questions', concepts, count: Math.min(25, Math.max(6, 3 * concepts.length)) };
+}
+
+type Assigning = Pick<ClassState, 'assignments' | 'attempts' | 'worksheets'>;
+
+/** Null if the assignment does not exist or was removed. */
+export function assignmentIn({ assignments }: Assigning, number: number): Assignment | null {
+  const found = assignments[number - 1];
+  return found === undefined || found.gone ? null : found;
+}
+
+/**
+ * Whether this student gets the assignment. A chosen record passes it on to the one that it is merged into, and whoever has
+ * begun it keeps it when their work is moved to another record. `record` is null for a stranger.
+ */
+export function isAssignedTo(state: ClassState, number: number, record: StudentRecord | null): boolean {
+  const chosen = state.assignments[number - 1]?.records;
+  if (chosen === undefined) return true;
+  if (record === null) return false;
+  const hasBegun = (who: string): boolean =>
+    [state.worksheets, state.attemptRooms].some((all) => all.get(number)?.has(who));
+  return record.parts.some(({ id }) => chosen.includes(id)) || record.pseudonyms.some(hasBegun);
+}
+
+/** Whether the student has answered the last question, solved the last puzzle or played the lesson to its end. */
+export function hasFinished({ portfolio }: ClassState, assignment: number, record: StudentRecord | null): boolean {
+  const isDone = (who: string) => workIn(portfolio, { assignment }).get(who)?.activities['homework end'] === true;
+  return record?.pseudonyms.some((who) => who.startsWith('p') && isDone(who)) ?? false;
+}
+
+/** The lesson that an attempt plays and is marked by. Null if its assignment has no lesson. */
+export function lessonOf({ assignments }: Assigning, { assignment: number, scripted }: Attempt): Lesson | null {
+  const assignment = assignments[number - 1];
+  if (assignment === undefined || 'task' in assignment) return null;
+  return (scripted && assignment.script) ?? assignment.lesson;
+}
+
+export function questionCount(lesson: Lesson): number {
+  return (lesson.scene === undefined ? (lesson.questions ?? []) : askingSteps(lesson.scene)).length;
+}
+
+export function attemptsAt({ attempts }: Assigning, assignment: number): readonly Attempt[] {
+  return [...attempts.values()].filter((attempt) => attempt.assignment === assignment);
+}
+
+export function evolveAttempts(state: ClassState, event: Extract<ClassEvent, { type: 'attempted' }>): ClassState {
+  const { assignment, person, token, room, role, at, scripted } = event;
+  const byPerson = state.attemptRooms.get(assignment);
+  const rooms = byPerson?.get(person) ?? [];
+  const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
+  const attempt: Attempt = { assignment, person, number, token, room, role, at, session: null, result: null };
+  return {
+    ...state,
+    attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
+    attemptRooms: withEntry(state.attemptRooms, assignment, withEntry(byPerson, person, [...rooms, room])),
+    unscored: withEntry(state.unscored, room, assignment),
+    people: Math.max(state.people, Number(person.slice(1))),
+  };
+}
+
+/** The people with attempts or worksheets at assignments that were not removed. `known`: from this state's snapshot. */
+export function peopleIn(state: Assigning, known?: ReadonlySet<Person>): ReadonlySet<Person> {
+  return PEOPLE([state.assignments, state.attempts, state.worksheets], () => known ?? findPeople(state));
+}
+
+const PEOPLE = memo<ReadonlySet<Person>>();
+
+function findPeople(state: Assigning): ReadonlySet<Person> {
+  const seen = new Set<Person>();
+  for (const [assignment, sheets] of state.worksheets) {
+    if (assignmentIn(state, assignment) !== null) for (const person of sheets.keys()) seen.add(person);
+  }
+  for (const { assignment, person } of state.attempts.values()) if (assignmentIn(state, assignment)) seen.add(person);
+  return seen;
+}
+
+/** The attempt whose token has this hash. */
+export function attemptWith({ attempts }: Assigning, tokenHash: string): Attempt | null {
+  for (const attempt of attempts.values()) if (attempt.token === tokenHash) return attempt;
+  return null;
+}
+
+/** Whether somebody may still work on it. A student's extension holds even after it was closed by hand. */
+export function isTaking(
+  { open, until }: Pick<AssignmentTerms, 'open' | 'until'>,
+  now: number,
+  extension = 0,
+): boolean {
+  return now < extension || (open && (until === null || now < until));
+}
+
+/** The reason to refuse this attempt, or null. */
+export function againstAttempt(
+  state: Assigning,
+  { assignment: number, role, at, extension }: Attempting,
+): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
+  const assignment = assignmentIn(state, number);
+  if (assignment === null || 'task' in assignment) return 'unknown-assignment';
+  if (!isTaking(assignment, at, extension)) return 'assignment-closed';
+  if (!assignment.lesson.seats.includes(role)) return 'no-such-seat';
+  return attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
+}
+
+/**
+ * Picks the attempt to evict from a full assignment. Candidates are unfinished, or their player did nothing. The one
+ * whose room has been empty longest is picked. `leftFor`: how long a room has been empty.
+ */
+export function spareAttempt(state: Assigning, assignment: number, leftFor: (room: string) => number): Attempt | null {
+  let spare: Attempt | null = null;
+  let longest = 0;
+  for (const attempt of attemptsAt(state, assignment)) {
+    const { session, result, room } = attempt;
+    const left = session !== null && (result === null || result.acted === false) ? leftFor(room) : 0;
+    if (left > longest) [spare, longest] = [attempt, left];
+  }
+  return spare;
+}
+
+export function worksheetsAt({ worksheets }: ClassState, assignment: number): readonly Worksheet[] {
+  return [...(worksheets.get(assignment)?.values() ?? [])];
+}
+
+/** The worksheet that the token with this hash opens. */
+export function worksheetWith(state: ClassState, assignment: number, tokenHash: string): Worksheet | null {
+  return worksheetsAt(state, assignment).find(({ tokens }) => tokens.includes(tokenHash)) ?? null;
+}
+
+export function isUniform(state: ClassState, number: number): boolean {
+  const assignment = assignmentIn(state, number);
+  return assignment !== null && 'uniform' in assignment;
+}
+
+/** How many browsers can have one worksheet open. */
+const MOST_TOKENS = 4;
+
+export function evolveWorksheets(state: ClassState, event: WorksheetEvent): ClassState {
+  const { assignment, person } = event;
+  const sheets = state.worksheets.get(assignment);
+  const known = sheets?.get(person);
+  const withSheet = (sheet: Worksheet): ClassState => ({
+    ...state,
+    worksheets: withEntry(state.worksheets, assignment, withEntry(sheets, person, sheet)),
+    people: Math.max(state.people, Number(person.slice(1))),
+  });
+  if (event.type === 'solved') return known ? withSheet({ ...known, solved: [...known.solved, event.puzzle] }) : state;
+  const sheet = known ?? { assignment, person, at: event.at, tokens: [], solved: [] };
+  return withSheet({ ...sheet, tokens: [...sheet.tokens, event.token].slice(-MOST_TOKENS) });
+}

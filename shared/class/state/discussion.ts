@@ -1,0 +1,122 @@
+/** A meeting's discussions: which one is open, and how events change them. */
+import { withEntry } from '../collections.ts';
+import { STAGES, type Discussion, type DiscussionStage, type FilmView, type Subject } from '../model/discussion.ts';
+import type { DiscussionEvent } from '../model/events.ts';
+import { stepId } from '../model/plan.ts';
+import type { ClassState } from '../model/state.ts';
+
+export const isDiscussStep = ({ plan }: ClassState): boolean => plan.steps[plan.at]?.kind === 'discuss';
+export const isVotingStep = (state: ClassState): boolean =>
+  isDiscussStep(state) || state.plan.steps[state.plan.at]?.kind === 'vote';
+
+export function discussionsOfMeeting({ discussions, meeting }: ClassState): readonly Discussion[] {
+  return discussions.filter((discussion) => discussion.meeting === meeting);
+}
+
+/** Forgets the current meeting's questions, which are the last ones. */
+export function withoutDiscussions(state: ClassState): ClassState {
+  return { ...state, discussions: state.discussions.filter(({ meeting }) => meeting !== state.meeting) };
+}
+
+/** The questions that have been opened at the current step. They are there again, with their votes, when the class returns. */
+export function discussionsOfStep(state: ClassState): readonly Discussion[] {
+  const id = stepId(state.plan);
+  return isVotingStep(state) ? discussionsOfMeeting(state).filter(({ step }) => step === id) : [];
+}
+
+/** A discussion lasts until the next one opens, the instructor returns to the shortlist, or the class leaves the step. */
+export function currentDiscussion(state: ClassState): Discussion | null {
+  return discussionsOfStep(state).findLast(({ aside }) => aside !== true) ?? null;
+}
+
+/** Whether the answer of the open question is hidden. At the shortlist, that of any question which may be taken up again. */
+export function isAnswerSecret(state: ClassState): boolean {
+  const current = currentDiscussion(state);
+  return (current === null ? discussionsOfStep(state) : [current]).some(({ stage }) => stage !== 'revealed');
+}
+
+export function stageBefore({ stage, skipped }: Discussion): DiscussionStage | null {
+  return stage === 'revealed' && skipped === true ? 'first-vote' : (STAGES[STAGES.indexOf(stage) - 1] ?? null);
+}
+
+export function filmView({ played }: ClassState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
+  const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
+  if (shots === undefined || origin === null) return null;
+  const { session, seq, seat } = origin;
+  return played.findLast((game) => game.session === session)?.gone === false
+    ? { session, seq, seat, shots, shot }
+    : null;
+}
+
+export function stageAfter(stage: DiscussionStage): DiscussionStage | null {
+  return STAGES[STAGES.indexOf(stage) + 1] ?? null;
+}
+
+export function highlightedMoment({ highlight, meeting, plan }: ClassState): string | null {
+  return highlight?.meeting === meeting && highlight.step === stepId(plan) ? highlight.moment : null;
+}
+
+/** The round of voting that is open at this stage. */
+export function roundOf(stage: DiscussionStage): 'first' | 'second' | null {
+  return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
+}
+
+export function evolveDiscussions(state: ClassState, event: DiscussionEvent): ClassState {
+  const { discussions, meeting } = state;
+  const step = stepId(state.plan);
+  if (event.type === 'discussion-opened') {
+    const { question, origin, film } = event;
+    const number = discussions.length + 1;
+    const opened: Discussion = {
+      number,
+      meeting,
+      step,
+      question,
+      origin,
+      stage: 'first-vote',
+      first: new Map(),
+      second: new Map(),
+    };
+    return { ...state, discussions: [...discussions, film === undefined ? opened : { ...opened, film, shot: 0 }] };
+  }
+  if (event.type === 'shortlist-shown' || event.type === 'discussion-resumed') {
+    const own = discussionsOfStep(state);
+    const resumed = event.type === 'discussion-resumed' ? event.discussion : 0;
+    return {
+      ...state,
+      ...(event.type === 'shortlist-shown' && { highlight: { meeting, step, moment: event.moment } }),
+      discussions: discussions.map((one) => (own.includes(one) ? { ...one, aside: one.number !== resumed } : one)),
+    };
+  }
+  const current = currentDiscussion(state) ?? discussions.at(-1);
+  if (current === undefined) return state;
+  return { ...state, discussions: discussions.with(current.number - 1, { ...current, ...changeIn(current, event) }) };
+}
+
+function changeIn(
+  discussion: Discussion,
+  event: Extract<
+    DiscussionEvent,
+    { type: 'shot-shown' | 'vote-corrected' | 'discussion-advanced' | 'discussion-voted' }
+  >,
+): Partial<Discussion> {
+  const { stage, film, skipped = false } = discussion;
+  if (event.type === 'shot-shown') return { shot: event.shot };
+  if (event.type === 'vote-corrected') return { question: event.question };
+  if (event.type === 'discussion-voted') {
+    const round = roundOf(stage) ?? 'first';
+    return { [round]: withEntry(discussion[round], event.student, event.option) };
+  }
+  const skips = stage === 'first-vote' && event.stage === 'revealed';
+  return {
+    stage: event.stage,
+    ...(film !== undefined && { shot: null }),
+    ...(skips !== skipped && { skipped: skips }),
+    ...(stage === 'revealed' && { seen: true }),
+  };
+}
+
+/** It stays the same when the shortlist is drawn up again. */
+export function momentId({ question, origin }: Subject): string {
+  return origin === null ? `generated ${question.concept}` : `${origin.session} ${origin.seq} ${origin.seat}`;
+}

@@ -1,0 +1,229 @@
+/** The fold of a class's log into its state. */
+import { evolvePolls } from '../../compat/poll.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import type { RoomSettings } from '../../room/settings.ts';
+import { withEntry, withoutEntry } from '../collections.ts';
+import type { ClassEvent, EvidenceEvent, QuizEvent, WarmUpEvent } from '../model/events.ts';
+import { NO_WORK, firstAttempts, scopeKey, workIn, type Portfolio } from '../model/evidence.ts';
+import type { AssignmentTerms } from '../model/homework.ts';
+import type { Quizzes } from '../model/questions.ts';
+import type { ClassState, WarmUp } from '../model/state.ts';
+import { evolveSheets } from '../progress-sheets.ts';
+import { evolveKeys } from './answer-keys.ts';
+import { evolveAttempts, evolveWorksheets } from './assignments.ts';
+import { evolveDiscussions, withoutDiscussions } from './discussion.ts';
+import { evolveGames, evolveMarking, withoutExpired } from './games.ts';
+import { evolveMeetings, evolvePlan } from './meetings.ts';
+import { seatsIn } from './seating.ts';
+import { evolveDepartures } from './students.ts';
+
+export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
+  switch (event.type) {
+    case 'opened': {
+      const { code, link, passphrase, settings } = event;
+      return { ...state, code, link, passphrase, settings };
+    }
+    case 'relinked':
+      return { ...state, link: event.link };
+    case 'settled':
+      return { ...state, settings: event.settings, students: seatedIn(state.students, event.settings.room) };
+    case 'locked':
+      return { ...state, locked: event.on };
+    case 'rehearsal-set':
+      return { ...state, rehearsal: event.status };
+    case 'listed':
+      return { ...state, listedOnly: event.only };
+    case 'links-required':
+      return { ...state, linksOnly: event.on };
+    case 'arrived': {
+      const students = withEntry(state.students, event.student, { token: event.token, place: null });
+      const arrived = state.arrived + (state.absent.has(event.student) || state.left.has(event.student) ? 0 : 1);
+      const [absent, left] = [withoutEntry(state.absent, event.student), withoutEntry(state.left, event.student)];
+      return { ...state, students, absent, left, arrived };
+    }
+    case 'rekeyed': {
+      if (state.absent.has(event.student))
+        return { ...state, absent: withEntry(state.absent, event.student, event.token) };
+      const enrolled = state.students.get(event.student);
+      if (!enrolled) return state;
+      return { ...state, students: withEntry(state.students, event.student, { ...enrolled, token: event.token }) };
+    }
+    case 'left':
+    case 'withdrew':
+    case 'deletion-declined':
+    case 'deleted':
+    case 'signed-out':
+      return evolveDepartures(state, event);
+    case 'went-home':
+    case 'legacy-graded':
+    case 'passphrase-set':
+    case 'visited':
+    case 'tickets-graded':
+    case 'ticket-begun':
+      return evolveMeetings(state, event);
+    case 'meeting-ended':
+      return withoutExpired(evolveMeetings(state, event));
+    case 'roomed':
+      return { ...state, rooms: [...state.rooms, event.room] };
+    case 'unroomed': {
+      const students = new Map(
+        [...state.students].map(([student, enrolled]) => [
+          student,
+          enrolled.place?.room === event.room ? { ...enrolled, place: null } : enrolled,
+        ]),
+      );
+      return { ...state, students, rooms: state.rooms.filter((room) => room !== event.room) };
+    }
+    case 'placed': {
+      const enrolled = state.students.get(event.student);
+      if (!enrolled) return state;
+      return { ...state, students: withEntry(state.students, event.student, { ...enrolled, place: event.place }) };
+    }
+    case 'enrolled': {
+      const members = new Map([...(state.members.get(event.room) ?? []), ...Object.entries(event.members)]);
+      return { ...state, members: withEntry(state.members, event.room, members) };
+    }
+    case 'mission-set':
+      return { ...state, missions: withEntry(state.missions, event.room, event) };
+    case 'round':
+      return { ...state, round: event.round };
+    case 'played':
+    case 'scored':
+    case 'erased':
+      return evolveGames(state, event);
+    case 'lesson-kept':
+      return { ...state, lessons: withEntry(state.lessons, event.lesson.id, event.lesson) };
+    case 'lesson-dropped':
+      return { ...state, lessons: new Map([...state.lessons].filter(([id]) => id !== event.lesson)) };
+    case 'assigned': {
+      const { title, until, records } = event;
+      const homework =
+        'task' in event
+          ? { task: event.task, ...(event.uniform && { uniform: event.uniform }) }
+          : { lesson: event.lesson, own: event.own };
+      const terms = { title, until, open: true, gone: false, ...(records && { records }) };
+      return { ...state, assignments: [...state.assignments, { ...homework, ...terms }] };
+    }
+    case 'assignment-set':
+      return withAssignment(state, event.assignment, { open: event.open, until: event.until });
+    case 'assignment-dropped':
+      return withAssignment(state, event.assignment, { open: false, gone: true });
+    case 'attempted': {
+      const { assignment, script } = event;
+      return evolveAttempts(script ? withAssignment(state, assignment, { script }) : state, event);
+    }
+    case 'worksheet-begun':
+    case 'solved':
+      return evolveWorksheets(state, event);
+    case 'key-corrected':
+      return evolveKeys(state, event);
+    case 'posed':
+      return { ...state, quizzes: evolveQuizzes(state.quizzes, event) };
+    case 'warmed-up':
+    case 'solution-shown':
+      return { ...state, warmUp: evolveWarmUp(state.warmUp, event) };
+    case 'observed':
+    case 'participated':
+      // A game may end after one of its players was deleted.
+      if ([event.who].flat().every((who) => state.deleted.has(who))) return state;
+      return {
+        ...state,
+        portfolio: evolvePortfolio(state.portfolio, event),
+        marking: { ...state.marking, changes: state.marking.changes + 1 },
+      };
+    case 'graded-by':
+    case 'column-counted':
+    case 'marked':
+      return { ...state, marking: evolveMarking(state.marking, event) };
+    case 'collecting':
+    case 'handed-in':
+    case 'sheets-dropped':
+      return { ...state, sheets: evolveSheets(state.sheets, event) };
+    case 'discussion-opened':
+    case 'discussion-advanced':
+    case 'discussion-voted':
+    case 'discussion-resumed':
+    case 'shortlist-shown':
+    case 'vote-corrected':
+    case 'shot-shown':
+      return evolveDiscussions(state, event);
+    case 'kept':
+      return { ...state, keepDays: event.days };
+    case 'frozen':
+    case 'guessed':
+    case 'closed':
+    case 'shown':
+    case 'thawed':
+      return evolvePolls(state, event);
+    case 'stepped': {
+      const term = { ...state.term, began: event.afresh ? null : (state.term.began ?? event.at) };
+      const { discussions } = event.afresh ? withoutDiscussions(state) : state;
+      return { ...state, term, discussions, plan: evolvePlan(state, event) };
+    }
+    case 'planned':
+    case 'slide-shown':
+    case 'nights-held':
+    case 'wall-held':
+      return { ...state, plan: evolvePlan(state, event) };
+  }
+}
+
+/** The events of several decisions, each of which sees the class as the one before has left it. */
+export function inTurn(
+  state: ClassState,
+  ...decisions: readonly ((state: ClassState) => readonly ClassEvent[])[]
+): readonly ClassEvent[] {
+  let now = state;
+  return decisions.flatMap((decide) => {
+    const events = decide(now);
+    now = events.reduce(evolveClass, now);
+    return events;
+  });
+}
+
+/** Students on the seats of removed armies go back to waiting. */
+function seatedIn(students: ClassState['students'], room: RoomSettings): ClassState['students'] {
+  return new Map(
+    [...students].map(([student, enrolled]) => {
+      const { place } = enrolled;
+      const gone =
+        place !== null && place.seat !== null && !seatsIn(room, students.values(), place.room).includes(place.seat);
+      return [student, gone ? { ...enrolled, place: null } : enrolled];
+    }),
+  );
+}
+
+function withAssignment(
+  state: ClassState,
+  number: number,
+  change: Partial<AssignmentTerms & { script: Lesson }>,
+): ClassState {
+  const assignments = state.assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one));
+  return { ...state, assignments };
+}
+
+export function evolvePortfolio(portfolio: Portfolio, event: EvidenceEvent): Portfolio {
+  let all = workIn(portfolio, event.scope);
+  for (const who of [event.who].flat()) {
+    const work = all.get(who) ?? NO_WORK;
+    const { evidence, activities } = work;
+    if (event.type === 'observed')
+      all = withEntry(all, who, { ...work, evidence: firstAttempts(evidence, event.evidence) });
+    else {
+      const done = event.done || activities[event.activity] === true;
+      all = withEntry(all, who, { ...work, activities: { ...activities, [event.activity]: done } });
+    }
+  }
+  return withEntry(portfolio, scopeKey(event.scope), all);
+}
+
+export function evolveQuizzes(quizzes: Quizzes, event: QuizEvent): Quizzes {
+  const posed = 'own' in event ? { own: event.own } : { concept: event.concept, seed: event.seed };
+  return withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), posed]);
+}
+
+export function evolveWarmUp({ solutions, shown }: WarmUp, event: WarmUpEvent): WarmUp {
+  if (event.type === 'warmed-up') return { solutions: withEntry(solutions, event.student, event.moves), shown };
+  const { student } = event;
+  return { solutions, shown: student === null ? null : { student, moves: solutions.get(student) ?? [] } };
+}

@@ -1,0 +1,92 @@
+/**
+ * The meetings of a class. `ClassState.students` holds only those who have come to the current meeting, so nothing
+ * seats, asks or marks the others. They wait in `absent` with their identities until they open the class again.
+ */
+import { protocolField } from '../../game/protocol-id.ts';
+import type { MeetingEvent, PlanEvent } from '../model/events.ts';
+import type { Student } from '../model/people.ts';
+import { SLIDES, newPlan, stepId, type Plan } from '../model/plan.ts';
+import { NO_WARM_UP, type ClassState } from '../model/state.ts';
+import { everyStudent } from './students.ts';
+
+export function isGradedByTicket({ term: { ticketsFrom } }: ClassState, meeting: number): boolean {
+  return ticketsFrom !== null && meeting >= ticketsFrom;
+}
+
+export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassState {
+  const { term } = state;
+  switch (event.type) {
+    case 'went-home':
+      return withAbsent(state, event.students);
+    case 'legacy-graded':
+      return { ...state, term: { ...term, legacyGrades: term.legacyGrades ?? event.grades } };
+    case 'passphrase-set':
+      return { ...state, passphrase: event.passphrase };
+    case 'visited':
+      return state;
+    case 'tickets-graded':
+      return { ...state, term: { ...term, ticketsFrom: event.from } };
+    case 'ticket-begun': {
+      const { size, questions } = event;
+      const ticketSizes = { ...term.ticketSizes, [state.meeting]: size };
+      const ticketQuestions = { ...term.ticketQuestions, ...(questions && { [state.meeting]: questions }) };
+      return { ...state, term: { ...term, ticketSizes, ticketQuestions } };
+    }
+    case 'meeting-ended': {
+      const round = state.round + 1;
+      // State that belongs to a single meeting is reset here.
+      return {
+        ...withAbsent(state, [...state.students.keys()]),
+        meeting: event.meeting + 1,
+        term: {
+          ...term,
+          ended: [...term.ended, { ...protocolField(state.settings.room), began: term.began, marks: event.marks }],
+          began: null,
+        },
+        rooms: [],
+        asks: [],
+        warmUp: NO_WARM_UP,
+        round,
+        plan: newPlan(event.steps, round, state.plan.steps),
+      };
+    }
+  }
+}
+
+function withAbsent(state: ClassState, who: readonly Student[]): ClassState {
+  const gone = new Set(who);
+  const students = new Map([...state.students].filter(([student]) => !gone.has(student)));
+  return { ...state, students, absent: new Map([...everyStudent(state)].filter(([one]) => !students.has(one))) };
+}
+
+export function evolvePlan({ plan, round, students }: ClassState, event: PlanEvent): Plan {
+  switch (event.type) {
+    case 'planned': {
+      const { steps, step: at = plan.at, slide = plan.slide, idle } = event;
+      return { ...plan, steps, at, slide, ...(idle && { idle }) };
+    }
+    case 'stepped': {
+      if (event.afresh) return newPlan(plan.steps, round, plan.previous);
+      const { step: at, at: since, campaign, idle, paused } = event;
+      // Older logs don't name the slide. Going back to their briefing returned to its last one.
+      const { slide = at < plan.at && plan.steps[at]?.kind === 'brief' ? SLIDES.length - 1 : 0 } = event;
+      // An instructor who looks through the plan alone finishes nothing.
+      const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
+      const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
+      return {
+        ...newPlan(plan.steps, round, plan.previous),
+        ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
+        ...{ at, slide, since, finished: [...new Set([...plan.finished, ...left])] },
+        ...(campaign && { campaign }),
+        ...(idle && { idle }),
+        ...(paused !== undefined && { paused }),
+      };
+    }
+    case 'slide-shown':
+      return { ...plan, slide: event.slide, beat: event.beat ?? 0, held: null };
+    case 'nights-held':
+      return { ...plan, nightsHeld: event.on };
+    case 'wall-held':
+      return { ...plan, held: event.scene };
+  }
+}

@@ -1,0 +1,171 @@
+/** How students are spread over rooms, and how they change roles between rounds. */
+import { acceptorOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
+import { outlineOf } from '../../protocols.ts';
+import { seatingFor } from '../../room/seating.ts';
+import type { RoomSettings } from '../../room/settings.ts';
+import { memo } from '../collections.ts';
+import type { Leftovers, SeatPlace, Student } from '../model/people.ts';
+import type { ClassState } from '../model/state.ts';
+
+export interface SeatingRules {
+  readonly seats: readonly Seat[];
+  /** How to handle the extra students when their number is not a multiple of a room's seats. */
+  readonly leftovers: Leftovers;
+}
+
+/** A room, and the seats in it at which no student sits, officers first. */
+export interface Board {
+  readonly room: string;
+  readonly free: readonly Seat[];
+}
+
+/** The number of new rooms that the students need after the free seats in `boards` are filled. */
+export function newRooms(students: number, boards: readonly Board[], rules: SeatingRules): number {
+  const [seats, leftovers] = [rules.seats.length, rules.leftovers];
+  const over = students - boards.reduce((sum, { free }) => sum + free.length, 0);
+  if (over <= 0) return 0;
+  // With bots, each student gets a seat alone. Without bots, no seat may stay empty unless there is only one room.
+  if (leftovers === 'bots') return Math.ceil(over / seats);
+  return Math.max(Math.floor(over / seats), boards.length === 0 ? 1 : 0);
+}
+
+/**
+ * Seats each student in the room with the most free seats. When no seat is free, students join a player on a seat, room
+ * by room, or watch. Students are taken in the given order, so shuffle them for random seating. There must be at least
+ * one room.
+ */
+export function spread(
+  students: readonly Student[],
+  boards: readonly Board[],
+  { seats, leftovers }: SeatingRules,
+): ReadonlyMap<Student, SeatPlace> {
+  const free = boards.map((board) => ({ room: board.room, seats: [...board.free] }));
+  const places = new Map<Student, SeatPlace>();
+  let over = 0;
+  for (const student of students) {
+    const widest = free.reduce((most, board) => (board.seats.length > most.seats.length ? board : most));
+    const seat = widest.seats.shift();
+    if (seat !== undefined) {
+      places.set(student, { room: widest.room, seat, role: 'player' });
+      continue;
+    }
+    const { room } = boards[over % boards.length] ?? widest;
+    const shared = seats[Math.floor(over / boards.length) % seats.length] ?? null;
+    over += 1;
+    places.set(
+      student,
+      leftovers === 'pairs' ? { room, seat: shared, role: 'partner' } : { room, seat: null, role: 'watcher' },
+    );
+  }
+  return places;
+}
+
+/**
+ * Maps each player's seat in a room to their seat in the next round. Generals become officers, and officers become the
+ * generals of their own armies. Bots should answer rather than propose. So if bots have seats, some officers move to
+ * the next army instead.
+ */
+export function nextSeats(seats: readonly Seat[], armies: number): ReadonlyMap<Seat, Seat> {
+  const after = (seat: Seat): Proposer => proposerOf((armyOf(seat) % armies) + 1);
+  const generals = seats.filter(isAcceptor);
+  const officers = seats.filter(isProposer);
+  const stay = Math.min(seats.length, armies) - generals.length;
+  const next = new Map<Seat, Seat>(
+    officers.map((seat, i) => [seat, i < stay ? after(seat) : acceptorOf(armyOf(seat))]),
+  );
+  const taken = new Set(next.values());
+  for (const general of generals) {
+    let seat = after(general);
+    while (taken.has(seat)) seat = after(seat);
+    taken.add(seat);
+    next.set(general, seat);
+  }
+  return next;
+}
+
+/** Whether each room's game grows with its company. Otherwise, and in a lesson, all rooms have the same seats. */
+export function isSeatedByCompany(settings: RoomSettings): boolean {
+  return settings.lesson === undefined && outlineOf(settings).seating !== undefined;
+}
+
+/** A company of this size has no red army, so everybody plays. It grows to `most` to take in those who are left over. */
+export const COMPANY = { usual: 4, most: 6 };
+
+/** Anything that has a place or waits for one. */
+type Placed = Iterable<{ readonly place: SeatPlace | null }>;
+
+/** The settings of one of a class's rooms. `students` are those of the whole class. */
+export function settingsIn(settings: RoomSettings, students: Placed, room: string): RoomSettings {
+  if (!isSeatedByCompany(settings)) return settings;
+  const places = [...students].flatMap(({ place }) => (place?.room === room ? [place] : []));
+  const seated = places.map(({ seat }) => (seat === null ? 0 : armyOf(seat)));
+  return { ...settings, armies: Math.max(seatingFor(settings, places.length)?.armies ?? 0, ...seated) };
+}
+
+export function seatsIn(settings: RoomSettings, students: Placed, room: string): readonly Seat[] {
+  return outlineOf(settings).seats(settingsIn(settings, students, room).armies);
+}
+
+/**
+ * Gives everybody in a company a place in the game that fits their number. Those who have such a place keep it, or with
+ * `rotate` move on to the next one. If there are too many people, the last places are beside a player.
+ */
+export function seatCompany(
+  settings: RoomSettings,
+  room: string,
+  company: ReadonlyMap<Student, SeatPlace | null>,
+  rotate: boolean,
+): ReadonlyMap<Student, SeatPlace> {
+  const sights = seatingFor(settings, company.size)?.places ?? [];
+  const seats = sights.filter((sight) => sight !== 'red');
+  const slots = Array.from({ length: Math.max(sights.length, company.size) }, (_, i): SeatPlace => {
+    const sight = sights[i];
+    if (sight === undefined) return { room, seat: seats[(i - sights.length) % seats.length] ?? null, role: 'partner' };
+    return sight === 'red' ? { room, seat: null, role: 'red' } : { room, seat: sight, role: 'player' };
+  });
+  const holders = slots.map((): Student | null => null);
+  const unplaced = [...company].filter(([student, place]) => {
+    const own = slots.findIndex(
+      ({ seat, role }, i) => holders[i] === null && seat === place?.seat && role === place.role,
+    );
+    if (own !== -1) holders[own] = student;
+    return own === -1;
+  });
+  for (const [student] of unplaced) holders[holders.indexOf(null)] = student;
+  return new Map(
+    slots.flatMap((slot, i) => {
+      const student = holders.at(rotate ? i - 1 : i) ?? null;
+      return student === null ? [] : [[student, slot] as const];
+    }),
+  );
+}
+
+interface Seated {
+  readonly student: Student;
+  readonly token: string;
+  readonly place: SeatPlace;
+}
+
+interface Places {
+  readonly waiting: number;
+  /** Each room's students, in order of arrival. */
+  readonly byRoom: ReadonlyMap<string, readonly Seated[]>;
+}
+
+const PLACES = memo<Places>();
+
+export function placesOf({ students }: Pick<ClassState, 'students'>): Places {
+  return PLACES([students], () => {
+    const byRoom = new Map<string, readonly Seated[]>();
+    let waiting = 0;
+    for (const [student, { token, place }] of students) {
+      if (place === null) waiting += 1;
+      else byRoom.set(place.room, [...(byRoom.get(place.room) ?? []), { student, token, place }]);
+    }
+    return { waiting, byRoom };
+  });
+}
+
+export function placesIn({ students }: ClassState, room: string): Map<Student, SeatPlace> {
+  return new Map([...students].flatMap(([student, { place }]) => (place?.room === room ? [[student, place]] : [])));
+}

@@ -1,0 +1,105 @@
+/** Who is in a class, and how students leave it. Leaving keeps their marks, and only the instructor can delete them. */
+import { withoutEntry } from '../collections.ts';
+import type { DepartureEvent } from '../model/events.ts';
+import type { Student } from '../model/people.ts';
+import type { ClassState } from '../model/state.ts';
+
+export function evolveDepartures(state: ClassState, event: DepartureEvent): ClassState {
+  switch (event.type) {
+    case 'left':
+      return withoutStudent(state, event.student);
+    case 'withdrew': {
+      const { student, asks } = event;
+      return { ...withoutStudent(state, student), left: new Map(state.left).set(student, { asks }) };
+    }
+    case 'deletion-declined': {
+      const left = mapped(state.left, (one, student) => (event.students.includes(student) ? { asks: false } : one));
+      return { ...state, left };
+    }
+    case 'signed-out': {
+      const worksheets = mapped(state.worksheets, (sheets) =>
+        mapped(sheets, (sheet) => ((event.people?.includes(sheet.person) ?? true) ? { ...sheet, tokens: [] } : sheet)),
+      );
+      const attempts = mapped(state.attempts, (attempt, room) =>
+        event.people?.includes(attempt.person) ? { ...attempt, token: `revoked ${room}` } : attempt,
+      );
+      return { ...state, worksheets, attempts };
+    }
+    case 'deleted':
+      return withoutWork(event.who.reduce(withoutStudent, state), event.who);
+  }
+}
+
+/** The students who have asked to be deleted. */
+export function askingIn({ left }: ClassState): ReadonlySet<Student> {
+  return new Set([...left].filter(([, { asks }]) => asks).map(([student]) => student));
+}
+
+function withoutStudent(state: ClassState, student: Student): ClassState {
+  const { students, absent, left } = state;
+  return {
+    ...state,
+    students: withoutEntry(students, student),
+    absent: withoutEntry(absent, student),
+    left: withoutEntry(left, student),
+  };
+}
+
+/** Games in meetings belong to everyone who played, so they stay. */
+function withoutWork(state: ClassState, who: readonly string[]): ClassState {
+  const { term, sheets, warmUp } = state;
+  const rooms = [...state.attempts.values()].filter(({ person }) => who.includes(person)).map(({ room }) => room);
+  const others = <Value>(all: Readonly<Record<string, Value>>) =>
+    Object.fromEntries(Object.entries(all).filter(([one]) => !who.includes(one)));
+  const theirs = [...sheets.byKey].filter(([, { student }]) => who.includes(student ?? '')).map(([key]) => key);
+  return {
+    ...state,
+    deleted: new Set([...state.deleted, ...who]),
+    portfolio: mapped(state.portfolio, (work) => without(work, who)),
+    worksheets: mapped(state.worksheets, (all) => without(all, who)),
+    attempts: without(state.attempts, rooms),
+    members: without(state.members, rooms),
+    asks: state.asks.map((ask) => ({ ...ask, asked: without(ask.asked, who), guesses: without(ask.guesses, who) })),
+    discussions: state.discussions.map(({ first, second, origin, ...rest }) => ({
+      ...rest,
+      first: without(first, who),
+      second: without(second, who),
+      origin: origin && { ...origin, students: origin.students.filter((one) => !who.includes(one)) },
+    })),
+    warmUp: {
+      solutions: without(warmUp.solutions, who),
+      shown: who.includes(warmUp.shown?.student ?? '') ? null : warmUp.shown,
+    },
+    played: state.played.filter(({ room }) => !rooms.includes(room)),
+    sheets: { ...sheets, byKey: without(sheets.byKey, theirs) },
+    term: {
+      ...term,
+      ended: term.ended.map((meeting) => ({ ...meeting, marks: others(meeting.marks) })),
+      legacyGrades: term.legacyGrades && others(term.legacyGrades),
+    },
+  };
+}
+
+function without<Value>(map: ReadonlyMap<string, Value>, keys: readonly string[]): ReadonlyMap<string, Value> {
+  return keys.reduce<ReadonlyMap<string, Value>>(withoutEntry, map);
+}
+
+function mapped<Key, Value>(map: ReadonlyMap<Key, Value>, change: (value: Value, key: Key) => Value) {
+  return new Map([...map].map(([key, value]) => [key, change(value, key)]));
+}
+
+/** The student, present or absent, whose token has this hash. */
+export function studentWith({ students, absent }: ClassState, tokenHash: string): Student | null {
+  for (const [student, { token }] of students) if (token === tokenHash) return student;
+  for (const [student, token] of absent) if (token === tokenHash) return student;
+  return null;
+}
+
+/** Every student of the class, present or absent, with the hash of their token. */
+export function everyStudent({ students, absent }: ClassState): ReadonlyMap<Student, string> {
+  return new Map([...absent, ...[...students].map(([student, { token }]) => [student, token] as const)]);
+}
+
+export function isStudent({ students, absent }: ClassState, who: string): boolean {
+  return students.has(who) || absent.has(who);
+}

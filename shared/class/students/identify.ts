@@ -1,0 +1,184 @@
+/**
+ * Which student is this? A name is only a label: it is matched to a record once, when somebody joins or when the roster
+ * arrives, and from then on the record decides.
+ */
+import { MOST_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../room/names.ts';
+import { grouped } from '../collections.ts';
+import {
+  dormantIn,
+  isUnused,
+  linkOf,
+  recordsIn,
+  rosterOf,
+  withRecords,
+  type NameOf,
+  type Register,
+  type StoredRecord,
+  type StudentRecord,
+} from './records.ts';
+import { identifierKey, identifiersOf, recognise, rosterChange, type RosterEntry, type UploadMode } from './roster.ts';
+
+/** Finds roster entries from what a student has typed. */
+export interface RosterIndex {
+  /** The entries with this name, or else those that differ from it only in accents, punctuation or word order. */
+  readonly called: (name: string) => readonly RosterEntry[];
+  /** The entries with this id, e-mail address or username. */
+  readonly identifiedBy: (identifier: string) => readonly RosterEntry[];
+  /** The entry whose name this is, or else whose identifier. Null unless exactly one fits. */
+  readonly only: (typed: string) => RosterEntry | null;
+}
+
+export function indexRoster(roster: readonly RosterEntry[]): RosterIndex {
+  const exact = grouped(roster, (entry) => spellingsOf(entry).exact);
+  const loose = grouped(roster, (entry) => spellingsOf(entry).loose);
+  const identified = grouped(roster, (entry) => spellingsOf(entry).identifiers);
+  const identifiedBy = (identifier: string) => identified.get(identifierKey(identifier)) ?? [];
+  const called = (name: string) =>
+    exact.get(nameKey(name)) ??
+    looseKeys(name)
+      .map((key) => loose.get(key))
+      .find(Boolean) ??
+    [];
+  const only = (typed: string): RosterEntry | null => {
+    const [entry = null, ...others] = called(typed).length > 0 ? called(typed) : identifiedBy(typed);
+    return others.length === 0 ? entry : null;
+  };
+  return { called, identifiedBy, only };
+}
+
+type Spellings = Readonly<Record<'exact' | 'loose' | 'identifiers', readonly string[]>>;
+
+/** The roster is indexed for everyone who joins, so each entry is normalised only once. */
+const SPELLINGS = new WeakMap<RosterEntry, Spellings>();
+
+function spellingsOf(entry: RosterEntry): Spellings {
+  const spellings = SPELLINGS.get(entry) ?? {
+    exact: [nameKey(entry.name)],
+    loose: looseKeys(entry.name),
+    identifiers: identifiersOf(entry).map(identifierKey),
+  };
+  SPELLINGS.set(entry, spellings);
+  return spellings;
+}
+
+/** Two keys without accents or punctuation: the words joined as written, and the words in alphabetical order. */
+function looseKeys(name: string): readonly string[] {
+  const words = plainKey(name)
+    .replaceAll("'", '')
+    .split(/[\s,.·-]+/)
+    .filter(Boolean);
+  return [words.join(''), words.toSorted().join(' ')];
+}
+
+/** What somebody says about themselves when they join a class or begin homework. */
+export interface Introduction {
+  readonly name: string;
+  /** Their id, e-mail address or username. Null: they were asked for it, and have none to give. */
+  readonly identifier?: string | null;
+  /** They say that they are not the student who already has this name. */
+  readonly namesake?: boolean;
+}
+
+export type Identity =
+  /** Several students on the roster have this name, and an identifier must say which one this is. */
+  | { readonly is: 'ambiguous' }
+  /** The identifier belongs to nobody with this name. */
+  | { readonly is: 'mistaken' }
+  | {
+      readonly is: 'settled';
+      /** The students who may be this person, the likeliest first. */
+      readonly fits: readonly StudentRecord[];
+      /** The name is on the roster. */
+      readonly isListed: boolean;
+      /** An identifier has told this person from their namesakes. */
+      readonly isProven: boolean;
+      /** The student whose identifier was typed in place of a name. */
+      readonly identified: StudentRecord | null;
+    };
+
+/**
+ * Decides who is at the door. The result is shown to a stranger, so an identifier is compared only with those of the
+ * roster's namesakes.
+ */
+export function identify(register: Register, nameOf: NameOf, { name, identifier }: Introduction): Identity {
+  const records = recordsIn(register);
+  const roster = indexRoster(rosterOf(register));
+  const holders = (entries: readonly (RosterEntry | null)[]) =>
+    records.filter(({ listed }) => listed !== null && entries.includes(listed.entry));
+  const called = [name, withoutNumber(name)].map(roster.called).find(({ length }) => length > 0) ?? [];
+  const settled = { is: 'settled', isListed: called.length > 0, isProven: false, identified: null } as const;
+  const mustProve = called.length > 1 && called.some((entry) => identifiersOf(entry).length > 0);
+  if (mustProve && identifier === undefined) return { is: 'ambiguous' };
+  if (mustProve && typeof identifier === 'string') {
+    const fits = holders(called.filter((entry) => roster.identifiedBy(identifier).includes(entry)));
+    return fits.length === 0 ? { is: 'mistaken' } : { ...settled, fits, isProven: true };
+  }
+
+  const uses = ({ pseudonyms }: StudentRecord, isSame: typeof sameName): boolean =>
+    pseudonyms.some((who) => isSame(nameOf(who) ?? '', name));
+  const others = records.filter((one) => (one.listed === null || called.length === 0) && uses(one, isNamesake));
+  // "Ann (2)" says which Ann is meant. A plain name means the roster's Ann before any other.
+  const exact = withoutNumber(name) === name ? 1 : 4;
+  const rank = (one: StudentRecord): number => (uses(one, sameName) ? exact : 0) + (one.listed === null ? 0 : 2);
+  const fits = [...holders(called.filter((entry) => !mustProve || identifiersOf(entry).length === 0)), ...others];
+  const [identified = null] = called.length === 0 ? holders([roster.only(name)]) : [];
+  return { ...settled, fits: fits.sort((a, b) => rank(b) - rank(a)), identified };
+}
+
+/** The register after an upload. Students who leave the roster keep their work, and get their entry back if it returns. */
+export function withRoster(
+  register: Register,
+  nameOf: NameOf,
+  uploaded: readonly RosterEntry[],
+  mode: UploadMode,
+): Register {
+  const records = [...recordsIn(register), ...dormantIn(register)];
+  const { roster, added, earlier } = rosterChange(rosterOf(register), uploaded, mode);
+  const dropped = records.flatMap(({ listed, parts }) => (listed === null ? (parts[0].entry ?? []) : []));
+  const returned = new Map([...recognise(dropped, added, 'replace')].map(([old, entry]) => [entry, old]));
+  const owners = new Map(records.map(({ parts: [own] }) => [own.entry, own]));
+  let { numbered } = register;
+  const lines = roster.map((entry, line): StoredRecord => {
+    const old = earlier.get(entry) ?? returned.get(entry);
+    return { ...((old && owners.get(old)) ?? { id: `r${(numbered += 1)}`, pseudonyms: [] }), entry, line };
+  });
+  const others = records.filter(({ id }) => !lines.some((part) => part.id === id));
+  // Links that were already sent must survive an upload of the wrong file. Removing the roster erases them.
+  const linked = others.filter((one) => roster.length > 0 && isUnused(one) && linkOf(one) !== null);
+  const spared = linked.slice(0, 2 * MOST_NAMES);
+  const next = withRecords(
+    { ...register, numbered },
+    [...lines, ...others.flatMap(({ listed, parts: [own] }) => (listed ? [{ ...own, line: undefined }] : []))],
+    others.flatMap((one) => (isUnused(one) && !spared.includes(one) ? one.parts.map(({ id }) => id) : [])),
+  );
+  return withEarlyComers(next, nameOf, register);
+}
+
+/** Matches those who came before their roster entry did. An exact name goes first, and an entry takes one attendee. */
+function withEarlyComers(register: Register, nameOf: NameOf, before: Register): Register {
+  const roster = indexRoster(rosterOf(register));
+  const matches = recordsIn(register).flatMap((record) => {
+    const [own] = record.parts;
+    if (own.entry !== undefined || own.apart) return [];
+    const names = record.pseudonyms.flatMap((who) => nameOf(who) ?? []);
+    const [entry, ...others] = new Set(names.flatMap((name) => roster.only(name) ?? []));
+    if (entry === undefined || others.length > 0) return [];
+    return [{ record, entry, isExact: names.some((name) => sameName(name, entry.name)) }];
+  });
+  const attends = ({ pseudonyms }: StudentRecord): boolean => pseudonyms.some((who) => who.startsWith('s'));
+  return matches
+    .sort((a, b) => Number(b.isExact) - Number(a.isExact))
+    .reduce((now, { record, entry }) => {
+      const target = recordsIn(now).find(({ listed }) => listed?.entry === entry);
+      if (target === undefined || (attends(target) && attends(record))) return now;
+      const [own] = record.parts;
+      const [line] = target.parts;
+      const isBlank = isUnused(target) && line.link === undefined;
+      if (!isBlank) return withRecords(now, [{ ...own, into: line.id }]);
+      // An assignment may name a record from before this upload, so its id must still lead to the student.
+      const matched = withRecords(now, [{ ...own, entry, line: line.line }], [line.id]);
+      return before.stored.has(line.id)
+        ? withRecords(matched, [{ id: line.id, pseudonyms: [], into: own.id }])
+        : matched;
+    }, register);
+}

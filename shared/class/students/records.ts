@@ -1,0 +1,281 @@
+/**
+ * The register of a class: one record for each student. The log knows only pseudonyms, `s1` in meetings and `p1` in
+ * homework, and each of them belongs to exactly one record. Records hold personal data, so they are stored with the names.
+ */
+import { sameName } from '../../room/names.ts';
+import { grouped } from '../collections.ts';
+import type { ColumnId, MarkKind } from '../model/marks.ts';
+import type { RecordId } from '../model/people.ts';
+import { keysOf, type RosterEntry, type StudentKey } from './roster.ts';
+
+export const LONGEST_NOTE = 300;
+
+/** The instructor's last word on one cell. A mark given here replaces the computed one. */
+export interface Adjustment extends Readonly<Partial<Record<MarkKind, number>>> {
+  readonly excused?: true;
+  readonly note?: string;
+  /** This student's deadline for a homework, in milliseconds since 1970. */
+  readonly until?: number;
+}
+
+/** Merging only sets `into`, so that undoing it restores both records exactly. */
+export interface StoredRecord {
+  readonly id: RecordId;
+  readonly pseudonyms: readonly string[];
+  /** It outlasts the student's line on the roster, so that a later upload can tell them from a namesake. */
+  readonly entry?: RosterEntry | undefined;
+  /** The position on the roster. */
+  readonly line?: number | undefined;
+  readonly into?: RecordId | undefined;
+  /** The student is known not to be the roster entry that their name suggests. */
+  readonly apart?: true | undefined;
+  /** The secret in the student's personal link. */
+  readonly link?: string | undefined;
+  readonly adjustments?: Readonly<Record<ColumnId, Adjustment>> | undefined;
+}
+
+export interface Register {
+  readonly stored: ReadonlyMap<RecordId, StoredRecord>;
+  /** How many numbered ids have been used. An id is never reused, because a dashboard may still show its old owner. */
+  readonly numbered: number;
+}
+
+/** A student: one stored record, together with those that were merged into it. */
+export interface StudentRecord {
+  readonly id: RecordId;
+  /** Null unless the student is on the roster. */
+  readonly listed: { readonly entry: RosterEntry; readonly key: StudentKey } | null;
+  /** Those of meetings first, and each kind in order of arrival. */
+  readonly pseudonyms: readonly string[];
+  readonly adjustments: Readonly<Record<ColumnId, Adjustment>>;
+  readonly parts: readonly [own: StoredRecord, ...merged: StoredRecord[]];
+}
+
+/** The name that was typed for a pseudonym. Null if it was deleted. */
+export type NameOf = (who: string) => string | null;
+
+/** A record as the instructor sees it. */
+export interface RecordView extends Omit<RosterEntry, 'name'> {
+  readonly record: RecordId;
+  /** Null after the name is deleted. */
+  readonly name: string | null;
+  /** Set only for a student on the roster. */
+  readonly key?: StudentKey;
+  /** A pseudonym. Set only if there is a roster and the student is not on it. */
+  readonly unlisted?: string;
+  readonly aliases: readonly { readonly who: string; readonly name: string | null }[];
+  readonly merged: readonly { readonly record: RecordId; readonly name: string | null }[];
+  readonly asksDeletion?: true;
+}
+
+export type RecordCommand =
+  | { readonly type: 'merge'; readonly from: RecordId; readonly into: RecordId }
+  /** `keep` declines a request for deletion. */
+  | { readonly type: 'unmerge' | 'delete' | 'keep' | 'replace-link'; readonly record: RecordId }
+  /** Gives this pseudonym a record of its own. */
+  | { readonly type: 'split'; readonly who: string }
+  /** Replaces the adjustment in each of these columns. An empty one clears it. */
+  | {
+      readonly type: 'adjust';
+      readonly record: RecordId;
+      readonly columns: readonly ColumnId[];
+      readonly adjustment: Adjustment;
+    };
+
+interface Index {
+  readonly records: readonly StudentRecord[];
+  readonly dormant: readonly StudentRecord[];
+  readonly roster: readonly RosterEntry[];
+  /** By pseudonym, and by the id of each part. */
+  readonly owners: ReadonlyMap<string, StudentRecord>;
+}
+
+const INDEXES = new WeakMap<Register, Index>();
+
+function indexOf(register: Register): Index {
+  const known = INDEXES.get(register);
+  if (known !== undefined) return known;
+  const rootOf = (part: StoredRecord): StoredRecord => {
+    const parent = register.stored.get(part.into ?? '');
+    return parent === undefined ? part : rootOf(parent);
+  };
+  const groups = grouped([...register.stored.values()], (part) => [rootOf(part)]);
+  const lines = [...groups.keys()]
+    .filter(({ line }) => line !== undefined)
+    .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  const roster = lines.flatMap(({ entry }) => entry ?? []);
+  const keys = keysOf(roster);
+  const joined = (own: StoredRecord, key?: StudentKey): StudentRecord => {
+    const parts = [own, ...(groups.get(own) ?? []).filter((part) => part !== own)] as const;
+    return {
+      id: own.id,
+      listed: own.entry && key !== undefined ? { entry: own.entry, key } : null,
+      pseudonyms: parts.flatMap(({ pseudonyms }) => pseudonyms).sort(byArrival),
+      adjustments: Object.fromEntries(
+        parts.toReversed().flatMap(({ adjustments = {} }) => Object.entries(adjustments)),
+      ),
+      parts,
+    };
+  };
+  const others = [...groups.keys()].filter(({ line }) => line === undefined).map((own) => joined(own));
+  const records = [
+    ...lines.map((own, i) => joined(own, keys[i])),
+    ...others
+      .filter((one) => !isUnused(one))
+      .sort((a, b) => byArrival(a.pseudonyms[0] ?? a.id, b.pseudonyms[0] ?? b.id)),
+  ];
+  const owners = new Map<string, StudentRecord>();
+  const dormant = others.filter(isUnused);
+  for (const record of [...records, ...dormant]) {
+    for (const handle of [...record.pseudonyms, ...record.parts.map(({ id }) => id)]) owners.set(handle, record);
+  }
+  const index = { records, dormant, roster, owners };
+  INDEXES.set(register, index);
+  return index;
+}
+
+export function byArrival(a: string, b: string): number {
+  return b.charCodeAt(0) - a.charCodeAt(0) || a.length - b.length || (a < b ? -1 : 1);
+}
+
+/** The roster in its order, and then everybody else in order of arrival. */
+export function recordsIn(register: Register): readonly StudentRecord[] {
+  return indexOf(register).records;
+}
+
+/** The students who left the roster before they had any work. They are listed nowhere, but keep their links. */
+export function dormantIn(register: Register): readonly StudentRecord[] {
+  return indexOf(register).dormant;
+}
+
+export function isUnused({ pseudonyms, adjustments }: StudentRecord): boolean {
+  return pseudonyms.length + Object.keys(adjustments).length === 0;
+}
+
+export function rosterOf(register: Register): readonly RosterEntry[] {
+  return indexOf(register).roster;
+}
+
+/** The student who has this pseudonym or record id. */
+export function recordOf(register: Register, handle: string): StudentRecord | null {
+  return indexOf(register).owners.get(handle) ?? null;
+}
+
+/** The links of merged records keep working. */
+export function recordWithLink(register: Register, link: string): StudentRecord | null {
+  for (const part of register.stored.values()) if (part.link === link) return recordOf(register, part.id);
+  return null;
+}
+
+/** The part of a merged record that has used this name. New work goes there, so that undoing the merge takes it along. */
+export function partCalled({ parts }: StudentRecord, name: string, nameOf: NameOf): StoredRecord {
+  const isCalled = ({ entry, pseudonyms }: StoredRecord): boolean =>
+    [entry?.name, ...pseudonyms.map(nameOf)].some((label) => sameName(label ?? '', name));
+  return parts.find(isCalled) ?? parts[0];
+}
+
+export function linkOf({ parts }: StudentRecord): string | null {
+  return parts.find(({ link }) => link !== undefined)?.link ?? null;
+}
+
+export function nameIn({ listed, parts }: Pick<StudentRecord, 'listed' | 'parts'>, nameOf: NameOf): string | null {
+  const typed = parts.flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => nameOf(who) ?? []));
+  return listed?.entry.name ?? typed[0] ?? parts[0].entry?.name ?? null;
+}
+
+/** `asking`: the students who have asked to be deleted. */
+export function recordViews(register: Register, nameOf: NameOf, asking: ReadonlySet<string>): readonly RecordView[] {
+  const { records, roster } = indexOf(register);
+  return records.map((record) => {
+    const { id, listed, pseudonyms, parts } = record;
+    return {
+      record: id,
+      ...(listed === null
+        ? { name: nameIn(record, nameOf), id: null, email: null, username: null }
+        : { ...listed.entry, key: listed.key }),
+      ...(listed === null && roster.length > 0 && { unlisted: pseudonyms[0] ?? id }),
+      aliases: pseudonyms.map((who) => ({ who, name: nameOf(who) })),
+      merged: parts
+        .slice(1)
+        .filter((part) => part.pseudonyms.length > 0 || part.entry !== undefined)
+        .map((part) => ({ record: part.id, name: nameIn({ listed: null, parts: [part] }, nameOf) })),
+      ...(pseudonyms.some((who) => asking.has(who)) && { asksDeletion: true as const }),
+    };
+  });
+}
+
+/** Stores these records and removes those ids. */
+export function withRecords(
+  register: Register,
+  changed: readonly StoredRecord[],
+  removed: readonly RecordId[] = [],
+): Register {
+  const stored = new Map(register.stored);
+  for (const part of changed) stored.set(part.id, part);
+  for (const id of removed) stored.delete(id);
+  return { ...register, stored };
+}
+
+/** Moves a pseudonym to a record, or to a new one if `id` is null. */
+export function withPseudonym(register: Register, who: string, id: RecordId | null, apart?: true): Register {
+  const rest = recordOf(register, who) === null ? register : withoutPseudonyms(register, [who], id);
+  const target = rest.stored.get(id ?? '');
+  if (target !== undefined) return withRecords(rest, [{ ...target, pseudonyms: [...target.pseudonyms, who] }]);
+  if (rest === register) return withRecords(rest, [{ id: `r${who}`, pseudonyms: [who], apart }]);
+  const numbered = rest.numbered + 1;
+  return withRecords({ ...rest, numbered }, [{ id: `r${numbered}`, pseudonyms: [who], apart }]);
+}
+
+/** A student who is left with no pseudonym and no line on the roster loses their record, unless it is `spared`. */
+export function withoutPseudonyms(
+  register: Register,
+  gone: readonly string[],
+  spared: RecordId | null = null,
+): Register {
+  const owners = [...new Set(gone.flatMap((who) => recordOf(register, who) ?? []))];
+  const remaining = (all: readonly string[]): readonly string[] => all.filter((who) => !gone.includes(who));
+  const isEmpty = ({ id, listed, pseudonyms }: StudentRecord): boolean =>
+    id !== spared && listed === null && remaining(pseudonyms).length === 0;
+  const parts = owners.flatMap((owner) => owner.parts);
+  return withRecords(
+    register,
+    parts.map((part) => ({ ...part, pseudonyms: remaining(part.pseudonyms) })),
+    owners.filter(isEmpty).flatMap((owner) => owner.parts.map(({ id }) => id)),
+  );
+}
+
+/** The record that is on the roster always takes in the other. */
+export function merged(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
+  if (from.id === into.id) return register;
+  if (from.listed !== null) return into.listed === null ? merged(register, into, from) : 'both-listed';
+  return withRecords(register, [{ ...from.parts[0], into: into.id }]);
+}
+
+export function unmerged(register: Register, id: RecordId): Register {
+  const part = register.stored.get(id);
+  return part?.into === undefined ? register : withRecords(register, [{ ...part, into: undefined, apart: true }]);
+}
+
+/** A merged record keeps its own adjustments for the case of an undo, unless they are cleared. */
+export function adjusted(
+  register: Register,
+  { parts }: StudentRecord,
+  columns: readonly ColumnId[],
+  adjustment: Adjustment,
+): Register {
+  const isCleared = Object.keys(adjustment).length === 0;
+  const change = (part: StoredRecord): StoredRecord => {
+    const others = Object.entries(part.adjustments ?? {}).filter(([column]) => !columns.includes(column));
+    const own = isCleared ? [] : columns.map((column) => [column, adjustment] as const);
+    return { ...part, adjustments: Object.fromEntries([...others, ...own]) };
+  };
+  return withRecords(register, (isCleared ? parts : [parts[0]]).map(change));
+}
+
+/** Gives each of these students a new link, and cancels their earlier ones. */
+export function withNewLinks(register: Register, records: readonly StudentRecord[], newLink: () => string): Register {
+  const parts = records.flatMap((record) =>
+    record.parts.map((part) => ({ ...part, link: part.id === record.id ? newLink() : undefined })),
+  );
+  return withRecords(register, parts);
+}

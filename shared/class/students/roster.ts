@@ -1,0 +1,186 @@
+/** The roster of a class: the expected students with their ids in the school's system, and what an upload changes. */
+import { nameKey, sameName, tidyName, tidyText } from '../../room/names.ts';
+import { grouped } from '../collections.ts';
+
+export interface RosterEntry {
+  readonly name: string;
+  /** The id from the list, such as a student number. Null if the list has none. */
+  readonly id: string | null;
+  readonly email: string | null;
+  /** The login name in the school's system. */
+  readonly username: string | null;
+  /** The `ID` and `Section` columns of a Canvas export, which its import expects back. Students don't know them. */
+  readonly canvasId?: string;
+  readonly section?: string;
+}
+
+/** The fields that identify a student, strongest first. The name is only a label. */
+export const IDENTIFIERS = ['id', 'email', 'username'] as const;
+
+export type Identifiers = Pick<RosterEntry, (typeof IDENTIFIERS)[number]>;
+
+export function identifiersOf(entry: Identifiers): readonly string[] {
+  return IDENTIFIERS.flatMap((field) => entry[field] ?? []);
+}
+
+/** Identifiers are compared like names, and without spaces or a leading `#`. A Chinese input method types 。 for a dot. */
+export function identifierKey(text: string): string {
+  return nameKey(text).toLowerCase().replaceAll(/^#|\s/g, '').replaceAll('。', '.');
+}
+
+/** Each entry of a roster is compared with all others, so its identifiers are normalised only once. */
+const normalised = new WeakMap<RosterEntry, readonly (string | null)[]>();
+
+/** The identifiers, strongest first. */
+function comparable(entry: RosterEntry): readonly (string | null)[] {
+  const { id, canvasId = null, email, username } = entry;
+  const keys = normalised.get(entry) ?? [id, canvasId, email, username].map((one) => one && identifierKey(one));
+  normalised.set(entry, keys);
+  return keys;
+}
+
+/** Whether the strongest identifier that both entries have is the same. Null if they have none in common. */
+function agree(a: RosterEntry, b: RosterEntry): boolean | null {
+  const [one, other] = [comparable(a), comparable(b)];
+  const strongest = one.findIndex((key, i) => key !== null && other[i] !== null);
+  return strongest === -1 ? null : one[strongest] === other[strongest];
+}
+
+/** Without an identifier in common they are two students, whatever their names. */
+export function sameStudent(a: RosterEntry, b: RosterEntry): boolean {
+  return agree(a, b) === true;
+}
+
+/** Drops repeated lines. Two names with one identifier both stay, because only the instructor knows which is wrong. */
+export function withoutDuplicates(roster: readonly RosterEntry[]): readonly RosterEntry[] {
+  const kept: RosterEntry[] = [];
+  for (const entry of roster) {
+    if (!kept.some((other) => sameStudent(other, entry) && sameName(other.name, entry.name))) kept.push(entry);
+  }
+  return kept;
+}
+
+/** The maximum lengths of an id and of an e-mail address or username, in characters. */
+export const LONGEST_ID = 40;
+export const LONGEST_EMAIL = 100;
+
+/** Null if the name is invalid. An identifier that is unreadable or too long becomes null. */
+export function tidyEntry(raw: RosterEntry): RosterEntry | null {
+  const name = tidyName(raw.name);
+  if (name === null) return null;
+  const canvasId = tidyText(raw.canvasId ?? '', LONGEST_ID);
+  const section = tidyText(raw.section ?? '', LONGEST_EMAIL);
+  return {
+    name,
+    id: tidyText(raw.id ?? '', LONGEST_ID),
+    email: tidyText(raw.email ?? '', LONGEST_EMAIL),
+    username: tidyText(raw.username ?? '', LONGEST_EMAIL),
+    ...(canvasId !== null && { canvasId }),
+    ...(section !== null && { section }),
+  };
+}
+
+/** Names a roster entry on the wire, for example `id:0012` or `email:bo@x.edu`. Only the instructor sees keys. */
+export type StudentKey = string;
+
+/** The key of somebody who is not on the roster, even if their name is. */
+export const UNLISTED: StudentKey = 'none';
+
+/** Each entry's strongest identifier, or else its name. A repeated key gets a number. */
+export function keysOf(roster: readonly RosterEntry[]): readonly StudentKey[] {
+  const counts = new Map<string, number>();
+  return roster.map((entry) => {
+    const field = IDENTIFIERS.find((one) => entry[one] !== null);
+    const key = field === undefined ? `name:${nameKey(entry.name)}` : `${field}:${identifierKey(entry[field] ?? '')}`;
+    const count = (counts.get(key) ?? 0) + 1;
+    counts.set(key, count);
+    return count === 1 ? key : `${count}:${key}`;
+  });
+}
+
+/** `correct` is `replace` for clients that show no preview: a unique name stays the same student even if its id changes. */
+export type UploadMode = 'add' | 'replace' | 'correct';
+
+export interface RosterChange {
+  readonly added: readonly RosterEntry[];
+  readonly changed: readonly { readonly before: RosterEntry; readonly after: RosterEntry }[];
+  readonly removed: readonly RosterEntry[];
+  readonly unchanged: number;
+  /** The roster afterwards. */
+  readonly roster: readonly RosterEntry[];
+  /** For each of its entries that isn't new, the earlier entry of the same student. */
+  readonly earlier: ReadonlyMap<RosterEntry, RosterEntry>;
+}
+
+export function rosterChange(
+  before: readonly RosterEntry[],
+  uploaded: readonly RosterEntry[],
+  mode: UploadMode,
+): RosterChange {
+  const successors = recognise(before, uploaded, mode);
+  const recognised = new Set(successors.values());
+  const added = uploaded.filter((entry) => !recognised.has(entry));
+  const kept =
+    mode === 'add'
+      ? new Map(before.map((entry) => [entry, filledIn(successors.get(entry) ?? entry, entry)]))
+      : successors;
+  const pairs = [...kept].map(([old, after]) => ({ before: old, after }));
+  const changed = pairs.filter((pair) => textOf(pair.before) !== textOf(pair.after));
+  return {
+    added,
+    changed,
+    removed: before.filter((entry) => !kept.has(entry)),
+    unchanged: pairs.length - changed.length,
+    roster: mode === 'add' ? [...kept.values(), ...added] : uploaded,
+    earlier: new Map(pairs.map((pair) => [pair.after, pair.before])),
+  };
+}
+
+/** Adding a list with fewer columns keeps what is already known. */
+function filledIn(entry: RosterEntry, old: RosterEntry): RosterEntry {
+  const { id, email, username } = entry;
+  // A file without names is read with an identifier in their place.
+  const name = identifiersOf(entry).includes(entry.name) ? old.name : entry.name;
+  return { ...old, ...entry, name, id: id ?? old.id, email: email ?? old.email, username: username ?? old.username };
+}
+
+function textOf({ name, id, email, username, canvasId, section }: RosterEntry): string {
+  return JSON.stringify([name, id, email, username, canvasId, section]);
+}
+
+/**
+ * Maps entries to the later entries of the same students. Where it is unclear which namesake is meant, neither is
+ * recognised: the instructor can merge two records, but wouldn't notice marks in the wrong one.
+ */
+export function recognise(
+  before: readonly RosterEntry[],
+  after: readonly RosterEntry[],
+  mode: UploadMode,
+): ReadonlyMap<RosterEntry, RosterEntry> {
+  const successors = new Map<RosterEntry, RosterEntry>();
+  const free = new Set(after);
+  const pairBy = (
+    feature: (entry: RosterEntry) => string | null,
+    fits: (olds: readonly RosterEntry[], news: readonly RosterEntry[]) => boolean,
+  ): void => {
+    const later = grouped(after, (entry) => [feature(entry)]);
+    for (const [value, olds] of grouped(before, (entry) => [feature(entry)])) {
+      const news = later.get(value) ?? [];
+      if (value === null || !fits(olds, news)) continue;
+      for (const [i, old] of olds.entries()) {
+        const next = news[i];
+        if (next !== undefined && !successors.has(old) && free.delete(next)) successors.set(old, next);
+      }
+    }
+  };
+  const isUnique = (olds: readonly RosterEntry[], news: readonly RosterEntry[]) => olds.length * news.length === 1;
+  const isUndisputed = (olds: readonly RosterEntry[], news: readonly RosterEntry[]): boolean =>
+    isUnique(olds, news) && (mode === 'correct' || olds.every((a) => news.every((b) => agree(a, b) !== false)));
+  const identifiers = [0, 1, 2, 3].map((i) => (entry: RosterEntry) => comparable(entry)[i] ?? null);
+
+  pairBy(textOf, (olds, news) => mode === 'add' || news.length >= olds.length);
+  for (const of of identifiers) pairBy((entry) => of(entry) && `${of(entry)} ${nameKey(entry.name)}`, isUnique);
+  for (const of of identifiers) pairBy(of, isUndisputed);
+  pairBy(({ name }) => nameKey(name), isUndisputed);
+  return successors;
+}

@@ -1,0 +1,113 @@
+/** The register as rows of the store, and the records that are made from the rosters and names of earlier releases. */
+import { nameKey, sameName } from '../../room/names.ts';
+import { grouped } from '../collections.ts';
+import type { RecordId } from '../model/people.ts';
+import { indexRoster } from './identify.ts';
+import { byArrival, type NameOf, type Register, type StoredRecord } from './records.ts';
+import { IDENTIFIERS, keysOf, type RosterEntry, type StudentKey } from './roster.ts';
+
+type Rows = ReadonlyMap<string, string>;
+
+const COUNTER = 'records';
+const PREFIX = 'record ';
+
+/** A record is never changed in place, so it is serialised only once. */
+const TEXTS = new WeakMap<StoredRecord, string>();
+
+export function rowsOf({ stored, numbered }: Register): Rows {
+  const rows = new Map(numbered === 0 ? [] : [[COUNTER, String(numbered)]]);
+  for (const part of stored.values()) {
+    const text = TEXTS.get(part) ?? JSON.stringify(part);
+    TEXTS.set(part, text);
+    rows.set(PREFIX + part.id, text);
+  }
+  return rows;
+}
+
+/**
+ * `pseudonyms`: all that the log knows. Those that no stored record has are matched as 6bffcfcf matched them, so they
+ * appear in the rows of its gradebook.
+ */
+export function registerIn(rows: Rows, pseudonyms: Iterable<string>, nameOf: NameOf): Register {
+  const parts = [...rows].flatMap(([row, text]) => (row.startsWith(PREFIX) ? [JSON.parse(text) as StoredRecord] : []));
+  const known = [...parts.sort((a, b) => byArrival(a.id, b.id)), ...earlierRoster(rows)];
+  const stored = new Map(known.map((part) => [part.id, part]));
+  const owned = new Set(known.flatMap((part) => part.pseudonyms));
+  const strays = [...pseudonyms].filter((who) => !owned.has(who)).sort(byArrival);
+  const matched = strays.length === 0 ? new Map<string, RecordId>() : matchesOf(strays, known, rows, nameOf);
+  // Off the roster, the same name meant the same student.
+  const byName = new Map<string, RecordId>();
+  for (const who of strays) {
+    const name = nameOf(who);
+    const label = name === null ? who : `name ${nameKey(name)}`;
+    const id = matched.get(who) ?? byName.get(label) ?? `r${who}`;
+    if (!matched.has(who)) byName.set(label, id);
+    const part = stored.get(id) ?? { id, pseudonyms: [], ...keyedApart(rows.get(who), name) };
+    stored.set(id, { ...part, pseudonyms: [...part.pseudonyms, who] });
+  }
+  const numbers = known.map(({ id }) => Number(id.slice(1)) || 0);
+  return { stored, numbered: Math.max(Number(rows.get(COUNTER) ?? 0), ...numbers) };
+}
+
+/** Up to 6bffcfcf, the row `r1` was a name, and `r1.id`, `r1.email` and `r1.username` belonged to it. */
+function earlierRoster(rows: Rows): readonly StoredRecord[] {
+  return [...rows].flatMap(([id, name]) => {
+    if (!/^r\d+$/.test(id)) return [];
+    const field = (which: string): string | null => rows.get(`${id}.${which}`) ?? null;
+    const entry = { name, id: field('id'), email: field('email'), username: field('username') };
+    return [{ id, pseudonyms: [], entry, line: Number(id.slice(1)) }];
+  });
+}
+
+/** A row named after a pseudonym held the key of its entry. Without one, the name decided. */
+function matchesOf(strays: readonly string[], known: readonly StoredRecord[], rows: Rows, nameOf: NameOf) {
+  const lines = known.filter(({ line }) => line !== undefined).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  const roster = lines.flatMap(({ entry }) => entry ?? []);
+  const byKey = new Map(keysOf(roster).map((key, i) => [key, roster[i]]));
+  const index = indexRoster(roster);
+  const spelledAs = spellingIndex(roster);
+  const claims = strays.map((who) => {
+    const [key, name] = [rows.get(who), nameOf(who) ?? ''];
+    const entry = key === undefined ? index.only(name) : (byKey.get(key) ?? null);
+    if (entry === null && key === undefined) return { who, entry: spelledAs(name), rank: null };
+    const rank = key === undefined ? Number(sameName(entry?.name ?? '', name)) : 2;
+    // An entry collected the homework of several people, but had only one student in meetings.
+    return { who, entry, rank: who.startsWith('s') ? rank : null };
+  });
+  const matched = new Map<string, RecordId>();
+  for (const [entry, own] of grouped(claims, (claim) => [claim.entry])) {
+    const id = lines.find((line) => line.entry === entry)?.id;
+    const [best] = own.filter(({ rank }) => rank !== null).sort((a, b) => (b.rank ?? 0) - (a.rank ?? 0));
+    for (const claim of own)
+      if (id !== undefined && (claim.rank === null || claim === best)) matched.set(claim.who, id);
+  }
+  return matched;
+}
+
+/** Release 50e81d61 told names apart by their apostrophes, hyphens and dots, and gave out grades on that basis. */
+function spellingIndex(roster: readonly RosterEntry[]): (name: string) => RosterEntry | null {
+  const spellings = (name: string): readonly string[] => {
+    const exact = name.normalize('NFKC').toUpperCase();
+    const words = exact
+      .normalize('NFD')
+      .replaceAll(/[\u0300-\u036F]/g, '')
+      .split(/[\s,]+/);
+    return [`=${exact}`, words.join(''), words.toSorted().join(' ')];
+  };
+  const groups = grouped(roster, ({ name }) => spellings(name));
+  return (name) => {
+    const [entry = null, ...others] =
+      spellings(name)
+        .map((key) => groups.get(key))
+        .find(Boolean) ?? [];
+    return others.length === 0 ? entry : null;
+  };
+}
+
+/** A key that fits no entry kept a namesake from being matched by name, until their own entry returned. */
+function keyedApart(key: StudentKey | undefined, name: string | null): Pick<StoredRecord, 'apart' | 'entry'> {
+  if (key === undefined) return {};
+  const field = IDENTIFIERS.find((one) => key.startsWith(`${one}:`));
+  if (field === undefined || name === null) return { apart: true };
+  return { apart: true, entry: { name, id: null, email: null, username: null, [field]: key.slice(field.length + 1) } };
+}
