@@ -15,6 +15,7 @@ import { writeRecord } from '../shared/game/record.ts';
 import { judge } from '../shared/judge/judge.ts';
 import { judgeRecord } from '../shared/paxos/judge/judge.ts';
 import { timeline } from '../shared/paxos/judge/timeline.ts';
+import { PROTOCOLS } from '../shared/registry.ts';
 import { longRecord } from './support/long-record.ts';
 
 await loadAllProtocols();
@@ -50,7 +51,7 @@ const long = sizes.map((size) => {
   const record = longRecord(size);
   const text = writeRecord(record);
   const events = record.events.length;
-  const whole = milliseconds(() => void judge(readRecord(text)));
+  const whole = milliseconds(() => void judge(PROTOCOLS, readRecord(text)));
   const judging = milliseconds(() => void judgeRecord(record));
   return { events, bytes: text.length, whole, judging, peak: peakMemory(text), text, record };
 });
@@ -58,7 +59,7 @@ const long = sizes.map((size) => {
 const shorts = Array.from({ length: 1000 }, (_, i) => writeRecord(longRecord(60 + (i % 80))));
 const shortEvents = shorts.reduce((sum, text) => sum + text.trimEnd().split('\n').length - 1, 0);
 const shortTime = milliseconds(() => {
-  for (const text of shorts) judge(readRecord(text));
+  for (const text of shorts) judge(PROTOCOLS, readRecord(text));
 });
 
 const [small, middle] = long;

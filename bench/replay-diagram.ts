@@ -11,8 +11,11 @@ import { draw, newSpaceTime, numberIn, type SpaceTime } from '../shared/diagram/
 import { IN_VIEW, wholeOf } from '../shared/diagram/viewport.ts';
 import { newWatchedGame, watchEvent } from '../shared/diagram/watched-game.ts';
 import type { GameEvent } from '../shared/game/events.ts';
+import { protocolIn } from '../shared/game/protocol-id.ts';
+import { paxos } from '../shared/paxos/index.ts';
 import { notation } from '../shared/paxos/notation.ts';
 import { loadProtocol } from '../shared/protocols.ts';
+import { PROTOCOLS } from '../shared/registry.ts';
 import { longRecord } from './support/long-record.ts';
 
 const WORDS: Words = {
@@ -39,10 +42,10 @@ await loadProtocol({});
 
 const rows = [500, 5000, 30_000].map((length) => {
   const { header, events } = longRecord(length);
-  const game = newWatchedGame(header);
+  const game = newWatchedGame(protocolIn(PROTOCOLS, header), header);
   const seen = events.map((event) => watchEvent(game, event as GameEvent));
   const fold = (): SpaceTime => {
-    const state = newSpaceTime(notation, header);
+    const state = newSpaceTime(paxos.outline, notation, header);
     for (const each of seen) draw(state, each);
     return state;
   };

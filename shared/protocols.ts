@@ -4,6 +4,7 @@
  */
 import type { GenericSchema } from 'valibot';
 import type { Teaching } from './class/part.ts';
+import type { FullProtocol } from './full-protocol.ts';
 import { protocolIdOf, type Named } from './game/protocol-id.ts';
 import type { Outline } from './game/outline.ts';
 import type { Protocol } from './game/protocol.ts';
@@ -80,3 +81,13 @@ export function partOf<Name extends keyof Parts>(named: Named, name: Name): Part
 export const hasProtocol = (named: Named): boolean => loaded.get(protocolIdOf(named))?.protocol !== undefined;
 export const loadProtocol = (named: Named): Promise<Protocol> => loadPart(named, 'protocol');
 export const protocolOf = (named: Named): Protocol => partOf(named, 'protocol');
+
+/** The protocols as a list, for callers that aren't handed one yet. A part must have been loaded before it is used. */
+export const LOCATED = REGISTRY.map(({ outline, parts }) => {
+  const named = { protocol: outline.id };
+  const get = (_: object, key: string): unknown => {
+    if (key === 'outline') return outline;
+    return key in parts ? partOf(named, key as keyof Parts) : Reflect.get(protocolOf(named), key);
+  };
+  return new Proxy({}, { get }) as FullProtocol;
+});

@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { loadAllProtocols } from '../../shared/protocols.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 await loadAllProtocols();
 
-judge(readRecord(readFileSync(process.argv[2] ?? '', 'utf8')));
+judge(PROTOCOLS, readRecord(readFileSync(process.argv[2] ?? '', 'utf8')));
 process.stderr.write(String(process.resourceUsage().maxRSS));

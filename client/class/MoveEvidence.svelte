@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { MoveSource } from '../../shared/class/model/evidence.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
   import { provideCast } from '../parts/cast.ts';
@@ -13,7 +14,7 @@
   /** A move as it happened: what the player held, what they did, and what the referee made of it. */
   let { source, concept }: { source: MoveSource; concept: Concept } = $props();
 
-  provideCast(() => protocolOfTopic(concept));
+  provideCast(() => ({ protocol: protocolOfTopic(LOCATED, concept).outline.id }));
   const replays = replaysHere();
 
   let error = $state<string | null>(null);
@@ -27,7 +28,7 @@
   );
 </script>
 
-<p>{classPart(protocolOfTopic(concept), 'classWords')?.move(source)}</p>
+<p>{classPart({ protocol: protocolOfTopic(LOCATED, concept).outline.id }, 'classWords')?.move(source)}</p>
 {#if picture}<PositionBoard {picture} />{/if}
 {#if rule !== null}<p class="muted">{fate({ rule })} {ruleWords(rule, 'right')}</p>{/if}
 {#if open !== null}

@@ -3,6 +3,7 @@
   import type { Task } from '../../shared/class/model/homework.ts';
   import type { WorksheetCommand } from '../../shared/class/model/commands.ts';
   import type { WorksheetView } from '../../shared/class/questions/worksheets.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import Part from '../parts/Part.svelte';
@@ -58,7 +59,7 @@
 {:else if puzzle !== null}
   {@const id = puzzle}
   {@const solved = sheet.solved.includes(id)}
-  <Part of={protocolOfPuzzle(id)} name="puzzles">
+  <Part of={{ protocol: protocolOfPuzzle(LOCATED, id).outline.id }} name="puzzles">
     {#snippet children(kit)}
       <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send}>
         {#snippet leave()}<button class="button" onclick={() => (puzzle = null)}>

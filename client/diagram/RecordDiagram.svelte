@@ -39,8 +39,11 @@
   });
 
   async function open(shown: SessionRecord) {
-    const [{ default: part }] = await Promise.all([pagePart(shown.header, 'diagram'), loadProtocol(shown.header)]);
-    return { part, index: indexRecord(shown, part.notation) };
+    const [{ default: part }, protocol] = await Promise.all([
+      pagePart(shown.header, 'diagram'),
+      loadProtocol(shown.header),
+    ]);
+    return { part, index: indexRecord(protocol, shown, part.notation) };
   }
 
   function drawn(part: DiagramPart, { drawing }: SessionIndex) {

@@ -2,6 +2,7 @@
 import { draw, newSpaceTime, type SpaceTime } from '../../shared/diagram/space-time.ts';
 import type { Setting } from '../../shared/game/header.ts';
 import type { JudgedEvent } from '../../shared/game/verdict.ts';
+import { outlineOf } from '../../shared/protocols.ts';
 import { pagePartOf } from '../protocols.ts';
 
 export class Drawing {
@@ -13,7 +14,7 @@ export class Drawing {
   upTo(session: string, setting: Setting, seen: readonly JudgedEvent[]): SpaceTime {
     if (session !== this.#session || setting.armies !== this.#state?.armies || seen.length < this.#drawn) {
       this.#session = session;
-      this.#state = newSpaceTime(pagePartOf(setting, 'diagram').notation, setting);
+      this.#state = newSpaceTime(outlineOf(setting), pagePartOf(setting, 'diagram').notation, setting);
       this.#drawn = 0;
     }
     for (; this.#drawn < seen.length; this.#drawn += 1) {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { LOCATED } from '../../shared/protocols.ts';
   import type { Concept } from '../../shared/questions/concepts.ts';
   import { generateQuestion } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -23,7 +24,7 @@
   let inARow = $state(0);
   let heading = $state<HTMLElement>();
 
-  const question = $derived(generateQuestion(concept, String(seed)));
+  const question = $derived(generateQuestion(LOCATED, concept, String(seed)));
 
   function choose(option: string): void {
     answer = option;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { questionAt } from '../../shared/lessons/scene-questions.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
   import { isAboutOwnGame } from '../../shared/questions/concepts.ts';
   import type { Question } from '../../shared/questions/question.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
@@ -45,7 +46,7 @@
   $effect(() => {
     if (answer !== null || asked?.step === due) return;
     const question = due === null ? null : untrack(() => questionAt(play.view));
-    const own = isAboutOwnGame(untrack(() => play.view.cue?.topic) ?? '');
+    const own = isAboutOwnGame(LOCATED, untrack(() => play.view.cue?.topic) ?? '');
     // The cue also goes when this page's own answer reaches the log.
     if (!sending) asked = due === null || question === null ? null : { step: due, question, own };
   });

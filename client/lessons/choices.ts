@@ -4,8 +4,8 @@ import type { PlayerView } from '../../shared/game/view.ts';
 import { decisionAt } from '../../shared/lessons/decisions.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
 import type { Named } from '../../shared/game/protocol-id.ts';
-import { partOf } from '../../shared/protocols.ts';
-import { ALL_CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
+import { partOf, LOCATED } from '../../shared/protocols.ts';
+import { allConcepts, type Concept } from '../../shared/questions/concepts.ts';
 import { GameNotes, type Note } from './game-notes.ts';
 
 interface SceneAnswer extends Note {
@@ -16,7 +16,7 @@ interface SceneAnswer extends Note {
 /** The answers to a scene's questions, by the index of the step that asked. */
 export const sceneAnswers = new GameNotes<SceneAnswer>(
   'questions',
-  ({ concept }) => concept === null || (ALL_CONCEPTS as readonly unknown[]).includes(concept),
+  ({ concept }) => concept === null || (allConcepts(LOCATED) as readonly unknown[]).includes(concept),
 );
 
 const choices = new GameNotes('choices');

@@ -4,8 +4,8 @@
  */
 import { FORMER_IDS, ITEMS } from '../../shared/course/course.ts';
 import type { RuleId } from '../../shared/game/verdict.ts';
-import { OUTLINES } from '../../shared/protocols.ts';
-import { ALL_CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
+import { OUTLINES, LOCATED } from '../../shared/protocols.ts';
+import { allConcepts, type Concept } from '../../shared/questions/concepts.ts';
 
 export const RULE_IDS: readonly RuleId[] = OUTLINES.flatMap(({ rules }) => rules.map(({ id }) => id));
 
@@ -176,7 +176,7 @@ export function starsOf({ stars, fewest }: Finished): Earned | null {
 }
 
 function conceptsOf(answersOn: (concept: Concept) => Answers | undefined): Pick<Progress, 'concepts'> {
-  const entries = ALL_CONCEPTS.flatMap((concept) => {
+  const entries = allConcepts(LOCATED).flatMap((concept) => {
     const answers = answersOn(concept);
     return answers === undefined ? [] : [[concept, answers] as const];
   });

@@ -1,4 +1,5 @@
 /** Saves the games of one room in the library: the member's own logs, and the whole record of each of their nights. */
+import { loadProtocol } from '../../shared/protocols.ts';
 import { nightOf } from '../../shared/room/campaign.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { NightView, RoomView } from '../../shared/wire/room-view.ts';
@@ -58,8 +59,8 @@ export class RoomGames {
       const reply = await this.#fetch(night.session);
       if (!reply.ok) return reply;
       // A night that was missed has no verdict here, because the server sends only the last game's.
-      const { judge, openRecord } = await import('../../shared/judge/judge.ts');
-      const judged = judge(await openRecord(reply.text));
+      const { judgeText } = await import('../../shared/judge/judge.ts');
+      const judged = judgeText([await loadProtocol(view.settings ?? {})], reply.text);
       if (!judged.ok) throw new Error(`The record of ${night.session} is damaged: ${judged.flaw.code}`);
       const from = { ...sourceOf(view), lesson: null, ...company };
       return { ok: true, id: await keepRecord(this.#library, reply.text, judged, from) };

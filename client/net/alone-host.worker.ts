@@ -1,11 +1,12 @@
 /** A worker that runs the server's host code in the browser, for solo games. No data leaves the browser. */
 import '../browser/older-browsers.ts';
 import { sha256 } from '../../shared/game/chance.ts';
-import { judge, readRecord } from '../../shared/judge/judge.ts';
+import { judgeText } from '../../shared/judge/judge.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { createHost } from '../../shared/host/host.ts';
 import { hosted as paxos } from '../../shared/paxos/hosted.ts';
+import { LOCATED } from '../../shared/protocols.ts';
 import { hosted as twoPhaseCommit } from '../../shared/two-phase-commit/hosted.ts';
 import { newToken } from './new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
@@ -47,7 +48,7 @@ async function start(): Promise<AloneDeps> {
     wallTime: Date.now,
     ids: { code: newAloneCode, session: newToken, seed: newToken, tokenHash, sha256 },
     chance: Math.random,
-    judge: (text) => Promise.resolve({ judged: judge(readRecord(text)), summary: null }),
+    judge: (text) => Promise.resolve({ judged: judgeText(LOCATED, text), summary: null }),
     limits: LIMITS,
     log: { error: (facts, sentence) => console.error(sentence, facts), warn: nothing },
     metrics: NO_METRICS,

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { addressOf, after } from '../../shared/course/course.ts';
-  import { ALL_PUZZLES } from '../../shared/puzzles/puzzles.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
+  import { allPuzzles } from '../../shared/puzzles/puzzles.ts';
   import { goBack } from '../browser/navigation.ts';
   import Icon from '../parts/Icon.svelte';
   import { m } from '../i18n/generated/messages.js';
@@ -52,7 +53,7 @@
   );
 
   const puzzle = $derived(
-    ALL_PUZZLES.find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
+    allPuzzles(LOCATED).find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
   );
 
   /** The seat of the program that `three-armies check` has tested in this game. */

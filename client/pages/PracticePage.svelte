@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { protocolIdOf, type Named } from '../../shared/game/protocol-id.ts';
-  import { OUTLINES } from '../../shared/protocols.ts';
-  import { ALL_CONCEPTS, protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
+  import { OUTLINES, LOCATED } from '../../shared/protocols.ts';
+  import { protocolOfTopic, allConcepts, type Concept } from '../../shared/questions/concepts.ts';
   import { generateQuestion, type Question } from '../../shared/questions/question.ts';
   import { searchOf } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -38,7 +38,7 @@
       return scrollTo(0, 0);
     }
     const concepts = nextSet(standingsOf(progress.kept, named)).map((concept) => only ?? concept);
-    questions = concepts.map((concept) => generateQuestion(concept, String(Math.random())));
+    questions = concepts.map((concept) => generateQuestion(LOCATED, concept, String(Math.random())));
     latest = named;
   }
 
@@ -50,8 +50,8 @@
     scrollTo(0, 0);
   }
 
-  const linked = ALL_CONCEPTS.find((concept) => concept === searchOf('concept'));
-  if (linked !== undefined) void start(protocolOfTopic(linked), linked);
+  const linked = allConcepts(LOCATED).find((concept) => concept === searchOf('concept'));
+  if (linked !== undefined) void start({ protocol: protocolOfTopic(LOCATED, linked).outline.id }, linked);
 </script>
 
 <Page title={m.practice_title()}>

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { isPuzzleId, protocolOfPuzzle } from '../../shared/puzzles/puzzles.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
+  import { protocolOfPuzzle, allPuzzles } from '../../shared/puzzles/puzzles.ts';
   import { route, searchOf } from '../browser/navigation.ts';
   import Part from '../parts/Part.svelte';
   import PuzzlePlay from '../puzzles/PuzzlePlay.svelte';
@@ -10,8 +11,8 @@
 </script>
 
 {#key `${id} ${atSummary}`}
-  {#if isPuzzleId(id)}
-    <Part of={protocolOfPuzzle(id)} name="puzzles">
+  {#if id !== undefined && allPuzzles(LOCATED).includes(id)}
+    <Part of={{ protocol: protocolOfPuzzle(LOCATED, id).outline.id }} name="puzzles">
       {#snippet children(kit)}<PuzzlePlay {kit} {id} {atSummary} />{/snippet}
     </Part>
   {:else}

@@ -2,6 +2,7 @@
 import type { GameEvent } from '../../shared/game/events.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../shared/diagram/watched-game.ts';
+import { protocolOf } from '../../shared/protocols.ts';
 
 export class HostView {
   readonly header: PlayerHeader;
@@ -11,7 +12,7 @@ export class HostView {
 
   constructor(header: PlayerHeader) {
     this.header = header;
-    this.#game = newWatchedGame(header);
+    this.#game = newWatchedGame(protocolOf(header), header);
   }
 
   get game(): WatchedGame {

@@ -1,7 +1,7 @@
 /** How well a learner knows each concept, and which concepts to practise next. */
 import type { Named } from '../../shared/game/protocol-id.ts';
 import type { RuleId } from '../../shared/game/verdict.ts';
-import { OUTLINES } from '../../shared/protocols.ts';
+import { OUTLINES, LOCATED, outlineOf } from '../../shared/protocols.ts';
 import { conceptOfRule, conceptsOf, type Concept } from '../../shared/questions/concepts.ts';
 import type { Progress } from '../lessons/stored-progress.ts';
 
@@ -28,11 +28,11 @@ const RULES = OUTLINES.flatMap(({ rules }) => rules.map(({ id }): RuleId => id))
 
 /** For the concepts of one protocol. */
 export function standingsOf(progress: Progress, named: Named = {}): readonly Standing[] {
-  return conceptsOf(named).map((concept) => {
+  return conceptsOf(outlineOf(named)).map((concept) => {
     const { asked = 0, recent = [] } = progress.concepts?.[concept] ?? {};
     const right = recent.filter(Boolean).length;
     const wrong = recent.length - right;
-    const mistakes = RULES.filter((id) => conceptOfRule(id) === concept).reduce(
+    const mistakes = RULES.filter((id) => conceptOfRule(LOCATED, id) === concept).reduce(
       (sum, id) => sum + (progress.mistakes[id] ?? 0),
       0,
     );

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
@@ -14,7 +15,7 @@
   /** One puzzle, from its brief to its summary. A different puzzle creates a new component. */
   let { kit, id, atSummary }: { kit: Kit; id: PuzzleId; atSummary: boolean } = $props();
 
-  provideCast(() => protocolOfPuzzle(id));
+  provideCast(() => ({ protocol: protocolOfPuzzle(LOCATED, id).outline.id }));
 
   const run = untrack(() => new PuzzleRun(kit, id, atSummary));
   $effect(() => run.save());

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { protocolOfPuzzle, ALL_PUZZLES } from '../../shared/puzzles/puzzles.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
+  import { protocolOfPuzzle, allPuzzles } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../lessons/progress.svelte.ts';
@@ -23,7 +24,10 @@
   const words = $derived(kit.puzzleWords(id));
   const brief = $derived(words.headStart ?? words.brief);
   const knowsMoves = $derived(
-    ALL_PUZZLES.some((one) => progress.isDone(one) && protocolOfPuzzle(one).protocol === protocolOfPuzzle(id).protocol),
+    allPuzzles(LOCATED).some(
+      (one) =>
+        progress.isDone(one) && protocolOfPuzzle(LOCATED, one).outline.id === protocolOfPuzzle(LOCATED, id).outline.id,
+    ),
   );
 
   $effect(() => {

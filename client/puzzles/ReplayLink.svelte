@@ -12,7 +12,7 @@
 
   async function open(): Promise<void> {
     const record = attempt.kit.model.recordOf(attempt.challenge, attempt.allMoves, id);
-    const [{ writeRecord }, { judge, openRecord }, { keepRecord }, { library }] = await Promise.all([
+    const [{ writeRecord }, { judgeText }, { keepRecord }, { library }, protocol] = await Promise.all([
       import('../../shared/game/record.ts'),
       import('../../shared/judge/judge.ts'),
       import('../library/store-session.ts'),
@@ -20,7 +20,7 @@
       loadProtocol(record.header),
     ]);
     const text = writeRecord(record);
-    const judged = judge(await openRecord(text));
+    const judged = judgeText([protocol], text);
     const from = { origin: 'puzzle', name: title, codes: [] } as const;
     if (judged.ok) await goToReplay(await keepRecord(library, text, judged, from));
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { isOwn, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfTopic } from '../../shared/questions/concepts.ts';
   import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
@@ -13,7 +14,7 @@
    */
   let { question, own = false }: { question: PosedClassQuestion; own?: boolean } = $props();
 
-  const named = $derived(isOwn(question) ? {} : protocolOfTopic(question.concept));
+  const named = $derived(isOwn(question) ? {} : { protocol: protocolOfTopic(LOCATED, question.concept).outline.id });
   const text = $derived(isOwn(question) ? splitText(question.text).rest : '');
   const picture = $derived(isOwn(question) ? null : presenterOf(question.concept)?.pictureOf(question));
 

@@ -2,6 +2,7 @@
   import { tick, untrack } from 'svelte';
   import { keyedOwn, QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/model/questions.ts';
   import type { Named } from '../../shared/game/protocol-id.ts';
+  import { outlineOf } from '../../shared/protocols.ts';
   import { conceptsOf } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
@@ -38,7 +39,7 @@
 
   function setConcept(id: string): void {
     const rest = { text, options, answer, ...(explanation !== '' && { explanation }) };
-    const concept = conceptsOf(of).find((one) => one === id);
+    const concept = conceptsOf(outlineOf(of)).find((one) => one === id);
     onchange(concept === undefined ? rest : { ...rest, concept });
   }
 
@@ -135,7 +136,9 @@
         onchange={({ currentTarget }) => setConcept(currentTarget.value)}
       >
         <option value="">{m.own_question_no_concept()}</option>
-        {#each conceptsOf(of) as concept (concept)}<option value={concept}>{conceptWords(concept)}</option>{/each}
+        {#each conceptsOf(outlineOf(of)) as concept (concept)}<option value={concept}>
+            {conceptWords(concept)}
+          </option>{/each}
       </select>
     </div>
   </div>

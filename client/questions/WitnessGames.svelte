@@ -1,5 +1,6 @@
 <script lang="ts">
   import { isOwn, type ClassQuestion } from '../../shared/class/model/questions.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfTopic } from '../../shared/questions/concepts.ts';
   import { provideCast } from '../parts/cast.ts';
   import { presenterOf } from './load.ts';
@@ -10,7 +11,7 @@
   const generated = $derived(isOwn(question) ? null : question);
   const presenter = $derived(generated && presenterOf(generated.concept));
 
-  provideCast(() => (generated ? protocolOfTopic(generated.concept) : {}));
+  provideCast(() => (generated ? { protocol: protocolOfTopic(LOCATED, generated.concept).outline.id } : {}));
 </script>
 
 {#if presenter && generated?.explanation.witnesses}<presenter.WitnessGames question={generated} />{/if}

@@ -1,7 +1,7 @@
 /** Loads what a page needs to generate and show one protocol's questions. */
 import { SvelteMap } from 'svelte/reactivity';
 import { protocolIdOf, type Named } from '../../shared/game/protocol-id.ts';
-import { loadPart } from '../../shared/protocols.ts';
+import { loadPart, LOCATED } from '../../shared/protocols.ts';
 import { protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
 import { loadedPart, pagePart } from '../protocols.ts';
 import type { Presenter } from './presenter.ts';
@@ -23,7 +23,7 @@ export async function loadQuestions(named: Named): Promise<{ default: Presenter 
 
 /** Reactive. If the presenter isn't loaded yet, this starts loading it, and `PositionView` reports a failure. */
 export function presenterOf(concept: Concept): Presenter | undefined {
-  const named = protocolOfTopic(concept);
+  const named = { protocol: protocolOfTopic(LOCATED, concept).outline.id };
   const presenter = presenters.get(named.protocol) ?? loadedPart(named, 'questions');
   if (presenter === undefined) loadPresenter(named).catch(() => undefined);
   return presenter;

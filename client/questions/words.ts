@@ -1,5 +1,6 @@
 /** The text of questions. A generated one is in the reader's language, and its words are empty until they have loaded. */
 import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
+import { LOCATED } from '../../shared/protocols.ts';
 import { conceptOfMisconception, type Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion } from '../../shared/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';
@@ -56,5 +57,5 @@ export function explanationWords(question: ClassQuestion): string {
 
 /** What a student with this misconception believes, as a clause: "a copy of a letter counts twice". */
 export function misconceptionWords(misconception: Misconception): string {
-  return presenterOf(conceptOfMisconception(misconception))?.misconceptionWords(misconception) ?? '';
+  return presenterOf(conceptOfMisconception(LOCATED, misconception))?.misconceptionWords(misconception) ?? '';
 }

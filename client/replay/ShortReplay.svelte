@@ -1,5 +1,6 @@
 <script lang="ts">
   import { judge } from '../../shared/judge/judge.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
   import { goToReplay } from '../browser/navigation.ts';
   import RecordDiagram from '../diagram/RecordDiagram.svelte';
   import { m } from '../i18n/generated/messages.js';
@@ -16,7 +17,7 @@
 
   // svelte-ignore state_referenced_locally (another session makes another component)
   const { index, record, text } = session;
-  const judged = judge({ ok: true, record });
+  const judged = judge(LOCATED, { ok: true, record });
   // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session, judged.ok ? judged.verdict : undefined);
   const head = new Playhead(index.events);

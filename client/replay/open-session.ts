@@ -1,10 +1,11 @@
 /** The input of a replay: a whole session, or one player's view of it. */
 import type { Setting } from '../../shared/game/header.ts';
+import { protocolIdOf } from '../../shared/game/protocol-id.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import { protocolIn, readRecord } from '../../shared/judge/judge.ts';
-import { loadProtocol, outlineOf } from '../../shared/protocols.ts';
+import { readRecord, protocolOfRecord } from '../../shared/judge/judge.ts';
+import { loadProtocol, outlineOf, LOCATED } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import type { StoredBody } from '../library/stored-session.ts';
@@ -31,14 +32,15 @@ export type Opened =
 
 /** Loads what the session's protocol needs for a replay, all at once, and then reads the session. */
 export async function openBody(body: StoredBody): Promise<Opened> {
-  const named = body.kind === 'own' ? body.log.header : protocolIn(body.text);
+  const id = body.kind === 'own' ? protocolIdOf(body.log.header) : protocolOfRecord(LOCATED, body.text)?.outline.id;
+  const named = id === undefined ? null : { protocol: id };
   if (named !== null) await Promise.all([loadProtocol(named), pagePart(named, 'diagram'), pagePart(named, 'replay')]);
   return readBody(body);
 }
 
 export function readBody(body: StoredBody): Opened {
   if (body.kind === 'own') return { ok: true, session: { kind: 'own', log: body.log } };
-  const read = readRecord(body.text);
+  const read = readRecord(LOCATED, body.text);
   if (!read.ok) return read;
   const { record } = read;
   const index = pagePartOf(record.header, 'replay').index(record);

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+  import { LOCATED } from '../../shared/protocols.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import Part from '../parts/Part.svelte';
@@ -36,7 +37,7 @@
   {@render notices()}{#if view.warmUp !== null}{@const { puzzle, moves } = view.warmUp}
     <Later part={() => import('../class/PuzzleTask.svelte')}>
       {#snippet children(PuzzleTask)}
-        <Part of={protocolOfPuzzle(puzzle)} name="puzzles">
+        <Part of={{ protocol: protocolOfPuzzle(LOCATED, puzzle).outline.id }} name="puzzles">
           {#snippet children(kit)}<PuzzleTask
               {kit}
               id={puzzle}

@@ -9,8 +9,9 @@ import { formatMessage, type Params } from '../../messages/format.ts';
 import { decodeFile, FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
-import { openRecordFile } from '../../shared/judge/judge.ts';
+import { readRecordFile } from '../../shared/judge/judge.ts';
 import { protocolOf } from '../../shared/protocols.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { UsageError, type Command } from './command.ts';
 
@@ -64,7 +65,8 @@ async function readFile(
   cwd: string,
 ): Promise<{ record: SessionRecord } | { error: { line: number; reason: string } }> {
   try {
-    const read = await openRecordFile(
+    const read = readRecordFile(
+      PROTOCOLS,
       await (file === '-' ? textOfStream(process.stdin) : textOfFile(path.resolve(cwd, file))),
     );
     return read.ok ? read : { error: { line: read.flaw.line, reason: reasonFor(read.flaw) } };

@@ -9,7 +9,6 @@ import type { Messenger } from '../game/network.ts';
 import type { Outline } from '../game/outline.ts';
 import { armyOf, isProposer, type Proposer, type Seat } from '../game/seats.ts';
 import type { JudgedEvent } from '../game/verdict.ts';
-import { outlineOf } from '../protocols.ts';
 import { LONGEST_WAIT, newTimeScale, passTime, type TimeScale } from './time-scale.ts';
 import { binarySearch } from './binary-search.ts';
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
@@ -153,9 +152,9 @@ export interface SpaceTime extends TimeScale {
   readonly replied: Map<Seat, number>;
 }
 
-export function newSpaceTime(notation: Notation, setting: Setting): SpaceTime {
+export function newSpaceTime(outline: Outline, notation: Notation, setting: Setting): SpaceTime {
   const state: SpaceTime = {
-    ...{ ...newTimeScale(), notation, outline: outlineOf(setting), armies: setting.armies },
+    ...{ ...newTimeScale(), notation, outline, armies: setting.armies },
     ...{ first: null, active: new Set(), bound: new Map(), knowing: new Map() },
     flights: { open: new Set(), done: [] },
     waits: { open: new Set(), done: [] },

@@ -2,9 +2,9 @@
 import type { GameEvent } from '../game/events.ts';
 import type { GameHeader, Setting } from '../game/header.ts';
 import { letterOf } from '../game/message-log.ts';
+import type { Protocol } from '../game/protocol.ts';
 import { messengerKey, type Referee } from '../game/state.ts';
 import type { JudgedEvent, RuleId } from '../game/verdict.ts';
-import { protocolOf } from '../protocols.ts';
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
 
 /** Mutated in place by its single owner. A protocol's own code may narrow `referee` and `seen`. */
@@ -17,9 +17,8 @@ export interface WatchedGame {
   readonly walkers: Map<string, MessengerProgress>;
 }
 
-/** Any header will do, because a referee reads only its public settings. The protocol must have been loaded. */
-export function newWatchedGame(setting: Setting): WatchedGame {
-  const { newReferee, watcher } = protocolOf(setting);
+/** Any header will do, because a referee reads only its public settings. */
+export function newWatchedGame({ newReferee, watcher }: Protocol, setting: Setting): WatchedGame {
   const referee = newReferee(setting as GameHeader);
   return { setting, referee, judge: watcher(referee), seen: [], walkers: new Map() };
 }

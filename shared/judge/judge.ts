@@ -1,10 +1,11 @@
 /** Reads and judges a record of any protocol (SPEC.md, "The judge"). */
 import type { FileText } from '../files/text-file.ts';
+import type { Outlined } from '../game/outline.ts';
 import type { RecordError } from '../game/record-error.ts';
 import { readRecord as readWith, type ReadResult } from '../game/record.ts';
 import type { Verdict } from '../game/verdict.ts';
-import { protocolIdOf, type Named } from '../game/protocol-id.ts';
-import { hasProtocol, isKnown, loadProtocol, protocolOf } from '../protocols.ts';
+import { protocolIdOf, findProtocol, protocolIn } from '../game/protocol-id.ts';
+import type { Protocol } from '../game/protocol.ts';
 
 /** What was judged: a record that has not ended is judged as far as it goes. */
 export interface Extent {
@@ -18,40 +19,26 @@ export type Judged =
   | { readonly ok: false; readonly flaw: RecordError };
 
 /** The second format is only for protocols other than the default, so a record can be written in just one way. */
-function namedBy(protocol: string | undefined): Named | null {
-  if (protocol === undefined) return {};
-  return isKnown({ protocol }) && protocol !== protocolIdOf({}) ? { protocol } : null;
+function namedIn<P extends Outlined[number]>(protocols: readonly P[], protocol: string | undefined): P | undefined {
+  return protocol === protocolIdOf({})
+    ? undefined
+    : findProtocol(protocols, protocol === undefined ? {} : { protocol });
 }
 
-/** The record's protocol must have been loaded. */
-export function readRecord(text: string): ReadResult {
-  return readWith(text, (protocol) => {
-    const named = namedBy(protocol);
-    return named && protocolOf(named).record;
-  });
+/** A record of a protocol that isn't in the list has an unknown format. */
+export function readRecord(protocols: readonly Protocol[], text: string): ReadResult {
+  return readWith(text, (protocol) => namedIn(protocols, protocol)?.record ?? null);
 }
 
-/** The protocol that a record's header names. Null if the text is no record of a known protocol. */
-export function protocolIn(text: string): Named | null {
-  let named: Named | null = null;
+/** The protocol that a record's header names, for a caller that has to load it before it can read the rest. */
+export function protocolOfRecord<P extends Outlined[number]>(protocols: readonly P[], text: string): P | undefined {
+  let found: P | undefined;
   // Without a format, the reader stops after the header.
   readWith(text, (protocol) => {
-    named = namedBy(protocol);
+    found = namedIn(protocols, protocol);
     return null;
   });
-  return named;
-}
-
-/** Loads the record's protocol, and then reads it. */
-export async function openRecord(text: string): Promise<ReadResult> {
-  const read = readWith(text, (protocol) => {
-    const named = namedBy(protocol);
-    return named !== null && hasProtocol(named) ? protocolOf(named).record : null;
-  });
-  const missing = read.ok || read.flaw.code !== 'unknown-format' ? null : protocolIn(text);
-  if (missing === null) return read;
-  await loadProtocol(missing);
-  return readRecord(text);
+  return found;
 }
 
 /**
@@ -61,9 +48,9 @@ export async function openRecord(text: string): Promise<ReadResult> {
 const MOST_OBJECTS = 1_000_000;
 
 /** A file that a user supplies may be of any size and shape, unlike the server's own records. */
-export async function openRecordFile(file: FileText): Promise<ReadResult> {
+export function readRecordFile(protocols: readonly Protocol[], file: FileText): ReadResult {
   if (!file.ok) return file;
-  if (!hasTooManyObjects(file.text)) return openRecord(file.text);
+  if (!hasTooManyObjects(file.text)) return readRecord(protocols, file.text);
   return { ok: false, flaw: { line: 0, code: 'too-many-objects', params: { limit: MOST_OBJECTS } } };
 }
 
@@ -75,9 +62,12 @@ function hasTooManyObjects(text: string): boolean {
 }
 
 /** Judges what was read, or passes on why it is not a record. */
-export function judge(read: ReadResult): Judged {
+export function judge(protocols: readonly Protocol[], read: ReadResult): Judged {
   if (!read.ok) return read;
   const { header, events } = read.record;
   const extent = { armies: header.armies, events: events.length, ended: events.at(-1)?.type === 'ended' };
-  return { ok: true, verdict: protocolOf(header).judge(read.record), extent };
+  return { ok: true, verdict: protocolIn(protocols, header).judge(read.record), extent };
 }
+
+export const judgeText = (protocols: readonly Protocol[], text: string): Judged =>
+  judge(protocols, readRecord(protocols, text));

@@ -5,16 +5,16 @@ import type { GameHeader } from '../game/header.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Scene } from '../game/scene/scene.ts';
 import type { PlayerView } from '../game/view.ts';
-import { protocolOf } from '../protocols.ts';
-import { ALL_TOPICS } from '../questions/concepts.ts';
+import { protocolOf, LOCATED } from '../protocols.ts';
+import { allTopics } from '../questions/concepts.ts';
 import { generateQuestion, type Question } from '../questions/question.ts';
 import type { Role } from './goals.ts';
 import type { Mark } from './result.ts';
 
 /** The question that the player's cue asks. It differs from game to game. Null if the cue asks none. */
 export function questionAt(view: PlayerView): Question | null {
-  const topic = ALL_TOPICS.find((one) => one === view.cue?.topic);
-  return topic === undefined ? null : generateQuestion(topic, seedAt(view), view);
+  const topic = allTopics(LOCATED).find((one) => one === view.cue?.topic);
+  return topic === undefined ? null : generateQuestion(LOCATED, topic, seedAt(view), view);
 }
 
 export function seedAt({ header, cue }: PlayerView): string {

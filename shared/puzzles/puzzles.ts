@@ -1,34 +1,37 @@
-/** The puzzles of all protocols. Load a protocol's `puzzles` part before you check or solve one. */
-import { protocolIdOf, type Named } from '../game/protocol-id.ts';
-import { OUTLINES, partOf } from '../protocols.ts';
-import { startIn } from './part.ts';
+/** Finds, checks and solves puzzles by their ids. No two protocols share one. */
+import type { Outline, Outlined } from '../game/outline.ts';
+import { startIn, type Model } from './part.ts';
 import { search } from './search.ts';
 
 export type PuzzleId = string;
 
-const LISTS: readonly { readonly id: string; readonly puzzles: readonly string[] }[] = OUTLINES;
+/** Protocols, for code that only checks or solves puzzles. */
+export type PuzzleSources = readonly { readonly outline: Outline; readonly puzzles?: Model }[];
 
-export const ALL_PUZZLES: readonly PuzzleId[] = OUTLINES.flatMap(({ puzzles }) => puzzles);
-export const CLASS_PUZZLES: readonly PuzzleId[] = OUTLINES.flatMap(({ classPuzzles }) => classPuzzles);
+export const allPuzzles = (protocols: Outlined): readonly PuzzleId[] =>
+  protocols.flatMap(({ outline }) => outline.puzzles ?? []);
 
-export function isPuzzleId(id: string | undefined): id is PuzzleId {
-  return ALL_PUZZLES.some((one) => one === id);
-}
+/** The puzzles that a class can set. */
+export const classPuzzlesOf = (outline: Outline): readonly PuzzleId[] => outline.classPuzzles ?? [];
 
-export function protocolOfPuzzle(id: PuzzleId): { readonly protocol: string } {
-  const owner = LISTS.find(({ puzzles }) => puzzles.includes(id));
+export const allClassPuzzles = (protocols: Outlined): readonly PuzzleId[] =>
+  protocols.flatMap(({ outline }) => classPuzzlesOf(outline));
+
+export function protocolOfPuzzle<P extends Outlined[number]>(protocols: readonly P[], id: PuzzleId): P {
+  const owner = protocols.find(({ outline }) => outline.puzzles?.includes(id));
   if (owner === undefined) throw new RangeError(`unknown puzzle: ${id}`);
-  return { protocol: owner.id };
+  return owner;
 }
 
-/** One protocol's puzzles that a class can set. */
-export function classPuzzlesOf(named: Named): readonly PuzzleId[] {
-  return CLASS_PUZZLES.filter((id) => protocolOfPuzzle(id).protocol === protocolIdOf(named));
+function modelOf(protocols: PuzzleSources, id: PuzzleId): Model {
+  const { outline, puzzles } = protocolOfPuzzle(protocols, id);
+  if (puzzles === undefined) throw new RangeError(`${outline.id} lists puzzles but has no model of them`);
+  return puzzles;
 }
 
 /** Whether the moves with these ids are all legal, and win the puzzle. */
-export function solves(id: PuzzleId, ids: readonly string[]): boolean {
-  const model = partOf(protocolOfPuzzle(id), 'puzzles');
+export function solves(protocols: PuzzleSources, id: PuzzleId, ids: readonly string[]): boolean {
+  const model = modelOf(protocols, id);
   const puzzle = model.puzzle(id);
   const start = startIn(model, puzzle);
   const moves = model.movesNamed(puzzle, ids, start);
@@ -36,8 +39,8 @@ export function solves(id: PuzzleId, ids: readonly string[]): boolean {
 }
 
 /** The ids of the moves of a shortest solution. */
-export function shortestSolution(id: PuzzleId): readonly string[] {
-  const model = partOf(protocolOfPuzzle(id), 'puzzles');
+export function shortestSolution(protocols: PuzzleSources, id: PuzzleId): readonly string[] {
+  const model = modelOf(protocols, id);
   const steps = search(model, model.puzzle(id));
   let step = steps.next();
   while (step.done !== true) step = steps.next();

@@ -1,48 +1,44 @@
-/** The concepts that the course teaches in all protocols, and the misconceptions about them. */
-import { protocolIdOf, type Named } from '../game/protocol-id.ts';
+/** The concepts that the course teaches, and the misconceptions about them. No two protocols share an id. */
+import type { Outline, Outlined, Syllabus } from '../game/outline.ts';
 import type { RuleId } from '../game/verdict.ts';
-import { OUTLINES } from '../protocols.ts';
-import type { Syllabus } from '../game/outline.ts';
 
 export type Concept = string;
 /** A concept, or a narrower subject of a scene's question. */
 export type Topic = string;
 export type Misconception = string;
 
-const SYLLABUSES: readonly (Syllabus & { readonly id: string })[] = OUTLINES.map(({ id, syllabus }) => ({
-  id,
-  ...syllabus,
-}));
+const syllabuses = (protocols: Outlined): readonly Syllabus[] =>
+  protocols.flatMap(({ outline }) => outline.syllabus ?? []);
 
-/** Of every protocol. A set of questions should keep to one: see `conceptsOf`. */
-export const ALL_CONCEPTS: readonly Concept[] = SYLLABUSES.flatMap(({ concepts }) => concepts);
-export const ALL_TOPICS: readonly Topic[] = SYLLABUSES.flatMap(({ topics }) => topics);
+export const conceptsOf = ({ syllabus }: Outline): readonly Concept[] => syllabus?.concepts ?? [];
 
-export function conceptsOf(named: Named): readonly Concept[] {
-  return SYLLABUSES.find(({ id }) => id === protocolIdOf(named))?.concepts ?? [];
-}
+/** A set of questions should keep to one protocol: see `conceptsOf`. */
+export const allConcepts = (protocols: Outlined): readonly Concept[] =>
+  syllabuses(protocols).flatMap(({ concepts }) => concepts);
 
-export function isCore(concept: Concept): boolean {
-  return SYLLABUSES.some(({ core }) => core.includes(concept));
+export const allTopics = (protocols: Outlined): readonly Topic[] =>
+  syllabuses(protocols).flatMap(({ topics }) => topics);
+
+export function isCore(protocols: Outlined, concept: Concept): boolean {
+  return syllabuses(protocols).some(({ core }) => core.includes(concept));
 }
 
 /** The protocol that a concept or another topic belongs to. */
-export function protocolOfTopic(topic: Topic): { readonly protocol: string } {
-  const owner = SYLLABUSES.find(({ topics }) => topics.includes(topic));
+export function protocolOfTopic<P extends Outlined[number]>(protocols: readonly P[], topic: Topic): P {
+  const owner = protocols.find(({ outline }) => outline.syllabus?.topics.includes(topic));
   if (owner === undefined) throw new RangeError(`unknown topic: ${topic}`);
-  return { protocol: owner.id };
+  return owner;
 }
 
-export function isAboutOwnGame(topic: string): boolean {
-  return SYLLABUSES.some(({ ownGameTopics }) => ownGameTopics.includes(topic));
+export function isAboutOwnGame(protocols: Outlined, topic: Topic): boolean {
+  return syllabuses(protocols).some(({ ownGameTopics }) => ownGameTopics.includes(topic));
 }
 
-const merged = (table: 'ruleConcepts' | 'misconceptions'): object =>
-  Object.fromEntries(SYLLABUSES.flatMap((syllabus) => Object.entries(syllabus[table])));
+function conceptIn(protocols: Outlined, table: 'ruleConcepts' | 'misconceptions', id: string): Concept {
+  return syllabuses(protocols).find((syllabus) => Object.hasOwn(syllabus[table], id))?.[table][id] ?? id;
+}
 
-const RULE_CONCEPTS = merged('ruleConcepts') as Readonly<Record<RuleId, Concept>>;
-const MISCONCEPTION_CONCEPTS = merged('misconceptions') as Readonly<Record<Misconception, Concept>>;
+export const conceptOfRule = (protocols: Outlined, rule: RuleId): Concept => conceptIn(protocols, 'ruleConcepts', rule);
 
-export const conceptOfRule = (rule: RuleId): Concept => RULE_CONCEPTS[rule] ?? rule;
-export const conceptOfMisconception = (misconception: Misconception): Concept =>
-  MISCONCEPTION_CONCEPTS[misconception] ?? misconception;
+export const conceptOfMisconception = (protocols: Outlined, misconception: Misconception): Concept =>
+  conceptIn(protocols, 'misconceptions', misconception);

@@ -7,7 +7,6 @@ import { newRedactor } from '../game/evolve.ts';
 import type { GameHeader, PlayerHeader } from '../game/header.ts';
 import type { PlayerEvent } from '../game/redact.ts';
 import type { Seat } from '../game/seats.ts';
-import { protocolOf } from '../protocols.ts';
 import type { SessionIndex } from './session-index.ts';
 
 /** The data that a player's browser holds of a game. It is enough to replay the player's view. */
@@ -23,10 +22,9 @@ export interface Perspective extends PlayerLog {
 }
 
 /** A record from another program may lack the fields that only a live game needs, such as the players' secrets. */
-export function perspectiveOf(index: Pick<SessionIndex, 'header' | 'events'>, seat: Seat): Perspective {
-  const { header } = index;
-  const protocol = protocolOf(header);
-  const { referee, judge } = newWatchedGame(header);
+export function perspectiveOf(index: Pick<SessionIndex, 'protocol' | 'header' | 'events'>, seat: Seat): Perspective {
+  const { protocol, header } = index;
+  const { referee, judge } = newWatchedGame(protocol, header);
   const redact = newRedactor(protocol, referee);
   const events: PlayerEvent[] = [];
   const seqs: number[] = [];

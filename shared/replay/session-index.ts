@@ -7,6 +7,7 @@ import { draw, newSpaceTime, type Notation, type SpaceTime } from '../diagram/sp
 import { newWatchedGame, watchEvent } from '../diagram/watched-game.ts';
 import type { GameEvent } from '../game/events.ts';
 import type { Header } from '../game/header.ts';
+import type { Protocol } from '../game/protocol.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
 import type { Referee } from '../game/state.ts';
@@ -16,6 +17,7 @@ import { newTimeline, note, valueAt, type ValueTimeline } from './value-timeline
 
 /** A protocol may add timelines of its own. */
 export interface SessionIndex {
+  readonly protocol: Protocol;
   readonly header: Header;
   /** In order. A seq may be missing if the record holds events that this game does not know. */
   readonly events: readonly GameEvent[];
@@ -35,20 +37,22 @@ export interface SessionIndex {
 /** More do not fit on a map. */
 const WALKERS = 40;
 
-/** `each` is called after every event. The record's protocol must have been loaded. */
+/** `each` is called after every event. */
 export function indexRecord(
+  protocol: Protocol,
   { header, events: lines }: SessionRecord,
   notation: Notation,
   each?: (judged: JudgedEvent, referee: Referee) => void,
 ): SessionIndex {
-  const events = replayable(lines, header);
-  const game = newWatchedGame(header);
+  const events = replayable(protocol, lines, header);
+  const game = newWatchedGame(protocol, header);
   const index: SessionIndex = {
+    protocol,
     header,
     events,
     seqs: events.map(({ seq }) => seq),
     seen: game.seen,
-    drawing: newSpaceTime(notation, header),
+    drawing: newSpaceTime(protocol.outline, notation, header),
     walkers: newTimeline<readonly MessengerProgress[]>([]),
     captured: newTimeline(0),
     down: newTimeline<readonly Seat[]>([]),

@@ -4,9 +4,9 @@
  */
 import { letterSentBy, type GameEvent } from '../game/events.ts';
 import type { Setting } from '../game/header.ts';
+import type { Protocol } from '../game/protocol.ts';
 import type { RecordEvent } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
-import { protocolOf } from '../protocols.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -37,8 +37,11 @@ const SHAPES: Readonly<Record<string, (fields: Fields, seats: readonly Seat[]) =
 };
 
 /** The events that can be replayed, in order. Each keeps its seq, which added events share. */
-export function replayable(events: readonly RecordEvent[], setting: Setting): readonly GameEvent[] {
-  const { record, outline } = protocolOf(setting);
+export function replayable(
+  { record, outline }: Protocol,
+  events: readonly RecordEvent[],
+  setting: Setting,
+): readonly GameEvent[] {
   const seats = outline.seats(setting.armies);
   const known = events.filter((event): event is GameEvent & RecordEvent => {
     if (record.knows(event)) return true;

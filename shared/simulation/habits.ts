@@ -3,7 +3,7 @@ import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/model/qu
 import type { Move } from '../game/commands.ts';
 import type { Dice } from '../game/dice.ts';
 import type { PlayerView } from '../game/view.ts';
-import { partOf } from '../protocols.ts';
+import { partOf, LOCATED } from '../protocols.ts';
 import { conceptOfRule, protocolOfTopic, type Concept } from '../questions/concepts.ts';
 
 /**
@@ -35,7 +35,9 @@ export function optionFor(habit: Habit, question: PosedClassQuestion, dice: Dice
   if (isOwn(question)) return guessAt(question, habit, dice);
   const ids = question.options.map(({ id }) => id);
   if ((habit === 'cannot-tell' || habit === 'help-only') && ids.includes('unknown')) return 'unknown';
-  const right = partOf(protocolOfTopic(question.concept), 'teaching').playing.solve(question);
+  const right = partOf({ protocol: protocolOfTopic(LOCATED, question.concept).outline.id }, 'teaching').playing.solve(
+    question,
+  );
   if (right === undefined || isGuessing(habit) || habit === 'help-only') return dice.pick(ids);
   const isWrong = habit === 'slips' ? dice.below(100) < SLIPS.answers : errs(habit, question.concept, dice);
   return isWrong ? dice.pick(ids.filter((id) => id !== right)) : right;
@@ -59,7 +61,7 @@ export function moveFor(habit: Habit, view: PlayerView, right: Move, dice: Dice)
   if (habit === 'slips') return wrong.length > 0 && dice.below(100) < SLIPS.moves ? dice.pick(wrong) : right;
   const typical = wrong.filter((move) => {
     const rule = playing.warningOn(view, move);
-    return rule !== null && conceptOfRule(rule) === concept;
+    return rule !== null && conceptOfRule(LOCATED, rule) === concept;
   });
   return typical.length > 0 && errs(habit, concept, dice) ? dice.pick(typical) : right;
 }

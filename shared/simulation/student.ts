@@ -10,7 +10,7 @@ import type { Move } from '../game/commands.ts';
 import type { PlayerEvent, RedEvent } from '../game/redact.ts';
 import type { PlayerView } from '../game/view.ts';
 import type { Named } from '../game/protocol-id.ts';
-import { loadPart, partOf, protocolOf } from '../protocols.ts';
+import { loadPart, partOf, protocolOf, LOCATED } from '../protocols.ts';
 import { shortestSolution } from '../puzzles/puzzles.ts';
 import { MOST_HUNCHES } from '../room/campaign.ts';
 import { messengerKey } from '../game/state.ts';
@@ -190,7 +190,7 @@ export class SimulatedStudent {
       return {
         kind: 'other',
         key: puzzle,
-        run: () => this.#study({ type: 'solve', puzzle, moves: shortestSolution(puzzle) }),
+        run: () => this.#study({ type: 'solve', puzzle, moves: shortestSolution(LOCATED, puzzle) }),
       };
     }
     const move = this.#move() ?? this.#ambush();

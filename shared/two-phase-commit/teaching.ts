@@ -1,6 +1,7 @@
 /** Two-phase commit in a class: what each move shows, which moves to discuss, and how a simulated student plays. */
 import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../class/part.ts';
 import { isRain } from '../game/events.ts';
+import type { Protocol } from '../game/protocol.ts';
 import { acceptorsOf, isAcceptor, quorumOf } from '../game/seats.ts';
 import type { RuleId as AnyRuleId } from '../game/verdict.ts';
 import { indexRecord } from '../replay/session-index.ts';
@@ -17,6 +18,7 @@ import { isInDoubt, findingOn, newSeatState, noteLetter, noteRaid, type Effect }
 import { factsOf, fatalSlip } from './story.ts';
 import type { PlayerView } from './view.ts';
 import { missionSettings } from './missions.ts';
+import { protocol } from './protocol.ts';
 import { questionBefore } from './questions/from-game.ts';
 import { conclusionOn } from './questions/knowledge.ts';
 import type { PosedQuestion, Statement } from './questions/question.ts';
@@ -106,7 +108,8 @@ const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
     const slip = fatalSlip(verdict);
     return slip && { kind: 'split', causes: [{ seq: slip.seq, seat: slip.by, rule: slip.world ? null : slip.rule }] };
   },
-  pointsIn: (record, verdict) => factsOf(indexRecord(record, notation), verdict).points,
+  pointsIn: (record, verdict) =>
+    factsOf(indexRecord(protocol as unknown as Protocol, record, notation), verdict).points,
   isMistake,
   questionBefore: (header, before, { seat, move, rule }, seed) => {
     const isAboutDeciding = rule === null ? move.type !== 'answer' : DECIDING.has(rule);

@@ -8,6 +8,7 @@ import type { Grade } from '../class/model/legacy.ts';
 import type { ClassState } from '../class/model/state.ts';
 import type { OwnResult } from '../class/questions/ticket-contents.ts';
 import { marksFor } from '../class/marks/scope-marks.ts';
+import { LOCATED } from '../protocols.ts';
 import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
 import { generateQuestion } from '../questions/question.ts';
 
@@ -79,6 +80,6 @@ function sourceView({ source }: Evidence, { discussions, term }: ClassState, sco
     return { kind: 'question', answered, own: source.index };
   }
   const { topic, seed } = source;
-  if (option === null || isAboutOwnGame(topic)) return { kind: 'question', answered: null };
-  return { kind: 'question', answered: { question: generateQuestion(topic, seed), option } };
+  if (option === null || isAboutOwnGame(LOCATED, topic)) return { kind: 'question', answered: null };
+  return { kind: 'question', answered: { question: generateQuestion(LOCATED, topic, seed), option } };
 }

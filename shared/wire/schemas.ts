@@ -4,19 +4,19 @@
  */
 import * as v from 'valibot';
 import { isEngineCommand, type Move } from '../game/commands.ts';
-import { ALL_RULES } from '../protocols.ts';
+import { ALL_RULES, LOCATED } from '../protocols.ts';
 import { letterId, milliseconds, number, numberOrNone, some, seat } from '../game/schemas.ts';
 import { customLessonIn } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../lessons/schema.ts';
-import { CLASS_PUZZLES } from '../puzzles/puzzles.ts';
+import { allClassPuzzles } from '../puzzles/puzzles.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 import { CODE, plainCode } from '../room/typed-text.ts';
 import type { RoomCommand } from '../room/commands.ts';
 import { protocolId, roomSettings as settings } from '../room/settings-schema.ts';
 import { SPEEDS } from '../room/settings.ts';
-import { ALL_CONCEPTS } from '../questions/concepts.ts';
+import { allConcepts } from '../questions/concepts.ts';
 import { MOST_SET_QUESTIONS } from '../class/model/homework.ts';
 import { REACTIONS } from '../room/campaign.ts';
 import { MOST_MOVES, KEEP_DAYS, type ClassCommand, type StudentCommand } from '../class/model/commands.ts';
@@ -136,10 +136,10 @@ const choiceOf = <Item extends string>(items: readonly Item[]) =>
 const task = v.variant('kind', [
   v.strictObject({
     kind: v.literal('questions'),
-    concepts: choiceOf(ALL_CONCEPTS),
+    concepts: choiceOf(allConcepts(LOCATED)),
     count: v.pipe(number, v.maxValue(MOST_SET_QUESTIONS)),
   }),
-  v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(CLASS_PUZZLES) }),
+  v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(allClassPuzzles(LOCATED)) }),
 ]);
 
 const assignmentTerms = {
@@ -157,7 +157,7 @@ const WORK_COMMANDS = [
   v.strictObject({ type: v.literal('pick'), question: shortId, option: shortId }),
   v.strictObject({
     type: v.literal('solve'),
-    puzzle: v.picklist(CLASS_PUZZLES),
+    puzzle: v.picklist(allClassPuzzles(LOCATED)),
     moves: v.pipe(v.array(shortId), v.maxLength(MOST_MOVES), v.readonly()),
   }),
 ] as const;

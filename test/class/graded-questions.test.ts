@@ -9,13 +9,15 @@ import { quizAtStep } from '../../shared/class/questions/quiz.ts';
 import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
 import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { decideWorksheet } from '../../shared/class/questions/worksheets.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { loadAllProtocols } from '../../shared/protocols.ts';
-import { ALL_CONCEPTS, conceptsOf, isCore, type Concept } from '../../shared/questions/concepts.ts';
+import { conceptsOf, isCore, allConcepts, type Concept } from '../../shared/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../shared/questions/question.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { workView } from '../../shared/wire/marks-view.ts';
 
-const PAXOS = conceptsOf({});
-const COMMIT = conceptsOf({ protocol: 'two-phase-commit' });
+const PAXOS = conceptsOf(protocolIn(PROTOCOLS, {}).outline);
+const COMMIT = conceptsOf(protocolIn(PROTOCOLS, { protocol: 'two-phase-commit' }).outline);
 const STEPS = (['arrive', 'missions', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 6 }));
 const OPENING = { code: 'K7Q4MX', link: 'link', passphrase: '', settings: CLASS_DEFAULTS };
 const scope = { meeting: 1 };
@@ -65,7 +67,7 @@ class Course {
         : decideStudent(this.state, command, who, this.now);
     return [...results].map((result) => {
       const [{ quiz, concept, seed }] = this.#take(send({ type: 'pose' }));
-      const question = generateQuestion(concept, seed);
+      const question = generateQuestion(PROTOCOLS, concept, seed);
       const option = question.options.find(({ id }) => (id === question.key) === (result === 'r'))?.id;
       this.#take(send({ type: 'pick', question: `${quiz}-${this.state.quizzes.get(quiz)?.length}`, option }));
       return question;
@@ -190,7 +192,7 @@ describe('a graded set', () => {
     for (const concepts of [PAXOS, COMMIT]) {
       const planned = blueprint(concepts, size, size);
       expect(planned).toHaveLength(size);
-      expect(planned.filter(isCore).length).toBeGreaterThan(size / 2);
+      expect(planned.filter((concept) => isCore(PROTOCOLS, concept)).length).toBeGreaterThan(size / 2);
     }
   });
 
@@ -209,7 +211,7 @@ describe('a graded set', () => {
     expect(conceptsIn(course.answer('p1', 'w'.repeat(12)))).toEqual(conceptsIn(course.answer('p2', 'r'.repeat(12))));
   });
 
-  test.each([...ALL_CONCEPTS.map((concept) => [[concept]]), [COMMIT]])(
+  test.each([...allConcepts(PROTOCOLS).map((concept) => [[concept]]), [COMMIT]])(
     'of 40 on %s repeats no question',
     (concepts) => {
       const course = new Course();

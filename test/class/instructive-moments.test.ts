@@ -22,6 +22,7 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { partOf, protocolOf } from '../../shared/protocols.ts';
 import { conceptOfRule } from '../../shared/questions/concepts.ts';
 import { momentId } from '../../shared/class/state/discussion.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { headerFor } from '../support/play.ts';
 import { randomGame } from '../support/random-game.ts';
 
@@ -94,7 +95,7 @@ const pick = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) 
 
 /** A record of `examples/`, played by bots. */
 function example(name: string): FinishedGame {
-  const read = readRecord(readFileSync(`examples/${name}`, 'utf8'));
+  const read = readRecord(PROTOCOLS, readFileSync(`examples/${name}`, 'utf8'));
   if (!read.ok) throw new Error(`${name} is no record`);
   const verdict = protocolOf(read.record.header).judge(read.record);
   const header = { ...headerFor('seed'), ...read.record.header };
@@ -163,7 +164,10 @@ test.each(EXAMPLES)('%s gives three to six different moments, led by what broke 
   expect(list[0].upset === 'split').toBe(verdict.outcome === 'broken');
   const blamed = discussing.upsetIn(header, events, verdict)?.causes.flatMap(({ rule }) => rule ?? []) ?? [];
   const [{ origin }] = list;
-  expect(blamed.length === 0 || blamed.map(conceptOfRule).includes(conceptOfRule(origin?.rule ?? 'D3'))).toBe(true);
+  expect(
+    blamed.length === 0 ||
+      blamed.map((rule) => conceptOfRule(PROTOCOLS, rule)).includes(conceptOfRule(PROTOCOLS, origin?.rule ?? 'D3')),
+  ).toBe(true);
 
   const points = discussing.pointsIn(game, verdict);
   for (const moment of list.flatMap((one) => one.origin ?? [])) {

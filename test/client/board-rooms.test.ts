@@ -8,6 +8,7 @@ import type { DeskView, StudentOfClass } from '../../shared/wire/class-view.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';
 import RoomFull from '../../client/dashboard/rooms/RoomFull.svelte';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { settled } from './support/fake-socket.ts';
 import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from './support/board.ts';
 import { PLAYING } from './support/plan.ts';
@@ -224,7 +225,10 @@ describe('a room whose game is over', () => {
       ...over,
       rest: { record: true, you: { ...hostedRoom('ROOM01', {}).you, host: true } },
     });
-    const judged = judge(readRecord(`{"format":"three-armies.record/1","id":"g"}\n{"seq":1,"at":2,"type":"ended"}\n`));
+    const judged = judge(
+      PROTOCOLS,
+      readRecord(`{"format":"three-armies.record/1","id":"g"}\n{"seq":1,"at":2,"type":"ended"}\n`),
+    );
     if (!judged.ok) throw new Error(judged.flaw.code);
     one.line.send('verdict', { session: 'g-ROOM01', verdict: judged.verdict, extent: judged.extent });
     await one.line.flush();

@@ -6,6 +6,7 @@ import { namedCast } from '../../client/parts/cast.ts';
 import { pagePartOf } from '../../client/protocols.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import { protocolOf } from '../../shared/protocols.ts';
+import { PROTOCOLS as BUILT_IN } from '../../shared/registry.ts';
 import { AnyGame, headerOf, player, PROTOCOLS, randomRaids, RED } from '../support/any-game.ts';
 import { exampleText } from '../support/example-text.ts';
 import { prngOf } from '../support/prng.ts';
@@ -30,7 +31,7 @@ function tell(record, { names = NAMES, seat = null, red = null, isOpen = true } 
   return { ...plain, credits, points: plain.beats.map(({ words }) => words), stars: protocol.stars(verdict) };
 }
 
-const example = (name) => readRecord(exampleText(name)).record;
+const example = (name) => readRecord(BUILT_IN, exampleText(name)).record;
 
 /** The moves are in the notation of test/scenarios. `more` are further events, such as a raid. */
 function scene(moves, { header = {}, more = [] } = {}) {
@@ -310,7 +311,7 @@ describe('the red army', () => {
   function night(moves, byRed) {
     const { header, events } = scene(moves, { header: { campaign } });
     const marked = events.map((event) => (event.type === 'captured' && byRed ? { ...event, byRed } : event));
-    return readRecord([header, ...marked].map((line) => `${JSON.stringify(line)}\n`).join('')).record;
+    return readRecord(BUILT_IN, [header, ...marked].map((line) => `${JSON.stringify(line)}\n`).join('')).record;
   }
 
   test.each(['Rex', null])('under a commander (%s) gets no credit for the valley’s losses', (red) => {

@@ -4,6 +4,7 @@ import { discuss } from '../../client/steps/discuss.svelte';
 import VoteNotes from '../../client/steps/discuss/VoteNotes.svelte';
 import { loadQuestions } from '../../client/questions/load.ts';
 import { generateQuestion } from '../../shared/questions/question.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 afterEach(cleanup);
 
@@ -36,7 +37,7 @@ test.each([
   [3, false],
 ])('with %i of five students right, suggesting to reveal at once is %s', async (right, isSuggested) => {
   await loadQuestions({});
-  const question = generateQuestion('choosing', 'seed');
+  const question = generateQuestion(PROTOCOLS, 'choosing', 'seed');
   const students = ['a', 'b', 'c', 'd', 'e'].map((name) => ({ student: name, name, is: 'here' }));
   const votes = students.slice(0, right).map(({ student }) => ({ student, first: question.key, second: null }));
   const notes = { number: 1, question, origin: null, votes };

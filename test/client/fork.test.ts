@@ -14,6 +14,7 @@ import { exampleText } from '../support/example-text.ts';
 import TryAgain from '../../client/paxos/replay/retry/TryAgain.svelte';
 import BesideParent from '../../client/paxos/replay/retry/BesideParent.svelte';
 import { firstDifference } from '../../client/paxos/replay/retry/first-difference.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { fakeJudge, fakeWays } from './support/stand-ins.ts';
 import { loadPageParts } from './support/page-parts.ts';
 
@@ -122,7 +123,7 @@ describe('another try', () => {
 
   test('both verdicts stand side by side, and where the games part', async () => {
     const text = exampleText('story-crossing');
-    const judged = judge(readRecord(text));
+    const judged = judge(PROTOCOLS, readRecord(text));
     if (judged.ok) await keepRecord(library, text, judged, { origin: 'example', name: 'story-crossing', codes: [] });
     render(BesideParent, { session: forkOf('story-crossing') });
     const region = await screen.findByRole('region', { name: 'Compared with the original' });

@@ -6,6 +6,7 @@ import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { exampleText } from '../support/example-text.ts';
 
 beforeEach(() => {
@@ -13,7 +14,7 @@ beforeEach(() => {
 });
 
 function verdictOf(example: string): Verdict {
-  const judged = judge(readRecord(exampleText(example)));
+  const judged = judge(PROTOCOLS, readRecord(exampleText(example)));
   if (!judged.ok) throw new Error(judged.flaw.code);
   return judged.verdict;
 }

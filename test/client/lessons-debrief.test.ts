@@ -11,6 +11,7 @@ import { readRecord } from '../../shared/paxos/play/record.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
@@ -41,7 +42,7 @@ describe('the debrief', () => {
   });
 
   function verdict(): VerdictFrame {
-    const judged = judge(readRecord(text));
+    const judged = judge(PROTOCOLS, readRecord(text));
     if (!judged.ok) throw new Error(judged.flaw.code);
     return { session: 'g1', verdict: judged.verdict, extent: judged.extent };
   }

@@ -14,6 +14,7 @@ import { NO_FILTER, filterSessions } from '../../client/library/filter.ts';
 import { withLesson } from '../../client/library/lesson-title.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { titleOf } from '../../client/library/words.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { gameView } from './support/rooms.ts';
 
 const HEAD = { format: 'three-armies.record/1', id: 's1', armies: 3, acceptRule: 'textbook', tent: 'separate' };
@@ -27,7 +28,7 @@ const ENDED = { seq: 2, at: 9, type: 'ended' };
 
 const record = (head: object, ...events: readonly object[]): string =>
   [{ ...HEAD, ...head }, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
-const judgeHere = (content: Blob | string) => Promise.resolve(judge(readRecord(content as string)));
+const judgeHere = (content: Blob | string) => Promise.resolve(judge(PROTOCOLS, readRecord(content as string)));
 
 const FROM = { origin: 'file', name: 'a.jsonl', codes: [] } as const;
 
@@ -36,7 +37,7 @@ function keepText(
   text: string,
   from: Parameters<typeof keepRecord>[3] = FROM,
 ) {
-  const judged = judge(readRecord(text));
+  const judged = judge(PROTOCOLS, readRecord(text));
   if (!judged.ok) throw new Error(judged.flaw.code);
   return keepRecord(shelf, text, judged, from);
 }
@@ -113,7 +114,7 @@ describe('keeping', () => {
   test('an own game keeps its day when its verdict comes, and is then left alone', async () => {
     const shelf = browserLibrary();
     const log = ownLog('g1', { at: 1, type: 'ended' });
-    const judged = judge(readRecord(record({ id: 'g1' }, ENDED.seq === 2 ? { ...ENDED, seq: 1 } : ENDED)));
+    const judged = judge(PROTOCOLS, readRecord(record({ id: 'g1' }, ENDED.seq === 2 ? { ...ENDED, seq: 1 } : ENDED)));
     if (!judged.ok) throw new Error(judged.flaw.code);
     const id = await keepOwn(shelf, log, null, FROM);
     const [first] = await shelf.list();

@@ -8,6 +8,7 @@ import { judge } from '../../shared/judge/judge.ts';
 import { library } from '../../client/library/library.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { roomView } from './support/rooms.ts';
 
@@ -38,7 +39,10 @@ async function enter(role: You['role'], ...events: readonly PlayerEvent[]): Prom
 }
 
 function verdict(): VerdictFrame {
-  const judged = judge(readRecord(`{"format":"three-armies.record/1","id":"g1"}\n{"seq":1,"at":2,"type":"ended"}\n`));
+  const judged = judge(
+    PROTOCOLS,
+    readRecord(`{"format":"three-armies.record/1","id":"g1"}\n{"seq":1,"at":2,"type":"ended"}\n`),
+  );
   if (!judged.ok) throw new Error(judged.flaw.code);
   return { session: 'g1', verdict: judged.verdict, extent: judged.extent };
 }

@@ -9,6 +9,7 @@ import type { StudentOfClass } from '../../shared/wire/class-view.ts';
 import type { SeatView } from '../../shared/wire/room-view.ts';
 import { hostedRoom } from './support/board.ts';
 import { STILL_MS } from '../../client/class/protocol-parts.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const LATE = STILL_MS + 5000;
 
@@ -45,7 +46,7 @@ interface Game {
 }
 
 function roomWith(events: readonly GameEvent[], { now = LATE, stage, phase, seats, away = 0 }: Game = {}): SeenRoom {
-  const watched = newWatchedGame({ armies: 3, acceptRule: 'textbook', tent: 'separate' });
+  const watched = newWatchedGame(paxos, { armies: 3, acceptRule: 'textbook', tent: 'separate' });
   for (const event of events) watchEvent(watched, event);
   const trace = newTrace(stage === undefined ? {} : { stage });
   follow(trace, watched);

@@ -11,6 +11,7 @@ import type { Concept } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { Question } from '../../shared/paxos/questions/question.ts';
 import { protocolOfTopic } from '../../shared/questions/concepts.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -130,6 +131,8 @@ describe('the Practice page', () => {
         await press(number < 5 ? 'Next question' : 'See results');
       }
     }
-    expect(answered.mock.calls.map(([concept]) => protocolOfTopic(concept).protocol)).toEqual(Array(10).fill(protocol));
+    expect(answered.mock.calls.map(([concept]) => protocolOfTopic(PROTOCOLS, concept).outline.id)).toEqual(
+      Array(10).fill(protocol),
+    );
   });
 });

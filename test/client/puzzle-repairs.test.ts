@@ -8,8 +8,9 @@ import { PuzzleRun } from '../../client/puzzles/puzzle-run.svelte.ts';
 import PuzzleStages from '../../client/puzzles/PuzzleStages.svelte';
 import { Search } from '../../client/puzzles/search.svelte.ts';
 import commitKit from '../../client/two-phase-commit/puzzles/kit.ts';
-import { ALL_PUZZLES, protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
+import { protocolOfPuzzle, allPuzzles, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
 import { analyse, finish } from '../../shared/puzzles/search.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { tap } from './support/desk.ts';
 
 afterEach(() => {
@@ -20,7 +21,8 @@ afterEach(() => {
   localStorage.clear();
 });
 
-const kitOf = (id: PuzzleId) => (protocolOfPuzzle(id).protocol === 'paxos' ? paxosKit : commitKit) as unknown as Kit;
+const kitOf = (id: PuzzleId) =>
+  (protocolOfPuzzle(PROTOCOLS, id).outline.id === 'paxos' ? paxosKit : commitKit) as unknown as Kit;
 const press = (name: string | RegExp) => tap(screen.getByRole('button', { name }));
 const text = () => document.body.textContent;
 const ATTACK = 's10.d11.d12.s20.d21.d22';
@@ -37,7 +39,7 @@ function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
   return run;
 }
 
-describe.each(ALL_PUZZLES.filter((id) => kitOf(id).model.puzzle(id).flaw !== null))('%s', (id) => {
+describe.each(allPuzzles(PROTOCOLS).filter((id) => kitOf(id).model.puzzle(id).flaw !== null))('%s', (id) => {
   const kit = kitOf(id);
   const puzzle = kit.model.puzzle(id);
   const { line = '', repairs = [], right = '' } = puzzle.flaw ?? {};

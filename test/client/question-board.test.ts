@@ -2,14 +2,15 @@
 import { cleanup, render } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import QuestionCard from '../../client/questions/QuestionCard.svelte';
-import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
+import { allConcepts } from '../../shared/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../shared/questions/question.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import InCast from './support/InCast.svelte';
 
 afterEach(cleanup);
 
-const QUESTIONS = ALL_CONCEPTS.flatMap((concept) =>
-  Array.from({ length: 60 }, (_, seed) => generateQuestion(concept, String(seed))),
+const QUESTIONS = allConcepts(PROTOCOLS).flatMap((concept) =>
+  Array.from({ length: 60 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed))),
 );
 const formOf = ({ position, prompt }: Question): string => `${'history' in position ? '2PC' : 'Paxos'} ${prompt.form}`;
 const FORMS = new Map(

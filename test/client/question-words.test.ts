@@ -9,16 +9,17 @@ import {
   questionWords,
 } from '../../client/questions/words.ts';
 import { pictureOf } from '../../client/paxos/questions/picture.ts';
-import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
+import { allConcepts } from '../../shared/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../shared/questions/question.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { isLong } from '../support/seeds.ts';
 
 afterEach(() => {
   language.choose('en');
 });
 
-const QUESTIONS = ALL_CONCEPTS.flatMap((concept) =>
-  Array.from({ length: isLong ? 2000 : 200 }, (_, seed) => generateQuestion(concept, String(seed))),
+const QUESTIONS = allConcepts(PROTOCOLS).flatMap((concept) =>
+  Array.from({ length: isLong ? 2000 : 200 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed))),
 );
 const optionWords = (question: Question, option: Question['options'][number]): string =>
   faceWords(optionFace(question, option));
@@ -49,12 +50,15 @@ function expectedScore(questions: readonly Question[], rate: (typeof STRATEGIES)
 }
 
 describe.each(['en', 'zh'] as const)('in %s', (locale) => {
-  test.each([...ALL_CONCEPTS, 'all concepts'])('no fixed strategy scores above 40 per cent on %s', (concept) => {
-    language.choose(locale);
-    const questions = QUESTIONS.filter((question) => concept === 'all concepts' || question.concept === concept);
-    const scores = Object.entries(STRATEGIES).map(([name, rate]) => [name, expectedScore(questions, rate)] as const);
-    expect(scores.filter(([, score]) => score > 0.4)).toEqual([]);
-  });
+  test.each([...allConcepts(PROTOCOLS), 'all concepts'])(
+    'no fixed strategy scores above 40 per cent on %s',
+    (concept) => {
+      language.choose(locale);
+      const questions = QUESTIONS.filter((question) => concept === 'all concepts' || question.concept === concept);
+      const scores = Object.entries(STRATEGIES).map(([name, rate]) => [name, expectedScore(questions, rate)] as const);
+      expect(scores.filter(([, score]) => score > 0.4)).toEqual([]);
+    },
+  );
 
   test('no two options read the same, and no text has a hole in it', () => {
     language.choose(locale);
@@ -68,7 +72,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
 
   test.each(['higher', 'raises'] as const)('a general who has promised nothing is not told of #0: %s', (code) => {
     language.choose(locale);
-    const question = generateQuestion('promising', 'a seed');
+    const question = generateQuestion(PROTOCOLS, 'promising', 'a seed');
     const explanation = { ...question.explanation, reason: { code, n: 2, promised: 0 } };
     const words = explanationWords({ ...question, explanation });
     expect(words).toContain('#2');

@@ -9,6 +9,7 @@ import { castOf, pagePartOf } from '../../client/protocols.ts';
 import SideBySide from '../../client/replay/SideBySide.svelte';
 import { seatsIn } from '../../client/replay/open-session.ts';
 import { judge } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { perspectiveOf } from '../../shared/replay/perspective.ts';
 import { exampleText } from '../support/example-text.ts';
 import { exampleSession, gameOf, openDesk } from './support/replays.ts';
@@ -20,7 +21,7 @@ const SPLIT = 'two-phase-commit/break-t3';
 fakeWays({});
 afterEach(cleanup);
 
-const judged = ({ record }) => judge({ ok: true, record });
+const judged = ({ record }) => judge(PROTOCOLS, { ok: true, record });
 
 describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-commit/burnt-votes'])('%s', (name) => {
   const session = exampleSession(name);

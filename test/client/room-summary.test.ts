@@ -14,6 +14,7 @@ import { exampleText } from '../support/example-text.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { hostedRoom } from './support/board.ts';
 import { STILL_MS } from '../../client/class/protocol-parts.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const SETTINGS = { armies: 3, acceptRule: 'textbook', tent: 'separate' } as const;
 const EVERYONE = Object.fromEntries(seatsOf(3).map((seat) => [seat, {}]));
@@ -21,7 +22,7 @@ const EVERYONE = Object.fromEntries(seatsOf(3).map((seat) => [seat, {}]));
 type Shape = Parameters<typeof hostedRoom>[1];
 
 function watched(events: readonly GameEvent[]): { readonly witnessed: WatchedGame; readonly trace: SummaryFold } {
-  const witnessed = newWatchedGame(SETTINGS);
+  const witnessed = newWatchedGame(paxos, SETTINGS);
   for (const event of events) watchEvent(witnessed, event);
   const trace = newTrace();
   follow(trace, witnessed);
@@ -216,7 +217,7 @@ describe('players', () => {
 
 test('in a campaign, an officer has no task before its turn, and is not late for the wait', () => {
   const campaign = { ends: 300_000, backOff: { starts: [0, 30_000, 60_000], turn: 45_000, resend: 25_000 } };
-  const game = newWatchedGame({ ...SETTINGS, campaign });
+  const game = newWatchedGame(paxos, { ...SETTINGS, campaign });
   const trace = newTrace();
   follow(trace, game);
   const at = (now: number) => summaryOf(hostedRoom('ROOM01', { people: EVERYONE }), game, trace, now);

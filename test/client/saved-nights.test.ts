@@ -1,7 +1,7 @@
 /** A campaign's nights are saved whole, and Past games lists them by campaign. */
 import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { judge, readRecord } from '../../shared/judge/judge.ts';
+import { judgeText } from '../../shared/judge/judge.ts';
 import type { NightView, RoomView } from '../../shared/wire/room-view.ts';
 import * as files from '../../client/browser/save-file.ts';
 import { campaignsIn, gamesIn } from '../../client/library/games.ts';
@@ -15,6 +15,7 @@ import ReplayPage from '../../client/pages/ReplayPage.svelte';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';
 import { openNight, replayOpener } from '../../client/room/open-replay.ts';
 import RoomReplay from '../../client/room/RoomReplay.svelte';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { exampleText } from '../support/example-text.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { roomView } from './support/rooms.ts';
@@ -174,7 +175,7 @@ describe('saving', () => {
   test('names outlast a friend’s leaving the room, and importing the same record', async () => {
     await enter(viewOf([night(1)]));
     await enter(viewOf([night(1, { players: [player('m2', 'Ada', 'P1'), player('m1', null, 'A2')] })]));
-    const judged = judge(readRecord(recordOf('g1')));
+    const judged = judgeText(PROTOCOLS, recordOf('g1'));
     if (judged.ok) await keepRecord(library, recordOf('g1'), judged, { origin: 'file', name: 'a.jsonl', codes: [] });
     expect(await games()).toMatchObject([{ origin: 'room', players: [{ name: 'Ada' }, { name: 'Bo' }, {}] }]);
   });

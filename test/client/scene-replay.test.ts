@@ -14,6 +14,7 @@ import { trackOfAll, trackOfOne, type Track } from '../../client/replay/track.ts
 import OwnVerdict from '../../client/room/OwnVerdict.svelte';
 import type { RecordEvent } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
+import { paxos as protocol } from '../../shared/paxos/index.ts';
 import { beginningOf } from '../../shared/replay/fork.ts';
 import { perspectiveOf } from '../../shared/replay/perspective.ts';
 import { repairedGame } from '../../shared/paxos/replay/repaired-game.ts';
@@ -171,7 +172,7 @@ describe('a raid', () => {
       type: 'crashed',
       ...fields,
     }));
-    expect(replayable(events as readonly RecordEvent[], { armies: 3 }).map(({ seq }) => seq)).toEqual([4]);
+    expect(replayable(protocol, events as readonly RecordEvent[], { armies: 3 }).map(({ seq }) => seq)).toEqual([4]);
   });
 
   test('doesn’t stop a fork, in which the seat plays again', () => {

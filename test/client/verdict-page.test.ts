@@ -9,6 +9,7 @@ import { exampleText } from '../support/example-text.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { roomView } from './support/rooms.ts';
 import VerdictPage from '../../client/pages/VerdictPage.svelte';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { loadPageParts } from './support/page-parts.ts';
 import { fakeMotion, fakeWays } from './support/stand-ins.ts';
 
@@ -37,7 +38,7 @@ async function over(shape: RoomView, seated: RoomView['seats'] = [], onresult = 
   model = new RoomModel(new Connection(line), { code: room.code, token: 't'.repeat(32) });
   line.open();
   await settled();
-  const judged = judge(readRecord(text));
+  const judged = judge(PROTOCOLS, readRecord(text));
   if (!judged.ok) throw new Error(judged.flaw.code);
   const { verdict, extent } = judged;
   const log = { session, from: 0, events: [] };

@@ -25,6 +25,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
@@ -44,7 +45,7 @@ import { kindOf, readReleases, type Action } from './transcript.ts';
 const ROOT = path.join(import.meta.dirname, '../..');
 
 const EXPORT_CODE = {
-  ...{ readRecord, actRows, csvOf, attemptsCsv },
+  ...{ readRecord: (text: string) => readRecord(PROTOCOLS, text), actRows, csvOf, attemptsCsv },
   ...{ withStudents, byAlias, countedColumns, fetchDetails, gradeFile },
 };
 

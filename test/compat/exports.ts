@@ -7,6 +7,7 @@ import type { withStudents } from '../../client/dashboard/gradebook/best-attempt
 import type { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import type { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
 import type { countedColumns } from '../../shared/class/marks/gradebook.ts';
+import type { ReadResult } from '../../shared/game/record.ts';
 import type { readRecord } from '../../shared/judge/judge.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
@@ -19,7 +20,7 @@ declare global {
 }
 
 export interface ExportCode {
-  readonly readRecord: typeof readRecord;
+  readonly readRecord: (text: string) => ReadResult;
   readonly actRows: typeof actRows;
   readonly csvOf: typeof csvOf;
   readonly attemptsCsv: typeof attemptsCsv;

@@ -5,7 +5,8 @@ import { minutesFor } from '../../shared/course/duration.ts';
 import { after, chapterOfLesson, CHAPTERS, ITEMS, standingOf, type Item } from '../../shared/course/course.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
 import { roleInLesson } from '../../shared/course/lesson-outlines.ts';
-import { ALL_PUZZLES } from '../../shared/puzzles/puzzles.ts';
+import { allPuzzles } from '../../shared/puzzles/puzzles.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const idsOf = (items: readonly Pick<Item, 'id'>[]) => items.map(({ id }) => id);
 const CORE = ITEMS.filter(({ core }) => core);
@@ -13,7 +14,7 @@ const CORE = ITEMS.filter(({ core }) => core);
 describe('the course', () => {
   test('has every puzzle and lesson, each under an id of its own', () => {
     expect(new Set(idsOf(ITEMS)).size).toBe(ITEMS.length);
-    expect(new Set(idsOf(ITEMS.filter(({ kind }) => kind === 'puzzle')))).toEqual(new Set(ALL_PUZZLES));
+    expect(new Set(idsOf(ITEMS.filter(({ kind }) => kind === 'puzzle')))).toEqual(new Set(allPuzzles(PROTOCOLS)));
     expect(ALL_LESSONS.map(({ id }) => id).slice(0, -2)).toEqual(idsOf(ITEMS.filter(({ kind }) => kind === 'lesson')));
   });
 

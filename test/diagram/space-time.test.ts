@@ -12,6 +12,7 @@ import {
   type Mark,
   type SpaceTime,
 } from '../../shared/diagram/space-time.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { randomGame } from '../support/random-game.ts';
 import { drawn, exampleGame, witnessed } from '../support/witnessed-game.ts';
 
@@ -57,7 +58,7 @@ describe('lanes', () => {
   });
 
   test('before any letter everybody has one', () => {
-    expect(lanesOf(newSpaceTime(notation, { armies: 2 }), SPACING).map(({ seat }) => seat)).toEqual([
+    expect(lanesOf(newSpaceTime(paxos.outline, notation, { armies: 2 }), SPACING).map(({ seat }) => seat)).toEqual([
       'P1',
       'A1',
       'A2',
@@ -242,7 +243,7 @@ describe('the fold', () => {
     for (let seed = 1; seed <= 20; seed += 1) {
       const { header, events } = randomGame(seed);
       const game = witnessed(header, events);
-      const steps = newSpaceTime(notation, header);
+      const steps = newSpaceTime(paxos.outline, notation, header);
       game.seen.forEach((each, i) => {
         draw(steps, each);
         if (i % 37 === 5) expect(steps).toEqual(drawn(game, i + 1));
@@ -273,7 +274,7 @@ describe('the fold', () => {
     };
     const best = (from: number): number => {
       const tries = Array.from({ length: 5 }, () => {
-        const state = newSpaceTime(notation, header);
+        const state = newSpaceTime(paxos.outline, notation, header);
         for (const each of seen.slice(0, from)) draw(state, each);
         const before = spent();
         for (const each of seen.slice(from, from + tenth)) draw(state, each);

@@ -5,8 +5,10 @@ import { thumbnailOf } from '../../shared/diagram/thumbnail.ts';
 import { sizeOf } from '../../shared/diagram/view.ts';
 import { wholeOf } from '../../shared/diagram/viewport.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { perspectiveOf } from '../../shared/replay/perspective.ts';
 import { indexRecord } from '../../shared/replay/session-index.ts';
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { notation } from '../../shared/two-phase-commit/notation.ts';
 import { exampleText } from '../support/example-text.ts';
@@ -25,8 +27,8 @@ const WORDS = {
 };
 
 function opened(text: string) {
-  const { record } = readRecord(text);
-  return { index: indexRecord(record, notation), verdict: judgeRecord(record) };
+  const { record } = readRecord(PROTOCOLS, text);
+  return { index: indexRecord(twoPhaseCommit, record, notation), verdict: judgeRecord(record) };
 }
 
 const example = (name: string) => opened(exampleText(`two-phase-commit/${name}`));

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../shared/diagram/watched-game.ts';
 import { progressOf } from '../../shared/diagram/messenger-progress.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const SETTINGS = { armies: 3, acceptRule: 'textbook', tent: 'separate' } as const;
 
@@ -17,7 +18,7 @@ const departed: GameEvent = {
 } as const;
 
 function after(...events: readonly GameEvent[]): WatchedGame {
-  const state = newWatchedGame(SETTINGS);
+  const state = newWatchedGame(paxos, SETTINGS);
   for (const event of events) watchEvent(state, event);
   return state;
 }

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { ask } from './table/officer.ts';
@@ -109,7 +110,7 @@ test('an instructor and twelve students: seating, a drop-out, the red army, a se
     expect(records).toHaveLength(4);
     for (const [name, bytes] of records) {
       const text = new TextDecoder().decode(bytes);
-      expect(judge(readRecord(text)).ok, name).toBe(true);
+      expect(judge(PROTOCOLS, readRecord(text)).ok, name).toBe(true);
       for (const who of NAMES) expect(text).not.toContain(JSON.stringify(who));
     }
     const acts = Object.entries(files).find(([name]) => name.endsWith('acts.csv'));

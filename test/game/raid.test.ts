@@ -5,6 +5,7 @@ import { readRecord } from '../../shared/judge/judge.ts';
 import { AnyGame, botMove, CLOCK, headerOf, HOST, player, PROTOCOLS, randomRaids, RED } from '../support/any-game.ts';
 import { prngOf } from '../support/prng.ts';
 import { RAID_MS } from '../../shared/game/commands.ts';
+import { PROTOCOLS as BUILT_IN } from '../../shared/registry.ts';
 
 const raid = (seat) => ({ type: 'raid', seat });
 const recover = (seat) => ({ type: 'recover', seat });
@@ -60,7 +61,7 @@ describe.each(PROTOCOLS)('raids in %s', (protocol) => {
       const game = new AnyGame(headerOf(protocol, `raids ${seed}`));
       game.play(900_000, randomRaids(prngOf(seed), game.seats));
       expect(game.verdict, `seed ${seed}`).toMatchObject({ quadrant: 'sound', violations: [] });
-      expect(readRecord(writeRecord(game)).ok, `seed ${seed}`).toBe(true);
+      expect(readRecord(BUILT_IN, writeRecord(game)).ok, `seed ${seed}`).toBe(true);
     }
   });
 });

@@ -4,7 +4,8 @@ import { decodeFile } from '../../shared/files/text-file.ts';
 import type { RecordErrorCode } from '../../shared/game/record-error.ts';
 import { MAX_LINE, writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge, openRecordFile } from '../../shared/judge/judge.ts';
+import { judge, readRecordFile } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { isLong } from '../support/seeds.ts';
 
@@ -75,7 +76,10 @@ describe('a record is read', () => {
       answered({ reply: null }),
       { type: 'ended' },
     );
-    expect(judge(readRecord(record))).toMatchObject({ ok: true, verdict: { outcome: 'undecided', violations: [] } });
+    expect(judge(PROTOCOLS, readRecord(record))).toMatchObject({
+      ok: true,
+      verdict: { outcome: 'undecided', violations: [] },
+    });
   });
 
   test('letter ids are opaque: the names of object members are as good as any', () => {
@@ -86,7 +90,7 @@ describe('a record is read', () => {
 });
 
 describe('bytes', () => {
-  const readBytes = (bytes: Uint8Array) => openRecordFile(decodeFile(bytes));
+  const readBytes = (bytes: Uint8Array) => readRecordFile(PROTOCOLS, decodeFile(bytes));
   const noted = text({ type: 'noted', words: '\uFFFD 三军' }, { type: 'ended' });
 
   test('of UTF-8 are read, whatever characters they hold', async () => {
@@ -237,8 +241,8 @@ describe('what is not a record is refused with its line', () => {
   property.prop([fc.string({ unit: 'binary', maxLength: 300 })], { seed: 3, numRuns: 500 })(
     'no text at all makes it throw',
     (noise) => {
-      expect(() => judge(readRecord(noise))).not.toThrow();
-      expect(() => judge(readRecord(`${HEADER}\n${noise}`))).not.toThrow();
+      expect(() => judge(PROTOCOLS, readRecord(noise))).not.toThrow();
+      expect(() => judge(PROTOCOLS, readRecord(`${HEADER}\n${noise}`))).not.toThrow();
     },
   );
 
@@ -246,13 +250,15 @@ describe('what is not a record is refused with its line', () => {
     'no JSON in place of a line makes it throw',
     (i, value) => {
       const changed = lines.with(i, JSON.stringify(value));
-      expect(() => judge(readRecord(changed.join('\n')))).not.toThrow();
+      expect(() => judge(PROTOCOLS, readRecord(changed.join('\n')))).not.toThrow();
     },
   );
 
   test('no depth of nesting makes it throw', () => {
     const deep = `${'['.repeat(300_000)}"__proto__"${']'.repeat(300_000)}`;
-    expect(judge(readRecord(`${HEADER}\n{"seq":1,"at":0,"type":"x","deep":${deep}}`))).toMatchObject({ ok: true });
+    expect(judge(PROTOCOLS, readRecord(`${HEADER}\n{"seq":1,"at":0,"type":"x","deep":${deep}}`))).toMatchObject({
+      ok: true,
+    });
     expect(
       flawIn(`${HEADER}\n{"seq":1,"at":0,"type":"x","deep":${deep.replace('"__proto__"', '{"__proto__":1}')}}`),
     ).toMatchObject({
@@ -270,7 +276,7 @@ describe('what is not a record is refused with its line', () => {
       for (const field of Object.keys(object)) {
         for (const wrong of [null, 0, -1, 1.5, '', 'A9', [], {}, true, { __proto__: null }]) {
           const changed = lines.with(i, JSON.stringify({ ...object, [field]: wrong }));
-          expect(() => judge(readRecord(changed.join('\n'))), `${field} of line ${i + 1}`).not.toThrow();
+          expect(() => judge(PROTOCOLS, readRecord(changed.join('\n'))), `${field} of line ${i + 1}`).not.toThrow();
         }
       }
     }

@@ -9,6 +9,7 @@ import { judge } from '../../shared/judge/judge.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { hostTable, type HostModule } from '../support/host-table.ts';
 import { endAndRead } from '../support/live-record.ts';
 import { allHeard } from '../support/live-return.ts';
@@ -54,7 +55,7 @@ test('a game of six without server, socket or Node has the very record that the 
     await table.pass(STEP_MS);
   }
   const record = await table.end();
-  const judged = judge(readRecord(record));
+  const judged = judge(PROTOCOLS, readRecord(record));
   expect(judged.ok && judged.verdict.outcome).toBe('consensus');
 
   const clock = fakeClock();

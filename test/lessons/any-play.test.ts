@@ -20,6 +20,7 @@ import type { Letter, Pair } from '../../shared/paxos/letters.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { protocolIdOf } from '../../shared/game/protocol-id.ts';
 import { outlineOf } from '../../shared/protocols.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import * as committer from '../support/any-committer.ts';
 import { actInScene, playScene } from '../support/scene-play.ts';
 import { anyMistake, anyRightMove, promptOf } from '../support/any-player.ts';
@@ -315,7 +316,7 @@ describe.each(PLAYABLE)('%s, %s', (_, seat, lesson) => {
         (event) =>
           event.type === 'cued' &&
           event.cue.task === 'ask' &&
-          !isAboutOwnGame(event.cue.topic ?? '') &&
+          !isAboutOwnGame(PROTOCOLS, event.cue.topic ?? '') &&
           moves.some((seq) => seq < event.seq) &&
           moves.some((seq) => seq > event.seq),
       );

@@ -3,6 +3,7 @@ import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { exampleText } from '../support/example-text.ts';
 
 test.each([
@@ -14,7 +15,7 @@ test.each([
   ['duel', 'story-crossing', false],
 ])('what the lesson %s tells of its end is true of the game %s: %s', (id, name, told) => {
   const lesson = lessonWith(id);
-  const judged = judge(readRecord(exampleText(name)));
+  const judged = judge(PROTOCOLS, readRecord(exampleText(name)));
   if (lesson === null || !judged.ok) throw new Error('nothing to compare');
   expect(isAsExpected(lesson.expect, judged.verdict)).toBe(told);
 });

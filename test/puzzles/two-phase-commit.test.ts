@@ -1,10 +1,12 @@
 /** `npm run scenes` rewrites the solutions in examples/puzzles/. */
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
-import { CLASS_PUZZLES, shortestSolution, classPuzzlesOf, solves } from '../../shared/puzzles/puzzles.ts';
+import { shortestSolution, classPuzzlesOf, solves, allClassPuzzles } from '../../shared/puzzles/puzzles.ts';
 import { search } from '../../shared/puzzles/search.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { puzzles as model, PUZZLES } from '../../shared/two-phase-commit/puzzles/model.ts';
 import { isBlocked, isSplit, type Challenge, type Move } from '../../shared/two-phase-commit/puzzles/position.ts';
@@ -25,7 +27,7 @@ function winAfter(challenge: Challenge, opening: readonly Move[] = []): readonly
 
 function verdictOn(challenge: Challenge, moves: readonly Move[]) {
   const record = model.recordOf(challenge, moves, 'game');
-  expect(readRecord(writeRecord(record))).toEqual({ ok: true, record });
+  expect(readRecord(PROTOCOLS, writeRecord(record))).toEqual({ ok: true, record });
   return judgeRecord(record);
 }
 
@@ -79,20 +81,24 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, rule, ending]) => {
 });
 
 describe('through the registry', () => {
-  test.each(CLASS_PUZZLES)('%s takes its solution, and nothing shorter, longer or made up', (id) => {
-    const moves = shortestSolution(id);
+  test.each(allClassPuzzles(PROTOCOLS))('%s takes its solution, and nothing shorter, longer or made up', (id) => {
+    const moves = shortestSolution(PROTOCOLS, id);
     const tries = [moves, moves.slice(0, -1), [...moves, 'nonsense'], ['__proto__'], []];
-    expect(tries.map((one) => solves(id, one))).toEqual([true, false, false, false, false]);
+    expect(tries.map((one) => solves(PROTOCOLS, id, one))).toEqual([true, false, false, false, false]);
   });
 
   test('classes keep the puzzles that were released, in the order of their warm-ups', () => {
-    expect(classPuzzlesOf({}).join(' ')).toBe(
+    expect(classPuzzlesOf(protocolIn(PROTOCOLS, {}).outline).join(' ')).toBe(
       'accept-everything first-order-wins no-report one-reply no-promise first-report paxos-stall memory-only count-copies',
     );
   });
 
   test('each protocol keeps to its own puzzles', () => {
-    expect(classPuzzlesOf({ protocol: 'two-phase-commit' })).toEqual(Object.keys(SOLVED));
-    expect([...classPuzzlesOf({}), ...Object.keys(SOLVED)]).toEqual(CLASS_PUZZLES);
+    expect(classPuzzlesOf(protocolIn(PROTOCOLS, { protocol: 'two-phase-commit' }).outline)).toEqual(
+      Object.keys(SOLVED),
+    );
+    expect([...classPuzzlesOf(protocolIn(PROTOCOLS, {}).outline), ...Object.keys(SOLVED)]).toEqual(
+      allClassPuzzles(PROTOCOLS),
+    );
   });
 });

@@ -4,9 +4,10 @@
  */
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { OUTLINES } from '../../shared/protocols.ts';
-import { ALL_TOPICS, conceptOfRule, conceptsOf, protocolOfTopic } from '../../shared/questions/concepts.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { conceptOfRule, conceptsOf, protocolOfTopic, allTopics } from '../../shared/questions/concepts.ts';
 import { generateQuestion } from '../../shared/questions/question.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { questionAbout } from '../../shared/two-phase-commit/questions/generate.ts';
 import type { Statement } from '../../shared/two-phase-commit/questions/question.ts';
 import { seedsFrom } from '../support/seeds.ts';
@@ -22,11 +23,13 @@ const CHECKS = {
   'two-phase-commit': { rightOptions: commit.rightOptions, inGames: [], digest: 'd1db9372192883a3' },
 };
 
+const OUTLINES = PROTOCOLS.map(({ outline }) => outline);
+
 describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconceptions, topics, ownGameTopics } }) => {
   const { rightOptions, inGames, digest } = CHECKS[protocol];
-  const concepts = conceptsOf({ protocol });
+  const concepts = conceptsOf(protocolIn(PROTOCOLS, { protocol }).outline);
   const generated = concepts.flatMap((concept) =>
-    seedsFrom(1, 1200).map((seed) => generateQuestion(concept, String(seed))),
+    seedsFrom(1, 1200).map((seed) => generateQuestion(PROTOCOLS, concept, String(seed))),
   );
   const all = [...generated, ...inGames];
 
@@ -48,14 +51,17 @@ describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconception
   });
 
   test('a question is plain JSON, and depends only on its concept and seed', () => {
-    const again = concepts.map((concept) => JSON.parse(JSON.stringify(generateQuestion(concept, '1'))) as unknown);
+    const again = concepts.map(
+      (concept) => JSON.parse(JSON.stringify(generateQuestion(PROTOCOLS, concept, '1'))) as unknown,
+    );
     expect(again).toStrictEqual(concepts.map((concept) => generated.find((one) => one.concept === concept)));
   });
 
   test('stored seeds give the same questions as ever', () => {
     const hash = createHash('sha256');
     for (const topic of topics.filter((one) => !ownGameTopics.includes(one))) {
-      for (let seed = 0; seed < 40; seed += 1) hash.update(JSON.stringify(generateQuestion(topic, String(seed))));
+      for (let seed = 0; seed < 40; seed += 1)
+        hash.update(JSON.stringify(generateQuestion(PROTOCOLS, topic, String(seed))));
     }
     expect(hash.digest('hex').slice(0, 16)).toBe(digest);
   });
@@ -66,14 +72,16 @@ describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconception
   });
 
   test('its rules and topics lead back to it', () => {
-    const owners = [...rules.map(({ id }) => conceptOfRule(id)), ...topics].map(protocolOfTopic);
-    expect([...new Set(owners.map((owner) => owner.protocol))]).toEqual([protocol]);
+    const owners = [...rules.map(({ id }) => conceptOfRule(PROTOCOLS, id)), ...topics].map((topic) =>
+      protocolOfTopic(PROTOCOLS, topic),
+    );
+    expect([...new Set(owners.map((owner) => owner.outline.id))]).toEqual([protocol]);
   });
 });
 
 test('no two protocols share a topic, a misconception or a puzzle', () => {
   const misconceptions = OUTLINES.flatMap((outline) => Object.keys(outline.syllabus.misconceptions));
-  for (const ids of [ALL_TOPICS, misconceptions, OUTLINES.flatMap(({ puzzles }) => puzzles)]) {
+  for (const ids of [allTopics(PROTOCOLS), misconceptions, OUTLINES.flatMap(({ puzzles }) => puzzles)]) {
     expect(new Set(ids).size).toBe(ids.length);
   }
 });
@@ -84,7 +92,7 @@ function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): Map<strin
 }
 
 describe('in two-phase commit', () => {
-  const questions = conceptsOf({ protocol: 'two-phase-commit' }).flatMap((concept) =>
+  const questions = conceptsOf(protocolIn(PROTOCOLS, { protocol: 'two-phase-commit' }).outline).flatMap((concept) =>
     Array.from({ length: 300 }, (_, seed) => questionAbout(concept, String(seed))),
   );
 

@@ -6,6 +6,7 @@ import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { letterSentBy } from '../../shared/game/events.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { beginningOf } from '../../shared/replay/fork.ts';
 import { replayable } from '../../shared/replay/tolerant-reader.ts';
@@ -26,7 +27,7 @@ function recordOf(text: string): SessionRecord {
 
 function forked({ header, events }: SessionRecord, seq: number): { header: GameHeader; events: readonly GameEvent[] } {
   const settings = settingsOf(header);
-  const past = replayable(events.slice(0, seq), header);
+  const past = replayable(paxos, events.slice(0, seq), header);
   return {
     header: gameHeader(settings, `fork-of-${header.id}-${seq}`, 'another seed'),
     events: beginningOf(past, settings.valley, [{ type: 'paused' }]),

@@ -5,6 +5,7 @@ import { chanceOfNext } from '../../shared/game/state.ts';
 import { newGame } from '../../shared/paxos/play/game.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { acceptorsOf, seatsOf, type Acceptor, type Proposer } from '../../shared/game/seats.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../support/live-table.ts';
 
@@ -78,7 +79,7 @@ describe('a game over real sockets', () => {
     expect(table.at('A2').verdict).toEqual(table.host.verdict);
     const record = await table.host.request('record', {});
     if (!record.ok) throw new Error(record.code);
-    const judged = judge(readRecord(record.text));
+    const judged = judge(PROTOCOLS, readRecord(record.text));
     expect(judged).toEqual({ ok: true, verdict: table.host.verdict?.verdict, extent: table.host.verdict?.extent });
     expect(all.map(({ gaps }) => gaps)).toEqual(all.map(() => 0));
     table.close();

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { BusyTable } from '../support/busy-table.ts';
 import { expectEachOnce } from '../support/each-once.ts';
 import { endAndRead } from '../support/live-record.ts';
@@ -31,7 +32,7 @@ async function expectWhole(): Promise<void> {
   // Every messenger that set out, before whatever happened, is there.
   expect(events.filter(({ type }) => type === 'departed').length).toBeGreaterThan(0);
   expect(table.underWay).toBe(0);
-  const judged = judge(readRecord(text));
+  const judged = judge(PROTOCOLS, readRecord(text));
   await table.host.line.until(() => table.host.line.verdict !== null, 'the verdict');
   const { verdict, extent } = table.host.line.verdict ?? {};
   expect(judged).toEqual({ ok: true, verdict, extent });

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { judge, readRecord } from '../../shared/judge/judge.ts';
+import { judgeText } from '../../shared/judge/judge.ts';
 import { PROTOCOLS } from '../support/any-game.ts';
 import { openFork, postFork, upTo } from '../support/forking.ts';
 import { LivePlayer } from '../support/live-player.ts';
@@ -12,6 +12,7 @@ import { startServer } from '../support/live-server.ts';
 import { seatTable, settingsWith } from '../support/live-table.ts';
 import { passTime } from '../support/pass-time.ts';
 import { RAID_MS } from '../../shared/game/commands.ts';
+import { PROTOCOLS as BUILT_IN } from '../../shared/registry.ts';
 
 const COMMIT = 'two-phase-commit';
 const PREPARE = {
@@ -81,7 +82,7 @@ describe.each(PROTOCOLS)('a room of %s', (protocol) => {
     const named = protocol === COMMIT ? ['three-armies.record/2', COMMIT] : ['three-armies.record/1', undefined];
     expect([header.format, header.protocol]).toEqual(named);
     await host.until(() => host.verdict !== null, 'the verdict');
-    expect(host.verdict.verdict).toEqual(judge(readRecord(text)).verdict);
+    expect(host.verdict.verdict).toEqual(judgeText(BUILT_IN, text).verdict);
     expect(host.verdict.verdict).toMatchObject({ quadrant: 'sound', violations: [] });
   });
 

@@ -8,6 +8,7 @@ import { playerHeader } from '../../shared/paxos/play/header.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { endAndRead, type LiveRecord } from '../support/live-record.ts';
 import { playRound } from '../support/live-round.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
@@ -140,7 +141,7 @@ describe('what a link leads to', () => {
     const record = await played();
     const { body } = await open(await linkTo(server, askingAs(table.host), null));
     const { text = '' } = body;
-    expect(judge(readRecord(text))).toEqual(judge(readRecord(record.text)));
+    expect(judge(PROTOCOLS, readRecord(text))).toEqual(judge(PROTOCOLS, readRecord(record.text)));
     const lines = (whole: string) => whole.split('\n').filter((line) => !line.includes('"seated"'));
     expect(lines(text)).toEqual(lines(record.text));
     expect(text.split('\n').length).toBe(record.text.split('\n').length);

@@ -1,14 +1,14 @@
 /** A second source of answers: it reads only what the student is shown. */
 import { expect, test } from 'vitest';
-import { partOf } from '../../shared/protocols.ts';
-import { ALL_CONCEPTS, protocolOfTopic } from '../../shared/questions/concepts.ts';
+import { protocolOfTopic, allConcepts } from '../../shared/questions/concepts.ts';
 import { generateQuestion } from '../../shared/questions/question.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { seedsFrom } from '../support/seeds.ts';
 
-test.each(ALL_CONCEPTS)('%s: the key follows from what the page shows', (concept) => {
-  const { solve } = partOf(protocolOfTopic(concept), 'teaching').playing;
+test.each(allConcepts(PROTOCOLS))('%s: the key follows from what the page shows', (concept) => {
+  const { solve } = protocolOfTopic(PROTOCOLS, concept).teaching.playing;
   for (const seed of seedsFrom(1, 300)) {
-    const { prompt, position, options, key } = generateQuestion(concept, `seed ${seed}`);
+    const { prompt, position, options, key } = generateQuestion(PROTOCOLS, concept, `seed ${seed}`);
     expect(solve({ concept, prompt, position, options }), `${prompt.form}, seed ${seed}`).toBe(key);
   }
 });

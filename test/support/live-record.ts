@@ -2,6 +2,7 @@
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import type { LivePlayer } from './live-player.ts';
 
 export interface LiveRecord {
@@ -17,7 +18,7 @@ export async function endAndRead(host: LivePlayer): Promise<LiveRecord> {
   await host.until(() => host.room?.phase === 'over', 'the end');
   const answer = await host.request('record', {});
   if (!answer.ok) throw new Error(`no record: ${answer.code}`);
-  const read = readRecord(answer.text);
+  const read = readRecord(PROTOCOLS, answer.text);
   if (!read.ok) throw new Error(`no record: line ${read.flaw.line}, ${read.flaw.code}`);
   const { header, events } = read.record;
   return { text: answer.text, header: header as GameHeader, events: events as readonly GameEvent[] };

@@ -5,6 +5,7 @@ import { generalBot } from '../../shared/paxos/play/bots/general-bot.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { acceptorsOf, armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { expectEachOnce } from './each-once.ts';
 import { LiveInstructor, studentsAt } from './live-class.ts';
 import { AS_A_PAGE } from './live-player.ts';
@@ -78,7 +79,7 @@ export class PlayingClass {
         });
       });
       expectEachOnce(players, events);
-      expect(judge(readRecord(text)).ok).toBe(true);
+      expect(judge(PROTOCOLS, readRecord(text)).ok).toBe(true);
       for (const [seat, player] of players) await this.#expectFresh(`${code} ${seat}`, player);
     }
   }

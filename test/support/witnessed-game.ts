@@ -1,5 +1,6 @@
 /** What a watcher makes of a game: its events as the referee saw them, and the space-time diagram folded from them. */
 import { draw, newSpaceTime, type SpaceTime } from '../../shared/diagram/space-time.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { watcher, type JudgedEvent } from '../../shared/paxos/judged-event.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
@@ -27,7 +28,7 @@ export function exampleGame(name: string): WitnessedGame {
 }
 
 export function drawn({ armies, seen }: WitnessedGame, upTo = seen.length): SpaceTime {
-  const state = newSpaceTime(notation, { armies });
+  const state = newSpaceTime(paxos.outline, notation, { armies });
   for (const each of seen.slice(0, upTo)) draw(state, each);
   return state;
 }

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { CALM_VALLEY } from '../../shared/game/network.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { playerHeader, readinessOf } from '../../shared/two-phase-commit/header.ts';
 import { hintsOn, nextMove, patienceIn } from '../../shared/two-phase-commit/help.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
@@ -71,7 +72,7 @@ describe('random games with mistakes, copies and raids', () => {
     const met = new Set();
     for (const seed of seedsFrom(1, 4000)) {
       const { record } = randomGame(seed, 'exam', (table, seat, move) => expect(table.command(seat, move)).toBeNull());
-      const verdict = judgeRecord(readRecord(writeRecord(record)).record);
+      const verdict = judgeRecord(readRecord(PROTOCOLS, writeRecord(record)).record);
       expect(verdict, `seed ${seed}`).toEqual(naiveVerdict(record));
       expect(verdict.outcome === 'broken', `seed ${seed}`).toBe(verdict.quadrant === 'fatal');
       met.add(verdict.outcome);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { headerOf } from './scene.ts';
 
@@ -16,7 +17,7 @@ const replying = (change) => [PREPARE, DELIVERED, { ...ANSWER, reply: { ...YES, 
 
 function reading(events, header = {}) {
   const stamped = events.map((event, i) => ({ seq: i + 1, at: i, ...event }));
-  return readRecord(writeRecord({ header: { ...headerOf('test'), ...header }, events: stamped }));
+  return readRecord(PROTOCOLS, writeRecord({ header: { ...headerOf('test'), ...header }, events: stamped }));
 }
 
 test.each([

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { judgeRecord, timeline } from '../../shared/two-phase-commit/judge.ts';
 import { playScene } from './scene.ts';
 
@@ -12,7 +13,7 @@ const A2_ASKS = 'A2 ask -> A1; deliver ask';
 
 function judged(moves) {
   const { record, expected } = playScene(moves.replaceAll(';', '\n'));
-  expect(readRecord(writeRecord(record)).flaw).toBeUndefined();
+  expect(readRecord(PROTOCOLS, writeRecord(record)).flaw).toBeUndefined();
   return { record, expected, verdict: judgeRecord(record), last: record.events.length };
 }
 

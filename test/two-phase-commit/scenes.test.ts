@@ -4,6 +4,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { RULES } from '../../shared/two-phase-commit/outline.ts';
 import { naiveVerdict } from './naive-referee.ts';
@@ -28,7 +29,7 @@ describe.each(names)('%s', (name) => {
 
   test('its record reads as it was written, and is the one in examples/', async () => {
     const text = writeRecord(record);
-    expect(readRecord(text)).toEqual({ ok: true, record });
+    expect(readRecord(PROTOCOLS, text)).toEqual({ ok: true, record });
     await expect(text).toMatchFileSnapshot(path.join(EXAMPLES, `${name}.jsonl`));
   });
 });
@@ -51,5 +52,5 @@ test.each(RULES)(
 
 test('the record in the specification gets the verdict that it prints', () => {
   const [lines, verdict] = [...spec.matchAll(/(?:^ {4}\{.*\n)+/gm)].map(([block]) => block.trim());
-  expect(JSON.stringify(judgeRecord(readRecord(lines).record))).toBe(verdict);
+  expect(JSON.stringify(judgeRecord(readRecord(PROTOCOLS, lines).record))).toBe(verdict);
 });

@@ -6,7 +6,8 @@
     type GradebookRow,
   } from '../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
-  import { ALL_CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
+  import { LOCATED } from '../../../shared/protocols.ts';
+  import { allConcepts, type Concept } from '../../../shared/questions/concepts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import OwnResults from '../../class/OwnResults.svelte';
@@ -40,7 +41,9 @@
   const index = $derived(book.columns.indexOf(column));
   const diagnosis = (row: GradebookRow) => (fetched.answer === null ? undefined : marksFor(fetched.answer, row));
   const everyone = $derived(book.rows.flatMap((row) => diagnosis(row) ?? []));
-  const concepts = $derived(ALL_CONCEPTS.filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)));
+  const concepts = $derived(
+    allConcepts(LOCATED).filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)),
+  );
   const homework = $derived('what' in column ? column.what : undefined);
 
   function understandingRule(): string {

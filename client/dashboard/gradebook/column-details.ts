@@ -5,7 +5,7 @@ import type { Grade, Part } from '../../../shared/class/model/legacy.ts';
 import type { GradebookColumn, GradebookRow } from '../../../shared/class/marks/gradebook.ts';
 import type { Marks } from '../../../shared/class/model/marks.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/marks/activity-by-person.ts';
-import { OUTLINES } from '../../../shared/protocols.ts';
+import { OUTLINES, outlineOf } from '../../../shared/protocols.ts';
 import { conceptsOf, type Concept } from '../../../shared/questions/concepts.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
@@ -89,7 +89,7 @@ function conceptsIn({ marks }: MarksView): readonly Concept[] {
   const asked = OUTLINES.flatMap(({ syllabus: { concepts } }): readonly Concept[] =>
     concepts.some(isAsked) ? concepts : [],
   );
-  return asked.length > 0 ? asked : conceptsOf({});
+  return asked.length > 0 ? asked : conceptsOf(outlineOf({}));
 }
 
 /** Covers the games that have ended and can still be read. */

@@ -4,8 +4,10 @@
   import type { Task } from '../../../shared/class/model/homework.ts';
   import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
   import type { RecordId } from '../../../shared/class/model/people.ts';
+  import type { Named } from '../../../shared/game/protocol-id.ts';
   import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
-  import { CLASS_PUZZLES, classPuzzlesOf } from '../../../shared/puzzles/puzzles.ts';
+  import { LOCATED, outlineOf } from '../../../shared/protocols.ts';
+  import { classPuzzlesOf, allClassPuzzles } from '../../../shared/puzzles/puzzles.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -47,8 +49,8 @@
   const protocol = untrack(() => view.settings.room);
 
   let kind = $state<(typeof KINDS)[number][0]>(practice ? 'questions' : 'lesson');
-  let concepts = $state(practice?.map(({ concept }) => concept) ?? [...conceptsOf(protocol)]);
-  let puzzles = $state(classPuzzlesOf(protocol).slice(0, 3));
+  let concepts = $state(practice?.map(({ concept }) => concept) ?? [...conceptsOf(outlineOf(protocol))]);
+  let puzzles = $state(classPuzzlesOf(outlineOf(protocol)).slice(0, 3));
   let lesson = $state(untrack(() => choicesOf([], [], protocol)[0]?.value));
   let title = $state(practice ? m.assign_practice_title() : '');
   let counts = $state(!practice);
@@ -60,7 +62,7 @@
   const picked = $derived(choices.find(({ value }) => value === lesson));
   const task = $derived<Task>(
     kind === 'puzzles'
-      ? { kind, puzzles: CLASS_PUZZLES.filter((id) => puzzles.includes(id)) }
+      ? { kind, puzzles: allClassPuzzles(LOCATED).filter((id) => puzzles.includes(id)) }
       : questionSet([...concepts]),
   );
   /** Undefined while nothing is chosen. */
@@ -126,13 +128,13 @@
       {#if kind === 'puzzles'}
         <TaskChoice
           legend={m.assign_kind_puzzles()}
-          itemsOf={classPuzzlesOf}
+          itemsOf={(of) => classPuzzlesOf(outlineOf(of))}
           words={puzzleTitle}
           bind:chosen={puzzles}
         />
       {:else}
-        {@const itemsOf: typeof conceptsOf = (of) =>
-          conceptsOf(of).filter((one) => practice?.some(({ concept }) => concept === one) ?? true)}
+        {@const itemsOf = (of: Named) =>
+          conceptsOf(outlineOf(of)).filter((one) => practice?.some(({ concept }) => concept === one) ?? true)}
         <TaskChoice legend={m.assign_concepts()} {itemsOf} words={conceptWords} bind:chosen={concepts} />
       {/if}
       {@const words = kind === 'puzzles' ? m.assign_puzzles_words() : m.assign_questions_words()}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
+  import { outlineOf } from '../../../shared/protocols.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { Habit } from '../../../shared/simulation/habits.ts';
   import { loadForSimulation, SimulatedStudent } from '../../../shared/simulation/student.ts';
@@ -46,7 +47,7 @@
   $effect(() => {
     if (!isOn) return undefined;
     const named = { protocol };
-    const concepts = conceptsOf(named);
+    const concepts = conceptsOf(outlineOf(named));
     const habits = HABITS.map((one): Habit =>
       typeof one === 'number' ? (concepts[one % concepts.length] ?? 'correct') : one,
     );

@@ -4,6 +4,7 @@ import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import type { Verdict, Violation, RuleId } from '../../../shared/game/verdict.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
 import { protocolField } from '../../../shared/game/protocol-id.ts';
+import { LOCATED } from '../../../shared/protocols.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { safeName } from '../../browser/save-file.ts';
@@ -27,7 +28,7 @@ export function nameFor({ round, room, session }: PlayedGame): string {
 export function actsCsv(games: readonly JudgedGame[], students: Students | null): string {
   return csvOf(
     games.map(({ game, text, verdict, players }) => {
-      const read = readRecord(text);
+      const read = readRecord(LOCATED, text);
       return [
         { ...game, ...protocolField(verdict), players },
         read.ok ? actRows(read.record, verdict.violations as readonly Violation<RuleId>[]) : [],

@@ -1,6 +1,6 @@
 /** Fetches a finished game of the class, with the code that is needed to describe and export it. */
-import { openRecord } from '../../../shared/judge/judge.ts';
-import { loadPart } from '../../../shared/protocols.ts';
+import { readRecord } from '../../../shared/judge/judge.ts';
+import { loadPart, loadProtocol } from '../../../shared/protocols.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { Connection } from '../../net/connection.svelte.ts';
 import { withRetry } from '../../net/retry-when-busy.ts';
@@ -19,11 +19,12 @@ export async function fetchGame(request: Connection['request'], game: PlayedGame
   const { text, players } = reply;
   const { verdict } = reply.verdict;
   try {
-    const [read, part] = await Promise.all([
-      openRecord(text),
+    const [protocol, part] = await Promise.all([
+      loadProtocol(verdict),
       pagePart(verdict, 'dashboard'),
       loadPart(verdict, 'teaching'),
     ]);
+    const read = readRecord([protocol], text);
     return { game, text, verdict, players, review: read.ok ? part.default.review(read.record, verdict) : null };
   } catch {
     return { error: m.part_lost };

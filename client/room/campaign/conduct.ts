@@ -3,6 +3,7 @@ import { isRain, type GameEvent } from '../../../shared/game/events.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import { judge } from '../../../shared/judge/judge.ts';
 import { ownViolations } from '../../../shared/lessons/goals.ts';
+import { LOCATED } from '../../../shared/protocols.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import { library } from '../../library/library.ts';
 import type { StoredBody } from '../../library/stored-session.ts';
@@ -51,7 +52,7 @@ export async function conductIn(body: StoredBody): Promise<NightConduct | null> 
   const opened = await openBody(body);
   if (!opened.ok || opened.session.kind !== 'record') return null;
   const { record, index } = opened.session;
-  const judged = judge({ ok: true, record });
+  const judged = judge(LOCATED, { ok: true, record });
   if (!judged.ok) return null;
   const { verdict } = judged;
   const { default: words } = await pagePart(verdict, 'words');

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { LOCATED } from '../../../shared/protocols.ts';
   import { protocolOfPuzzle } from '../../../shared/puzzles/puzzles.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -16,7 +17,7 @@
   const moves = $derived(shown?.moves.join(' ') ?? '');
 </script>
 
-<Part of={protocolOfPuzzle(id)} name="puzzles">
+<Part of={{ protocol: protocolOfPuzzle(LOCATED, id).outline.id }} name="puzzles">
   {#snippet children(kit: Kit)}{@const puzzle = kit.model.puzzle(id)}
     {#if shown === null}
       <div class="alone">

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { LOCATED } from '../../../shared/protocols.ts';
   import { protocolOfPuzzle } from '../../../shared/puzzles/puzzles.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -16,7 +17,7 @@
 <section class="card stack-3 pad-4" aria-labelledby="warm-up-heading">
   <h2 class="heading-5" id="warm-up-heading">{puzzleTitle(puzzle)}</h2>
   <p class="bold">{m.quiz_solved({ count: solved, all: view.students.length })}</p>
-  <Part of={protocolOfPuzzle(puzzle)} name="puzzles">
+  <Part of={{ protocol: protocolOfPuzzle(LOCATED, puzzle).outline.id }} name="puzzles">
     {#snippet children(kit: Kit)}<p class="readable muted">{kit.puzzleWords(puzzle).why}</p>{/snippet}
   </Part>
   <p>

@@ -1,4 +1,5 @@
 /** Two-phase commit in the replay. */
+import type { Protocol } from '../../../shared/game/protocol.ts';
 import type { SessionRecord } from '../../../shared/game/record.ts';
 import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import { CheckpointedFold } from '../../../shared/replay/checkpointed-fold.ts';
@@ -7,6 +8,7 @@ import { countUpTo } from '../../../shared/replay/value-timeline.ts';
 import type { ProtocolEvent } from '../../../shared/two-phase-commit/events.ts';
 import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
 import { notation } from '../../../shared/two-phase-commit/notation.ts';
+import { protocol } from '../../../shared/two-phase-commit/protocol.ts';
 import { isProtocolEvent } from '../../../shared/two-phase-commit/record.ts';
 import { advance, newReferee, type Referee } from '../../../shared/two-phase-commit/referee.ts';
 import { m } from '../../i18n/generated/messages.js';
@@ -42,7 +44,7 @@ function battle(verdict: Verdict): Battle {
 }
 
 export default {
-  index: (record: SessionRecord) => indexRecord(record, notation),
+  index: (record: SessionRecord) => indexRecord(protocol as unknown as Protocol, record, notation),
   stops,
   takeaways,
   standings,

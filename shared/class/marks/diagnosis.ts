@@ -1,5 +1,6 @@
 /** What a class found hardest in a meeting or a homework, and who needs to practise it. */
-import { ALL_CONCEPTS, type Concept, type Misconception } from '../../questions/concepts.ts';
+import { LOCATED } from '../../protocols.ts';
+import { allConcepts, type Concept, type Misconception } from '../../questions/concepts.ts';
 import { grouped } from '../collections.ts';
 import { workIn, type Work } from '../model/evidence.ts';
 import type { ClassState } from '../model/state.ts';
@@ -23,7 +24,7 @@ export function diagnosisOf(everyone: Iterable<readonly [who: string, work: Work
   const attempts = [...everyone].flatMap(([who, { evidence }]) => evidence.map((one) => ({ who, one })));
   const byConcept = grouped(attempts, ({ one }) => [one.concept]);
   const whose = (some: readonly { who: string }[]): readonly string[] => [...new Set(some.map(({ who }) => who))];
-  const difficulties = ALL_CONCEPTS.map((concept): Difficulty => {
+  const difficulties = allConcepts(LOCATED).map((concept): Difficulty => {
     const all = byConcept.get(concept) ?? [];
     const missed = all.filter(({ one }) => ['wrong', 'helped'].includes(outcomeOf(one)));
     const beliefs = [...grouped(missed, ({ one }) => (one.misconception ? [one.misconception] : []))];

@@ -8,8 +8,8 @@ import type { PlayerEvent } from '../../game/redact.ts';
 import type { Seat } from '../../game/seats.ts';
 import type { PlayerView } from '../../game/view.ts';
 import { seedAt } from '../../lessons/scene-questions.ts';
-import { partOf, protocolOf } from '../../protocols.ts';
-import { ALL_TOPICS, conceptOfRule, type Topic } from '../../questions/concepts.ts';
+import { partOf, protocolOf, LOCATED } from '../../protocols.ts';
+import { conceptOfRule, allTopics, type Topic } from '../../questions/concepts.ts';
 import { generateQuestion, type Question } from '../../questions/question.ts';
 import type { Aided, Member } from '../../room/events.ts';
 import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
@@ -86,8 +86,8 @@ class SeatAttempts {
 
   after(event: GameEvent, aids: readonly Aided[]): void {
     if (event.type === 'cued' && event.seat === this.view.seat) {
-      const topic = ALL_TOPICS.find((one) => one === event.cue.topic);
-      this.#asked = topic ? { topic, question: generateQuestion(topic, seedAt(this.view), this.view) } : null;
+      const topic = allTopics(LOCATED).find((one) => one === event.cue.topic);
+      this.#asked = topic ? { topic, question: generateQuestion(LOCATED, topic, seedAt(this.view), this.view) } : null;
       this.#answer(null);
     }
     for (const { member, aid, seq } of aids) {
@@ -128,7 +128,7 @@ class SeatAttempts {
         ? isPrompted(this.#header, view, command, this.#decisions)
         : isStaged?.(this.#header, view.seat, rule);
     if (isGiven === true) return;
-    const test = rule === null ? testOf(view, command) : { concept: conceptOfRule(rule), routine: false };
+    const test = rule === null ? testOf(view, command) : { concept: conceptOfRule(LOCATED, rule), routine: false };
     if (test === null) return;
     this.#tried.add(decision);
     const routine = `${this.#player} ${test.concept}`;

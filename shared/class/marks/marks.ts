@@ -1,5 +1,6 @@
 /** A student's two marks, computed from their stored work. docs/grades.md explains the rule to instructors. */
-import { ALL_CONCEPTS, type Concept } from '../../questions/concepts.ts';
+import { LOCATED } from '../../protocols.ts';
+import { allConcepts, type Concept } from '../../questions/concepts.ts';
 import { memo } from '../collections.ts';
 import { NO_WORK, isUnanswered, type Evidence, type Work } from '../model/evidence.ts';
 import type { ConceptCount, Marks } from '../model/marks.ts';
@@ -50,9 +51,9 @@ export function marksOf(work: Work = NO_WORK): Marks {
 const MARKS = memo<Marks>();
 
 function countMarks({ evidence, activities, shelved }: Work): Marks {
-  const counts = ALL_CONCEPTS.map((concept) => [concept, countOf(evidence, concept)] as const).filter(
-    ([, { asked }]) => asked > 0,
-  );
+  const counts = allConcepts(LOCATED)
+    .map((concept) => [concept, countOf(evidence, concept)] as const)
+    .filter(([, { asked }]) => asked > 0);
   // An instructor's questions without a concept weigh as much as one more.
   const groups = [...counts.map(([, count]) => count), countOf(evidence, null)].filter(({ asked }) => asked > 0);
   const points = groups.reduce((sum, { right, wrong, asked }) => sum + (right - PENALTY * wrong) / asked, 0);

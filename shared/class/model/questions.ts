@@ -1,5 +1,6 @@
 /** A question as a class meets it, in a vote or an exit ticket. It is either generated, or written by the instructor. */
 import type { Named } from '../../game/protocol-id.ts';
+import { outlineOf } from '../../protocols.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../questions/question.ts';
 
@@ -29,7 +30,7 @@ export type ClassQuestion = Question | KeyedOwn;
 export function keyedOwn({ text, options, answer, explanation = '', concept }: OwnQuestion, named: Named): KeyedOwn {
   const idOf = (index: number): string => 'abcdef'.charAt(index);
   return {
-    concept: conceptsOf(named).find((one) => one === concept) ?? null,
+    concept: conceptsOf(outlineOf(named)).find((one) => one === concept) ?? null,
     text,
     options: options.map((option, i) => ({ id: idOf(i), text: option })),
     key: idOf(answer),

@@ -1,5 +1,6 @@
 /** Which concepts a set of questions asks about. Everybody who takes a graded set gets the same ones, in the same order. */
 import { Dice } from '../../game/dice.ts';
+import { LOCATED } from '../../protocols.ts';
 import { isCore, type Concept } from '../../questions/concepts.ts';
 import { isUnanswered, type Evidence } from '../model/evidence.ts';
 
@@ -11,8 +12,8 @@ const CORE_WEIGHT = 3;
  * so that short sets cover them all over a term.
  */
 export function blueprint(concepts: readonly Concept[], size: number, turn: number): readonly Concept[] {
-  const core = concepts.filter(isCore);
-  const others = concepts.filter((concept) => !isCore(concept));
+  const core = concepts.filter((concept) => isCore(LOCATED, concept));
+  const others = concepts.filter((concept) => !isCore(LOCATED, concept));
   const othersBefore = (round: number): number => Math.round((round * others.length) / CORE_WEIGHT);
   const rounds = Array.from(
     { length: core.length > 0 ? Math.ceil(size / core.length) : size * CORE_WEIGHT },

@@ -3,7 +3,7 @@ import { personSeated, type GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
 import type { Named } from '../../game/protocol-id.ts';
 import type { Verdict } from '../../game/verdict.ts';
-import { partOf } from '../../protocols.ts';
+import { partOf, LOCATED } from '../../protocols.ts';
 import { conceptOfRule, type Concept } from '../../questions/concepts.ts';
 import { generateQuestion, type Question } from '../../questions/question.ts';
 import type { Member } from '../../room/events.ts';
@@ -164,7 +164,7 @@ export function mostInstructive(
   const generated = partOf(named, 'teaching')
     .discussing.fallbacks.toSorted((a, b) => uses(a) - uses(b))
     .slice(0, Math.max(0, fewest - moments.length))
-    .map((concept) => generateQuestion(concept, seedFor(concept)));
+    .map((concept) => generateQuestion(LOCATED, concept, seedFor(concept)));
   const all = [...moments, ...generated.map((question) => ({ question, origin: null, upset: null, erring: 0 }))];
   // A protocol has at least one fallback.
   return all as [RankedSubject, ...RankedSubject[]];
@@ -184,7 +184,10 @@ export function* questionsOn(
   const erring = new Map<Concept, Set<Student>>();
   for (const { rule, student, what } of candidates) {
     if (rule === null || student === null || what === 'staged') continue;
-    erring.set(conceptOfRule(rule), (erring.get(conceptOfRule(rule)) ?? new Set<Student>()).add(student));
+    erring.set(
+      conceptOfRule(LOCATED, rule),
+      (erring.get(conceptOfRule(LOCATED, rule)) ?? new Set<Student>()).add(student),
+    );
   }
   const isFresh = ({ game, seq, seat }: Candidate): boolean =>
     earlier.every(({ origin }) => origin?.session !== game.session || origin.seq !== seq || origin.seat !== seat);
@@ -205,7 +208,7 @@ export function* questionsOn(
   for (const { candidate } of toTry) {
     const { rule, upset = null, game } = candidate;
     const subject = subjectOf(candidate, seedFor, () => candidates.filter((one) => one.game === game && isFresh(one)));
-    const students = rule === null ? 0 : (erring.get(conceptOfRule(rule))?.size ?? 0);
+    const students = rule === null ? 0 : (erring.get(conceptOfRule(LOCATED, rule))?.size ?? 0);
     if (subject !== null) yield { ...subject, candidate, upset, erring: students };
   }
 }
@@ -218,9 +221,9 @@ function subjectOf(
 ): Pick<Found, 'question' | 'origin'> | null {
   const { game, rule, seq, upset } = candidate;
   const { questionBefore, fallbacks } = partOf(game.header, 'teaching').discussing;
-  const concept = rule === null ? null : conceptOfRule(rule);
+  const concept = rule === null ? null : conceptOfRule(LOCATED, rule);
   const nearby = (upset === undefined ? [] : sameGame())
-    .filter((one) => concept === null || (one.rule !== null && conceptOfRule(one.rule) === concept))
+    .filter((one) => concept === null || (one.rule !== null && conceptOfRule(LOCATED, one.rule) === concept))
     .sort((a, b) => Math.abs(a.seq - seq) - Math.abs(b.seq - seq))
     .filter((one) => one.seq !== seq || one.seat !== candidate.seat);
   for (const turn of [candidate, ...nearby.slice(0, TRIES)]) {
@@ -229,7 +232,10 @@ function subjectOf(
     if (question !== null) return { question, origin: originOf(turn, false) };
   }
   if (upset === undefined && (concept === null || tierOf(candidate) < TIERS.broken)) return null;
-  return { question: generateQuestion(concept ?? fallbacks[0], seedFor(`${seq}`)), origin: originOf(candidate, true) };
+  return {
+    question: generateQuestion(LOCATED, concept ?? fallbacks[0], seedFor(`${seq}`)),
+    origin: originOf(candidate, true),
+  };
 }
 
 function originOf({ game, seq, seat, what, rule, student }: Candidate, similar: boolean): Origin {

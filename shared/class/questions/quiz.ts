@@ -4,6 +4,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { LOCATED, outlineOf } from '../../protocols.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
 import { generateQuestion, type Question } from '../../questions/question.ts';
 import { memo } from '../collections.ts';
@@ -221,7 +222,7 @@ export function ticketView(state: ClassState): TicketView {
 function countTickets(state: ClassState): TicketView {
   const byStudent = [...state.students.keys()].map((student) => answersTo(state, ticketOf(state, student)));
   const all = byStudent.flat();
-  const revisit = conceptsOf(state.settings.room).map((concept) => {
+  const revisit = conceptsOf(outlineOf(state.settings.room)).map((concept) => {
     const answers = all.filter((one) => one.concept === concept);
     const beliefs = answers.flatMap(({ misconception }) => misconception ?? []);
     const count = (belief: Misconception): number => beliefs.filter((one) => one === belief).length;
@@ -241,7 +242,7 @@ function countTickets(state: ClassState): TicketView {
 
 function ticketOf(state: ClassState, student: Student): Quiz {
   const { meeting } = state;
-  const [concepts, { size, own }] = [conceptsOf(state.settings.room), ticketContents(state)];
+  const [concepts, { size, own }] = [conceptsOf(outlineOf(state.settings.room)), ticketContents(state)];
   return {
     purpose: 'ticket',
     scope: { meeting },
@@ -316,7 +317,7 @@ const MOST_RECENT = 1000;
 
 function questionOf({ concept, seed }: Generated): Question {
   const key = `${concept} ${seed}`;
-  const question = RECENT.get(key) ?? generateQuestion(concept, seed);
+  const question = RECENT.get(key) ?? generateQuestion(LOCATED, concept, seed);
   const [oldest = ''] = RECENT.set(key, question).keys();
   if (RECENT.size > MOST_RECENT) RECENT.delete(oldest);
   return question;

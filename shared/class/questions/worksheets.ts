@@ -2,6 +2,7 @@
  * Worksheets: a person's work on an assignment of generated questions or puzzles. Unlike a lesson, it needs no room, and
  * each person has only one, which they can continue until the assignment closes.
  */
+import { LOCATED } from '../../protocols.ts';
 import { solves, type PuzzleId } from '../../puzzles/puzzles.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
 import type { BeginWorksheet, Solve, WorksheetCommand } from '../model/commands.ts';
@@ -69,7 +70,7 @@ export function decideWorksheet(
 
 function decideSolve(task: Task, { assignment, person, solved }: Worksheet, { puzzle, moves }: Solve): ClassDecision {
   if (task.kind !== 'puzzles' || !task.puzzles.includes(puzzle)) return { ok: false, code: 'not-offered' };
-  if (!solves(puzzle, moves)) return { ok: false, code: 'not-solved' };
+  if (!solves(LOCATED, puzzle, moves)) return { ok: false, code: 'not-solved' };
   return { ok: true, events: solved.includes(puzzle) ? [] : [{ type: 'solved', assignment, person, puzzle }] };
 }
 

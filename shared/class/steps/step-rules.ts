@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import type { Named } from '../../game/protocol-id.ts';
 import { number, numberOrNone } from '../../game/schemas.ts';
-import { ALL_CONCEPTS } from '../../questions/concepts.ts';
+import { LOCATED } from '../../protocols.ts';
+import { allConcepts } from '../../questions/concepts.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { PLAN_LIMITS } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
@@ -61,7 +62,7 @@ export const ownQuestion: v.GenericSchema<unknown, OwnQuestion> = v.pipe(
     ),
     answer: numberOrNone,
     explanation: v.exactOptional(v.pipe(v.string(), v.maxLength(QUESTION_LIMITS.explanation))),
-    concept: v.exactOptional(v.picklist(ALL_CONCEPTS)),
+    concept: v.exactOptional(v.picklist(allConcepts(LOCATED))),
   }),
   v.forward(
     v.check(({ options, answer }) => answer < options.length, 'answer'),

@@ -1,5 +1,6 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
 import { protocolIdOf } from '../../game/protocol-id.ts';
+import { LOCATED, outlineOf } from '../../protocols.ts';
 import { classPuzzlesOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
 import type { ShowSolution, Solve } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
@@ -26,7 +27,7 @@ export interface OwnWarmUp {
 
 export function decideWarmUp(state: ClassState, { puzzle, moves }: Solve, student: Student): ClassDecision {
   if (!isOn(state) || puzzle !== puzzleOf(state)) return { ok: false, code: 'not-offered' };
-  if (!solves(puzzle, moves)) return { ok: false, code: 'not-solved' };
+  if (!solves(LOCATED, puzzle, moves)) return { ok: false, code: 'not-solved' };
   const best = state.warmUp.solutions.get(student);
   if (best !== undefined && best.length <= moves.length) return { ok: true, events: [] };
   return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, [student], true)] };
@@ -68,7 +69,7 @@ function isOn({ plan }: ClassState): boolean {
 
 /** Each meeting on a protocol has that protocol's next puzzle. */
 function puzzleOf({ settings: { room }, term }: ClassState): PuzzleId {
-  const puzzles = classPuzzlesOf(room);
+  const puzzles = classPuzzlesOf(outlineOf(room));
   const earlier = term.ended.filter((meeting) => protocolIdOf(meeting) === protocolIdOf(room)).length;
   const puzzle = puzzles[earlier % puzzles.length];
   if (puzzle === undefined) throw new RangeError(`${protocolIdOf(room)} has no puzzle for a warm-up`);

@@ -4,7 +4,7 @@ import { judge, readRecord, type Judged } from '../../judge/judge.ts';
 import type { Violation, RuleId } from '../../game/verdict.ts';
 import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
 import type { Upset } from '../../class/part.ts';
-import { partOf } from '../../protocols.ts';
+import { partOf, LOCATED } from '../../protocols.ts';
 
 /** The facts about a game that are requested for whole classes. */
 export interface GameSummary {
@@ -25,8 +25,8 @@ export type JudgeGame = (text: string) => Promise<JudgedGame | null>;
 
 /** The record's protocol must have been loaded, with its `teaching` part. */
 export function judgeGame(text: string): JudgedGame {
-  const read = readRecord(text);
-  const judged = judge(read);
+  const read = readRecord(LOCATED, text);
+  const judged = judge(LOCATED, read);
   if (!read.ok || !judged.ok) return { judged, summary: null };
   const violations = judged.verdict.violations as readonly Violation<RuleId>[];
   // A host judges only its own games, whose records have every field.

@@ -15,7 +15,7 @@ import {
 import type { Attempt, Worksheet } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import { readRecord } from '../../judge/judge.ts';
-import { partOf } from '../../protocols.ts';
+import { partOf, LOCATED } from '../../protocols.ts';
 import type { Introduction } from '../../class/students/identify.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
 import { countedIn, extensionOf } from '../../class/marks/term-marks.ts';
@@ -275,7 +275,7 @@ export class Attempts {
     if (attempt?.result !== null || session === null || phase !== 'over') return;
     const lesson = lessonOf(this.#log.state, attempt);
     const judged = await verdicts.on(session);
-    const read = readRecord(await verdicts.record(session));
+    const read = readRecord(LOCATED, await verdicts.record(session));
     if (lesson === null || judged === null || !read.ok) return;
     const answers =
       'scene' in lesson
@@ -298,7 +298,7 @@ export class Attempts {
       if (result === null || result.acted !== undefined || session === null) continue;
       if (findGame(this.#log.state, session) === null) continue;
       // A damaged record must not hide the results of everyone else.
-      const read = readRecord(await this.#deps.verdicts.record(session).catch(() => ''));
+      const read = readRecord(LOCATED, await this.#deps.verdicts.record(session).catch(() => ''));
       if (!read.ok) continue;
       const completed = { ...result, acted: hasActed(role, read.record) };
       await this.#log.record({ type: 'score', room, result: completed });

@@ -6,7 +6,7 @@ import { evidenceIn, type PersonInGame } from '../../class/marks/game-evidence.t
 import { isGradedByTicket } from '../../class/state/meetings.ts';
 import type { SessionRecord } from '../../game/record.ts';
 import { readRecord } from '../../judge/judge.ts';
-import { partOf } from '../../protocols.ts';
+import { partOf, LOCATED } from '../../protocols.ts';
 import type { Played } from '../../class/model/state.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { lessonOf } from '../../class/state/assignments.ts';
@@ -51,7 +51,7 @@ export class GameMarker {
     const { verdicts } = this.#deps;
     const { session } = game;
     if (!(await verdicts.isOver(session))) return;
-    const read = readRecord(await verdicts.record(session));
+    const read = readRecord(LOCATED, await verdicts.record(session));
     const room = await roomAsOfGame(this.#deps, game.room, session);
     if (!read.ok || room === null) return;
     const found =

@@ -5,8 +5,8 @@
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { GameEvent, UnstampedEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
-import { openRecord } from '../../judge/judge.ts';
-import { loadPart, outlineOf } from '../../protocols.ts';
+import { readRecord } from '../../judge/judge.ts';
+import { loadPart, outlineOf, LOCATED, protocolOf } from '../../protocols.ts';
 import type { Seat } from '../../game/seats.ts';
 import { beginningOf } from '../../replay/fork.ts';
 import { replayable } from '../../replay/tolerant-reader.ts';
@@ -86,7 +86,7 @@ async function logsOf(
 ): Promise<Refused | readonly [game: Append, room: Append]> {
   // Parsing the whole text counts as one time slice.
   await inSteps([text], clock, () => undefined);
-  const read = await openRecord(text);
+  const read = readRecord(LOCATED, text);
   if (!read.ok) return refused('not-a-record', { line: read.flaw.line, reason: read.flaw.code });
   const { header: before, events } = read.record;
   const { armies } = before;
@@ -96,7 +96,7 @@ async function logsOf(
   if (forking === undefined || before.id.length > LONGEST_ID) return refused('not-playable', { line: 1 });
   const past: GameEvent[] = [];
   const unplayable: number[] = [];
-  await inSteps(replayable(events, before), clock, (event) => {
+  await inSteps(replayable(protocolOf(before), events, before), clock, (event) => {
     const plain = forking.playableEvent(event);
     if (plain !== null) past.push(plain);
     // An invalid messenger event is skipped, and a new messenger sets out.

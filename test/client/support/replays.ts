@@ -12,6 +12,7 @@ import {
   type FullSession,
 } from '../../../client/replay/open-session.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 import { perspectiveOf } from '../../../shared/replay/perspective.ts';
 import { exampleText } from '../../support/example-text.ts';
 import { loadPageParts } from './page-parts.ts';
@@ -36,7 +37,7 @@ export function ownSession(name: string, seat: Seat): OwnSession {
 
 /** A session that is judged at once. */
 export function gameOf(session: Session): ReplayedGame {
-  const judged = session.kind === 'record' ? judge({ ok: true, record: session.record }) : null;
+  const judged = session.kind === 'record' ? judge(PROTOCOLS, { ok: true, record: session.record }) : null;
   return new ReplayedGame(session, judged?.ok === true ? judged.verdict : undefined);
 }
 

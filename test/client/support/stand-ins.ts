@@ -9,6 +9,7 @@ import * as navigation from '../../../client/browser/navigation.ts';
 import * as socket from '../../../client/net/socket-interface.ts';
 import { readRecord } from '../../../shared/paxos/play/record.ts';
 import { judge } from '../../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 import { FakeLine } from './fake-socket.ts';
 
 /** Each connection of the page has a line of its own: the newest is the last. */
@@ -60,7 +61,9 @@ class JudgeWorker extends EventTarget {
   constructor() {
     super();
     const judgeFile = (content: Blob | string) =>
-      judgeAnswers && typeof content === 'string' ? judge(readRecord(content)) : new Promise(() => undefined);
+      judgeAnswers && typeof content === 'string'
+        ? judge(PROTOCOLS, readRecord(content))
+        : new Promise(() => undefined);
     createBirpc(
       { judgeFile },
       {

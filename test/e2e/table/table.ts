@@ -6,6 +6,7 @@ import { readRecord } from '../../../shared/paxos/play/record.ts';
 import type { ScriptLine } from '../../../shared/game/network.ts';
 import { judge, type Judged } from '../../../shared/judge/judge.ts';
 import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { expect } from '../fixtures.ts';
@@ -139,7 +140,7 @@ export async function judgedTwice(host: Person): Promise<Twice> {
   await host.page.getByRole('heading', { name: 'Game record' }).click();
   const text = await saved(host, 'Download record');
   await host.page.getByRole('heading', { name: 'Everyone' }).click();
-  return { text, record: judge(readRecord(text)), page: JSON.parse(await saved(host, 'Download verdict')) };
+  return { text, record: judge(PROTOCOLS, readRecord(text)), page: JSON.parse(await saved(host, 'Download verdict')) };
 }
 
 async function saved(person: Person, button: string): Promise<string> {

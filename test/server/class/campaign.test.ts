@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSimulatedClass } from '../../../bench/support/simulated-class.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 
 const STEPS = ['arrive', 'missions', 'discuss', 'missions', 'ticket'].map((kind) => ({ kind, minutes: null }));
 const HABITS = ['correct', 'correct', 'correct', 'correct', 'correct', 'guesser'];
@@ -34,7 +35,7 @@ beforeAll(async () => {
   await passUntil(() => room?.campaign?.nights[4]?.stars);
   nights = [];
   for (const night of room.campaign.nights) {
-    const { record } = readRecord((await send('record', { session: night.session })).text);
+    const { record } = readRecord(PROTOCOLS, (await send('record', { session: night.session })).text);
     nights.push({ ...night, record, wait: waits[night.number] });
   }
   await passUntil(isOn(6));

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { questionAt } from '../../../shared/lessons/scene-questions.ts';
 import { shortestSolution } from '../../../shared/puzzles/puzzles.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 import type { PlayerView } from '../../../shared/two-phase-commit/view.ts';
 import { promptOf } from '../../support/any-committer.ts';
 import { instructorAt, type LiveInstructor } from '../../support/live-class.ts';
@@ -52,7 +53,11 @@ test('its puzzles are graded by the share solved', async () => {
   await instructor.rule({ type: 'assign', task, title: null, until: null });
   const sheet = { code, assignment: 1, token: newToken() };
   await player.request('beginWorksheet', { ...sheet, name: 'Li' });
-  const command = { type: 'solve', puzzle: 'majority-commit', moves: shortestSolution('majority-commit') } as const;
+  const command = {
+    type: 'solve',
+    puzzle: 'majority-commit',
+    moves: shortestSolution(PROTOCOLS, 'majority-commit'),
+  } as const;
   await player.request('worksheet', { ...sheet, command });
   expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({
     marks: { p1: { understanding: 50, participation: 50 } },

@@ -4,9 +4,11 @@ import { openSimulatedClass } from '../../../bench/support/simulated-class.ts';
 import { actsCsv } from '../../../client/dashboard/sessions/exports.ts';
 import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { PLANS } from '../../../shared/class/model/plan.ts';
+import { protocolIn } from '../../../shared/game/protocol-id.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
 import { protocolOf } from '../../../shared/protocols.ts';
 import { conceptsOf } from '../../../shared/questions/concepts.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 
 const COMMIT = { protocol: 'two-phase-commit' };
 /** Nine students make a room of five and a room of four. */
@@ -30,7 +32,7 @@ beforeAll(async () => {
   games = [];
   for (const game of desk.played) {
     const { text, verdict, players } = await live.ask('session', { session: game.session });
-    games.push({ game, text, verdict: verdict.verdict, players, record: readRecord(text).record });
+    games.push({ game, text, verdict: verdict.verdict, players, record: readRecord(PROTOCOLS, text).record });
   }
 });
 
@@ -65,14 +67,14 @@ test('a room that keeps the rules commits on its first night, and is blocked dur
   const { played } = await room.view();
   const [first, second] = await Promise.all(played.slice(0, 2).map(({ session }) => room.ask('session', { session })));
   expect(first.verdict.verdict.outcome).toBe('committed');
-  const { record } = readRecord(second.text);
+  const { record } = readRecord(PROTOCOLS, second.text);
   expect(record.header).toMatchObject({ mission: 2, level: 'exam' });
   expect([...protocolOf(COMMIT).timeline(record)].map(({ outcome }) => outcome)).toContain('blocked');
 });
 
 test('the meeting asks about the concepts of two-phase commit, and no others', () => {
   expect(askedIn(marks)).toEqual(expect.arrayContaining(['unanimity', 'doubt', 'asking']));
-  expect(conceptsOf(COMMIT)).toEqual(expect.arrayContaining(askedIn(marks)));
+  expect(conceptsOf(protocolIn(PROTOCOLS, COMMIT).outline)).toEqual(expect.arrayContaining(askedIn(marks)));
   expect(desk.warmUp).toMatchObject({ puzzle: 'majority-commit', solved: HABITS.length });
 });
 
@@ -115,7 +117,7 @@ test('its questions can be homework, and the next meeting can be on Paxos alone'
 
   const second = await live.ask('marks', { scope: { meeting: 2 } });
   expect(askedIn(second.marks).length).toBeGreaterThan(1);
-  expect(conceptsOf({})).toEqual(expect.arrayContaining(askedIn(second.marks)));
+  expect(conceptsOf(protocolIn(PROTOCOLS, {}).outline)).toEqual(expect.arrayContaining(askedIn(second.marks)));
   expect((await live.view()).warmUp.puzzle).toBe('accept-everything');
   expect(askedIn((await live.ask('marks', { scope: { assignment: 1 } })).marks)).toEqual(['blocking']);
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { judge } from '../../../shared/judge/judge.ts';
 import { readRecord } from '../../../shared/paxos/play/record.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { claimAndOrder, playRound } from '../../support/live-round.ts';
 import { startServer } from '../../support/live-server.ts';
@@ -16,7 +17,10 @@ test('F20: a whole game over HTTP polling alone, to a verdict', async () => {
   for (const general of ['A1', 'A2'] as const) await table.at(general).do({ type: 'order', value: '06:00' });
   const { text } = await endAndRead(table.host);
   for (const player of all) await player.until(() => player.verdict !== null, 'the verdict');
-  expect(judge(readRecord(text))).toMatchObject({ ok: true, verdict: { outcome: 'consensus', quadrant: 'sound' } });
+  expect(judge(PROTOCOLS, readRecord(text))).toMatchObject({
+    ok: true,
+    verdict: { outcome: 'consensus', quadrant: 'sound' },
+  });
   for (const player of all) {
     expect(player.socket.io.engine.transport.name).toBe('polling');
     expect(player.verdict).toEqual(table.host.verdict);
