@@ -153,7 +153,7 @@ const SHARED_LAYERS = {
 };
 
 const OUTSIDE = ['server', 'client', 'tools', 'bench'];
-const NOT_FOR_CLIENT = never(['server', 'tools', 'bench', 'shared/compat']);
+const NOT_FOR_CLIENT = never(['server', 'tools', 'bench']);
 
 /**
  * @param {readonly string[]} all
@@ -208,5 +208,8 @@ export const FENCES = [
       { files: [`client/${protocol}/**`], rules: fence(NODE, PAGES, rivals, NOT_FOR_CLIENT) },
     ];
   }),
+  // The past may know the protocols. test/tooling/compat-edges.test.ts lists who may import it.
+  { files: ['shared/compat/**'], rules: fence(NODE, never(OUTSIDE)) },
+  { files: ['client/compat/**'], rules: fence(NODE, PAGES, NOT_FOR_CLIENT) },
   { files: ['tools/**', 'bench/**'], rules: fence() },
 ];

@@ -11,6 +11,7 @@ import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
 import { eventWords, inputWords, refusedMoveWords, verdictWords } from './commentary.ts';
 import type { Program } from './program.ts';
 import { OTHER_PROTOCOL, RoomConnection, SeatError, type Destination } from './room-connection.ts';
+import type { SeatOrders } from '../../shared/paxos/play/stage.ts';
 
 /** How often an idle proposer checks whether its round has stalled. */
 const GLANCE_MS = 250;
@@ -168,6 +169,6 @@ function obstacleIn(room: RoomView, { seat }: Destination): string | null {
   if ((game?.header as PlayerHeader | undefined)?.letters === 'announcements') {
     return `This game has only announcements, so a Paxos program has nothing to play. ${ADVICE}`;
   }
-  const isScripted = you.part !== null && you.part.cues.length > 0;
+  const isScripted = ((you.part as SeatOrders | null)?.cues?.length ?? 0) > 0;
   return isScripted ? `This lesson gives ${seat} a script, which a program can't follow. ${ADVICE}` : null;
 }

@@ -46,8 +46,6 @@ export interface Lessons {
   reaches?(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock: Clock | null): boolean | null;
   /** The values that were chosen, for a lesson's expectation. */
   chosenIn?(verdict: Verdict): readonly string[];
-  /** Hides a version-1 lesson's script from the player in this seat. */
-  withoutScript?(lesson: Lesson, seat: Seat): Lesson;
   /** The settings that a lesson implies, beyond those that it names. */
   impliedSettings?(lesson: Lesson): object;
 }

@@ -4,5 +4,11 @@ import { protocol } from './protocol.ts';
 import { forking } from './room/forks.ts';
 import { hosting } from './room/hosting.ts';
 import { settingsSchema } from './room/settings-schema.ts';
+import { withScripts } from '../compat/lessons/hosting.ts';
 
-export const hosted = { ...protocol, hosting, settingsSchema, forking } as unknown as FullProtocol;
+export const hosted = {
+  ...protocol,
+  hosting: withScripts(hosting),
+  settingsSchema,
+  forking,
+} as unknown as FullProtocol;

@@ -8,7 +8,7 @@ export const parts = {
   teaching: () => import('./class/teaching.ts'),
   questions: () => import('./questions/generate.ts'),
   puzzles: () => import('./puzzles/model.ts'),
-  hosting: () => import('./room/hosting.ts'),
+  hosting: () => import('./hosted.ts').then(({ hosted }) => hosted),
   settingsSchema: () => import('./room/settings-schema.ts'),
   forking: () => import('./room/forks.ts'),
 };

@@ -47,8 +47,10 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly factFor: (seat: Seat) => boolean;
   /** The seat that the mission raids at this moment, if any. It names each raid only once. */
   readonly takeRaid?: () => Seat | null;
-  /** Only the game of a version-1 lesson has one. */
-  readonly script?: Script<T['event']>;
+  /** Gets every event, after the engine. */
+  readonly follow?: (event: T['event']) => void;
+  /** Returns the same objects until a part changes, so that its player needs no update. */
+  readonly parts?: () => PartViews;
 }
 
 /** What a bot knows besides its view. It affects only the bot's timing. */
@@ -69,21 +71,8 @@ export interface BotPolicy<M = Move> {
   readonly replan?: () => boolean;
 }
 
-/** The scripts of a lesson's seats, and how far each has come. */
-export interface Script<Event = GameEvent> {
-  /** Gets every event, after the engine. */
-  readonly follow: (event: Event) => void;
-  /** A part that has not advanced keeps the same view object, so its player needs no update. */
-  readonly views: (before: PartViews) => PartViews;
-}
-
-/** A seat's script in a lesson: all of its moves, how many are done, and whether the next one is due. */
+/** What a lesson asks of one seat. Only that seat's player is sent it. */
 export interface PartView {
-  readonly cues: readonly unknown[];
-  readonly done: number;
-  readonly due: boolean;
-  /** After the last scripted move it does nothing more. */
-  readonly rests: boolean;
   /** The rule that this seat's player is told to break. The other players do not know it. */
   readonly breaks: RuleId | null;
 }

@@ -48,7 +48,7 @@ export interface You {
    * What this member may do. A partner sees a seat's log but does not write. `instructor` is the host without a seat.
    */
   readonly role: 'player' | 'partner' | 'red' | 'spectator' | 'instructor';
-  /** The lesson's script for this member's seat. */
+  /** What the lesson asks of this member's seat. */
   readonly part: PartView | null;
   /** The number of tabs or devices that are connected as this member. */
   readonly tabs: number;

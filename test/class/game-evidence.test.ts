@@ -28,7 +28,7 @@ const HOMEWORK = LESSONS.flatMap((lesson) =>
 test.each(HOMEWORK)(
   'a model student makes no mistake in $id as $seat, and bots count for nobody',
   ({ lesson, seat }) => {
-    const { evidence, people, leftEarly } = found(new SceneTable(lessonHeader(examOf(lesson, seat)), seat).follow());
+    const { evidence, people, leftEarly } = found(new SceneTable(lessonHeader(examOf(lesson)), seat).follow());
     expect(evidence.filter(({ right }) => !right)).toEqual([]);
     expect(people.filter((member) => member !== 'm1')).toEqual([]);
     expect(leftEarly).toBe(false);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { gradeAnswers } from '../../shared/paxos/class/grade-answers.ts';
-import type { Question } from '../../shared/paxos/lessons/lesson.ts';
+import { gradeAnswers } from '../../shared/compat/lessons/grade-replies.ts';
+import type { Question } from '../../shared/compat/lessons/format.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Reply } from '../../shared/room/events.ts';
 import { playLesson } from '../support/lesson-play.ts';

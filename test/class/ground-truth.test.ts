@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { groundTruthOf } from '../../shared/paxos/class/ground-truth.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
-import { NO_STAGE, type Stage } from '../../shared/paxos/play/script.ts';
+import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { isProtocolType } from '../../shared/paxos/play/record-validation.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';
@@ -28,7 +28,7 @@ const ACCEPTED = accepts('A1', 1);
 /** One general has accepted, and the accept for another is on its way. */
 const ASKED = [...ACCEPTED, ...accepts('A2', 4).slice(0, 1)];
 
-function truth(settings: RuleSettings, events: readonly ProtocolEvent[] = [], stage: Stage = NO_STAGE) {
+function truth(settings: RuleSettings, events: readonly ProtocolEvent[] = [], stage: Stage = {}) {
   const referee = newReferee(settings);
   for (const event of events) advance(referee, event);
   return groundTruthOf(referee, { ...settings, wishes: {}, stage } as GameHeader);

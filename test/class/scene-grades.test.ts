@@ -90,7 +90,7 @@ test.each(LESSONS.filter(({ seats }) => !seats.includes('red')))(
   '$id as homework: a game that is cut short gets full marks only if nothing but the closing moves is left',
   (lesson) => {
     for (const seat of lesson.seats.filter((one) => one !== 'red')) {
-      const table = new SceneTable(lessonHeader(examOf(lesson, seat)), seat);
+      const table = new SceneTable(lessonHeader(examOf(lesson)), seat);
       const progress = table.play.state.scene ?? expect.fail('no scene');
       const { prologue = [], steps } = progress.scene;
       // Dawn adds no move, so the marks at each moment are those of a game in which dawn is called then.

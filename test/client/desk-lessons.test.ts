@@ -3,7 +3,7 @@ import { cleanup } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import { m } from '../../client/i18n/generated/messages.js';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import { actOf } from '../../client/paxos/lessons/part.ts';
+import { actOf } from '../../client/compat/lessons/script.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';
 import { generalBot } from '../../shared/paxos/play/bots/general-bot.ts';

@@ -1,24 +1,24 @@
 /** What comes of a lesson: its goals, its end, and what is kept of it. */
-import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
-import { tick } from 'svelte';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { answers } from '../../client/compat/lessons/answers.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { answers } from '../../client/paxos/lessons/answers.ts';
 import { sceneAnswers } from '../../client/lessons/choices.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import RoomPages from '../../client/pages/RoomPages.svelte';
+import { judge } from '../../shared/judge/judge.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import { judge } from '../../shared/judge/judge.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
-import { LESSONS } from '../support/built-in-lessons.ts';
-import { loadPageParts } from './support/page-parts.ts';
-import { exampleText } from '../support/example-text.ts';
 import { settled } from './support/fake-socket.ts';
 import { lessonRoom, lessonView } from './support/lessons.ts';
+import { loadPageParts } from './support/page-parts.ts';
+import { render, cleanup, fireEvent, screen, within } from './support/render.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
+import { exampleText } from '../support/example-text.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import RoomPages from '../../client/pages/RoomPages.svelte';
 
 beforeEach(() => {
   localStorage.clear();

@@ -5,10 +5,10 @@ import { m } from '../../client/i18n/generated/messages.js';
 import { cast } from '../../client/paxos/cast.ts';
 import { nextStepFor } from '../../client/paxos/lessons/next-step.ts';
 import { LessonContext } from '../../client/paxos/lessons/lesson-context.svelte.ts';
-import { hasCome, timesSeen } from '../../shared/paxos/lessons/moments.ts';
-import { actOf } from '../../client/paxos/lessons/part.ts';
+import { hasCome, timesSeen } from '../../shared/compat/lessons/questions.ts';
+import { actOf, scriptedStep } from '../../client/compat/lessons/script.ts';
 import { rulesOf } from '../../client/paxos/lessons/rule-cards.ts';
-import type { Cue } from '../../shared/paxos/play/script.ts';
+import type { Cue } from '../../shared/compat/lessons/script.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
 import type { PartView } from '../../shared/room/hosting.ts';
@@ -44,7 +44,7 @@ describe('the next step', () => {
       () => decisions,
       () => company,
     );
-    return nextStepFor(here, view, letter, view.at, cast);
+    return scriptedStep(here, view, letter, nextStepFor(here, view, letter, view.at, cast));
   }
 
   test('is the cue that is due, with help except at the exam level', () => {

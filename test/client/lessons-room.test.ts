@@ -1,22 +1,22 @@
 /** A lesson in its room: what stands above the table, what is asked meanwhile, and what comes of it. */
-import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
-import { tick } from 'svelte';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { answers } from '../../client/compat/lessons/answers.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { answers } from '../../client/paxos/lessons/answers.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import LessonQuestion from '../../client/paxos/lessons/LessonQuestion.svelte';
-import RoomPages from '../../client/pages/RoomPages.svelte';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
-import { forPlayers } from '../../shared/lessons/for-players.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
+import { forPlayers } from '../../shared/lessons/for-players.ts';
+import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { PartView } from '../../shared/room/hosting.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
-import released from '../lessons/version-1/one-after-another.json' with { type: 'json' };
 import { canTap, prompt, tap } from './support/desk.ts';
 import { settled } from './support/fake-socket.ts';
 import { lessonRoom, lessonView } from './support/lessons.ts';
+import { render, cleanup, fireEvent, screen, within } from './support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import LessonQuestion from '../../client/compat/lessons/LessonQuestion.svelte';
+import RoomPages from '../../client/pages/RoomPages.svelte';
+import released from '../lessons/version-1/one-after-another.json' with { type: 'json' };
 
 beforeEach(() => {
   localStorage.clear();

@@ -1,18 +1,19 @@
 import { readFileSync } from 'node:fs';
-import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { newMemory, type Memory } from '../../client/browser/storage.ts';
+import { writeJson } from '../../client/lessons/json-text.ts';
+import { idIn, OwnLessons } from '../../client/lessons/own-lessons.svelte.ts';
+import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
+import { LessonIntake } from '../../client/paxos/lessons/edit/lesson-intake.svelte.ts';
+import { copyText, emptyText, nameOf } from '../../client/paxos/lessons/edit/new-lesson.ts';
+import type { ScriptLesson } from '../../shared/compat/lessons/format.ts';
 import { checkLesson, parseLesson } from '../../shared/paxos/lessons/files/check.ts';
-import { LESSONS } from '../support/built-in-lessons.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
-import type { SceneLesson, ScriptLesson } from '../../shared/paxos/lessons/lesson.ts';
-import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
-import { writeJson } from '../../client/lessons/json-text.ts';
-import { LessonIntake } from '../../client/paxos/lessons/edit/lesson-intake.svelte.ts';
+import type { SceneLesson } from '../../shared/paxos/lessons/lesson.ts';
+import { render, cleanup, fireEvent, screen, within } from './support/render.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import LessonEditor from '../../client/paxos/lessons/edit/LessonEditor.svelte';
-import { copyText, emptyText, nameOf } from '../../client/paxos/lessons/edit/new-lesson.ts';
-import { idIn, OwnLessons } from '../../client/lessons/own-lessons.svelte.ts';
-import { newMemory, type Memory } from '../../client/browser/storage.ts';
 
 afterEach(cleanup);
 

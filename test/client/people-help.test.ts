@@ -1,14 +1,13 @@
-import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import type { StudentOfClass } from '../../shared/wire/class-view.ts';
+import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from './support/board.ts';
+import { settled } from './support/fake-socket.ts';
+import { render, cleanup, fireEvent, screen, within } from './support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';
 import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { NO_STAGE } from '../../shared/paxos/play/script.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
-import type { Seat } from '../../shared/game/seats.ts';
-import type { StudentOfClass } from '../../shared/wire/class-view.ts';
-import { settled } from './support/fake-socket.ts';
-import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from './support/board.ts';
 
 let rooms: readonly DeskRoom[] = [];
 
@@ -97,7 +96,7 @@ test('four are named, and the rest on request', async () => {
 });
 
 test('a lesson that lets an officer rest asks nothing of it', async () => {
-  const stage = { ...NO_STAGE, P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
+  const stage = { ...{}, P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
   const settings = { ...ROOM_DEFAULTS, stage };
   await board(
     [await deskRoom('ROOM01', { people: { P1: {}, P2: {}, P3: {} }, rest: { settings } })],

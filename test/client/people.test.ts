@@ -3,7 +3,7 @@ import { needingHelp, peopleOf, type Person, type SeenRoom } from '../../client/
 import { follow, newTrace, summaryOf } from '../../client/dashboard/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../shared/diagram/watched-game.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import type { Stage } from '../../shared/paxos/play/script.ts';
+import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import type { StudentOfClass } from '../../shared/wire/class-view.ts';
 import type { SeatView } from '../../shared/wire/room-view.ts';

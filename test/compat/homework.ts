@@ -1,15 +1,15 @@
 /** A version-1 program that does a built-in lesson as homework. It plays against a release's server and today's alike. */
 import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
-import type { Question } from '../../shared/paxos/lessons/lesson.ts';
-import { keyOf } from '../../shared/paxos/lessons/questions.ts';
-import { hasCome } from '../../shared/paxos/lessons/moments.ts';
+import type { Question } from '../../shared/compat/lessons/format.ts';
+import { keyOf, hasCome } from '../../shared/compat/lessons/questions.ts';
 import { matches } from '../../shared/game/network.ts';
 import { generalBot, unanswered } from '../../shared/paxos/play/bots/general-bot.ts';
-import { commandFor, honestBot } from '../../shared/paxos/play/bots/script-bot.ts';
+import { honestBot } from '../../shared/paxos/play/bots/honest-bot.ts';
+import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
 import { officerBot } from '../../shared/paxos/play/bots/officer-bot.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
-import type { Cue } from '../../shared/paxos/play/script.ts';
+import type { Cue } from '../../shared/compat/lessons/script.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 import type { AttemptView } from '../../shared/wire/class-view.ts';

@@ -6,8 +6,8 @@ import {
   newParts,
   type Part,
   type Parts,
-} from '../../shared/paxos/play/script-progress.ts';
-import type { Stage } from '../../shared/paxos/play/script.ts';
+} from '../../shared/compat/lessons/script-progress.ts';
+import type { Stage } from '../../shared/compat/lessons/script.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { letterOf } from '../../shared/game/message-log.ts';

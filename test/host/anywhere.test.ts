@@ -4,7 +4,7 @@ import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { build, type Rolldown } from 'vite';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { honestBot } from '../../shared/paxos/play/bots/script-bot.ts';
+import { honestBot } from '../../shared/paxos/play/bots/honest-bot.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { Bot } from '../../shared/host/room/bot.ts';
-import { newParts } from '../../shared/paxos/play/script-progress.ts';
+import { newParts } from '../../shared/compat/lessons/script-progress.ts';
 import { playerHeader } from '../../shared/paxos/play/header.ts';
-import type { Stage } from '../../shared/paxos/play/script.ts';
+import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 import { newView, viewEvent } from '../../shared/paxos/play/view.ts';
 import { botPolicy } from '../../shared/paxos/room/bot-policy.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { settingsWith } from '../support/live-table.ts';
+import { scriptPolicy } from '../../shared/compat/lessons/hosting.ts';
 
 /** When officer 1 writes, nobody ever answering: in the first seconds of game time, or minutes among people. */
 function writingTimes(stage: Stage, used: number[] = [], company = false): readonly number[] {
@@ -17,9 +18,10 @@ function writingTimes(stage: Stage, used: number[] = [], company = false): reado
   let now = 0;
   const view = newView(playerHeader(gameHeader(settings, 'game', 'seed'), 'P1'), 'P1');
   const table = { settings, people: () => (company ? (['P2', 'A1'] as const) : []), soloView: () => null };
+  const part = newParts(stage).get('P1');
   const bot = new Bot({
     view,
-    policy: botPolicy(view, table, newParts(stage).get('P1') ?? null),
+    policy: part === undefined ? botPolicy(view, table) : scriptPolicy(view, table, part),
     pace: settings.pace,
     after: (milliseconds, ring) => clock.after(milliseconds, ring),
     chance: () => 0,

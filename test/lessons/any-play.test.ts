@@ -268,7 +268,7 @@ function faultsOf(lesson: Lesson, seat: Seat, seeds: readonly number[]): Readonl
   for (const seed of seeds) {
     for (const [speed, delays] of SPEEDS.entries()) {
       // Homework is the same lesson without help.
-      const played = seed % 3 === 0 ? examOf(lesson, seat) : lesson;
+      const played = seed % 3 === 0 ? examOf(lesson) : lesson;
       const game = playAs(played, [seat], seed, { whims: (seed * 5) % 9, delays });
       for (const fault of faultsIn(lesson, game)) faults[fault] ??= `seed ${seed}, speed ${speed}`;
     }

@@ -9,9 +9,9 @@ import { LESSONS } from '../support/built-in-lessons.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { twoArmies } from '../../shared/paxos/lessons/ladder/two-armies.ts';
-import { isSoundInRoom } from '../../shared/paxos/lessons/files/in-room.ts';
+import { isSoundInRoom } from '../../shared/paxos/room/settings-schema.ts';
 import { LESSON_FORMAT, type Lesson } from '../../shared/lessons/lesson.ts';
-import { SCRIPT_FORMAT } from '../../shared/paxos/lessons/lesson.ts';
+import { SCRIPT_FORMAT } from '../../shared/compat/lessons/format.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 
 type Loose = Record<string, unknown>;

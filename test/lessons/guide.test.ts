@@ -5,14 +5,15 @@ import { expect, test } from 'vitest';
 import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
 import { DEFINITIONS } from '../../shared/lessons/lesson.ts';
-import { ASKS, type SceneLesson } from '../../shared/paxos/lessons/lesson.ts';
+import { ASKS } from '../../shared/compat/lessons/format.ts';
+import type { SceneLesson } from '../../shared/paxos/lessons/lesson.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { rehearse } from '../../shared/paxos/lessons/files/rehearsal.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
 import { markScene } from '../../shared/lessons/scene-questions.ts';
 import { TOPICS } from '../../shared/paxos/questions/concepts.ts';
 import { TURNS } from '../../shared/paxos/play/scene/scene.ts';
-import { TEMPERS } from '../../shared/paxos/play/script.ts';
+import { TEMPERS } from '../../shared/compat/lessons/script.ts';
 import { playLesson } from '../support/lesson-play.ts';
 
 const root = path.join(import.meta.dirname, '../..');

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import { ASKS } from '../../shared/paxos/lessons/lesson.ts';
-import { isRight, keyOf, type Answer } from '../../shared/paxos/lessons/questions.ts';
+import { ASKS } from '../../shared/compat/lessons/format.ts';
+import { isRight, keyOf, type Answer } from '../../shared/compat/lessons/questions.ts';
 import type { Pair, Reply } from '../../shared/paxos/letters.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 

@@ -1,10 +1,10 @@
 /** Lessons in the first format still play by their scripts, even if a person departs from them. */
 import { describe, expect, test } from 'vitest';
-import { newParts, followEvent } from '../../shared/paxos/play/script-progress.ts';
+import { newParts, followEvent } from '../../shared/compat/lessons/script-progress.ts';
 import { officerBot } from '../../shared/paxos/play/bots/officer-bot.ts';
 import { checkLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
-import { hasCome, witnessOf } from '../../shared/paxos/lessons/moments.ts';
+import { hasCome, witnessOf } from '../../shared/compat/lessons/questions.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
@@ -13,6 +13,7 @@ import { letterOf } from '../../shared/game/message-log.ts';
 import { act, viewOf } from '../support/play.ts';
 import { playLesson, type PlayedLesson } from '../support/lesson-play.ts';
 import { scriptLesson } from '../support/script-lesson.ts';
+import { withoutScript } from '../../shared/compat/lessons/format.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
@@ -77,7 +78,7 @@ describe.each([oneAfterAnother, scriptLesson('lost-notebook')])('$id', (lesson) 
 describe('as an examination', () => {
   test('the player’s script is removed, and everyone else keeps theirs', () => {
     const { stage } = oneAfterAnother;
-    const exam = examOf(oneAfterAnother, 'P2');
+    const exam = examOf(withoutScript(oneAfterAnother, 'P2'));
     expect(stage['P2']?.cues).not.toHaveLength(0);
     expect(exam).toEqual({
       ...oneAfterAnother,
@@ -85,12 +86,16 @@ describe('as an examination', () => {
       stage: { ...stage, P2: { ...stage['P2'], cues: [], then: 'play' } },
     });
     expect(checkLesson(exam)).toMatchObject({ ok: true });
-    expect(examOf(oneAfterAnother, null)).toEqual({ ...oneAfterAnother, level: 'exam' });
+  });
+
+  test('the script stays if the lesson is an examination already', () => {
+    const lesson = examOf(oneAfterAnother);
+    expect(withoutScript(lesson, 'P2')).toBe(lesson);
   });
 
   test('a seat keeps the numbers that it has used and the rule that it has to break', () => {
     const stage = { P2: { ...oneAfterAnother.stage['P2'], used: 4, breaks: 'O4' } } as const;
-    expect(examOf({ ...oneAfterAnother, stage }, 'P2')).toMatchObject({
+    expect(withoutScript({ ...oneAfterAnother, stage }, 'P2')).toMatchObject({
       stage: { P2: { used: 4, breaks: 'O4', cues: [], then: 'play' } },
     });
   });

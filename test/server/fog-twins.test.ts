@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Stage } from '../../shared/paxos/play/script.ts';
+import type { Stage } from '../../shared/compat/lessons/script.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { fakeClock, type FakeClock } from '../../bench/support/fake-clock.ts';
 import { LivePlayer } from '../support/live-player.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import type { Stage } from '../../shared/paxos/play/script.ts';
+import type { Stage } from '../../shared/compat/lessons/script.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';

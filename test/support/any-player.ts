@@ -1,11 +1,11 @@
 /** A seeded student who makes any rule-abiding move at any speed, and in the end does what the table asks. */
 import { dutifully, unanswered } from '../../shared/paxos/play/bots/general-bot.ts';
 import { claimOf, nextNumber } from '../../shared/paxos/play/bots/officer-bot.ts';
-import { commandFor } from '../../shared/paxos/play/bots/script-bot.ts';
+import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../../shared/paxos/play/help.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
-import { answerCue, dueCue, isOver, type Part } from '../../shared/paxos/play/script-progress.ts';
+import { answerCue, dueCue, isOver, type Part } from '../../shared/compat/lessons/script-progress.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
 import { ownNumbers } from '../../shared/paxos/own-numbers.ts';

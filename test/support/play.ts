@@ -1,7 +1,7 @@
 /** Plays whole games through the one door: commands are decided, events evolved, views folded from redacted logs. */
 import type { Actor } from '../../shared/game/commands.ts';
 import type { Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { honestBot } from '../../shared/paxos/play/bots/script-bot.ts';
+import { honestBot } from '../../shared/paxos/play/bots/honest-bot.ts';
 import { nextDeadline } from '../../shared/game/delivery.ts';
 import { decide, evolve, newGame } from '../../shared/paxos/play/game.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';

@@ -7,7 +7,7 @@ import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { direct, playPrologue } from '../../shared/paxos/play/game.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import type { Scene } from '../../shared/paxos/play/scene/scene.ts';
-import type { Stage } from '../../shared/paxos/play/script.ts';
+import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { hasEnded } from '../../shared/game/state.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
@@ -69,7 +69,7 @@ export class SceneTable {
   /** The person plays like a model student, until the game ends or `stop` holds. */
   follow(stop: () => boolean = () => false): this {
     while (!this.ended && !stop()) {
-      const move = modelMove(this.view, this.play.header.stage);
+      const move = modelMove(this.view, this.play.header.stage as Stage);
       const refusal = move === null ? 'nothing is asked' : this.do(move);
       if (refusal !== null) throw new Error(`stuck in step ${this.play.state.scene?.index}: ${refusal}`);
     }

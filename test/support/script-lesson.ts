@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
-import type { ScriptLesson } from '../../shared/paxos/lessons/lesson.ts';
+import type { ScriptLesson } from '../../shared/compat/lessons/format.ts';
 
 export function scriptLesson(id: 'one-after-another' | 'lost-notebook'): ScriptLesson {
   const read = parseLesson(readFileSync(path.join(import.meta.dirname, '../lessons/version-1', `${id}.json`), 'utf8'));
   if (!read.ok || !('stage' in read.lesson)) throw new Error(`${id} is no longer a valid version-1 lesson`);
-  return read.lesson;
+  return read.lesson as ScriptLesson;
 }

@@ -1,5 +1,6 @@
 /** Plays the games of lessons: like `playWithBots`, with a cue for whoever has a part. */
-import { honestBot, stageBot } from '../../shared/paxos/play/bots/script-bot.ts';
+import { honestBot } from '../../shared/paxos/play/bots/honest-bot.ts';
+import { stageBot } from '../../shared/compat/lessons/script-bot.ts';
 import type { ChooseCommand } from '../../shared/game/commands.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
@@ -8,8 +9,8 @@ import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';
 import { adviceForOfficer } from '../../shared/paxos/play/help.ts';
 import { nextDeadline } from '../../shared/game/delivery.ts';
-import { followEvent, isOver, newParts, type Parts } from '../../shared/paxos/play/script-progress.ts';
-import { NO_STAGE } from '../../shared/paxos/play/script.ts';
+import { followEvent, isOver, newParts, type Parts } from '../../shared/compat/lessons/script-progress.ts';
+import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { hasEnded } from '../../shared/game/state.ts';
 import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/game/seats.ts';
 import { letterOf } from '../../shared/game/message-log.ts';
@@ -38,7 +39,7 @@ export interface StageTable {
 export function playStage(play: Play, table: StageTable = {}): Parts {
   const { header, state, events } = play;
   const { seats = seatsOf(header.armies), first, until = 600_000, pace = 0 } = table;
-  const parts = newParts(header.stage ?? NO_STAGE);
+  const parts = newParts((header.stage ?? {}) as Stage);
   let followed = 0;
   const follow = (): void => {
     for (; followed < events.length; followed += 1) {

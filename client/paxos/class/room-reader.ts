@@ -140,7 +140,7 @@ function outbiddingIn({ armies, lesson }: RoomView, trace: Trace): Outbidding | 
   const [first, last] = [bids[0], bids.at(-1)];
   const before = bids.findLast(({ seat }) => seat !== last?.seat);
   if (first === undefined || last === undefined || before === undefined || !isDuel(trace, armies)) return null;
-  const isTold = (seats.parts.get(last.seat)?.cues.length ?? 0) > 0;
+  const isTold = seats.scripts.hasCues(last.seat);
   const isWanted = lesson !== null && lessonAt(lesson)?.goals.some(({ kind }) => kind === 'undecided') === true;
   return isTold || isWanted ? null : { seat: last.seat, over: before.seat, since: first.at };
 }

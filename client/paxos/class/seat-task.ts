@@ -1,11 +1,9 @@
 /** Computes a seat's current task from what its own player can see. A seat that should wait has no task. */
-import { honestBot, stageBot } from '../../../shared/paxos/play/bots/script-bot.ts';
 import { unanswered } from '../../../shared/paxos/play/bots/general-bot.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { notBefore } from '../../../shared/paxos/play/back-off.ts';
 import { patienceOf } from '../../../shared/paxos/play/patience.ts';
 import { moveFor } from '../../../shared/paxos/play/scene/moves.ts';
-import { answerCue, dueCue, isOver, type Part } from '../../../shared/paxos/play/script-progress.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '../../../shared/game/seats.ts';
 import type { SeatViews } from './seat-views.ts';
@@ -23,15 +21,14 @@ const ANY_TIME = '06:00';
 export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: number): Task | null {
   const view = seats.views.get(seat);
   if (view === undefined || view.ended || rests(seats, seat)) return null;
-  if (seats.directed) return letterFor(view, null) ?? cuedTask(view, Math.max(lastAct, seats.due.get(seat) ?? 0));
-  const part = seats.parts.get(seat) ?? null;
-  const cue = part === null ? null : dueCue(part);
-  if (isAcceptor(seat) && (cue === null || cue.do.type === 'answer')) return letterFor(view, part);
+  if (seats.directed) return letterFor(seats, view) ?? cuedTask(view, Math.max(lastAct, seats.due.get(seat) ?? 0));
+  const cue = seats.scripts.due(seat);
+  if (isAcceptor(seat) && (cue === null || cue.isAnswer)) return letterFor(seats, view);
   // An army that has its order is done, unless the lesson wants more of it.
   if (cue === null && view.order !== undefined) return null;
-  const act = officerAct(view, part, now);
+  const act = seats.scripts.nextMove(view, { wish: ANY_TIME, patience: patienceOf(view) }, now);
   if (act === null || notBefore(view, act) > now) return null;
-  const ready = cue === null ? readySince(view, act) : (seats.due.get(seat) ?? 0);
+  const ready = cue?.since ?? readySince(view, act);
   return {
     ...{ seat, todo: taskKindOf(act, view), since: Math.max(lastAct, ready, notBefore(view, act)) },
     begins: cue === null && act.type === 'prepare',
@@ -39,11 +36,8 @@ export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: numbe
 }
 
 /** True if the lesson wants nothing of the seat: it is raided, it has no turn in the scene, or its part is over. */
-export function rests({ views, parts, scene }: SeatViews, seat: Seat): boolean {
-  if (scene === null) {
-    const part = parts.get(seat);
-    return part !== undefined && isOver(part) && part.plan.then === 'rest';
-  }
+export function rests({ views, scripts, scene }: SeatViews, seat: Seat): boolean {
+  if (scene === null) return scripts.rests(seat);
   const view = views.get(seat);
   // A seat without a turn may still be asked a question, or for the army's order.
   if (view === undefined || (view.cue !== null && view.cue.task !== 'play')) return false;
@@ -58,15 +52,10 @@ function cuedTask(view: PlayerView, since: number): Task | null {
 }
 
 /** The first letter that this general is to answer now. */
-function letterFor(view: PlayerView, part: Part | null): Task | null {
-  const letter = unanswered(view).find((one) => part === null || answerCue(part, one)?.due !== false);
+function letterFor({ scripts }: SeatViews, view: PlayerView): Task | null {
+  const letter = unanswered(view).find((one) => !scripts.delays(one));
   const since = letter === undefined ? undefined : view.received.get(letter.id)?.firstAt;
   return since === undefined ? null : { seat: view.seat, todo: 'letter', since, begins: false };
-}
-
-function officerAct(view: PlayerView, part: Part | null, now: number): PlayerCommand | null {
-  const temper = { wish: ANY_TIME, patience: patienceOf(view) };
-  return part === null ? honestBot(view, temper, now) : stageBot(view, part, temper, now);
 }
 
 function taskKindOf({ type }: PlayerCommand, { proposer }: PlayerView): TaskKind {

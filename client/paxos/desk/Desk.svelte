@@ -26,7 +26,7 @@
   import { Submission } from '../../seat/submission.svelte.ts';
   import { rightWords } from '../lessons/decision-words.ts';
   import { lessonIn, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
-  import LessonQuestion from '../lessons/LessonQuestion.svelte';
+  import LessonQuestion from '../../compat/lessons/LessonQuestion.svelte';
   import { againWords, hasLearnt, isOrderDue, nextStepFor } from '../lessons/next-step.ts';
   import { Practice } from '../lessons/practice.ts';
   import { newRules } from '../lessons/rule-cards.ts';
@@ -38,6 +38,7 @@
   import { knowledgeWords } from './knowledge.ts';
   import OfficerDesk from './OfficerDesk.svelte';
   import { lettersOf, numbersFor, pinnedFrom, timesIn, voteIn, type Pinned } from './pins.ts';
+  import { actOf, isBound, scriptedStep } from '../../compat/lessons/script.ts';
 
   /** A seat in a game of Paxos. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();
@@ -62,7 +63,7 @@
     // The last order, and a script's move, come before any letter that is still waiting.
     isTaken: () =>
       (play.view.ends !== null && play.view.order === undefined) ||
-      (here.bound && (here.asked(play.view)?.type ?? 'answer') !== 'answer'),
+      (actOf(here.part, play.view)?.type ?? 'answer') !== 'answer',
   });
   const submission = new Submission({ props: () => desk, hintsOn, onobjected: practice.missed, onsent });
   const picks = new SvelteSet<string>();
@@ -76,9 +77,12 @@
   let shownIn = $state<string | null>(null);
 
   const letter = $derived(inbox.open as Request | null);
-  const step = $derived(nextStepFor(here, play.view, letter, clock?.now ?? play.view.at, cast));
-  const orders = $derived(isOrderDue(here, play.view, step));
-  const asked = $derived(here.asked(play.view));
+  const usual = $derived(nextStepFor(here, play.view, letter, clock?.now ?? play.view.at, cast));
+  const step = $derived(scriptedStep(here, play.view, letter, usual));
+  /** A scene or a script says whose turn it is. */
+  const isLed = $derived(here.isDirected(play.view) || isBound(here.part));
+  const orders = $derived(isOrderDue(isLed, play.view, step));
+  const asked = $derived(here.asked(play.view) ?? actOf(here.part, play.view));
   const pinned = $derived(far.flatMap((from) => pinnedFrom(play.view, from)));
   const picked = $derived(pinned.filter(({ key }) => picks.has(key)).map((pin) => pin.letter));
   const times = $derived(
@@ -90,12 +94,12 @@
   );
   const knowledge = $derived(knowledgeWords(play.view, cast));
 
-  /** A scene or a script says whose turn it is. Otherwise an officer may write at any time. */
+  /** An officer who isn't led may write at any time. */
   const writes = $derived.by(() => {
     if (play.view.down) return false;
     if (isCampaign) return !hasLearnt(play.view) || step.move?.type === 'claim' || step.move?.type === 'announce';
     if (step.move?.type === 'order') return false;
-    return here.isDirected(play.view) || here.bound ? asked !== null : !step.waits || play.view.order === undefined;
+    return isLed ? asked !== null : !step.waits || play.view.order === undefined;
   });
   /** A campaign's officer who is done can still repeat the announcement, which may have been caught. */
   const repeats = $derived(isCampaign && !play.view.down && play.view.sent.some(({ kind }) => kind === 'announce'));
@@ -270,7 +274,7 @@
         pinned={pinned.map((pin) => pin.letter)}
         {picked}
         {asked}
-        dictated={here.bound}
+        dictated={isBound(here.part)}
         {pace}
         done={!writes}
         {shown}

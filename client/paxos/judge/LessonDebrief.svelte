@@ -14,8 +14,8 @@
   import type { EndingProps } from '../../room/protocol-parts.ts';
   import type { Headline } from '../../words/protocol-words.ts';
   import SeatName from '../../parts/SeatName.svelte';
-  import AnswerLines from '../lessons/AnswerLines.svelte';
-  import { answers as kept } from '../lessons/answers.ts';
+  import AnswerLines from '../../compat/lessons/AnswerLines.svelte';
+  import { answers as kept } from '../../compat/lessons/answers.ts';
   import { lessonHeadline } from '../lessons/headline.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
   import { indexOf } from '../replayed-session.ts';

@@ -9,7 +9,6 @@ import { noteChoice } from '../../lessons/choices.ts';
 import { hasCompany, lessonAt } from '../../play/room-view.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { PartView } from '../../../shared/room/hosting.ts';
-import { actOf, isBound } from './part.ts';
 
 export class LessonContext {
   readonly #part: () => PartView | null;
@@ -46,17 +45,9 @@ export class LessonContext {
     return this.#part();
   }
 
-  /** What the scene or the seat's scripted part asks for now. */
+  /** What the scene asks for now. */
   asked(view: PlayerView): PlayerCommand | null {
-    if (this.isDirected(view)) return moveAsked(view);
-    const { part } = this;
-    return part !== null && this.bound ? actOf(part, view) : null;
-  }
-
-  /** The player may only follow the part. */
-  get bound(): boolean {
-    const { part } = this;
-    return part !== null && isBound(part);
+    return this.isDirected(view) ? moveAsked(view) : null;
   }
 }
 

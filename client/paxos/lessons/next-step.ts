@@ -8,7 +8,7 @@ import { nextBallotAt, notBefore } from '../../../shared/paxos/play/back-off.ts'
 import { dutifully } from '../../../shared/paxos/play/bots/general-bot.ts';
 import { roundInHand } from '../../../shared/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
-import { adviceForOfficer, hintsOn } from '../../../shared/paxos/play/help.ts';
+import { adviceForOfficer } from '../../../shared/paxos/play/help.ts';
 import { dueInCampaign } from '../../../shared/paxos/play/night.ts';
 import { isRefused } from '../../../shared/paxos/play/patience.ts';
 import { moveAsked } from '../../../shared/paxos/play/scene/moves.ts';
@@ -20,8 +20,6 @@ import { adviceWords } from '../words/advice.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 import { decisionWords, helpWords } from './decision-words.ts';
 import type { LessonContext } from './lesson-context.svelte.ts';
-import { cueOf } from './part.ts';
-import { cueActionWords } from './script-words.ts';
 import { resendTo, secondsUntil, silentOf } from './waits.ts';
 
 export interface NextStep {
@@ -55,25 +53,16 @@ export function nextStepFor(
   if (view.header.campaign !== undefined) return inCampaign(view, now, cast);
   if (asked?.type === 'answer') return ask(m.desk_letter_aside());
   if (here.isDirected(view)) return inScene(here, view, asked);
-  const cue = here.part === null ? null : cueOf(here.part);
-  if (cue !== null && asked !== null) {
-    const step = stepTo(here, view, asked, cueActionWords(cue.do));
-    return isAcceptor(view.seat) && asked.type !== 'order' ? { ...step, scripted: asked } : step;
-  }
-  if (cue !== null)
-    return waitFor(view.sent.length + view.received.size === 0 ? m.lesson_turn_later() : waitingWords(view));
   if (view.header.letters === 'announcements') return announcing(view);
-  if (here.part?.rests === true)
-    return waitFor(here.part.cues.length === 0 ? m.lesson_watches() : m.lesson_rests(), true);
   return view.header.level === 'exam' ? unaided(here, view) : freely(here, view, now);
 }
 
-/** Whether the order belongs on the desk now. It can be given at any other time from its drawer. */
-export function isOrderDue(here: LessonContext, view: PlayerView, { move }: NextStep): boolean {
+/** Whether the order belongs on the desk now. It can be given at any other time from its drawer. `isLed`: the lesson says whose turn it is. */
+export function isOrderDue(isLed: boolean, view: PlayerView, { move }: NextStep): boolean {
   if (view.down || view.order !== undefined) return move?.type === 'order';
   if (move?.type === 'order' || view.ends !== null) return true;
   if (view.header.campaign !== undefined) return !isAcceptor(view.seat) && hasLearnt(view);
-  if (here.isDirected(view) || here.bound) return false;
+  if (isLed) return false;
   return view.header.letters === 'announcements'
     ? isConfirmed(view)
     : view.claims.length + view.knowledge.told.size > 0;
@@ -140,10 +129,6 @@ function officerBefore(view: PlayerView): Seat | undefined {
 function answering(here: LessonContext, view: PlayerView, letter: Request, cast: Cast): NextStep {
   const asked = here.asked(view);
   const move = asked?.type === 'answer' && asked.re === letter.id ? asked : dutifully(view, letter);
-  const cue = here.part === null ? null : cueOf(here.part);
-  if (cue !== null && move === asked && hintsOn(view, move).length > 0) {
-    return { ...ask(cueActionWords(cue.do), move), scripted: move };
-  }
   const words = (letter.kind === 'prepare' ? m.desk_asks : m.desk_proposes)({ who: cast.label(letter.from) });
   return helped(view, ask(words, move), helpWords(`answer-${letter.kind}`));
 }
@@ -202,7 +187,7 @@ function sceneWaitWords(view: PlayerView): string {
 }
 
 /** Names the move in `words`, unless the lesson leaves it to the player. */
-function stepTo(here: LessonContext, view: PlayerView, move: PlayerCommand, words: string): NextStep {
+export function stepTo(here: LessonContext, view: PlayerView, move: PlayerCommand, words: string): NextStep {
   const act = actIn(move, view);
   return act !== null && view.header.level !== 'exam' && here.decides(move, view)
     ? helped(view, ask(decisionWords(act), move), helpWords(act.act))
@@ -262,7 +247,7 @@ function announcing(view: PlayerView): NextStep {
 }
 
 /** The text shown while waiting. It reveals nothing about later events. */
-function waitingWords(view: PlayerView): string {
+export function waitingWords(view: PlayerView): string {
   if (view.sent.length === 0 || isAcceptor(view.seat)) return m.lesson_wait_letters();
   return isRefused(view) ? m.lesson_other_first() : m.lesson_under_way();
 }
@@ -271,10 +256,10 @@ function helped({ header }: PlayerView, step: NextStep, help: readonly string[])
   return header.level === 'exam' ? step : { ...step, help };
 }
 
-function ask(words: string, move: PlayerCommand | null = null): NextStep {
+export function ask(words: string, move: PlayerCommand | null = null): NextStep {
   return { words, move, help: null, waits: false, isFree: false };
 }
 
-function waitFor(words: string, isFree = false): NextStep {
+export function waitFor(words: string, isFree = false): NextStep {
   return { words, move: null, help: null, waits: true, isFree };
 }

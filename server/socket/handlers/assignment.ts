@@ -6,7 +6,7 @@ import { type Caller } from '../../../shared/host/class/attempts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
 import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/host/class/assignment-views.ts';
-import { scriptAt } from '../../lessons/version-1.ts';
+import { scriptAt } from '../../../shared/compat/lessons/built-in.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';

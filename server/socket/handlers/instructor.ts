@@ -4,7 +4,7 @@ import { sheetViews } from '../../../shared/class/progress-sheets.ts';
 import { findGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
-import { scriptFor } from '../../lessons/version-1.ts';
+import { scriptFor } from '../../../shared/compat/lessons/built-in.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Handlers } from '../session.ts';

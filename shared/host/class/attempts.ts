@@ -2,6 +2,12 @@
  * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
+import { marksIn } from '../../class/marks/scope-marks.ts';
+import { countedIn, extensionOf } from '../../class/marks/term-marks.ts';
+import type { InternalClassCommand } from '../../class/model/commands.ts';
+import type { Attempt, Worksheet } from '../../class/model/homework.ts';
+import type { Person } from '../../class/model/people.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import {
   againstAttempt,
   assignmentIn,
@@ -12,16 +18,17 @@ import {
   spareAttempt,
   worksheetWith,
 } from '../../class/state/assignments.ts';
-import type { Attempt, Worksheet } from '../../class/model/homework.ts';
-import type { Person } from '../../class/model/people.ts';
-import { readRecord } from '../../judge/judge.ts';
-import { partOf, LOCATED } from '../../protocols.ts';
+import { findGame } from '../../class/state/games.ts';
 import type { Introduction } from '../../class/students/identify.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
-import { countedIn, extensionOf } from '../../class/marks/term-marks.ts';
-import { findGame } from '../../class/state/games.ts';
-import type { ClassState } from '../../class/model/state.ts';
-import { marksIn } from '../../class/marks/scope-marks.ts';
+import { withoutScript } from '../../compat/lessons/format.ts';
+import { roomStream, sessionStream } from '../base/stream-names.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassNames, Newcomer } from './class-names.ts';
+import type { ClassRooms } from './class-rooms.ts';
+import type { ClassDeps } from './deps.ts';
+import type { Room } from '../room/room.ts';
+import { readRecord } from '../../judge/judge.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import type { Role } from '../../lessons/goals.ts';
@@ -29,15 +36,9 @@ import type { Lesson } from '../../lessons/lesson.ts';
 import { resultOf } from '../../lessons/result.ts';
 import { markScene } from '../../lessons/scene-questions.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
+import { partOf, LOCATED } from '../../protocols.ts';
 import { isNamesake } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
-import { roomStream, sessionStream } from '../base/stream-names.ts';
-import type { Room } from '../room/room.ts';
-import type { ClassRooms } from './class-rooms.ts';
-import type { ClassLog } from './class-log.ts';
-import type { ClassNames, Newcomer } from './class-names.ts';
-import type { ClassDeps } from './deps.ts';
-import type { InternalClassCommand } from '../../class/model/commands.ts';
 
 /** Unless `returning` is false, a known name continues that student's work. */
 type Named = Introduction & { readonly returning?: boolean };
@@ -92,7 +93,10 @@ export class Attempts {
         return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
       const lesson = script ?? assignment.lesson;
-      const settings = settingsOf(examOf(lesson, role), assignment.own || (knowsScenes && lesson.scene === undefined));
+      const settings = settingsOf(
+        examOf(withoutScript(lesson, role)),
+        assignment.own || (knowsScenes && lesson.scene === undefined),
+      );
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);

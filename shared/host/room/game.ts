@@ -89,10 +89,10 @@ export class Game {
         this.#follow(event);
         return state;
       },
-      show: (_state, before) => ({
+      show: () => ({
         running: !this.still,
         over: this.ended,
-        parts: this.hosted.script?.views(before?.parts ?? NO_PARTS) ?? NO_PARTS,
+        parts: this.hosted.parts?.() ?? NO_PARTS,
       }),
     });
     this.#since = clock.now();
@@ -301,7 +301,7 @@ export class Game {
 
   #follow(event: GameEvent): void {
     evolve(this.protocol, this.#state, event);
-    this.hosted.script?.follow(event);
+    this.hosted.follow?.(event);
   }
 
   #setTime(base: number): void {

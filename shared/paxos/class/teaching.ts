@@ -11,7 +11,7 @@ import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import { TIMES, type PosedQuestion } from '../questions/question.ts';
 import { discussing } from './discussing.ts';
-import { gradeReplies } from './grade-answers.ts';
+import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
 import { gradeGuess } from './grade-guess.ts';
 import { groundTruthOf } from './ground-truth.ts';
 import { marking } from './marking.ts';

@@ -28,10 +28,10 @@ import { twoArmies } from './ladder/two-armies.ts';
 import { vanished } from './ladder/vanished.ts';
 import { allAtOnce } from './rooms/all-at-once.ts';
 import { saboteur } from './rooms/saboteur.ts';
-import type { DecisionAct, Lesson } from './lesson.ts';
+import type { DecisionAct, SceneLesson } from './lesson.ts';
 
 /** The last two are for rooms full of people, and repeat ideas from the course. */
-export const PAXOS_LESSONS: readonly Lesson[] = inCourseOrder([
+export const PAXOS_LESSONS: readonly SceneLesson[] = inCourseOrder([
   crossing,
   duel,
   fiveArmies,
@@ -71,7 +71,6 @@ export const lessons: Lessons = {
   marksOnlyFirst: ({ header }: PlayerView) => header.officers === undefined,
   reaches,
   chosenIn: ({ chosen }: Verdict) => chosen.map(({ value }) => value),
-  withoutScript,
   impliedSettings,
 };
 
@@ -98,13 +97,7 @@ function isDelayed({ for: least, budget }: DelayGoal, { chosen: [first] }: Verdi
   return stopped === null ? null : stopped <= budget;
 }
 
-function withoutScript(lesson: Lesson, seat: Seat): Lesson {
-  if ('scene' in lesson || lesson.stage[seat] === undefined) return lesson;
-  return { ...lesson, stage: { ...lesson.stage, [seat]: { ...lesson.stage[seat], cues: [], then: 'play' } } };
-}
-
 /** A room knows a saboteur as a seat with a secret order. */
-function impliedSettings(lesson: Lesson): object {
-  const saboteur = 'scene' in lesson ? lesson.saboteur : undefined;
+function impliedSettings({ saboteur }: SceneLesson): object {
   return saboteur === undefined ? {} : { stage: { [saboteur.seat]: { breaks: saboteur.rule } } };
 }

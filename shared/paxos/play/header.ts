@@ -3,7 +3,7 @@ import type * as Engine from '../../game/header.ts';
 import { proposersOf, type Proposer, type Seat } from '../../game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
 import type { Scene } from './scene/scene.ts';
-import type { Stage } from './script.ts';
+import type { Stage } from './stage.ts';
 
 export interface Header extends Engine.Header, RuleSettings {}
 

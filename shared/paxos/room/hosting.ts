@@ -1,18 +1,17 @@
-/** Paxos in a room: the moves that clients may send, the bots, and the scripts of version-1 lessons. */
+/** Paxos in a room: the moves that clients may send, and the bots. */
 import * as v from 'valibot';
-import { letterOf } from '../../game/message-log.ts';
 import { acceptor, letterId, number, seat, some } from '../../game/schemas.ts';
-import type { Hosting, PartView, Script } from '../../room/hosting.ts';
+import type { Hosting, PartViews } from '../../room/hosting.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
 import { isMoveDue, isRaidDue } from '../play/mission.ts';
-import { dueCue, followEvent, newParts, type Part, type Parts } from '../play/script-progress.ts';
-import { NO_STAGE } from '../play/script.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import { botPolicy } from './bot-policy.ts';
 import { dealNight } from './nights.ts';
+import type { Seat } from '../../game/seats.ts';
+import type { SeatOrders } from '../play/stage.ts';
 
 export const MOVES = [
   v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
@@ -42,28 +41,16 @@ export const hosting: Hosting<{ move: PlayerCommand; event: GameEvent; view: Pla
   move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
   dealNight,
   forGame(state) {
-    const { raid } = state.header;
-    const parts = newParts(state.header.stage ?? NO_STAGE);
+    const { raid, stage = {} } = state.header;
+    const parts: PartViews = new Map(
+      Object.entries<SeatOrders>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
+    );
     return {
-      newBot: (view, table) => botPolicy(view, table, parts.get(view.seat) ?? null),
+      newBot: botPolicy,
       isMoveDue: (one, now) => isMoveDue(state, one, now),
       factFor: () => state.referee.chosen.length > 0,
       takeRaid: () => (raid !== undefined && isRaidDue(state, raid) ? raid : null),
-      ...(parts.size > 0 && { script: scriptOf(parts, state) }),
+      parts: () => parts,
     };
   },
 };
-
-function scriptOf(parts: Parts, { referee }: GameState): Script<GameEvent> {
-  return {
-    follow: (event) => followEvent(parts, event, (id) => letterOf(referee.messages, id)),
-    views: (before) => new Map([...parts].map(([one, part]) => [one, viewOf(part, before.get(one))])),
-  };
-}
-
-function viewOf(part: Part, before: PartView | undefined): PartView {
-  const { plan, cues, done } = part;
-  const due = dueCue(part) !== null;
-  if (before?.done === done && before.due === due) return before;
-  return { cues, done, due, rests: plan.then === 'rest', breaks: plan.breaks ?? null };
-}

@@ -1,13 +1,17 @@
 /** Validates the settings of a room that plays Paxos. */
 import * as v from 'valibot';
+import { isSoundStage } from '../../compat/lessons/faults.ts';
+import { SCRIPT_LESSON_IN_ROOM, STAGE } from '../../compat/lessons/schema.ts';
+import type { Stage } from '../../compat/lessons/script.ts';
 import { armies } from '../../game/schemas.ts';
 import { MAX_ARMIES } from '../../game/seats.ts';
-import { isSoundInRoom } from '../lessons/files/in-room.ts';
-import { LESSON_IN_ROOM, SCENE, STAGE } from '../lessons/files/schema.ts';
-import { COMMON_SETTINGS, withFirstNight } from '../../room/settings-schema.ts';
+import { isTooBig } from '../lessons/files/check.ts';
+import { sceneFaults } from '../lessons/files/scene-faults.ts';
+import { LESSONS_IN_ROOM, SCENE } from '../lessons/files/schema.ts';
 import { outline } from '../outline.ts';
 import { time, valley } from '../play/command-schemas.ts';
 import type { RoomSettings } from './settings.ts';
+import { COMMON_SETTINGS, withFirstNight } from '../../room/settings-schema.ts';
 
 export const SETTINGS = {
   armies,
@@ -19,7 +23,7 @@ export const SETTINGS = {
   valley,
   lesson: v.exactOptional(
     v.pipe(
-      LESSON_IN_ROOM,
+      v.union([...LESSONS_IN_ROOM, SCRIPT_LESSON_IN_ROOM]),
       v.transform((lesson) => ({ ...lesson })),
     ),
   ),
@@ -36,5 +40,13 @@ const settingsShape: v.GenericSchema<unknown, RoomSettings> = v.pipe(
 /** A campaign deals its own plot. */
 const isOneGame = ({ campaign, lesson, scene, stage, letters }: RoomSettings): boolean =>
   campaign === undefined || (lesson ?? scene ?? stage ?? letters) === undefined;
+
+/** The parts of a lesson that a room uses must pass the same checks as a lesson file. Their shape is valid already. */
+export function isSoundInRoom({ armies, letters, lesson, scene, stage = {} }: RoomSettings): boolean {
+  if (isTooBig({ lesson, scene, stage })) return false;
+  const valid = (): boolean => true;
+  const faults = scene === undefined ? [] : sceneFaults(scene, { armies, letters: letters ?? 'paxos' }, valid, valid);
+  return faults.length === 0 && isSoundStage(stage as Stage, armies);
+}
 
 export const settingsSchema = v.pipe(settingsShape, v.check(isOneGame), v.check(isSoundInRoom));

@@ -2,14 +2,13 @@
 import type * as Room from '../../room/settings.ts';
 import { ROOM_DEFAULTS as ANY_DEFAULTS } from '../../room/settings.ts';
 import type { Scene } from '../play/scene/scene.ts';
-import type { Stage } from '../play/script.ts';
+import type { Stage } from '../play/stage.ts';
 import type { RuleSettings } from '../settings.ts';
 
 export interface RoomSettings extends Room.RoomSettings, RuleSettings {
   /** The time that each officer wishes for, army 1 first. */
   readonly wishes: readonly string[];
   readonly scene?: Scene;
-  /** Scripts and secret orders for the seats. Version-1 lessons have them in place of a scene. */
   readonly stage?: Stage;
 }
 

@@ -14,9 +14,10 @@
   import { nameOf } from './new-lesson.ts';
   import { exportLesson, type OwnLesson, type OwnLessons } from '../../../lessons/own-lessons.svelte.ts';
   import PlayFields from './PlayFields.svelte';
-  import QuestionFields from './QuestionFields.svelte';
+  import QuestionFields from '../../../compat/lessons/QuestionFields.svelte';
   import SceneFields from './SceneFields.svelte';
   import StoryFields from './StoryFields.svelte';
+  import { SCRIPT_FORMAT } from '../../../../shared/compat/lessons/format.ts';
 
   /** Edits a custom lesson, with a form for common fields and JSON text for all. Every change is saved at once. */
   let { own, kept }: { own: OwnLessons; kept: OwnLesson } = $props();
@@ -41,6 +42,8 @@
   async function show(fault: LessonFault): Promise<void> {
     if (!(await focusField(fault.path))) json?.show(editing.placeOf(fault));
   }
+
+  const isVersion1 = $derived(editing.at('format') === SCRIPT_FORMAT);
 </script>
 
 <header class="stack-3">
@@ -73,11 +76,11 @@
   <div class="form stack-3">
     {#if editing.isForm}
       <StoryFields {editing} />
-      {#if editing.hasScene}<SceneFields {editing} />{/if}
+      {#if !isVersion1}<SceneFields {editing} />{/if}
       <PlayFields {editing} />
       <GoalFields {editing} />
       <DecisionFields {editing} />
-      {#if !editing.hasScene}<QuestionFields {editing} />{/if}
+      {#if isVersion1}<QuestionFields {editing} />{/if}
     {:else}
       <p>{m.own_lesson_no_form()}</p>
     {/if}

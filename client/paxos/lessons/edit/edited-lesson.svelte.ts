@@ -1,18 +1,18 @@
 /** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
-import { armies, span } from '../../../../shared/game/schemas.ts';
-import { time, valley } from '../../../../shared/paxos/play/command-schemas.ts';
-import { CALM_VALLEY } from '../../../../shared/game/network.ts';
-import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
-import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
-import { SCRIPT_FORMAT } from '../../../../shared/paxos/lessons/lesson.ts';
-import { rehearse } from '../../../../shared/paxos/lessons/files/rehearsal.ts';
-import { MAX_ARMIES, proposersOf } from '../../../../shared/game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../../../shared/paxos/room/settings.ts';
-import type { EditableSettings } from '../../../room/settings-editor.svelte.ts';
-import { faultWords } from './fault-words.ts';
 import { offsetOf, placeOf, valueAt, withAt, type TextRange } from '../../../lessons/json-text.ts';
 import { jsonIn } from '../../../lessons/own-lessons.svelte.ts';
+import { faultWords } from './fault-words.ts';
+import type { EditableSettings } from '../../../room/settings-editor.svelte.ts';
+import { CALM_VALLEY } from '../../../../shared/game/network.ts';
+import { armies, span } from '../../../../shared/game/schemas.ts';
+import { MAX_ARMIES, proposersOf } from '../../../../shared/game/seats.ts';
+import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
+import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
+import { rehearse } from '../../../../shared/paxos/lessons/files/rehearsal.ts';
+import { time, valley } from '../../../../shared/paxos/play/command-schemas.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../../../shared/paxos/room/settings.ts';
+import type { SceneLesson } from '../../../../shared/paxos/lessons/lesson.ts';
 
 export class EditedLesson implements EditableSettings {
   readonly #text: () => string;
@@ -22,7 +22,7 @@ export class EditedLesson implements EditableSettings {
   readonly #faults = $derived.by(() => {
     const checked = this.#checked;
     if (!checked.ok) return checked.faults;
-    return 'scene' in checked.lesson ? rehearse(checked.lesson) : [];
+    return 'scene' in checked.lesson ? rehearse(checked.lesson as SceneLesson) : [];
   });
   readonly #settings = $derived.by(() => this.#readSettings());
 
@@ -48,11 +48,6 @@ export class EditedLesson implements EditableSettings {
   /** The errors of an invalid lesson, or the warnings from rehearsing a valid one. */
   get faults(): readonly LessonFault[] {
     return this.#faults;
-  }
-
-  /** A version-1 lesson has seat scripts and fixed questions in place of a scene. */
-  get hasScene(): boolean {
-    return this.at('format') !== SCRIPT_FORMAT;
   }
 
   get hasPaxos(): boolean {

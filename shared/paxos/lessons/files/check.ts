@@ -5,9 +5,13 @@ import { faultInJson } from '../../../files/json-fault.ts';
 import type { LessonFiles } from '../../../lessons/part.ts';
 import type { LessonFault } from './fault.ts';
 import type { Lesson } from '../lesson.ts';
-import { LESSON } from './schema.ts';
-import { senseFaults } from './sense.ts';
+import { SCENE_LESSON } from './schema.ts';
+import { sceneLessonFaults, senseFaults } from './sense.ts';
 import { shapeFault, unknownFields } from './shape-faults.ts';
+import { LESSON_FORMAT } from '../../../lessons/lesson.ts';
+import { scriptLessonFaults } from '../../../compat/lessons/faults.ts';
+import { SCRIPT_FORMAT } from '../../../compat/lessons/format.ts';
+import { isVersion1, SCRIPT_LESSON } from '../../../compat/lessons/schema.ts';
 
 export type CheckedLesson =
   | { readonly ok: true; readonly lesson: Lesson }
@@ -17,6 +21,9 @@ export type CheckedLesson =
 export const LARGEST_LESSON = 12 * 1024;
 /** JSON can write a character as a six-byte escape. A text with more than that, besides its spaces, isn't parsed. */
 const LONGEST_TEXT = 6 * LARGEST_LESSON;
+
+const LESSON = v.lazy((file): v.GenericSchema<unknown, Lesson> => (isVersion1(file) ? SCRIPT_LESSON : SCENE_LESSON));
+const FORMATS = { want: LESSON_FORMAT, older: SCRIPT_FORMAT };
 
 export function parseLesson(text: string): CheckedLesson {
   const dense = text.replaceAll(/[ \t\n\r]+/g, '');
@@ -29,10 +36,10 @@ export function parseLesson(text: string): CheckedLesson {
 export function checkLesson(value: unknown): CheckedLesson {
   const { output, issues, success } = v.safeParse(LESSON, value);
   const shape = [
-    ...(issues ?? []).flatMap((issue) => shapeFault(issue) ?? []),
+    ...(issues ?? []).flatMap((issue) => shapeFault(issue, FORMATS) ?? []),
     ...(typeof value === 'object' ? unknownFields(value, output) : []),
   ];
-  const faults = [...shape, ...senseFaults(output, shape)];
+  const faults = [...shape, ...senseFaults(output, shape, isVersion1(value) ? scriptLessonFaults : sceneLessonFaults)];
   if (faults.length > 0 || !success) return { ok: false, faults: onePerPlace(faults) };
   return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
 }

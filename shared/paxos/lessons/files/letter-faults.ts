@@ -1,6 +1,5 @@
 /** Finds seats that the lesson's armies do not have, impossible addressees, and moments that never come. */
-import type { LetterEvent } from '../../play/script.ts';
-import type { LetterMatch } from '../../../game/network.ts';
+import type { LetterMatch, Until } from '../../../game/network.ts';
 import { armyOf, isAcceptor, isProposer, type Seat } from '../../../game/seats.ts';
 import type { LessonFault } from './fault.ts';
 
@@ -39,7 +38,7 @@ function goes({ from, to, kind, n }: LetterMatch): boolean {
   }
 }
 
-export function momentFaults(moment: LetterEvent, path: string, armies: number | null): readonly LessonFault[] {
+export function momentFaults(moment: Until, path: string, armies: number | null): readonly LessonFault[] {
   const { type, kind } = moment;
   const faults = wayFaults(moment, path, armies);
   if (type !== 'answered' || kind === undefined || kind === 'prepare' || kind === 'accept') return faults;

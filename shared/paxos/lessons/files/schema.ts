@@ -1,42 +1,23 @@
 /** The schema of a lesson file. The semantic checks are in sense.ts. */
 import * as v from 'valibot';
-import { acceptor, armies, milliseconds, number, some, span, seat } from '../../../game/schemas.ts';
-import { entry, happening, match, reply, time, valley } from '../../play/command-schemas.ts';
-import { lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../../../lessons/schema.ts';
 import { HELP_LEVELS } from '../../../game/header.ts';
-import { TURNS, type Scene, type Step } from '../../play/scene/scene.ts';
-import {
-  LEAST_PATIENCE,
-  TEMPERS,
-  type CueAction,
-  type LetterEvent,
-  type SeatScript,
-  type Stage,
-} from '../../play/script.ts';
-import { RULES, type RuleId } from '../../rules.ts';
+import { acceptor, armies, milliseconds, number, some, span, seat } from '../../../game/schemas.ts';
 import { MAX_ARMIES, type Proposer, type Seat } from '../../../game/seats.ts';
-import { TOPICS } from '../../questions/concepts.ts';
 import type { LessonForPlayers } from '../../../lessons/for-players.ts';
 import { DEFINITIONS, LESSON_FORMAT, type Text } from '../../../lessons/lesson.ts';
-import {
-  ASKS,
-  DECISION_ACTS,
-  OUTCOMES,
-  ROUTINES,
-  SABOTAGE,
-  SCRIPT_FORMAT,
-  type Goal,
-  type Lesson,
-  type SceneLesson,
-  type ScriptLesson,
-} from '../lesson.ts';
+import { lessonId, LONGEST_TITLE } from '../../../lessons/schema.ts';
+import { DECISION_ACTS, OUTCOMES, ROUTINES, SABOTAGE, type Goal, type SceneLesson } from '../lesson.ts';
+import { time, match, valley } from '../../play/command-schemas.ts';
+import { TURNS, type Scene, type Step } from '../../play/scene/scene.ts';
+import { TOPICS } from '../../questions/concepts.ts';
+import { RULES, type RuleId } from '../../rules.ts';
 
 export const LONGEST_PARAGRAPH = 600;
 const LONGEST_NARRATION = 200;
 const MOST_STEPS = 24;
 
 const RULE_IDS: readonly RuleId[] = RULES.map(({ id }) => id);
-const rule = v.picklist(RULE_IDS);
+export const rule = v.picklist(RULE_IDS);
 
 const textOf = (longest: number): v.GenericSchema<unknown, Text> => {
   const words = v.exactOptional(v.pipe(v.string('text'), v.maxLength(longest)));
@@ -44,29 +25,8 @@ const textOf = (longest: number): v.GenericSchema<unknown, Text> => {
 };
 const title = textOf(LONGEST_TITLE);
 const paragraph = textOf(LONGEST_PARAGRAPH);
-const listOf = <Schema extends v.GenericSchema>(one: Schema, least: number, most: number) =>
+export const listOf = <Schema extends v.GenericSchema>(one: Schema, least: number, most: number) =>
   v.pipe(v.array(one), v.minLength(least), v.maxLength(most));
-
-const moment: v.GenericSchema<unknown, LetterEvent> = v.strictObject({ ...happening, times: v.exactOptional(number) });
-
-const action: v.GenericSchema<unknown, CueAction> = v.variant('type', [
-  v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
-  v.strictObject({ type: v.literal('accept'), to: some(acceptor), n: number, value: time }),
-  v.strictObject({ type: v.literal('announce'), to: some(seat), value: time }),
-  v.strictObject({ type: v.literal('claim'), n: number, value: time }),
-  v.strictObject({ type: v.literal('order'), value: v.nullable(time) }),
-  v.strictObject({ type: v.literal('write'), entry }),
-  v.strictObject({ type: v.literal('answer'), letter: v.strictObject(match), entry, reply: v.nullable(reply) }),
-]);
-
-const script: v.GenericSchema<unknown, SeatScript> = v.strictObject({
-  cues: v.exactOptional(listOf(v.strictObject({ when: v.nullable(moment), do: action }), 0, 20)),
-  then: v.exactOptional(v.picklist(['play', 'rest'])),
-  temper: v.exactOptional(v.picklist(TEMPERS)),
-  patience: v.exactOptional(v.pipe(milliseconds, v.minValue(LEAST_PATIENCE, 'a-second-to-an-hour'))),
-  used: v.exactOptional(number),
-  breaks: v.exactOptional(rule),
-});
 
 const officer = v.custom<Proposer>((value) => typeof value === 'string' && /^P[1-9]$/.test(value), 'officer');
 
@@ -120,7 +80,7 @@ const MINUTES = 'minutes';
 const playable = v.custom<Seat | 'red'>((value) => value === 'red' || v.is(seat, value), 'seat-or-red');
 
 /** The fields that players may read. See for-players.ts. */
-const shown = {
+export const shown = {
   id: lessonId,
   title,
   idea: paragraph,
@@ -141,18 +101,11 @@ const shown = {
 } satisfies Record<Exclude<keyof LessonForPlayers, 'protocol' | 'routine' | 'questions'>, unknown>;
 
 const routine = v.exactOptional(v.picklist(ROUTINES));
-const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(ASKS) }), 0, MOST_QUESTIONS);
 
 /** A lesson as a room stores it. A built-in lesson has only its id. */
-export const LESSON_IN_ROOM: v.GenericSchema<unknown, LessonForPlayers | Pick<Lesson, 'id'>> = v.union([
-  v.strictObject({ id: lessonId }),
-  v.strictObject({ ...shown, routine }),
-  v.strictObject({ ...shown, questions }),
-]);
+export const LESSONS_IN_ROOM = [v.strictObject({ id: lessonId }), v.strictObject({ ...shown, routine })] as const;
 
-export const STAGE = v.record(v.pipe(v.string(), seat), script) as v.GenericSchema<unknown, Stage>;
-
-const common = {
+export const common = {
   ...shown,
   seats: listOf(playable, 1, 10),
   valley,
@@ -167,24 +120,10 @@ const common = {
   }),
 };
 
-const sceneLesson = v.strictObject({
+export const SCENE_LESSON = v.strictObject({
   format: v.literal(LESSON_FORMAT),
   ...common,
   routine,
   saboteur: v.exactOptional(v.strictObject({ seat: officer, rule: v.picklist(SABOTAGE) })),
   scene: SCENE,
 } satisfies Readonly<Record<keyof SceneLesson, unknown>>);
-
-const scriptLesson = v.strictObject({
-  format: v.literal(SCRIPT_FORMAT),
-  ...common,
-  stage: STAGE,
-  questions,
-} satisfies Readonly<Record<keyof ScriptLesson, unknown>>);
-
-/** A file with a missing or unknown format is checked as the version that it resembles, so its other faults are listed too. */
-export const LESSON: v.GenericSchema<unknown, Lesson> = v.lazy((input) => {
-  const { format, stage, scene } = (input ?? {}) as Readonly<Record<string, unknown>>;
-  const resemblesScript = format !== LESSON_FORMAT && stage !== undefined && scene === undefined;
-  return format === SCRIPT_FORMAT || resemblesScript ? scriptLesson : sceneLesson;
-});

@@ -1,7 +1,5 @@
 /** The schema's findings as `LessonFault`s, and all unknown keys. */
 import type { BaseIssue } from 'valibot';
-import { LESSON_FORMAT } from '../../../lessons/lesson.ts';
-import { SCRIPT_FORMAT } from '../lesson.ts';
 import type { LessonFault, LessonWant } from './fault.ts';
 
 type Issue = BaseIssue<unknown>;
@@ -14,18 +12,15 @@ const BY_TYPE: Readonly<Partial<Record<string, LessonWant>>> = {
   array: 'list',
 };
 
-export function shapeFault(issue: Issue): LessonFault | null {
+/** `formats` names the formats that can be read. */
+export function shapeFault(issue: Issue, formats: LessonFault['params']): LessonFault | null {
   const keys = (issue.path ?? []).map(({ key }) => String(key));
   const path = keys.join('.');
   const { type, kind, expected, requirement } = issue;
   // The schema stops at the first of these; unknownFields finds them all.
   if (expected === 'never') return null;
   if (path === 'format' && issue.input !== undefined) {
-    return {
-      path,
-      code: 'unknown-format',
-      params: { got: shown(issue.input), want: LESSON_FORMAT, older: SCRIPT_FORMAT },
-    };
+    return { path, code: 'unknown-format', params: { got: shown(issue.input), ...formats } };
   }
   if (type === 'strict_object' && issue.received === 'undefined' && expected?.startsWith('"')) {
     return missing(issue, keys);

@@ -25,7 +25,7 @@ export function textFaults(
       const text = there(path) ? lesson.cards[i]?.text : undefined;
       return text === undefined ? [] : [[path, text]];
     }),
-    ...('scene' in lesson ? stepsIn(lesson.scene, there) : []).flatMap(([path, step]) =>
+    ...(lesson.scene === undefined ? [] : stepsIn(lesson.scene, there)).flatMap(([path, step]) =>
       Object.entries(there(`${path}.say`) && there(`${path}.do`) ? (step.say ?? {}) : {}).map(
         ([seat, text]): Located => [`${path}.say.${seat}`, text ?? {}],
       ),

@@ -2,11 +2,11 @@
  * Each seat's progress in the lesson's script, as a fold of the game's log. A seat that acts out of turn continues
  * after that act. So a person may leave the script without getting stuck.
  */
-import type { Letter } from '../letters.ts';
-import type { Notebook } from '../notebook.ts';
+import type { Letter } from '../../paxos/letters.ts';
+import type { Notebook } from '../../paxos/notebook.ts';
 import { armyOf, type Seat } from '../../game/seats.ts';
-import type { NotebookChange } from './commands.ts';
-import { letterSentBy, type GameEvent } from './events.ts';
+import type { NotebookChange } from '../../paxos/play/commands.ts';
+import { letterSentBy, type GameEvent } from '../../paxos/play/events.ts';
 import type { Cue, CueAction, SeatScript, Stage } from './script.ts';
 import { fulfils, lettersMoved } from '../../game/state.ts';
 import { matches } from '../../game/network.ts';

@@ -1,17 +1,16 @@
 /** Grades the answers to a lesson's in-game questions. Each grade depends on what the player had read by then. */
-import { isProtocolType } from '../play/record-validation.ts';
-import type { GameEvent } from '../play/events.ts';
-import { playerHeader, type GameHeader } from '../play/header.ts';
-import type { SessionRecord } from '../play/record.ts';
-import { redactForPlayer, redactionContext } from '../play/redact.ts';
-import { newView, viewEvent } from '../play/view.ts';
+import { isProtocolType } from '../../paxos/play/record-validation.ts';
+import type { GameEvent } from '../../paxos/play/events.ts';
+import { playerHeader, type GameHeader } from '../../paxos/play/header.ts';
+import type { SessionRecord } from '../../paxos/play/record.ts';
+import { redactForPlayer, redactionContext } from '../../paxos/play/redact.ts';
+import { newView, viewEvent } from '../../paxos/play/view.ts';
 import type { Role } from '../../lessons/goals.ts';
-import type { Question } from '../lessons/lesson.ts';
-import { hasCome } from '../lessons/moments.ts';
-import { isRight } from '../lessons/questions.ts';
+import type { Question } from './format.ts';
+import { isRight, hasCome } from './questions.ts';
 import type { Mark } from '../../lessons/result.ts';
-import type { ProtocolEvent } from '../events.ts';
-import { advance, newReferee } from '../referee.ts';
+import type { ProtocolEvent } from '../../paxos/events.ts';
+import { advance, newReferee } from '../../paxos/referee.ts';
 import type { Reply } from '../../room/events.ts';
 import type { Evidence } from '../../class/model/evidence.ts';
 import type { GradeReplies } from '../../class/part.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Ask } from '../../../shared/paxos/lessons/lesson.ts';
-  import type { Answer } from '../../../shared/paxos/lessons/questions.ts';
+  import type { Ask } from '../../../shared/compat/lessons/format.ts';
+  import type { Answer } from '../../../shared/compat/lessons/questions.ts';
   import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';

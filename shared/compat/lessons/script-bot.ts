@@ -2,18 +2,18 @@
  * A bot that follows a lesson's script. Between scripted acts it plays like any bot, or makes the mistakes of its
  * temper. It sees only its seat's redacted log. The caller sees more and decides when a scripted act is due.
  */
-import { dutifulAnswer } from '../../answer.ts';
-import { dutyByNotebook } from '../../acceptor-state.ts';
-import { firstKnownAt } from '../../knowledge.ts';
-import type { Request } from '../../letters.ts';
-import { isAcceptor, isProposer, seatsOf, type Seat } from '../../../game/seats.ts';
-import type { PlayerCommand } from '../commands.ts';
-import { answerCue, dueCue, isOver, type Part } from '../script-progress.ts';
-import type { CueAction } from '../script.ts';
-import type { PlayerView } from '../view.ts';
-import { hintsOn } from '../help.ts';
-import { dutifully, generalBot, orderAsTold, unanswered } from './general-bot.ts';
-import { claimOf, officerBot, type OfficerTemper } from './officer-bot.ts';
+import { dutifulAnswer } from '../../paxos/answer.ts';
+import { dutyByNotebook } from '../../paxos/acceptor-state.ts';
+import type { Request } from '../../paxos/letters.ts';
+import { isAcceptor } from '../../game/seats.ts';
+import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import { answerCue, dueCue, isOver, type Part } from './script-progress.ts';
+import type { CueAction } from './script.ts';
+import type { PlayerView } from '../../paxos/play/view.ts';
+import { hintsOn } from '../../paxos/play/help.ts';
+import { dutifully, orderAsTold, unanswered } from '../../paxos/play/bots/general-bot.ts';
+import { claimOf, officerBot, type OfficerTemper } from '../../paxos/play/bots/officer-bot.ts';
+import { echo, honestBot } from '../../paxos/play/bots/honest-bot.ts';
 
 /** The next act, or null while there is nothing to do. `now` is game time. */
 export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, now: number): PlayerCommand | null {
@@ -31,13 +31,6 @@ export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, no
   const { temper: errs } = part.plan;
   if (errs === 'echo') return echo(view, temper.wish);
   return officerBot(view, { ...temper, stubborn: errs === 'stubborn', hasty: errs === 'hasty' }, now);
-}
-
-/** A bot without a part, or one that has left it. */
-export function honestBot(view: PlayerView, temper: OfficerTemper, now: number): PlayerCommand | null {
-  if (isAcceptor(view.seat)) return generalBot(view);
-  // A game with only announcements has no proposals.
-  return view.header.letters === 'announcements' ? echo(view, temper.wish) : officerBot(view, temper, now);
 }
 
 /**
@@ -78,22 +71,4 @@ function generalOnStage(view: PlayerView, part: Part): PlayerCommand | null {
 function answerByNotebook({ acceptor, notebook }: PlayerView, letter: Request): PlayerCommand {
   const { notebook: entry, reply } = dutifulAnswer(dutyByNotebook(acceptor, notebook), letter);
   return { type: 'answer', re: letter.id, entry, reply };
-}
-
-/** The limit on confirmations. More of them add no certainty. */
-const MOST_ECHOES = 50;
-
-/**
- * Plays one of two armies that want to be sure of each other. It confirms every announcement with another one. It
- * attacks once one of its own is confirmed, although its last one may not arrive.
- */
-function echo(view: PlayerView, wish: string): PlayerCommand | null {
-  const { seat, header, received, sent, order } = view;
-  const others = seatsOf(header.armies).filter((other): other is Seat => isProposer(other) && other !== seat);
-  const heard = [...received.values()].filter(({ letter }) => letter.kind === 'announce');
-  const said = sent.filter(({ kind }) => kind === 'announce').length / others.length;
-  const value = firstKnownAt(view.knowledge.told)?.value ?? wish;
-  const begins = seat === 'P1';
-  if (order === undefined && heard.length > (begins ? 0 : 1)) return { type: 'order', value };
-  return said < Math.min(MOST_ECHOES, heard.length + (begins ? 1 : 0)) ? { type: 'announce', to: others, value } : null;
 }

@@ -1,20 +1,21 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { hasCome } from '../../../shared/paxos/lessons/moments.ts';
-  import type { Question } from '../../../shared/paxos/lessons/lesson.ts';
+  import type { Question } from '../../../shared/compat/lessons/format.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import AskSheet from '../../parts/AskSheet.svelte';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
-  import { isRight, type Answer } from '../../../shared/paxos/lessons/questions.ts';
+  import { isRight, hasCome, type Answer } from '../../../shared/compat/lessons/questions.ts';
   import { answers, type Answered } from './answers.ts';
   import AnswerGrade from './AnswerGrade.svelte';
   import AskForm from './AskForm.svelte';
   import { isAlone, lessonAt } from '../../play/room-view.ts';
   import { askWords } from './script-words.ts';
-  import WhatIRead from './WhatIRead.svelte';
-  import type { PlayerGame } from '../player-game.ts';
+  import type { PlayerGame } from '../../paxos/player-game.ts';
+  import { positionOf } from '../../../shared/paxos/questions/knowledge.ts';
+  import { pictureOfPosition } from '../../paxos/questions/picture.ts';
+  import PositionBoard from '../../questions/PositionBoard.svelte';
 
   /** Asks a solo player the lesson's questions at their set moments. The game pauses for each question. */
   let { model, view, session }: { model: RoomModel; view: RoomView; session: string } = $props();
@@ -82,7 +83,7 @@
   {#key index}
     <AskSheet heading={askWords(question.ask)}>
       {#if game !== null}
-        <WhatIRead view={game.view} />
+        <PositionBoard picture={pictureOfPosition(positionOf(game.view), 'is-chosen')} />
         {#if graded === null}
           {#if question.ask !== 'sure'}<p class="quiet">{m.lesson_ask_means()}</p>{/if}
           <AskForm ask={question.ask} armies={view.armies} onanswer={answer} />

@@ -1,12 +1,13 @@
 /**
- * The script of a lesson: which seats act by it, and which bots err on purpose. Bots follow it, and people are shown
+ * The script of a version-1 lesson: which seats act by it, and which bots err on purpose. Bots follow it, and people are shown
  * it. Neither `decide` nor the referee reads it. Records call it `stage`, and its acts `cues`.
  */
 import type { Acceptor, Seat } from '../../game/seats.ts';
-import type { RuleId } from '../rules.ts';
-import type { ReplyDraft } from '../answer.ts';
-import type { NotebookChange } from './commands.ts';
+import type { ReplyDraft } from '../../paxos/answer.ts';
+import type { NotebookChange } from '../../paxos/play/commands.ts';
 import type { LetterMatch, Until } from '../../game/network.ts';
+import type { SeatOrders } from '../../paxos/play/stage.ts';
+import type { PartView } from '../../room/hosting.ts';
 
 /** This many events (by default 1) of this type with a matching letter, counted from the beginning of the game. */
 export interface LetterEvent extends Until {
@@ -49,21 +50,23 @@ export type Temper = (typeof TEMPERS)[number];
 export const LEAST_PATIENCE = 1000;
 
 /** A lesson's script for one seat. An empty script means an honest player. */
-export interface SeatScript {
+export interface SeatScript extends SeatOrders {
   /** The scripted acts, in order. Between them a general answers correctly, and an officer does nothing. */
   readonly cues?: readonly Cue[];
-  /** What a bot does after its last scripted act: play on honestly (the default), or do nothing more. */
-  readonly then?: 'play' | 'rest';
   /** The kind of mistake that a bot in this seat makes. */
   readonly temper?: Temper;
   /** Milliseconds of game time that a bot waits for answers before it tries a higher number. */
   readonly patience?: number;
-  /** The highest number that this officer used before the game. */
-  readonly used?: number;
-  /** The player in this seat is secretly told to break this rule. */
-  readonly breaks?: RuleId;
 }
 
 export type Stage = Readonly<Record<Seat, SeatScript>>;
 
-export const NO_STAGE: Stage = {};
+/** A seat's part as its player is sent it. Older clients expect these fields in every part, even in a mere secret order. */
+export interface ScriptView extends PartView {
+  readonly cues: readonly Cue[];
+  readonly done: number;
+  /** The next scripted act is due. */
+  readonly due: boolean;
+  /** After the last scripted act, the seat does nothing more. */
+  readonly rests: boolean;
+}

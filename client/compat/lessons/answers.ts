@@ -1,6 +1,6 @@
 /** Stores a learner's answers to a version-1 lesson's questions, and whether each was right given the letters read. */
-import { ASKS, type Ask } from '../../../shared/paxos/lessons/lesson.ts';
-import type { Answer } from '../../../shared/paxos/lessons/questions.ts';
+import { ASKS, type Ask } from '../../../shared/compat/lessons/format.ts';
+import type { Answer } from '../../../shared/compat/lessons/questions.ts';
 import { GameNotes, type Note } from '../../lessons/game-notes.ts';
 
 export interface Answered extends Note {

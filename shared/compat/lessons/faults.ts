@@ -1,11 +1,63 @@
-/** Finds script lines that their seat cannot do, such as an answer by an officer. */
-import type { CueAction, SeatScript } from '../../play/script.ts';
-import { isAcceptor, type Seat } from '../../../game/seats.ts';
-import { RULES } from '../../rules.ts';
-import type { LessonFault } from './fault.ts';
-import { momentFaults, seatFaults, wayFaults } from './letter-faults.ts';
+/** Finds what can't be played in a version-1 lesson, such as a script in which an officer answers. */
+import type { CueAction, SeatScript, Stage } from './script.ts';
+import { armyOf, isAcceptor, type Seat } from '../../game/seats.ts';
+import { RULES } from '../../paxos/rules.ts';
+import type { LessonFault } from '../../paxos/lessons/files/fault.ts';
+import { momentFaults, seatFaults, wayFaults } from '../../paxos/lessons/files/letter-faults.ts';
+import { againstGuided, isBlockedWhenGuided } from '../../paxos/lessons/files/guided-faults.ts';
+import type { Shape } from '../../paxos/lessons/files/sense.ts';
+import type { Lesson } from '../../paxos/lessons/lesson.ts';
+import type { ScriptLesson } from './format.ts';
+import { witnessOf } from './questions.ts';
 
-export function scriptFaults(
+export function scriptLessonFaults(given: Lesson, shape: Shape): readonly LessonFault[] {
+  const lesson = given as ScriptLesson;
+  const { sound, there, armies } = shape;
+  const questions = there('questions') ? lesson.questions : [];
+  const scripts = there('stage') ? scriptsIn(lesson.stage).filter(([seat]) => there(`stage.${seat}`)) : [];
+  const isGuided = sound('level') && lesson.level === 'guided';
+  return [
+    ...questions.flatMap((question, i) => {
+      const path = `questions.${i}.at`;
+      return sound(path) ? momentFaults(question.at, path, armies) : [];
+    }),
+    ...scripts.flatMap(([seat, script]) => scriptFaults(seat, script, armies, sound)),
+    ...unreachableGoals(lesson, shape),
+    ...(isGuided ? scripts.flatMap(([seat, script]) => blockedMistakes(seat, script, sound)) : []),
+  ];
+}
+
+/** For a room's settings, whose shape has been checked already. */
+export function isSoundStage(stage: Stage, armies: number): boolean {
+  return scriptsIn(stage).every(([seat, script]) => scriptFaults(seat, script, armies, () => true).length === 0);
+}
+
+const scriptsIn = (stage: Stage) => Object.entries(stage) as [Seat, SeatScript][];
+
+/** A seat with no decision, or no question, could never reach the goal of getting them right. */
+function unreachableGoals(lesson: ScriptLesson, { sound, armies }: Shape): readonly LessonFault[] {
+  if (!sound('goals') || !sound('decisions') || !sound('seats') || armies === null) return [];
+  const seats = lesson.seats.filter((seat) => seat === 'red' || armyOf(seat) <= armies);
+  const needs = {
+    decide: ['decisions', lesson.decisions?.map(({ by }) => by) ?? []],
+    answer: ['questions', sound('questions') ? lesson.questions.map(({ at }) => witnessOf(at)) : seats],
+  } as const;
+  return Object.entries(needs).flatMap(([what, [and, have]]): readonly LessonFault[] => {
+    const goal = lesson.goals.findIndex(({ kind }) => kind === what);
+    const isReachable = goal === -1 || seats.every((seat) => have.some((one) => one === seat));
+    return isReachable ? [] : [{ path: `goals.${goal}`, code: 'contradiction', params: { what, and } }];
+  });
+}
+
+function blockedMistakes(seat: Seat, { temper, breaks }: SeatScript, sound: Shape['sound']): readonly LessonFault[] {
+  const [tempered, broken] = [`stage.${seat}.temper`, `stage.${seat}.breaks`];
+  return [
+    ...(temper !== undefined && sound(tempered) ? [againstGuided(tempered, temper)] : []),
+    ...(breaks !== undefined && sound(broken) && isBlockedWhenGuided(breaks) ? [againstGuided(broken, breaks)] : []),
+  ];
+}
+
+function scriptFaults(
   seat: Seat,
   script: SeatScript,
   armies: number | null,

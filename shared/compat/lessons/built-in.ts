@@ -2,10 +2,10 @@
  * The built-in lessons as release 50e81d61 shipped them: scripts with fixed questions. A client of wire version 1 can't
  * answer the questions of a scene, so these are the lessons that it assigns and gets as homework. They never change.
  */
-import type { Assignment } from '../../shared/class/model/homework.ts';
-import type { Lesson } from '../../shared/lessons/lesson.ts';
-import { SCENES_SINCE } from '../../shared/wire/wire.ts';
-import lessons from './version-1.json' with { type: 'json' };
+import type { Assignment } from '../../class/model/homework.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { SCENES_SINCE } from '../../wire/wire.ts';
+import lessons from './built-in.json' with { type: 'json' };
 
 /** Undefined if the client can play today's lesson, or if the lesson is newer than the client. */
 export function scriptFor(wireVersion: number, id: string): Lesson | undefined {

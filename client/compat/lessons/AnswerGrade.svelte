@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-  import { keyOf } from '../../../shared/paxos/lessons/questions.ts';
+  import { keyOf } from '../../../shared/compat/lessons/questions.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { reasonWords } from '../questions/words.ts';
+  import { reasonWords } from '../../paxos/questions/words.ts';
   import { capitalised } from '../../words/text.ts';
   import type { Answered } from './answers.ts';
 

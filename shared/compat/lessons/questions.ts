@@ -1,10 +1,13 @@
-/** Grades an answer to a lesson's fixed question by what the player can deduce (SPEC.md, "Answer keys"). */
-import type { PlayerView } from '../play/view.ts';
-import { deduce } from '../questions/deductions.ts';
-import { isChosen, isOpen, positionOf } from '../questions/knowledge.ts';
-import type { Reason } from '../questions/question.ts';
+/** When a version-1 lesson's fixed questions are due, and which answers the player can deduce (SPEC.md, "Answer keys"). */
+import type { PlayerView } from '../../paxos/play/view.ts';
+import { deduce } from '../../paxos/questions/deductions.ts';
+import { isChosen, isOpen, positionOf } from '../../paxos/questions/knowledge.ts';
+import type { Reason } from '../../paxos/questions/question.ts';
 import type { Reply } from '../../room/events.ts';
-import type { Ask } from './lesson.ts';
+import type { Ask } from './format.ts';
+import { matches } from '../../game/network.ts';
+import type { Seat } from '../../game/seats.ts';
+import type { LetterEvent } from './script.ts';
 
 export type Answer = Reply['answer'];
 
@@ -12,6 +15,28 @@ export interface Key {
   /** Null for "I can't tell". For `known`, whether the player's own seat belongs in the answer. */
   readonly answer: boolean | null;
   readonly reason: Reason;
+}
+
+/** The seat that sees the event: the sender for `sent`, otherwise the recipient. */
+export function witnessOf({ type, from, to }: LetterEvent): Seat | undefined {
+  return type === 'sent' ? from : to;
+}
+
+/** Players see their own letters sent, and other letters arrive. */
+export function timesSeen({ sent, received }: PlayerView, moment: LetterEvent): number {
+  const met = [...received.values()].filter(({ letter }) => matches(moment, letter));
+  switch (moment.type) {
+    case 'sent':
+      return sent.filter((letter) => matches(moment, letter)).length;
+    case 'delivered':
+      return met.reduce((sum, { arrivals }) => sum + arrivals, 0);
+    case 'answered':
+      return met.filter(({ answered }) => answered).length;
+  }
+}
+
+export function hasCome(view: PlayerView, moment: LetterEvent): boolean {
+  return timesSeen(view, moment) >= (moment.times ?? 1);
 }
 
 export function keyOf(view: PlayerView, ask: Ask): Key {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Answer } from '../../../shared/paxos/lessons/questions.ts';
+  import type { Answer } from '../../../shared/compat/lessons/questions.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';
   import Icon from '../../parts/Icon.svelte';

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { Until } from '../../../../shared/game/network.ts';
-  import { ASKS } from '../../../../shared/paxos/lessons/lesson.ts';
-  import { m } from '../../../i18n/generated/messages.js';
-  import { askWords } from '../script-words.ts';
-  import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import ListOf from './ListOf.svelte';
-  import { anyLetter, anySeat } from './options.ts';
-  import PickField from './PickField.svelte';
-  import PlainField from './PlainField.svelte';
+  import type { Until } from '../../../shared/game/network.ts';
+  import { ASKS } from '../../../shared/compat/lessons/format.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { askWords } from './script-words.ts';
+  import type { EditedLesson } from '../../paxos/lessons/edit/edited-lesson.svelte.ts';
+  import ListOf from '../../paxos/lessons/edit/ListOf.svelte';
+  import { anyLetter, anySeat } from '../../paxos/lessons/edit/options.ts';
+  import PickField from '../../paxos/lessons/edit/PickField.svelte';
+  import PlainField from '../../paxos/lessons/edit/PlainField.svelte';
 
   /** Edits a version-1 lesson's questions and the moments when they are asked. */
   let { editing }: { editing: EditedLesson } = $props();

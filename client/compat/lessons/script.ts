@@ -1,0 +1,72 @@
+/** What the script of a version-1 lesson asks of the player at a desk. */
+import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+import type { ScriptView } from '../../../shared/compat/lessons/script.ts';
+import { matches } from '../../../shared/game/network.ts';
+import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+import { samePair, type Letter, type Pair, type Request } from '../../../shared/paxos/letters.ts';
+import type { PartView } from '../../../shared/room/hosting.ts';
+import { isAcceptor } from '../../../shared/game/seats.ts';
+import { hintsOn } from '../../../shared/paxos/play/help.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { LessonContext } from '../../paxos/lessons/lesson-context.svelte.ts';
+import { ask, stepTo, waitFor, waitingWords, type NextStep } from '../../paxos/lessons/next-step.ts';
+import { cueActionWords } from './script-words.ts';
+
+/** Replaces the desk's usual next step wherever the script has something to say. `letter` is on a general's desk. */
+export function scriptedStep(here: LessonContext, view: PlayerView, letter: Request | null, usual: NextStep): NextStep {
+  const part = here.part as ScriptView | null;
+  if (part === null || view.down || here.isDirected(view)) return usual;
+  const cue = part.cues[part.done];
+  const asked = actOf(part, view);
+  if (letter !== null) {
+    if (cue === undefined || asked?.type !== 'answer' || asked.re !== letter.id) return usual;
+    const isMistake = hintsOn(view, asked).length > 0;
+    return isMistake ? { ...ask(cueActionWords(cue.do), asked), scripted: asked } : { ...usual, move: asked };
+  }
+  if (view.ends !== null && view.order === undefined) return usual;
+  if (cue === undefined) {
+    if (!part.rests || view.header.letters === 'announcements') return usual;
+    return waitFor(part.cues.length === 0 ? m.lesson_watches() : m.lesson_rests(), true);
+  }
+  if (asked === null) {
+    return waitFor(view.sent.length + view.received.size === 0 ? m.lesson_turn_later() : waitingWords(view));
+  }
+  if (asked.type === 'answer') return ask(m.desk_letter_aside());
+  const step = stepTo(here, view, asked, cueActionWords(cue.do));
+  return isAcceptor(view.seat) && asked.type !== 'order' ? { ...step, scripted: asked } : step;
+}
+
+/** The act that the part asks for now; null while it asks for none. */
+export function actOf(given: PartView | null, view: PlayerView): PlayerCommand | null {
+  const part = given as ScriptView | null;
+  const cue = part?.due === true ? (part.cues[part.done] ?? null) : null;
+  if (cue === null) return null;
+  const action = cue.do;
+  switch (action.type) {
+    case 'claim':
+      return { type: 'claim', n: action.n, value: action.value, evidence: proofOf(view, action) };
+    case 'answer': {
+      const asked = [...view.received.values()].find(
+        ({ letter, answered }) => !answered && matches(action.letter, letter),
+      );
+      return asked === undefined
+        ? null
+        : { type: 'answer', re: asked.letter.id, entry: action.entry, reply: action.reply };
+    }
+    default:
+      return action;
+  }
+}
+
+/** Ids of the letters that report exactly this pair. */
+function proofOf({ received }: PlayerView, pair: Pair): readonly string[] {
+  const says = (letter: Letter): boolean =>
+    letter.kind === 'accepted' ? samePair(letter, pair) : letter.kind === 'promise' && samePair(letter.accepted, pair);
+  return [...received.values()].flatMap(({ letter }) => (says(letter) ? [letter.id] : []));
+}
+
+/** True if an officer may only follow the part: cues remain, or the part says to rest afterwards. */
+export function isBound(given: PartView | null): boolean {
+  const part = given as ScriptView | null;
+  return part !== null && (part.done < part.cues.length || part.rests);
+}
