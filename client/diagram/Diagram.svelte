@@ -45,7 +45,7 @@
     /** The event at the cursor. It distinguishes events with the same game time. */
     seq?: number | null;
     /** The cursor is moving. Parts that come into view are drawn roughly until it stops. */
-    hasty?: boolean;
+    scrubbing?: boolean;
     /** The viewport, in drawn time. Null while the diagram follows the game. */
     stretch?: Viewport | null;
     /** The picture's least length in units while time runs across. A longer picture is drawn smaller and lower. */
@@ -62,7 +62,7 @@
     now,
     cursor = null,
     seq = null,
-    hasty = false,
+    scrubbing = false,
     least = 0,
     filter = EVERYTHING,
     steps,
@@ -124,12 +124,12 @@
       const before = stretch ?? within({ start: 0, length: followed }, whole);
       const after = showing(before, time, whole);
       if (after === stretch) return;
-      if (hasty && after !== before) rough = true;
+      if (scrubbing && after !== before) rough = true;
       stretch = after;
     });
   });
   $effect(() => {
-    if (!hasty) rough = false;
+    if (!scrubbing) rough = false;
   });
 
   const listed = $derived.by(() => {

@@ -9,7 +9,7 @@
   let { cast, picture }: { cast: Cast & Partial<Pick<NamedCast, 'player'>>; picture: Picture } = $props();
 
   /** The room for a label in pixels, and its size relative to the font that `widthOf` measures. */
-  const ROOM = { role: [46, 0.7], near: [67, 0.85], afar: [82, 1] } as const;
+  const ROOM = { role: [46, 0.7], near: [67, 0.85], projected: [82, 1] } as const;
   /** A label can be narrowed by this much and still be read. */
   const SQUEEZE = 1.25;
 
@@ -50,9 +50,9 @@
       <text class="seat middle" x={at} y="43">{cast.sign(seat)}</text>
       {#if name !== null || hasRole(lane)}<text class="role" x={at} y="57" {...fit}>{text}</text>{/if}
     {:else}
-      {@const { text, fit } = fitted(cast.label(seat), picture.afar ? ROOM.afar : ROOM.near, name !== null)}
+      {@const { text, fit } = fitted(cast.label(seat), picture.projected ? ROOM.projected : ROOM.near, name !== null)}
       {@render badge(seat, army, 16, at)}
-      <text class="seat" class:near={!picture.afar} x="33" y={at + 5} {...fit}>{text}</text>
+      <text class="seat" class:near={!picture.projected} x="33" y={at + 5} {...fit}>{text}</text>
     {/if}
   </g>
 {/each}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { viewportBefore } from '../../shared/diagram/afar.ts';
+  import { viewportBefore } from '../../shared/diagram/projector.ts';
   import { along } from '../../shared/diagram/geometry.ts';
   import { pictureOf, TURNED_BELOW, unitsIn } from '../../shared/diagram/picture.ts';
   import { timeOf } from '../../shared/diagram/time-scale.ts';
@@ -40,7 +40,7 @@
     const aspect = height > 0 ? width / height : USUAL;
     const look = turned
       ? { turned, viewport: viewportBefore(state, moment, units), units, breadth: width }
-      : { turned, viewport: viewportBefore(state, moment), afar: Math.max(NARROWEST, aspect) };
+      : { turned, viewport: viewportBefore(state, moment), projectorAspect: Math.max(NARROWEST, aspect) };
     const picture = pictureOf(state, { ...look, moment }, pictureWords(part));
     const place = along(picture.frame, timeOf(state, moment));
     const now = turned ? `M0 ${place}H${picture.width}` : `M${place} 0V${picture.height}`;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { AFAR_WORDS } from '../../shared/diagram/afar.ts';
+  import { PROJECTOR_LABEL_SCALE } from '../../shared/diagram/projector.ts';
   import { chain, cross, type Point } from '../../shared/diagram/geometry.ts';
   import { LINE_HEIGHT, widthOf } from '../../shared/diagram/labels.ts';
   import type { Picture, PictureLetter } from '../../shared/diagram/picture.ts';
@@ -57,7 +57,7 @@
         }),
   );
 
-  const lineHeight = $derived(picture.afar ? LINE_HEIGHT * AFAR_WORDS : LINE_HEIGHT);
+  const lineHeight = $derived(picture.projected ? LINE_HEIGHT * PROJECTOR_LABEL_SCALE : LINE_HEIGHT);
   const later = (seq: number): boolean => cursor !== null && seq > cursor.seq;
 
   /** Where a letter crosses the cursor's line. */
@@ -83,7 +83,7 @@
   <circle class="wax" cx={x} cy={y + 1} r="4" />
 {/snippet}
 
-<g class="space-time {picture.detail}" class:afar={picture.afar}>
+<g class="space-time {picture.detail}" class:projected={picture.projected}>
   {#if heads}<LaneHeads cast={part.words.cast} {picture} />{/if}
   <!-- Clips earlier content at the edge where the time axis starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">

@@ -10,7 +10,7 @@ export interface Size {
 }
 
 /** Pixels per unit: two, or fewer if the image would be too large. */
-export function finenessOf({ width, height }: Size): number {
+export function scaleOf({ width, height }: Size): number {
   return Math.min(2, SIDE / Math.max(width, height), Math.sqrt(AREA / (width * height)));
 }
 
@@ -22,12 +22,12 @@ export async function pngOf(svg: string, size: Size): Promise<Blob | null> {
     image.src = url;
     await image.decode();
     const canvas = document.createElement('canvas');
-    const fineness = finenessOf(size);
-    canvas.width = Math.round(size.width * fineness);
-    canvas.height = Math.round(size.height * fineness);
-    const brush = canvas.getContext('2d');
-    if (brush === null) return null;
-    brush.drawImage(image, 0, 0, canvas.width, canvas.height);
+    const scale = scaleOf(size);
+    canvas.width = Math.round(size.width * scale);
+    canvas.height = Math.round(size.height * scale);
+    const context = canvas.getContext('2d');
+    if (context === null) return null;
+    context.drawImage(image, 0, 0, canvas.width, canvas.height);
     return await new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
   } catch {
     // The image did not load, or the canvas is too large. The user can save the SVG instead.

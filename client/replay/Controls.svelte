@@ -21,7 +21,7 @@
   const { seqs } = $derived(track);
   const count = $derived(countUpTo(seqs, head.seq));
   const steps = $derived.by(() => {
-    const events = head.finely ? [...track.steps.acts, ...track.steps.letters] : [];
+    const events = head.byEvent ? [...track.steps.acts, ...track.steps.letters] : [];
     return [0, ...halts, ...events, seqs.at(-1) ?? 0].sort((a, b) => a - b);
   });
 
@@ -34,7 +34,7 @@
   <button
     class="button square"
     aria-disabled={count === 0}
-    aria-label={head.finely ? m.replay_back_event() : m.replay_back_stop()}
+    aria-label={head.byEvent ? m.replay_back_event() : m.replay_back_stop()}
     onclick={() => head.step(steps, -1)}
   >
     <Icon name="back" />
@@ -49,7 +49,7 @@
   <button
     class="button square primary"
     aria-disabled={count === seqs.length}
-    aria-label={head.finely ? m.replay_on_event() : m.replay_on_stop()}
+    aria-label={head.byEvent ? m.replay_on_event() : m.replay_on_stop()}
     onclick={() => head.step(steps, 1)}
   >
     <Icon name="forward" />
@@ -74,8 +74,8 @@
     class="button square plain"
     aria-label={m.replay_finely()}
     title={m.replay_finely()}
-    aria-pressed={head.finely}
-    onclick={() => (head.finely = !head.finely)}
+    aria-pressed={head.byEvent}
+    onclick={() => (head.byEvent = !head.byEvent)}
   >
     <Icon name="slip" />
   </button>

@@ -65,7 +65,7 @@
       {...game}
       cursor={head.moment}
       seq={head.seq}
-      hasty={head.dragged}
+      scrubbing={head.dragged}
       {least}
       {filter}
       bind:stretch

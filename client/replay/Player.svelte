@@ -40,7 +40,7 @@
   const seq = $derived(track.seqs[countUpTo(track.seqs, head.seq) - 1] ?? 0);
   const last = $derived(track.seqs.at(-1) ?? 0);
   /** The caption stays on the last turning point while the game runs on to the next, and when the whole game is over. */
-  const lingers = $derived((head.playing && !head.finely) || (seq === last && track.log === null));
+  const lingers = $derived((head.playing && !head.byEvent) || (seq === last && track.log === null));
   const told = $derived(lingers ? (halts[countUpTo(halts, seq) - 1] ?? seq) : seq);
   const here = $derived(stops.filter((stop) => stop.seq === told));
   const caption = $derived.by(() => {

@@ -10,7 +10,7 @@
   import DiagramPanel from './DiagramPanel.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
   import KeyList from './KeyList.svelte';
-  import { carryOut, orderOf } from './keys.ts';
+  import { runShortcut, shortcutOf } from './keys.ts';
   import { seatsIn } from './open-session.ts';
   import Player from './Player.svelte';
   import { SPEEDS, type Playhead } from './playhead.svelte.ts';
@@ -62,12 +62,12 @@
   let listing = $state(false);
 
   function press(event: KeyboardEvent): void {
-    const order = orderOf(event);
-    if (order === null) return;
+    const shortcut = shortcutOf(event);
+    if (shortcut === null) return;
     event.preventDefault();
-    if (order.type === 'keys') listing = true;
-    else if (order.type === 'rejoin') presenter?.onrejoin();
-    else carryOut(order, head, game, as);
+    if (shortcut.type === 'keys') listing = true;
+    else if (shortcut.type === 'rejoin') presenter?.onrejoin();
+    else runShortcut(shortcut, head, game, as);
   }
 </script>
 

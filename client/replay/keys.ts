@@ -5,12 +5,12 @@ import type { ReplayedGame } from './game.svelte.ts';
 import type { Playhead } from './playhead.svelte.ts';
 import type { Viewpoint } from './track.ts';
 
-type Order =
+type Shortcut =
   | { readonly type: 'toggle' | 'first' | 'last' | 'rejoin' | 'keys' }
   | { readonly type: 'step' | 'other-step' | 'ten' | 'moment' | 'speed'; readonly by: 1 | -1 }
   | { readonly type: 'tenth'; readonly tenth: number };
 
-const ORDERS: Readonly<Record<string, Order>> = {
+const SHORTCUTS: Readonly<Record<string, Shortcut>> = {
   ' ': { type: 'toggle' },
   k: { type: 'toggle' },
   ArrowLeft: { type: 'step', by: -1 },
@@ -37,23 +37,23 @@ const SLIDER = new Set(['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown']);
 const OF_BUTTONS = new Set([' ']);
 const OF_INPUTS = new Set([' ', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
-/** The order for a key press. Null if the key is meant for something else. */
-export function orderOf(event: KeyboardEvent): Order | null {
+/** The shortcut for a key press. Null if the key is meant for something else. */
+export function shortcutOf(event: KeyboardEvent): Shortcut | null {
   const { target } = event;
   const key = keyOf(event);
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return null;
   const element = target instanceof Element ? target : null;
   if (isElsewhere(element, key)) return null;
   if (/^\d$/.test(key)) return { type: 'tenth', tenth: Number(key) };
-  const order = ORDERS[key.length === 1 ? key.toLowerCase() : key] ?? null;
-  return order?.type === 'step' && event.shiftKey ? { ...order, type: 'other-step' } : order;
+  const shortcut = SHORTCUTS[key.length === 1 ? key.toLowerCase() : key] ?? null;
+  return shortcut?.type === 'step' && event.shiftKey ? { ...shortcut, type: 'other-step' } : shortcut;
 }
 
-/** Carries out the orders that move the playhead. */
-export function carryOut(order: Order, head: Playhead, game: ReplayedGame, as: Viewpoint): void {
+/** Carries out the shortcuts that move the playhead. */
+export function runShortcut(shortcut: Shortcut, head: Playhead, game: ReplayedGame, as: Viewpoint): void {
   const { seqs, steps } = game.track(as);
   const halts = () => game.stops(as).map(({ seq }) => seq);
-  switch (order.type) {
+  switch (shortcut.type) {
     case 'toggle':
       return head.toggle(halts());
     case 'first':
@@ -61,17 +61,17 @@ export function carryOut(order: Order, head: Playhead, game: ReplayedGame, as: V
     case 'last':
       return head.go(head.last);
     case 'step':
-      return head.step(head.finely ? steps.letters : steps.acts, order.by);
+      return head.step(head.byEvent ? steps.letters : steps.acts, shortcut.by);
     case 'other-step':
-      return head.step(head.finely ? steps.acts : steps.letters, order.by);
+      return head.step(head.byEvent ? steps.acts : steps.letters, shortcut.by);
     case 'ten':
-      return head.go(seqs[countUpTo(seqs, head.seq) - 1 + 10 * order.by] ?? (order.by < 0 ? 0 : head.last));
+      return head.go(seqs[countUpTo(seqs, head.seq) - 1 + 10 * shortcut.by] ?? (shortcut.by < 0 ? 0 : head.last));
     case 'moment':
-      return head.step(halts(), order.by);
+      return head.step(halts(), shortcut.by);
     case 'tenth':
-      return head.go(seqs[Math.ceil((seqs.length * order.tenth) / 10) - 1] ?? 0);
+      return head.go(seqs[Math.ceil((seqs.length * shortcut.tenth) / 10) - 1] ?? 0);
     case 'speed':
-      return head.hasten(order.by);
+      return head.changeSpeed(shortcut.by);
     default:
       return undefined;
   }

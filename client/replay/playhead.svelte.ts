@@ -25,7 +25,7 @@ export class Playhead {
   playing = $state(false);
   speed = $state<number>(1);
   /** The replay goes event by event and in game time, instead of from one turning point to the next. */
-  finely = $state(false);
+  byEvent = $state(false);
   /** The slider is being dragged. */
   dragged = $state(false);
   #halts: readonly number[] = [];
@@ -34,7 +34,7 @@ export class Playhead {
   readonly #seqs: readonly number[];
   readonly #times: readonly number[];
   #frame = 0;
-  #before = 0;
+  #lastFrameAt = 0;
   /** Game time during playback. It equals `moment`, unless `moment` waits for the next event. */
   #clock = 0;
 
@@ -83,8 +83,8 @@ export class Playhead {
     if (this.seq >= this.last) this.seek(0);
     this.playing = true;
     this.#halts = halts;
-    this.#setOut(0);
-    this.#before = performance.now();
+    this.#startLeg(0);
+    this.#lastFrameAt = performance.now();
     this.#frame = requestAnimationFrame(this.#tick);
   }
 
@@ -94,7 +94,7 @@ export class Playhead {
   }
 
   /** Selects the next faster or slower speed. */
-  hasten(by: 1 | -1): void {
+  changeSpeed(by: 1 | -1): void {
     const at = SPEEDS.findIndex((speed) => speed >= this.speed);
     this.speed = SPEEDS[at + by] ?? this.speed;
   }
@@ -105,25 +105,25 @@ export class Playhead {
     this.#clock = this.moment;
   }
 
-  #setOut(wait: number): void {
+  #startLeg(wait: number): void {
     const to = this.#halts.find((seq) => seq > this.seq) ?? this.last;
     const time = (this.#times[countUpTo(this.#seqs, to) - 1] ?? 0) - this.moment;
     this.#leg = { to, pace: Math.max(1, time / WALK), wait };
   }
 
   readonly #tick = (now: number): void => {
-    const passed = Math.max(0, now - this.#before) * this.speed;
-    this.#before = now;
-    const { to, pace, wait } = this.finely ? { to: this.last, pace: 1, wait: 0 } : this.#leg;
+    const passed = Math.max(0, now - this.#lastFrameAt) * this.speed;
+    this.#lastFrameAt = now;
+    const { to, pace, wait } = this.byEvent ? { to: this.last, pace: 1, wait: 0 } : this.#leg;
     if (wait > 0) this.#leg.wait -= passed;
-    else this.#walk(passed * pace, countUpTo(this.#seqs, to));
+    else this.#advance(passed * pace, countUpTo(this.#seqs, to));
     if (this.seq >= this.last) return this.pause();
-    if (this.seq >= this.#leg.to) this.#setOut(READ);
+    if (this.seq >= this.#leg.to) this.#startLeg(READ);
     this.#frame = requestAnimationFrame(this.#tick);
   };
 
   /** Lets game time pass, until `most` events have happened. */
-  #walk(time: number, most: number): void {
+  #advance(time: number, most: number): void {
     const next = this.#times[countUpTo(this.#seqs, this.seq)] ?? this.ends;
     const clock = Math.min(Math.max(this.#clock + time, next - LONGEST_WAIT), this.#times[most - 1] ?? 0);
     const count = Math.min(most, countUpTo(this.#times, clock));

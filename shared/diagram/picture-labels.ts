@@ -1,7 +1,7 @@
 /** Lists the labels of a picture, and the candidate positions of each. */
 import type { Letter } from '../game/message-log.ts';
 import { isProposer, type Seat } from '../game/seats.ts';
-import { AFAR_WORDS } from './afar.ts';
+import { PROJECTOR_LABEL_SCALE } from './projector.ts';
 import type { Line, Point } from './geometry.ts';
 import { placeLabels, widthOf, type Box, type Label, type Place, type Wanted } from './labels.ts';
 import type { Mark, Mishap, Period, ProtocolMark } from './space-time.ts';
@@ -73,7 +73,7 @@ export function labelsIn(
     lanes: least ? [] : laneBoxes(view, marks),
     boxes: least ? [] : [...marks.map((each) => boxAround(view, each)), ...flights.flatMap(slipBox)],
   };
-  return placeLabels(wishes, obstacles, view.afar ? AFAR_WORDS : 1).flatMap((label) => {
+  return placeLabels(wishes, obstacles, view.projected ? PROJECTOR_LABEL_SCALE : 1).flatMap((label) => {
     const wish = byKey.get(label.key);
     return wish === undefined ? [] : [{ ...label, kind: wish.kind, army: wish.army, seq: wish.seq }];
   });
@@ -160,7 +160,7 @@ function letterWishes(view: View, flights: readonly Drawn[], words: Words, steps
     if (!isProposer(letter.from)) {
       // Of equal crucial letters, only the first has a label that may cover letters.
       const report = `${letter.to} ${lines.join(' ')}`;
-      const needed = view.afar && view.state.notation.isCrucial?.(letter) === true && !reports.has(report);
+      const needed = view.projected && view.state.notation.isCrucial?.(letter) === true && !reports.has(report);
       if (needed) reports.add(report);
       return [...taken, { ...shared, needed, places: besidePlaces(view, line) }];
     }
@@ -277,11 +277,11 @@ function besidePlaces(view: View, line: Line): readonly Place[] {
 const DOWN = [0.5, 0.36, 0.64, 0.24, 0.76];
 
 /** Where a line crosses the space between the lanes. Places near the middle of the line come first. */
-function partsOf({ frame, lanes, afar }: View, { start, end }: Line): readonly number[] {
+function partsOf({ frame, lanes, projected }: View, { start, end }: Line): readonly number[] {
   if (frame.turned) return DOWN;
   const parts = lanes.slice(1).flatMap(({ at }, i) => {
     const gutter = (at + (lanes[i]?.at ?? at)) / 2;
-    return (afar ? [0, -5, 5, -10, 10, -16] : [0, -10, 10]).map(
+    return (projected ? [0, -5, 5, -10, 10, -16] : [0, -10, 10]).map(
       (by) => (gutter + by - start.y) / (end.y - start.y || 1),
     );
   });

@@ -1,7 +1,7 @@
 /** The space-time diagram as shapes: the place of every lane, letter, mark and label in view. */
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
-import { AFAR, AFAR_EDGE, lanesAfar } from './afar.ts';
+import { PROJECTOR_SPACING, PROJECTOR_EDGE, projectorLanes } from './projector.ts';
 import { timeOf } from './time-scale.ts';
 import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';
 import { along, closed, lineTo, type Frame, type Point } from './geometry.ts';
@@ -61,8 +61,8 @@ interface Since {
 export interface Picture {
   readonly detail: Detail;
   readonly turned: boolean;
-  /** If true, seats are shown with their full names. */
-  readonly afar: boolean;
+  /** For a projector: seats have their full names, and labels are larger. */
+  readonly projected: boolean;
   readonly width: number;
   readonly height: number;
   /** Where time starts. */
@@ -102,7 +102,7 @@ export interface Look {
   /** Forces the least detail, even if there are few letters. */
   readonly rough?: boolean;
   /** Selects the view for the back of a classroom. The value is the ratio of width to height. */
-  readonly afar?: number;
+  readonly projectorAspect?: number;
 }
 
 /** On a page narrower than this, time runs down. */
@@ -153,16 +153,16 @@ const READABLE = { full: 70, less: 260 };
 export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
   const { moment, viewport, turned, filter = EVERYTHING } = look;
   const { spacing, lanes, edge, units, width, height, frame } = sheetOf(state, look);
-  const afar = look.afar !== undefined;
+  const projected = look.projectorAspect !== undefined;
   const view: View = {
     ...{
-      afar,
+      projected,
       state,
       frame,
       lanes,
       moment,
       gap: spacing.gap,
-      detail: look.rough === true ? 'least' : afar ? 'full' : detailOf(state, viewport, units),
+      detail: look.rough === true ? 'least' : projected ? 'full' : detailOf(state, viewport, units),
     },
     from: Math.max(0, viewport.start - MARGIN / frame.scale),
     until: timeOf(state, moment),
@@ -178,11 +178,11 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
       .filter(([seat, time]) => time <= to && hasLane(view, seat))
       .map(([seat, time]) => ({ seat, lane: laneOf(view, seat), since: Math.max(edge, along(frame, time)) }));
   return {
-    ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail, afar },
+    ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail, projected },
     bound: since(state.bound),
     knows: since(state.knowing),
     // The wall does not need to show the skipped time between letters.
-    folds: afar ? [] : foldsIn(view, to),
+    folds: projected ? [] : foldsIn(view, to),
     ...contents(view, to, filter, words, look.steps ?? NO_STEPS, across),
   };
 }
@@ -200,12 +200,19 @@ interface Layout extends Pick<Picture, 'lanes' | 'edge' | 'width' | 'height'> {
   readonly units: number;
 }
 
-function layoutOf(state: SpaceTime, { turned, units = UNITS, breadth = 0, afar, viewport }: Look): Layout {
-  if (afar !== undefined) {
-    const lanes = lanesAfar(state, viewport);
-    const height = heightOf(lanes, AFAR);
-    const width = height * afar;
-    return { spacing: AFAR, lanes, edge: AFAR_EDGE, units: width - AFAR_EDGE - AFTER, width, height };
+function layoutOf(state: SpaceTime, { turned, units = UNITS, breadth = 0, projectorAspect, viewport }: Look): Layout {
+  if (projectorAspect !== undefined) {
+    const lanes = projectorLanes(state, viewport);
+    const height = heightOf(lanes, PROJECTOR_SPACING);
+    const width = height * projectorAspect;
+    return {
+      spacing: PROJECTOR_SPACING,
+      lanes,
+      edge: PROJECTOR_EDGE,
+      units: width - PROJECTOR_EDGE - AFTER,
+      width,
+      height,
+    };
   }
   const spacing = turned ? turnedSpacing(state, breadth) : SPACING;
   const lanes = lanesOf(state, spacing);

@@ -15,7 +15,7 @@ export interface View {
   /** Between two lanes. */
   readonly gap: number;
   readonly detail: Detail;
-  readonly afar: boolean;
+  readonly projected: boolean;
   /** Game time. */
   readonly moment: number;
   /** In drawn time. */
@@ -24,7 +24,7 @@ export interface View {
   readonly within: Box;
 }
 
-/** In the `afar` view, officers who write no letter have no lane. */
+/** On a projector, officers who write no letter have no lane. */
 export const hasLane = ({ lanes }: Pick<View, 'lanes'>, seat: Seat): boolean =>
   lanes.some((lane) => lane.seat === seat);
 

@@ -2,6 +2,8 @@
  * A value over time: one entry for each event that changed it. Reading any moment takes a binary search, so the end of
  * a game is as fast as its beginning.
  */
+import { binarySearch } from '../diagram/binary-search.ts';
+
 export interface ValueTimeline<T> {
   /** The value before the first event. */
   readonly first: T;
@@ -33,11 +35,5 @@ export function valueAt<T>({ first, seqs, values }: ValueTimeline<T>, seq: numbe
 
 /** Counts the numbers in an ascending list that are at most `limit`. */
 export function countUpTo(ascending: readonly number[], limit: number): number {
-  let [low, high] = [0, ascending.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((ascending[middle] ?? Infinity) <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return binarySearch(ascending, (each) => each > limit);
 }

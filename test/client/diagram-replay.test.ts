@@ -6,7 +6,7 @@ import { seatsOf } from '../../shared/game/seats.ts';
 import Diagram from '../../client/diagram/Diagram.svelte';
 import DiagramFilter from '../../client/diagram/DiagramFilter.svelte';
 import ExportMenu from '../../client/diagram/ExportMenu.svelte';
-import { finenessOf } from '../../client/diagram/png.ts';
+import { scaleOf } from '../../client/diagram/png.ts';
 import { mermaidWords, namedPart, pictureWords } from '../../client/diagram/picture-words.ts';
 import { mermaidText } from '../../shared/diagram/mermaid.ts';
 import { svgText } from '../../client/diagram/svg-text.ts';
@@ -56,7 +56,7 @@ describe('a cursor', () => {
 
   test('in haste, what it brings into view is drawn without words until it rests', async () => {
     const close = { start: 0, length: 10_000 };
-    const { rerender } = render(Diagram, { ...game, seq: 1, stretch: close, hasty: true });
+    const { rerender } = render(Diagram, { ...game, seq: 1, stretch: close, scrubbing: true });
     await tick();
     const words = () => all('.space-time .label').length;
     const inView = words();
@@ -67,7 +67,7 @@ describe('a cursor', () => {
     await tick();
     expect(all('.in-small')).not.toHaveLength(0);
     expect(all('.letter')).toHaveLength(0);
-    await rerender({ hasty: false });
+    await rerender({ scrubbing: false });
     await tick();
     expect(all('.in-small')).toHaveLength(0);
     expect(words()).toBeGreaterThan(0);
@@ -188,8 +188,8 @@ describe('a picture to keep', () => {
   });
 
   test('as an image it is twice as fine, unless that is more than browsers make', () => {
-    expect(finenessOf({ width: 1000, height: 500 })).toBe(2);
-    expect(40_000 * finenessOf({ width: 40_000, height: 500 })).toBeLessThanOrEqual(16_000);
+    expect(scaleOf({ width: 1000, height: 500 })).toBe(2);
+    expect(40_000 * scaleOf({ width: 40_000, height: 500 })).toBeLessThanOrEqual(16_000);
   });
 
   test('is offered in three forms', () => {

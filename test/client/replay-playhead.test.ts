@@ -83,7 +83,7 @@ describe('the playhead', () => {
 
   test('event by event, plays in game time, as fast as asked for', () => {
     const head = new Playhead(EVENTS);
-    head.finely = true;
+    head.byEvent = true;
     head.play([]);
     pass(500);
     expect(stands(head)).toEqual({ seq: 0, moment: 500, playing: true });
@@ -95,7 +95,7 @@ describe('the playhead', () => {
   test('waits for nothing longer than a long walk, and stops at the end', () => {
     const head = new Playhead(EVENTS);
     head.seek(4);
-    head.finely = true;
+    head.byEvent = true;
     head.play([]);
     pass(16);
     expect(head.moment).toBe(52_000);
@@ -109,7 +109,7 @@ describe('the playhead', () => {
   test('played from the end, it begins anew; paused, it stays where it is', () => {
     const head = new Playhead(EVENTS);
     head.seek(5);
-    head.finely = true;
+    head.byEvent = true;
     head.play([]);
     expect(stands(head)).toEqual({ seq: 0, moment: 0, playing: true });
     pass(300);
@@ -121,7 +121,7 @@ describe('the playhead', () => {
   test('with reduced motion it goes from event to event, in the same time, and nothing in between', () => {
     motion.isReduced = true;
     const head = new Playhead(EVENTS);
-    head.finely = true;
+    head.byEvent = true;
     head.play([]);
     pass(600);
     expect(stands(head)).toEqual({ seq: 0, moment: 0, playing: true });
@@ -135,10 +135,10 @@ describe('the playhead', () => {
 
   test('faster and slower, no further than there are speeds', () => {
     const head = new Playhead(EVENTS);
-    head.hasten(-1);
-    head.hasten(-1);
+    head.changeSpeed(-1);
+    head.changeSpeed(-1);
     expect(head.speed).toBe(0.5);
-    for (let i = 0; i < 9; i += 1) head.hasten(1);
+    for (let i = 0; i < 9; i += 1) head.changeSpeed(1);
     expect(head.speed).toBe(16);
   });
 });

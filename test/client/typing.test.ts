@@ -11,7 +11,7 @@ import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svel
 import PlainField from '../../client/paxos/lessons/edit/PlainField.svelte';
 import { timeIn } from '../../client/paxos/words/typed-time.ts';
 import { tokenIn, codeFrom } from '../../client/net/credentials.ts';
-import { orderOf } from '../../client/replay/keys.ts';
+import { shortcutOf } from '../../client/replay/keys.ts';
 import { readScript } from '../../client/room/script-text.ts';
 import WishFields from '../../client/paxos/WishFields.svelte';
 import { deskView, fakeModel } from './support/dashboard.ts';
@@ -136,5 +136,5 @@ test.each([
   ['Turkish F’s Ç', { key: 'ç', code: 'KeyB' }, null],
   ['a composition', { key: 'j', code: 'KeyJ', isComposing: true }, null],
 ])('a replay shortcut: %s', (_, press, order) => {
-  expect(orderOf(new KeyboardEvent('keydown', press))).toEqual(order);
+  expect(shortcutOf(new KeyboardEvent('keydown', press))).toEqual(order);
 });

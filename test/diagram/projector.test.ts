@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { viewportBefore } from '../../shared/diagram/afar.ts';
+import { viewportBefore } from '../../shared/diagram/projector.ts';
 import { along } from '../../shared/diagram/geometry.ts';
 import { pictureOf, unitsIn } from '../../shared/diagram/picture.ts';
 import { timeOf } from '../../shared/diagram/time-scale.ts';
@@ -29,9 +29,9 @@ describe.each(GAMES)('%s on a wall', (name) => {
   const viewport = viewportBefore(state, state.at);
 
   test.each(PLACES)('fills $width × $height, with the moment in sight and letters that can be read', (place) => {
-    const look = { moment: state.at, viewport, turned: false, afar: place.width / place.height };
+    const look = { moment: state.at, viewport, turned: false, projectorAspect: place.width / place.height };
     const picture = pictureOf(state, look, WORDS);
-    expect(picture.width / picture.height).toBeCloseTo(look.afar);
+    expect(picture.width / picture.height).toBeCloseTo(look.projectorAspect);
     const now = along(picture.frame, timeOf(state, state.at));
     expect(now).toBeGreaterThan(picture.edge);
     expect(now).toBeLessThan(picture.width);
@@ -52,10 +52,10 @@ describe.each(GAMES)('%s on a wall', (name) => {
   });
 });
 
-test('afar, what a promise reports is written, though it lies on letters', () => {
+test('the report in a promise is labelled even if that covers letters', () => {
   const game = exampleGame('break-o3');
   const state = drawn({ ...game, seen: game.seen.slice(0, 22) });
-  const look = { moment: state.at, viewport: viewportBefore(state, state.at), turned: false, afar: 2.6 };
+  const look = { moment: state.at, viewport: viewportBefore(state, state.at), turned: false, projectorAspect: 2.6 };
   const words = pictureOf(state, look, WORDS).labels.flatMap(({ lines }) => lines);
   expect(words).toContain('reports 06:00');
 });

@@ -5,13 +5,13 @@ import { timeOf } from './time-scale.ts';
 import type { Viewport } from './viewport.ts';
 
 /** The width reserved for seat names, before the time axis starts. */
-export const AFAR_EDGE = 122;
+export const PROJECTOR_EDGE = 122;
 
 /** The scale factor of labels on letters and marks, relative to the normal view. diagram.css has the same value. */
-export const AFAR_WORDS = 1.15;
+export const PROJECTOR_LABEL_SCALE = 1.15;
 
 /** The tightest lane spacing that labels and stamps allow. */
-export const AFAR: Spacing = { start: 58, gap: 56, silentGap: 56 };
+export const PROJECTOR_SPACING: Spacing = { start: 58, gap: 56, silentGap: 56 };
 
 /** The length of the time axis, in units, that the following limits assume. */
 const USUAL = 800;
@@ -36,7 +36,7 @@ export function viewportBefore(state: SpaceTime, moment: number, units = USUAL):
 /**
  * Lanes for all generals, and for officers who are active in the viewport. A letter that never arrives adds no lane.
  */
-export function lanesAfar(state: SpaceTime, { start, length }: Viewport): readonly Lane[] {
+export function projectorLanes(state: SpaceTime, { start, length }: Viewport): readonly Lane[] {
   const late = start + length / 2;
   const writing = new Set(
     spansIn(state.flights, start, start + length).flatMap(({ letter, ...flight }) => [
@@ -44,7 +44,7 @@ export function lanesAfar(state: SpaceTime, { start, length }: Viewport): readon
       ...(flight.end !== null || flight.start >= late ? [letter.to] : []),
     ]),
   );
-  return lanesOf(state, AFAR)
+  return lanesOf(state, PROJECTOR_SPACING)
     .filter(({ seat, kind }) => kind === 'general' || writing.has(seat))
-    .map((lane, i) => ({ ...lane, at: AFAR.start + i * AFAR.gap }));
+    .map((lane, i) => ({ ...lane, at: PROJECTOR_SPACING.start + i * PROJECTOR_SPACING.gap }));
 }
