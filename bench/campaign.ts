@@ -7,7 +7,7 @@
 import { outline } from '../shared/paxos/outline.ts';
 import { loadAllProtocols } from '../shared/protocols.ts';
 import { campaignSettings } from '../shared/room/campaign.ts';
-import { missionSettings } from '../shared/room/missions.ts';
+import { missionSettings } from '../shared/compat/rounds/ladder.ts';
 import type { RoomSettings } from '../shared/room/settings.ts';
 import { gather, pass, type Habits } from './support/friend.ts';
 import { SimulatedHost } from './support/simulated-host.ts';

@@ -4,7 +4,7 @@ import { growCampaign, neededSeat, seatForNight } from './campaign-seating.ts';
 import { MOST_HUNCHES } from './campaign.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
-import { nextMission } from './missions.ts';
+import { nextMission } from '../compat/rounds/ladder.ts';
 import { grow, rotate, shrink } from './seating.ts';
 import { heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
 

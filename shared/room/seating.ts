@@ -1,5 +1,6 @@
 /** Free play in a protocol whose outline has a `seating`: the game grows with the company, and seats rotate. */
 import type { Named } from '../game/protocol-id.ts';
+import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
 import { outlineOf } from '../protocols.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { heldBy, type RoomState, type Sight } from './state.ts';
@@ -82,4 +83,16 @@ export function rotate(room: RoomState): readonly RoomEvent[] {
   const moves = players.flatMap(([place, member]) => placed(member, placeAfter(place, places)));
   // The players move first, because a seat that one of them leaves loses its bot.
   return [...moves.filter(({ type }) => type !== 'manned'), ...moves.filter(({ type }) => type === 'manned')];
+}
+
+/**
+ * An officer becomes the general of the same army, and a general becomes the officer of the next. A program is written
+ * for one role, so it keeps its seat and the others skip it.
+ */
+export function rotatedSeat(seat: Seat, armies: number, programs: readonly Seat[] = []): Seat {
+  if (programs.includes(seat)) return seat;
+  let next = seat;
+  do next = isProposer(next) ? acceptorOf(armyOf(next)) : proposerOf((armyOf(next) % armies) + 1);
+  while (programs.includes(next));
+  return next;
 }

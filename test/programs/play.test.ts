@@ -13,7 +13,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { campaignSettings } from '../../shared/room/campaign.ts';
-import { missionSettings } from '../../shared/room/missions.ts';
+import { missionSettings } from '../../shared/compat/rounds/ladder.ts';
 import { eventually } from '../support/eventually.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';

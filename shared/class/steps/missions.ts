@@ -2,8 +2,7 @@
 import { isProposer, type Seat } from '../../game/seats.ts';
 import { outlineOf } from '../../protocols.ts';
 import { FEWEST_WITH_RED, nightOf } from '../../room/campaign.ts';
-import { rotatedSeat } from '../../room/missions.ts';
-import { placeAfter } from '../../room/seating.ts';
+import { placeAfter, rotatedSeat } from '../../room/seating.ts';
 import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
 import type { NextMission } from '../model/commands.ts';
 import type { ClassEvent } from '../model/events.ts';

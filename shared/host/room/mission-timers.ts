@@ -6,7 +6,6 @@ import type { Seat } from '../../game/seats.ts';
 import { FIRST_READY_MS, READY_MS } from '../../room/campaign.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
-import { RESULT_MS } from '../../room/missions.ts';
 import { seatOf, sightOf } from '../../room/state.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { Game } from './game.ts';
@@ -17,6 +16,8 @@ import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
 const IDLE_MS = 60_000;
 const ABSENT_MS = 15_000;
 const CHECK_MS = 5000;
+/** How long a room without a campaign sees its result before the next mission, in milliseconds. */
+export const RESULT_MS = 15_000;
 /** The longest that a host can pause a campaign among friends, in milliseconds. */
 const PAUSE_MS = 120_000;
 

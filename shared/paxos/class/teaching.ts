@@ -17,7 +17,7 @@ import { groundTruthOf } from './ground-truth.ts';
 import { marking } from './marking.ts';
 import { solve } from './solve.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
-import { missionSettings } from '../../room/missions.ts';
+import { missionSettings } from '../../compat/rounds/ladder.ts';
 
 const playing: Playing<PlayerView, PlayerCommand, PosedQuestion> = {
   nextMove(view, now) {

@@ -1,17 +1,15 @@
 /** The ladder of missions that rooms play if their settings have a `mission` but no `campaign`, as older clients' do. */
-import type { HelpLevel } from '../game/header.ts';
-import { CALM_VALLEY, type NetworkSettings, type ScriptAction, type ScriptLine } from '../game/network.ts';
-import { acceptorOf, acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../game/seats.ts';
-import type { RoomEvent } from './events.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
-import type { RoomState } from './state.ts';
+import type { HelpLevel } from '../../game/header.ts';
+import { CALM_VALLEY, type NetworkSettings, type ScriptAction, type ScriptLine } from '../../game/network.ts';
+import { acceptorsOf, quorumOf } from '../../game/seats.ts';
+import type { RoomEvent } from '../../room/events.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
+import type { RoomState } from '../../room/state.ts';
+import { rotatedSeat } from '../../room/seating.ts';
 
 /** From easiest to hardest. The last one repeats, with a new seed each time. */
 export const MISSIONS = ['rivals', 'lost-proposal', 'stragglers', 'storm'] as const;
 export type Mission = (typeof MISSIONS)[number];
-
-/** How long a room sees its result before the next mission, in milliseconds. */
-export const RESULT_MS = 15_000;
 
 /** In milliseconds of game time: the time limit, and the most that the armies then get for their orders. */
 const TIME_LIMIT = 300_000;
@@ -64,18 +62,6 @@ export function missionSettings(number: number, armies = ROOM_DEFAULTS.armies): 
     dawn: ORDERS_WITHIN,
     mission: number,
   };
-}
-
-/**
- * An officer becomes the general of the same army, and a general becomes the officer of the next. A program is written
- * for one role, so it keeps its seat and the others skip it.
- */
-export function rotatedSeat(seat: Seat, armies: number, programs: readonly Seat[] = []): Seat {
-  if (programs.includes(seat)) return seat;
-  let next = seat;
-  do next = isProposer(next) ? acceptorOf(armyOf(next)) : proposerOf((armyOf(next) % armies) + 1);
-  while (programs.includes(next));
-  return next;
 }
 
 /** Prepares the next mission in a room without a class: harder settings, rotated seats, and bots on the empty ones. */
