@@ -2,19 +2,24 @@
  * Everything that a protocol supplies to a host: what the engine needs, and a part for each layer above it. The layer that
  * uses a part defines its interface. docs/adding-a-protocol.md is the guide.
  */
-import type { GenericSchema } from 'valibot';
+import * as v from 'valibot';
 import type { Teaching } from './class/part.ts';
+import { CALM_VALLEY } from './game/network.ts';
 import type { Protocol } from './game/protocol.ts';
+import type { Scene } from './game/scene/scene.ts';
+import { networkSchemas } from './game/schemas.ts';
 import type { LessonFiles, Lessons } from './lessons/part.ts';
+import { lessonId } from './lessons/schema.ts';
 import type { Model } from './puzzles/part.ts';
 import type { Questions } from './questions/part.ts';
-import type { Forking, Hosting } from './room/hosting.ts';
+import type { DealtNight, Forking, Hosting, HostingDefinition } from './room/hosting.ts';
+import { COMMON_SETTINGS, withFirstNight } from './room/settings-schema.ts';
 import type { RoomSettings } from './room/settings.ts';
 
 export interface FullProtocol extends Protocol {
   readonly hosting: Hosting;
   /** Validates the settings of a room that plays this protocol. */
-  readonly settingsSchema: GenericSchema<unknown, RoomSettings>;
+  readonly settingsSchema: v.GenericSchema<unknown, RoomSettings>;
   readonly forking?: Forking;
   readonly lessons?: Lessons;
   readonly lessonFiles?: LessonFiles;
@@ -26,3 +31,62 @@ export interface FullProtocol extends Protocol {
 
 /** The protocols that an entry point offers. */
 export type Protocols = readonly FullProtocol[];
+
+/** A part is checked against the protocol's own types where it is written. Here it only needs the right members. */
+type Erasable<Part> = { readonly [Member in keyof Part]: unknown };
+
+type OptionalParts = Required<Omit<FullProtocol, keyof Protocol | 'hosting'>>;
+
+type Parts = { readonly [Name in keyof OptionalParts]?: Erasable<OptionalParts[Name]> } & {
+  readonly hosting: Erasable<HostingDefinition>;
+  /** Schemas for the protocol's own room settings, which the default `settingsSchema` includes. */
+  readonly settings?: v.ObjectEntries;
+};
+
+export function defineFullProtocol(protocol: Protocol, { settings = {}, ...typed }: Parts): FullProtocol {
+  const parts = typed as Partial<OptionalParts> & { readonly hosting: HostingDefinition };
+  return {
+    ...protocol,
+    ...parts,
+    hosting: { dealNight: () => CALM_NIGHT, ...parts.hosting },
+    settingsSchema: parts.settingsSchema ?? defaultSettingsSchema(protocol, settings, parts.lessons),
+  };
+}
+
+const CALM_NIGHT: DealtNight = { valley: CALM_VALLEY, pace: [3000, 7000], night: 240_000 };
+
+/** Allows a free game, one of the protocol's built-in lessons, or its campaign. */
+function defaultSettingsSchema(
+  { outline, record }: Protocol,
+  own: v.ObjectEntries,
+  lessons: Lessons | undefined,
+): FullProtocol['settingsSchema'] {
+  const { least, most } = outline.armies;
+  const shape = v.strictObject({
+    protocol: v.literal(outline.id),
+    armies: v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most)),
+    ...(own as object),
+    ...COMMON_SETTINGS,
+    valley: networkSchemas(record.letterKinds).valley,
+    lesson: v.exactOptional(v.strictObject({ id: lessonId })),
+    scene: v.exactOptional(v.custom<Scene>(() => true)),
+  });
+
+  function hasBuiltInScene({ lesson, scene, armies }: RoomSettings): boolean {
+    if (lesson === undefined) return scene === undefined;
+    const builtIn = lessons?.builtIn.find(({ id }) => id === lesson.id);
+    return builtIn?.armies === armies && JSON.stringify(builtIn.scene) === JSON.stringify(scene);
+  }
+
+  return v.pipe(
+    shape,
+    v.check((settings) => hasBuiltInScene(settings)),
+    // Missions are played only as a campaign, which deals its own plot.
+    v.forward(
+      v.check(({ campaign, mission }) => campaign !== undefined || mission === undefined),
+      ['mission'],
+    ),
+    v.check(({ campaign, lesson }) => campaign === undefined || (lesson === undefined && outline.nights !== undefined)),
+    v.transform((settings) => withFirstNight(settings)),
+  );
+}

@@ -50,9 +50,9 @@ function move(protocol: Protocol, state: GameState, command: Move, actor: Actor,
   if (actor.role !== 'player') return refuse('not-your-act', { act: command.type });
   const acts = protocol.decide(state, command, actor.seat, at);
   if ('code' in acts) return acts;
-  if (protocol.endsWith?.(state, acts) === true) return [...acts, { type: 'ended' }];
+  if (protocol.endsWith(state, acts)) return [...acts, { type: 'ended' }];
   const events = [...acts, ...departures(protocol, state, acts, at)];
-  const within = state.ends === null ? (protocol.dawnAfter?.(state, acts) ?? null) : null;
+  const within = state.ends === null ? protocol.dawnAfter(state, acts) : null;
   return within === null ? events : [...events, { type: 'dawn', ends: at + within }];
 }
 
@@ -157,9 +157,7 @@ function nightfall(
 ): readonly UnstampedEvent[] {
   const { night } = state.header;
   if (night === undefined || state.ends !== null) return [];
-  return night.at <= at || protocol.bringsDawn?.(state, arrived) === true
-    ? [{ type: 'dawn', ends: at + night.within }]
-    : [];
+  return night.at <= at || protocol.bringsDawn(state, arrived) ? [{ type: 'dawn', ends: at + night.within }] : [];
 }
 
 function ending({ ends }: GameState, at: number): readonly UnstampedEvent[] {

@@ -35,7 +35,7 @@ export function newGame(protocol: Protocol, header: GameHeader, digest: Sha256 =
     catches: 0,
     scene: header.scene === undefined ? null : newSceneState(protocol, header, header.scene),
   };
-  return protocol.extendState?.(state) ?? state;
+  return protocol.extendState(state);
 }
 
 function newSceneState({ outline, newView, playerHeader }: Protocol, header: GameHeader, scene: Scene): SceneState {
@@ -52,9 +52,9 @@ export function newRedactor(
   // Caches the last letter. Each viewer's redaction asks for the same one, and letters never change.
   let last: Letter | null = null;
   const find = (id: string): Letter | null => (last?.id === id ? last : (last = letterOf(referee.messages, id)));
-  const reveal = protocol.revealer?.(referee);
+  const reveal = protocol.revealer(referee);
   return (event, viewer) =>
-    redact(event, viewer, find) ?? (viewer.role === 'player' ? (reveal?.(event, viewer.seat) ?? null) : null);
+    redact(event, viewer, find) ?? (viewer.role === 'player' ? reveal(event, viewer.seat) : null);
 }
 
 /** Applies an event from `decide` or from a log. */

@@ -1,6 +1,6 @@
 /** The header of a record, and what a player may see of it. A protocol adds its own settings to both. */
 import type { NetworkSettings } from './network.ts';
-import type { Named } from './protocol-id.ts';
+import { protocolField, type Named } from './protocol-id.ts';
 import type { Scene } from './scene/scene.ts';
 import type { Severity } from './verdict.ts';
 
@@ -87,4 +87,19 @@ export interface PlayerHeader extends Setting {
   readonly mission?: number;
   /** Set if the mission is a night of a campaign. */
   readonly campaign?: NightRules;
+}
+
+/** What every player may see of a header, with the protocol's `own` fields for this player. */
+export function playerHeaderWith<Own extends object>(header: GameHeader, own: Own): PlayerHeader & Own {
+  const { format, id, armies, level, mission, campaign } = header;
+  return {
+    format,
+    ...protocolField(header),
+    id,
+    armies,
+    level,
+    ...own,
+    ...(mission === undefined ? {} : { mission }),
+    ...(campaign && { campaign }),
+  };
 }

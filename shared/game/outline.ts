@@ -7,6 +7,9 @@ export interface Outline {
   readonly armies: { readonly least: number; readonly most: number };
   /** Officers first. */
   readonly seats: (armies: number) => readonly Seat[];
+  /** No two protocols share a rule's id. */
+  readonly rules: readonly { readonly id: RuleId; readonly name: string; readonly severity: Severity }[];
+
   /** The officer shares no camp with a general, so every letter crosses the valley. */
   readonly officerCampsAlone?: true;
   /** The protocol's own settings in a new room. */
@@ -15,10 +18,8 @@ export interface Outline {
   readonly deal?: (settings: never) => object;
   /** For a protocol whose free games grow with the company and rotate their seats: how this many people play. */
   readonly seating?: (people: number) => { readonly armies: number; readonly red: boolean };
-  /** The nights of its campaign, in order. */
-  readonly nights: readonly string[];
-  /** No two protocols share a rule's id. */
-  readonly rules: readonly { readonly id: RuleId; readonly name: string; readonly severity: Severity }[];
+  /** For a protocol with a campaign: its nights, in order. */
+  readonly nights?: readonly string[];
   /** For a protocol with questions. */
   readonly syllabus?: Syllabus;
   /** The ids of its puzzles, in the order of the course. No two protocols share one. */
@@ -30,6 +31,11 @@ export interface Outline {
   readonly classPuzzles?: readonly string[];
   /** The lengths of its prepared class plans, in minutes. */
   readonly classLengths?: readonly number[];
+}
+
+/** Three, or the nearest number that the protocol allows. */
+export function defaultArmies({ armies: { least, most } }: Pick<Outline, 'armies'>): number {
+  return Math.min(most, Math.max(least, 3));
 }
 
 /** What a protocol's chapter teaches. No two protocols share an id in it. */

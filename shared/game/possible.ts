@@ -4,6 +4,7 @@
  */
 import type { Answered, Captured, Crashed, Delivered, Ended, Recovered, Sent, Unstamped, Wrote } from './events.ts';
 import { isDelivered, letterOf, type Letter, type MessageLog, type Reply } from './message-log.ts';
+import type { Outline } from './outline.ts';
 import type { Seat } from './seats.ts';
 
 export type ImpossibleCode =
@@ -40,22 +41,22 @@ export interface Impossible {
 }
 
 /** A protocol's letters: who may send which to whom, and what answers what. */
-export interface Post {
-  readonly seats: (armies: number) => readonly Seat[];
-  /** Whether this letter may leave in a `sent` event. */
-  goesThatWay(letter: Letter): boolean;
+export interface Routing {
+  readonly outline: Pick<Outline, 'armies' | 'seats'>;
   /** The kinds of reply to each kind of letter. */
   readonly replies: Readonly<Record<string, readonly string[]>>;
+  /** Whether this letter may leave in a `sent` event. */
+  readonly maySend: (letter: Letter) => boolean;
 }
 
-type Happening = Unstamped<Sent | Delivered | Captured | Answered | Wrote | Crashed | Recovered | Ended>;
+export type PhysicalEvent = Unstamped<Sent | Delivered | Captured | Answered | Wrote | Crashed | Recovered | Ended>;
 
 /** Why an event cannot happen in this game, or null if it can. */
-export function impossible(post: Post, messages: MessageLog, event: Happening): Impossible | null {
+export function impossible(routing: Routing, messages: MessageLog, event: PhysicalEvent): Impossible | null {
   if (messages.ended) return refuse('after-end', {});
   switch (event.type) {
     case 'sent':
-      return impossibleToSend(post, messages, event.letter);
+      return impossibleToSend(routing, messages, event.letter);
     case 'delivered':
     case 'captured': {
       const letter = letterOf(messages, event.letter);
@@ -63,30 +64,30 @@ export function impossible(post: Post, messages: MessageLog, event: Happening): 
       return event.type === 'delivered' ? seatDown(messages, letter.to) : null;
     }
     case 'answered':
-      return unableToMove(post, messages, event.by) ?? impossibleToAnswer(post, messages, event);
+      return unableToMove(routing, messages, event.by) ?? impossibleToAnswer(routing, messages, event);
     case 'wrote':
-      return unableToMove(post, messages, event.by);
+      return unableToMove(routing, messages, event.by);
     case 'crashed':
-      return unableToMove(post, messages, event.seat);
+      return unableToMove(routing, messages, event.seat);
     case 'recovered': {
       const { seat } = event;
-      return unknownSeat(post, messages, seat) ?? (messages.down.has(seat) ? null : refuse('seat-up', { seat }));
+      return unknownSeat(routing, messages, seat) ?? (messages.down.has(seat) ? null : refuse('seat-up', { seat }));
     }
     case 'ended':
       return null;
   }
 }
 
-function impossibleToSend(post: Post, messages: MessageLog, letter: Letter): Impossible | null {
+function impossibleToSend(routing: Routing, messages: MessageLog, letter: Letter): Impossible | null {
   const { id, kind, from, to } = letter;
-  const noSeat = unableToMove(post, messages, from) ?? unknownSeat(post, messages, to);
+  const noSeat = unableToMove(routing, messages, from) ?? unknownSeat(routing, messages, to);
   if (noSeat) return noSeat;
-  if (!post.goesThatWay(letter)) return refuse('wrong-way', { kind, from, to });
+  if (!routing.maySend(letter)) return refuse('wrong-way', { kind, from, to });
   return messages.letters.has(id) ? refuse('id-reused', { id }) : null;
 }
 
 function impossibleToAnswer(
-  post: Post,
+  routing: Routing,
   messages: MessageLog,
   { by, re, reply }: Unstamped<Answered>,
 ): Impossible | null {
@@ -95,10 +96,12 @@ function impossibleToAnswer(
   if (letter.to !== by) return refuse('not-addressee', { id: re, to: letter.to, by });
   if (!isDelivered(messages, re) || messages.burnt.has(re)) return refuse('not-delivered', { id: re });
   if (reply === null) return null;
-  return unfit(post, letter, reply) ?? (messages.letters.has(reply.id) ? refuse('id-reused', { id: reply.id }) : null);
+  return (
+    unfit(routing, letter, reply) ?? (messages.letters.has(reply.id) ? refuse('id-reused', { id: reply.id }) : null)
+  );
 }
 
-function unfit({ replies }: Post, letter: Letter, reply: Reply): Impossible | null {
+function unfit({ replies }: Routing, letter: Letter, reply: Reply): Impossible | null {
   const { id } = reply;
   if (replies[letter.kind]?.includes(reply.kind) !== true) {
     return refuse('reply-unfit', { kind: reply.kind, answers: letter.kind });
@@ -108,12 +111,12 @@ function unfit({ replies }: Post, letter: Letter, reply: Reply): Impossible | nu
   return reply.to === letter.from ? null : refuse('reply-misaddressed', { id, want: letter.from });
 }
 
-export function unableToMove(post: Post, messages: MessageLog, seat: Seat): Impossible | null {
-  return unknownSeat(post, messages, seat) ?? seatDown(messages, seat);
+export function unableToMove(routing: Routing, messages: MessageLog, seat: Seat): Impossible | null {
+  return unknownSeat(routing, messages, seat) ?? seatDown(messages, seat);
 }
 
-export function unknownSeat({ seats }: Post, { armies }: MessageLog, seat: Seat): Impossible | null {
-  return seats(armies).includes(seat) ? null : refuse('unknown-seat', { seat, armies });
+export function unknownSeat({ outline }: Routing, { armies }: MessageLog, seat: Seat): Impossible | null {
+  return outline.seats(armies).includes(seat) ? null : refuse('unknown-seat', { seat, armies });
 }
 
 function seatDown({ down }: MessageLog, seat: Seat): Impossible | null {

@@ -4,19 +4,20 @@
  */
 import type { Actor, Command, Move } from './commands.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
-import type { GameHeader, Header, PlayerHeader } from './header.ts';
-import type { Letter } from './message-log.ts';
+import { playerHeaderWith, type GameHeader, type Header, type PlayerHeader } from './header.ts';
+import { addToLog, newMessageLog, type Letter } from './message-log.ts';
 import type { Outline } from './outline.ts';
-import type { RecordFormat, SessionRecord } from './record.ts';
+import type { RecordFormat } from './record-format.ts';
+import type { SessionRecord } from './record.ts';
 import type { PlayerEvent } from './redact.ts';
 import type { Refusal } from './refusal.ts';
 import type { LetterRule, Step, Turn } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 import type { GameState, Referee, SceneState } from './state.ts';
-import type { JudgedEvent, Stars, Verdict } from './verdict.ts';
-import type { PlayerView } from './view.ts';
+import { isClean, type JudgedEvent, type Stars, type Verdict } from './verdict.ts';
+import { blankView, followInView, type PlayerView } from './view.ts';
 
-/** A protocol's types as the engine sees them. A protocol names narrower ones, and the registry erases them. */
+/** A protocol's types as the engine sees them. A protocol names narrower ones, and `defineProtocol` erases them. */
 export interface ErasedTypes {
   readonly recordHeader: Header;
   readonly header: GameHeader;
@@ -38,28 +39,21 @@ export interface ErasedTypes {
 
 type Types = Readonly<Record<keyof ErasedTypes, unknown>>;
 
-export interface Protocol<T extends Types = ErasedTypes> {
-  readonly outline: Outline;
+/** The engine's types, with some of them replaced by a protocol's own. */
+export type Narrowed<Own extends Partial<Types>> = {
+  readonly [Name in keyof ErasedTypes]: Name extends keyof Own ? Own[Name] : ErasedTypes[Name];
+};
 
+/** What a protocol supplies to the engine. `defineProtocol` has the default of each optional member. */
+export interface ProtocolDefinition<T extends Types = ErasedTypes> {
+  readonly outline: Outline;
   readonly record: RecordFormat;
   readonly judge: (record: SessionRecord<T['recordHeader']>) => Verdict;
-  readonly stars: (verdict: T['verdict']) => Stars;
-  /** What held after each event, for `judge --timeline`. */
-  readonly timeline: (record: SessionRecord<T['recordHeader']>) => Iterable<object>;
-
-  readonly blankNotebook: object;
-  readonly newReferee: (header: T['header']) => T['referee'];
-  /** For someone who watches the whole game: returns a function that advances this referee and reports its findings. */
-  readonly watcher: (referee: T['referee']) => (event: T['event']) => T['judged'];
-  /** Adds the protocol's own fields to a new state, in place. */
-  readonly extendState?: (state: GameState) => T['state'];
-  /** Gets every event, after the engine. It advances the referee, and with it the message log. */
-  readonly evolve: (state: T['state'], event: T['event']) => void;
-
-  /** Whether this type of move belongs to this seat. False for a type that the protocol doesn't have. */
-  readonly mayMove: (header: T['header'], seat: Seat, type: string) => boolean;
   /** Turns a move into events, or refuses it as impossible or, at the guided level, as wrong. */
   readonly decide: (state: T['state'], move: T['move'], seat: Seat, at: number) => readonly T['act'][] | Refusal;
+
+  /** Whether this type of move belongs to this seat. */
+  readonly mayMove?: (header: T['header'], seat: Seat, type: string) => boolean;
   /** Whether the game ends with this move. */
   readonly endsWith?: (state: T['state'], acts: readonly T['act'][]) => boolean;
   /** If this move calls dawn: the milliseconds from now until the game ends. */
@@ -67,13 +61,73 @@ export interface Protocol<T extends Types = ErasedTypes> {
   /** Whether these arrivals bring dawn forward, in a game that has a `night`. */
   readonly bringsDawn?: (state: T['state'], arrivals: readonly UnstampedEvent[]) => boolean;
 
-  readonly playerHeader: (header: T['header'], seat: Seat | null) => T['playerHeader'];
+  /** A referee follows a running game, so that a wrong move can be blocked or shown at once. */
+  readonly newReferee?: (header: T['header']) => T['referee'];
+  /** Gets every event, after the engine. It advances the referee, and with it the message log. */
+  readonly evolve?: (state: T['state'], event: T['event']) => void;
+  /** For someone who watches the whole game: returns a function that advances this referee and reports its findings. */
+  readonly watcher?: (referee: T['referee']) => (event: T['event']) => T['judged'];
+  /** Adds the protocol's own fields to a new state, in place. */
+  readonly extendState?: (state: GameState) => T['state'];
+
+  readonly blankNotebook?: object;
+  readonly playerHeader?: (header: T['header'], seat: Seat | null) => T['playerHeader'];
   /** Returns a function for what a seat sees of an event that the engine's fog hides. It is called before `evolve`. */
   readonly revealer?: (referee: T['referee']) => (event: T['event'], seat: Seat) => T['seen'] | null;
-  readonly newView: (header: T['playerHeader'], seat: Seat) => T['view'];
-  readonly viewEvent: (view: T['view'], event: T['seen']) => void;
+  readonly newView?: (header: T['playerHeader'], seat: Seat) => T['view'];
+  readonly viewEvent?: (view: T['view'], event: T['seen']) => void;
 
-  readonly scenes: Scenes<T>;
+  readonly stars?: (verdict: T['verdict']) => Stars;
+  /** What held after each event, for `judge --timeline`. */
+  readonly timeline?: (record: SessionRecord<T['recordHeader']>) => Iterable<object>;
+  /** For a protocol with lessons. */
+  readonly scenes?: Scenes<T>;
+}
+
+export type Protocol = Required<ProtocolDefinition>;
+
+export function defineProtocol<Own extends Partial<Types>>(typed: ProtocolDefinition<Narrowed<Own>>): Protocol {
+  // This is safe because the engine hands a protocol only the states, views and events of its own games.
+  const definition = typed as unknown as ProtocolDefinition;
+  const { judge, blankNotebook = {} } = definition;
+  return {
+    mayMove: () => true,
+    endsWith: () => false,
+    dawnAfter: () => null,
+    bringsDawn: () => false,
+
+    newReferee: ({ armies }) => ({ messages: newMessageLog(armies) }),
+    evolve: ({ referee }, event) => addToLog(referee.messages, event),
+    watcher: (referee) => (event) => {
+      addToLog(referee.messages, event);
+      return { event, broken: [] };
+    },
+    extendState: (state) => state,
+
+    blankNotebook,
+    playerHeader: (header) => playerHeaderWith(header, {}),
+    revealer: () => () => null,
+    newView: (header, seat) => blankView(header, seat, blankNotebook),
+    viewEvent: followInView,
+
+    stars({ outcome, violations }) {
+      const agreed = outcome !== 'broken' && outcome !== 'undecided';
+      return { agreed, together: agreed, clean: isClean(violations) };
+    },
+    timeline(record) {
+      const { violations } = judge(record);
+      const rulesAt = (seq: number) => violations.filter((one) => one.seq === seq).map(({ rule }) => rule);
+      return record.events.map(({ seq }) => ({ seq, violations: rulesAt(seq) }));
+    },
+    scenes: {
+      atOnce: () => null,
+      owesAnswer: () => false,
+      takeTurn: () => 'done',
+      fateOf: () => 'pass',
+      isBroken: () => false,
+    },
+    ...definition,
+  };
 }
 
 /** What the director does next: issue a command, wait for people or letters, or go on to the next step. */

@@ -3,8 +3,10 @@
  * an invalid record and names the line. It never throws.
  */
 import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type Header } from './header.ts';
+import { addToLog, newMessageLog } from './message-log.ts';
 import type { RecordError } from './record-error.ts';
-import { faultIn, STAMP, type Fault, type JsonObject, type Shape, type Table } from './record-validation.ts';
+import type { RecordFormat } from './record-format.ts';
+import { faultIn, STAMP, type Fault, type JsonObject, type Table } from './record-validation.ts';
 
 /** Any line after the header: a protocol event, or an event of another type. */
 export interface RecordEvent {
@@ -21,20 +23,6 @@ export interface SessionRecord<H = Header> {
 export type ReadResult<H = Header> =
   | { readonly ok: true; readonly record: SessionRecord<H> }
   | { readonly ok: false; readonly flaw: RecordError };
-
-/** How a protocol's records are read. */
-export interface RecordFormat {
-  /** The values of the header's optional fields. */
-  readonly defaults: JsonObject;
-  readonly header: Shape;
-  /** Whether the format knows this type of event, and so has checked it. */
-  readonly knows: (event: RecordEvent) => boolean;
-  /**
-   * Returns a function that is given each event in turn, and says why it is malformed or impossible. It ignores
-   * events of unknown types.
-   */
-  readonly newChecker: (armies: number) => (event: RecordEvent & JsonObject) => Fault | null;
-}
 
 /** The maximum line length, in characters. Normal lines are far shorter. Longer lines are rejected without parsing. */
 export const MAX_LINE = 1 << 20;
@@ -59,15 +47,17 @@ export function readRecord(text: string, formatOf: (protocol: string | undefined
   const wrong = faultIn(header, format.header, NO_TABLE);
   if (wrong) return refuse(1, wrong);
 
-  const faultOf = format.newChecker(header.armies);
+  const messages = newMessageLog(header.armies);
   const events: RecordEvent[] = [];
   for (const written of lines) {
     const i = events.length + 1;
     const line = readLine(written, doubtful);
     if ('code' in line) return refuse(i + 1, line);
     const event = line.object as RecordEvent & JsonObject;
-    const fault = faultIn(event, STAMP, NO_TABLE) ?? outOfOrder(event, events.at(-1)) ?? faultOf(event);
+    const fault =
+      faultIn(event, STAMP, NO_TABLE) ?? outOfOrder(event, events.at(-1)) ?? format.faultInEvent(messages, event);
     if (fault) return refuse(i + 1, fault);
+    if (format.knows(event)) addToLog(messages, event);
     events.push(event);
   }
   return { ok: true, record: { header, events } };

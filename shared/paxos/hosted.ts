@@ -1,14 +1,9 @@
 /** What a host needs to run a room of Paxos. The worker for solo games loads only this much. */
-import type { FullProtocol } from '../full-protocol.ts';
+import { defineFullProtocol } from '../full-protocol.ts';
 import { protocol } from './protocol.ts';
 import { forking } from './room/forks.ts';
 import { hosting } from './room/hosting.ts';
 import { settingsSchema } from './room/settings-schema.ts';
 import { withScripts } from '../compat/lessons/hosting.ts';
 
-export const hosted = {
-  ...protocol,
-  hosting: withScripts(hosting),
-  settingsSchema,
-  forking,
-} as unknown as FullProtocol;
+export const hosted = defineFullProtocol(protocol, { hosting: withScripts(hosting), settingsSchema, forking });

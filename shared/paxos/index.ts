@@ -1,5 +1,5 @@
 /** Basic Paxos, with all its parts. */
-import type { FullProtocol } from '../full-protocol.ts';
+import { defineFullProtocol } from '../full-protocol.ts';
 import { teaching } from './class/teaching.ts';
 import { hosted } from './hosted.ts';
 import { lessonFiles } from './lessons/files/check.ts';
@@ -7,11 +7,4 @@ import { lessons } from './lessons/lessons.ts';
 import { puzzles } from './puzzles/model.ts';
 import { questions } from './questions/generate.ts';
 
-export const paxos = {
-  ...hosted,
-  lessons,
-  lessonFiles,
-  teaching,
-  questions,
-  puzzles,
-} as unknown as FullProtocol;
+export const paxos = defineFullProtocol(hosted, { ...hosted, lessons, lessonFiles, teaching, questions, puzzles });

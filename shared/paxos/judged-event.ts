@@ -1,6 +1,6 @@
 /** An event together with the referee's findings: broken rules, votes, chosen pairs and who learned of them. */
 import type { GameEvent } from './play/events.ts';
-import { isProtocolType } from './play/record-validation.ts';
+import { isProtocolEvent } from './play/record.ts';
 import { isRain } from '../game/events.ts';
 import type { ProtocolEvent } from './events.ts';
 import { isExcused } from './finding.ts';
@@ -37,7 +37,7 @@ export function watcher(referee: Referee): (event: GameEvent) => JudgedEvent {
 
 /** Applies an event to the referee, and returns it with the findings. `ruined` collects the rain's victims. */
 function judgeEvent(referee: Referee, event: GameEvent, ruined: Set<Seat>): JudgedEvent {
-  if (!isOfProtocol(event)) return { event, ...NOTHING };
+  if (!isProtocolEvent(event)) return { event, ...NOTHING };
   if (isRain(event)) ruined.add(event.by);
   const broken = findings(referee, event).flatMap((one) => (isExcused(one, event, ruined) ? [] : [one.rule]));
   const vote = event.type === 'answered' ? voteOf(generalActOf(referee, event)) : null;
@@ -58,8 +58,4 @@ function taught({ messages, settings: { tent } }: Referee, event: ProtocolEvent)
   if (event.type === 'answered') return tent === 'shared' ? [event.by, proposerOf(armyOf(event.by))] : [event.by];
   const letter = event.type === 'delivered' ? letterOf(messages, event.letter) : null;
   return letter === null ? [] : [letter.to];
-}
-
-function isOfProtocol(event: GameEvent): event is GameEvent & ProtocolEvent {
-  return isProtocolType(event.type);
 }

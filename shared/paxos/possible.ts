@@ -6,30 +6,31 @@ import {
   unableToMove,
   unknownSeat,
   type Impossible,
-  type Post,
+  type Routing,
 } from '../game/possible.ts';
-import { acceptorOf, armyOf, isAcceptor, isProposer, seatsOf } from '../game/seats.ts';
+import { acceptorOf, armyOf, isAcceptor, isProposer } from '../game/seats.ts';
 import type { Answered, Ordered, ProtocolAct } from './events.ts';
 import { isRequest, type Letter } from './letters.ts';
+import { outline } from './outline.ts';
 
-const POST: Post = {
-  seats: seatsOf,
-  goesThatWay: ({ kind, from, to }) => kind === 'announce' || (isProposer(from) && isAcceptor(to)),
-  replies: { prepare: ['promise', 'reject'], accept: ['accepted', 'reject'] },
+export const ROUTING: Routing = {
+  outline,
+  maySend: ({ kind, from, to }) => kind === 'announce' || (isProposer(from) && isAcceptor(to)),
+  replies: { prepare: ['promise', 'reject'], accept: ['accepted', 'reject'], announce: [] },
 };
 
 /** Why an event cannot happen in this game, or null if it can. */
 export function impossible(messages: MessageLog<Letter>, event: ProtocolAct): Impossible | null {
   if (event.type === 'claimed' || event.type === 'ordered') {
     if (messages.ended) return { code: 'after-end', params: {} };
-    return event.type === 'claimed' ? unableToMove(POST, messages, event.by) : impossibleToOrder(messages, event);
+    return event.type === 'claimed' ? unableToMove(ROUTING, messages, event.by) : impossibleToOrder(messages, event);
   }
-  const reason = impossibleAnywhere(POST, messages, event);
+  const reason = impossibleAnywhere(ROUTING, messages, event);
   return reason ?? (event.type === 'answered' ? misnumbered(messages, event) : null);
 }
 
 function impossibleToOrder(messages: MessageLog, { army, by }: Unstamped<Ordered>): Impossible | null {
-  const noSeat = unknownSeat(POST, messages, acceptorOf(army)) ?? unableToMove(POST, messages, by);
+  const noSeat = unknownSeat(ROUTING, messages, acceptorOf(army)) ?? unableToMove(ROUTING, messages, by);
   return noSeat ?? (armyOf(by) === army ? null : { code: 'not-own-army', params: { army, by } });
 }
 

@@ -1,6 +1,6 @@
 /** Basic Paxos, as the engine takes it. */
 import { addToLog } from '../game/message-log.ts';
-import type { Protocol } from '../game/protocol.ts';
+import { defineProtocol } from '../game/protocol.ts';
 import { judgeRecord, starsOf } from './judge/judge.ts';
 import { timeline } from './judge/timeline.ts';
 import type { Verdict } from './judge/verdict.ts';
@@ -42,7 +42,7 @@ interface Types {
   readonly turn: Turn;
 }
 
-export const protocol: Protocol<Types> = {
+export const protocol = defineProtocol<Types>({
   outline,
   record: RECORD,
   judge: judgeRecord,
@@ -76,4 +76,4 @@ export const protocol: Protocol<Types> = {
   newView,
   viewEvent,
   scenes: { atOnce, owesAnswer, takeTurn, progress, fateOf, isBroken: (referee) => !agreementHolds(referee) },
-};
+});

@@ -60,7 +60,7 @@ export interface Night {
 }
 
 export function nightOf(named: Named, mission: number): Night {
-  const { nights } = outlineOf(named);
+  const { nights = [] } = outlineOf(named);
   const { length } = nights;
   const index = (mission - 1) % length;
   return { round: Math.ceil(mission / length), number: index + 1, length, id: nights[index] ?? '' };

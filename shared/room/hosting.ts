@@ -4,21 +4,23 @@ import type { Move } from '../game/commands.ts';
 import type { Dice } from '../game/dice.ts';
 import type { GameEvent } from '../game/events.ts';
 import type { Header, NightRules } from '../game/header.ts';
-import type { ErasedTypes } from '../game/protocol.ts';
+import type { ErasedTypes, Narrowed } from '../game/protocol.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RuleId } from '../game/verdict.ts';
 import type { RoomSettings } from './settings.ts';
 
-type Types = Readonly<Record<'move' | 'event' | 'view' | 'state', unknown>>;
+type Types = Readonly<Partial<Record<'move' | 'event' | 'view' | 'state', unknown>>>;
 
-export interface Hosting<T extends Types = ErasedTypes> {
+export interface HostingDefinition<T extends Types = ErasedTypes> {
   /** Validates a move that a client sends. */
-  readonly move: GenericSchema<unknown, T['move']>;
-  /** Deals a night of a campaign. */
-  readonly dealNight: (table: NightTable, dice: Dice) => DealtNight;
+  readonly move: GenericSchema<unknown, Narrowed<T>['move']>;
   /** Gets the new state of a game, which the engine then updates in place. */
-  readonly forGame: (state: T['state']) => HostedGame<T>;
+  readonly forGame: (state: Narrowed<T>['state']) => HostedGame<T>;
+  /** Deals a night of a campaign. */
+  readonly dealNight?: (table: NightTable, dice: Dice) => DealtNight;
 }
+
+export type Hosting = Required<HostingDefinition>;
 
 /** Who is about to play which night. */
 export interface NightTable {
@@ -40,15 +42,15 @@ export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<
 
 export interface HostedGame<T extends Types = ErasedTypes> {
   /** `view` is the bot's own, and is kept up to date for it. */
-  readonly newBot: (view: T['view'], table: BotTable<T['view']>) => BotPolicy<T['move']>;
+  readonly newBot: (view: Narrowed<T>['view'], table: BotTable<Narrowed<T>['view']>) => BotPolicy<Narrowed<T>['move']>;
   /** Whether this seat is holding up a mission at this game time. */
   readonly isMoveDue?: (seat: Seat, now: number) => boolean;
   /** The true answer, at this moment, to the question that this seat's hunches are about. */
-  readonly factFor: (seat: Seat) => boolean;
+  readonly hunchAnswer?: (seat: Seat) => boolean;
   /** The seat that the mission raids at this moment, if any. It names each raid only once. */
   readonly takeRaid?: () => Seat | null;
   /** Gets every event, after the engine. */
-  readonly follow?: (event: T['event']) => void;
+  readonly follow?: (event: Narrowed<T>['event']) => void;
   /** Returns the same objects until a part changes, so that its player needs no update. */
   readonly parts?: () => PartViews;
 }
@@ -66,7 +68,7 @@ export interface BotPolicy<M = Move> {
   /** The next move, or null while there is nothing to do. `now` is game time. */
   readonly next: (now: number) => M | null;
   /** Whether a move can become due although no event has happened. */
-  readonly hasTimeouts: boolean;
+  readonly hasTimeouts?: boolean;
   /** Called when a move is refused. Returns true if the bot has changed its plan, and has something else to try. */
   readonly replan?: () => boolean;
 }

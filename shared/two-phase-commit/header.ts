@@ -1,8 +1,7 @@
 /** The header of a game of two-phase commit, and each general's secret: whether its army is ready. */
 import { chanceOf, sha256 } from '../game/chance.ts';
-import type * as Engine from '../game/header.ts';
+import * as Engine from '../game/header.ts';
 import { acceptorsOf, armyOf, isAcceptor, type Seat } from '../game/seats.ts';
-import { outline } from './outline.ts';
 
 export interface Settings {
   /** Whether each army is ready, army 1 first. For an army that is left out, this is dealt from the seed. */
@@ -12,7 +11,6 @@ export interface Settings {
 export interface GameHeader extends Engine.GameHeader, Settings {}
 
 export interface PlayerHeader extends Engine.PlayerHeader {
-  readonly protocol: typeof outline.id;
   /** Whether this general's army is ready. Null for the officer, for those who hold no seat, and if a record doesn't say. */
   readonly ready: boolean | null;
 }
@@ -28,18 +26,8 @@ export function readinessOf({ armies, seed, ready }: GameHeader): readonly boole
 }
 
 export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
-  const { format, id, armies, level, mission, campaign } = header;
   // A record from another program may not say who was ready.
   const isDealt = 'seed' in (header as object) || header.ready !== undefined;
   const ready = isDealt && seat !== null && isAcceptor(seat) ? (readinessOf(header)[armyOf(seat) - 1] ?? null) : null;
-  return {
-    format,
-    protocol: outline.id,
-    id,
-    armies,
-    level,
-    ready,
-    ...(mission === undefined ? {} : { mission }),
-    ...(campaign && { campaign }),
-  };
+  return Engine.playerHeaderWith(header, { ready });
 }

@@ -76,13 +76,13 @@ export function dealNight({ id, armies, people, red }: NightTable): DealtNight &
 }
 
 /** What a room's timers ask of a game that is a mission. */
-export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid' | 'factFor'> {
+export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid' | 'hunchAnswer'> {
   const { header, referee } = state;
   const { mission, campaign } = header;
   let isRaidPlanned = mission !== undefined && rungOf(campaign ? nightOf(header, mission).number : mission).raid;
   return {
     isMoveDue: (seat) => isMoveDue(state, seat),
-    factFor: (seat) => (seat === OFFICER ? inDoubt(referee).length > 0 : seatIn(referee, OFFICER).decided !== null),
+    hunchAnswer: (seat) => (seat === OFFICER ? inDoubt(referee).length > 0 : seatIn(referee, OFFICER).decided !== null),
     takeRaid() {
       if (!isRaidPlanned || inDoubt(referee).length === 0 || !haveAllVoted(state)) return null;
       isRaidPlanned = false;

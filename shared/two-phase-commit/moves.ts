@@ -6,7 +6,7 @@ import type { Seat } from '../game/seats.ts';
 import { chanceOfNext, type GameState as EngineState } from '../game/state.ts';
 import { moverOf, type Act, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
-import { faultInEvent } from './record.ts';
+import { RECORD } from './record.ts';
 import { seatIn, type Referee } from './referee.ts';
 import { decisionsOf, effectOf, findingOn } from './rules.ts';
 
@@ -19,7 +19,7 @@ export function decideMove(state: GameState, command: PlayerCommand, seat: Seat)
   const acts = actsOf(state, command, seat);
   if ('code' in acts) return acts;
   for (const act of acts) {
-    const reason = faultInEvent(state.referee.messages, act) ?? blocked(state, act);
+    const reason = RECORD.faultInEvent(state.referee.messages, act) ?? blocked(state, act);
     if (reason !== null) return reason;
   }
   return acts;

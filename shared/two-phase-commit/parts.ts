@@ -6,7 +6,7 @@ export const parts = {
   questions: () => import('./questions/generate.ts'),
   protocol: () => import('./protocol.ts'),
   teaching: () => import('./teaching.ts'),
-  hosting: () => import('./hosting.ts'),
-  settingsSchema: () => import('./settings-schema.ts'),
+  hosting: () => import('./hosted.ts').then(({ hosted }) => ({ ...hosted })),
+  settingsSchema: () => import('./hosted.ts').then(({ hosted }) => ({ ...hosted })),
   lessons: () => import('./lessons/lessons.ts'),
 };

@@ -1,5 +1,5 @@
 /** Two-phase commit, as the engine takes it. */
-import type { ErasedTypes, Protocol } from '../game/protocol.ts';
+import { defineProtocol } from '../game/protocol.ts';
 import type { Act, GameEvent, PlayerCommand, PlayerEvent } from './events.ts';
 import { playerHeader, type GameHeader, type PlayerHeader } from './header.ts';
 import { judgeRecord, starsOf, timeline, watcher, type JudgedEvent, type Verdict } from './judge.ts';
@@ -11,7 +11,7 @@ import { advance, isBroken, newReferee, type Referee } from './referee.ts';
 import { atOnce, fateOf, owesAnswer, takeTurn, type SceneState, type Step, type Turn } from './scenes.ts';
 import { newView, viewEvent, type PlayerView } from './view.ts';
 
-interface Types extends Pick<ErasedTypes, 'recordHeader'> {
+interface Types {
   readonly header: GameHeader;
   readonly playerHeader: PlayerHeader;
   readonly letter: Letter;
@@ -29,7 +29,7 @@ interface Types extends Pick<ErasedTypes, 'recordHeader'> {
   readonly turn: Turn;
 }
 
-export const protocol: Protocol<Types> = {
+export const protocol = defineProtocol<Types>({
   outline,
   record: RECORD,
   judge: judgeRecord,
@@ -48,4 +48,4 @@ export const protocol: Protocol<Types> = {
   newView,
   viewEvent,
   scenes: { atOnce, owesAnswer, takeTurn, fateOf, isBroken },
-};
+});

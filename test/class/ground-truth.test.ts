@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { groundTruthOf } from '../../shared/paxos/class/ground-truth.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import type { Stage } from '../../shared/compat/lessons/script.ts';
-import { isProtocolType } from '../../shared/paxos/play/record-validation.ts';
+import { isProtocolEvent } from '../../shared/paxos/play/record.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';
 import { advance, newReferee } from '../../shared/paxos/referee.ts';
@@ -88,7 +88,7 @@ test('of two armies, a general who has promised nothing knows that the choice is
 test.each(['one-officer', 'crossing', 'retry', 'five-armies'])('every deduction is true throughout %s', (id) => {
   const { header, events } = playLesson(lessonWith(id) ?? expect.fail(id), 1).play;
   const referee = newReferee(header);
-  for (const event of events.filter(({ type }) => isProtocolType(type))) {
+  for (const event of events.filter(isProtocolEvent)) {
     advance(referee, event as ProtocolEvent);
     const { chosen, open, known, deduced = {} } = groundTruthOf(referee, header);
     for (const one of Object.values(deduced)) {

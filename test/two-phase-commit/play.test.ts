@@ -5,12 +5,13 @@ import { CALM_VALLEY } from '../../shared/game/network.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
+import { defaultSettings } from '../../shared/room/settings.ts';
 import { playerHeader, readinessOf } from '../../shared/two-phase-commit/header.ts';
 import { hintsOn, nextMove, patienceIn } from '../../shared/two-phase-commit/help.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { kindsSentBy, REPLIES, statesOf } from '../../shared/two-phase-commit/letters.ts';
 import { RULES } from '../../shared/two-phase-commit/outline.ts';
-import { MOVE, SETTINGS } from '../../shared/two-phase-commit/schemas.ts';
+import { hosted } from '../../shared/two-phase-commit/hosted.ts';
 import { prngOf } from '../support/prng.ts';
 import { seedsFrom } from '../support/seeds.ts';
 import { naiveVerdict } from './naive-referee.ts';
@@ -31,7 +32,10 @@ function runBots(table, { bots = table.seats, lasting = 30 * MINUTE, meanwhile =
     for (const seat of bots) {
       const move = nextMove(table.views[seat], table.now, patience);
       if (move === null) continue;
-      expect([hintsOn(table.views[seat], move), table.command(seat, v.parse(MOVE, move))]).toEqual([[], null]);
+      expect([hintsOn(table.views[seat], move), table.command(seat, v.parse(hosted.hosting.move, move))]).toEqual([
+        [],
+        null,
+      ]);
     }
   }
   return judgeRecord(table.record);
@@ -182,8 +186,9 @@ describe('moves', () => {
 
   test('the schemas reject unknown fields and values', () => {
     const moves = [send('yes', 'P1'), send('ask', 'P2'), { ...write('aborted'), world: true }, write('ready')];
-    expect(moves.filter((move) => v.is(MOVE, move))).toEqual([]);
-    const isValid = (change) => v.is(v.strictObject(SETTINGS), { protocol: 'two-phase-commit', armies: 3, ...change });
+    expect(moves.filter((move) => v.is(hosted.hosting.move, move))).toEqual([]);
+    const isValid = (change) =>
+      v.is(hosted.settingsSchema, { ...defaultSettings({ protocol: 'two-phase-commit' }), ...change });
     expect([{}, { ready: READY }, { armies: 6 }, { ready: ['yes'] }].map(isValid)).toEqual([true, true, false, false]);
   });
 });

@@ -6,7 +6,7 @@ import { acceptorsOf, type Seat } from '../../shared/game/seats.ts';
 import type { ProtocolAct } from '../../shared/two-phase-commit/events.ts';
 import { STATE_OF, type Decision, type NotebookState, type SentKind } from '../../shared/two-phase-commit/letters.ts';
 import { OFFICER } from '../../shared/two-phase-commit/outline.ts';
-import { faultInEvent } from '../../shared/two-phase-commit/record.ts';
+import { RECORD } from '../../shared/two-phase-commit/record.ts';
 import { advance, newReferee, seatIn, type Referee } from '../../shared/two-phase-commit/referee.ts';
 
 /** The variables of TwoPhase. `yes` and `decisions` together are its `msgs`, and the state "init" is `working`. */
@@ -84,7 +84,7 @@ function problemWith({ enabled, acts, next }: Step, referee: Referee, generals: 
 function play(referee: Referee, acts: readonly ProtocolAct[]): readonly string[] {
   const objections: string[] = [];
   for (const act of acts) {
-    const refusal = faultInEvent(referee.messages, act);
+    const refusal = RECORD.faultInEvent(referee.messages, act);
     if (refusal !== null) return [refusal.code];
     const violation = advance(referee, { ...act, seq: 0, at: 0 });
     if (violation !== null) objections.push(violation.severity);

@@ -44,6 +44,6 @@ export function missionAdvice(progress: readonly RoomProgress[], left: number | 
   if (left !== null && left <= 0) return { kind: 'time' };
   const behind = progress.filter(({ finished }) => finished < ENOUGH).map(({ room }) => room);
   if (behind.length > 0) return { kind: 'wait', behind };
-  const isDone = progress.every((room) => room.finished >= outlineOf(room).nights.length);
+  const isDone = progress.every((room) => room.finished >= (outlineOf(room).nights?.length ?? 0));
   return { kind: isDone ? 'done' : 'may' };
 }

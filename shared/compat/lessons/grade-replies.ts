@@ -1,15 +1,13 @@
 /** Grades the answers to a lesson's in-game questions. Each grade depends on what the player had read by then. */
-import { isProtocolType } from '../../paxos/play/record-validation.ts';
 import type { GameEvent } from '../../paxos/play/events.ts';
 import { playerHeader, type GameHeader } from '../../paxos/play/header.ts';
-import type { SessionRecord } from '../../paxos/play/record.ts';
+import { isProtocolEvent, type SessionRecord } from '../../paxos/play/record.ts';
 import { redactForPlayer, redactionContext } from '../../paxos/play/redact.ts';
 import { newView, viewEvent } from '../../paxos/play/view.ts';
 import type { Role } from '../../lessons/goals.ts';
 import type { Question } from './format.ts';
 import { isRight, hasCome } from './questions.ts';
 import type { Mark } from '../../lessons/result.ts';
-import type { ProtocolEvent } from '../../paxos/events.ts';
 import { advance, newReferee } from '../../paxos/referee.ts';
 import type { Reply } from '../../room/events.ts';
 import type { Evidence } from '../../class/model/evidence.ts';
@@ -52,7 +50,7 @@ export function gradeAnswers(
     markUntil(event.seq - 1);
     const seen = redactForPlayer(event as unknown as GameEvent, role, around);
     if (seen !== null) viewEvent(view, seen);
-    if (isProtocolType(event.type)) advance(referee, event as unknown as ProtocolEvent);
+    if (isProtocolEvent(event)) advance(referee, event);
   }
   markUntil(Infinity);
   return marks;

@@ -207,7 +207,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
       const before = this.#pending.state;
       const { game } = this.#pending;
       const sight = command.type === 'hunch' ? sightOf(before, member) : null;
-      const fact = sight !== null && sight !== 'red' && game?.hosted.factFor(sight) === true;
+      const fact = sight !== null && sight !== 'red' && game?.hosted.hunchAnswer?.(sight) === true;
       const decision = decideRoom(before, command, member, session, game?.seq, fact);
       if (!decision.ok) return refused(decision.code);
       this.#pending.add(decision.events, own);

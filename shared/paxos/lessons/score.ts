@@ -3,9 +3,8 @@
  * record.
  */
 import type { GameEvent } from '../play/events.ts';
-import { isProtocolType } from '../play/record-validation.ts';
+import { isProtocolEvent } from '../play/record.ts';
 import { stoppedBefore } from '../../lessons/goals.ts';
-import type { ProtocolEvent } from '../events.ts';
 import { advance, newReferee, type Referee } from '../referee.ts';
 import type { RuleSettings } from '../settings.ts';
 import { bitCount } from '../tally.ts';
@@ -39,7 +38,7 @@ export function scoreOf({ header, events }: Played, least: number): Score | null
   const referee = newReferee(header);
   for (const event of events) {
     if (event.at >= least) break;
-    if (isOfProtocol(event)) advance(referee, event);
+    if (isProtocolEvent(event)) advance(referee, event);
     if (referee.chosen.length > 0) return null;
   }
   return { stopped: stoppedBefore(events, least), lack: lackIn(referee) };
@@ -54,8 +53,4 @@ function lackIn({ officers, votes, quorum }: Referee): Lack {
 
 function most(counts: readonly number[]): number {
   return counts.reduce((one, other) => Math.max(one, other), 0);
-}
-
-function isOfProtocol(event: GameEvent): event is GameEvent & ProtocolEvent {
-  return isProtocolType(event.type);
 }

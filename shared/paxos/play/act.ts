@@ -2,12 +2,11 @@
 import { isBlocked } from '../../game/header.ts';
 import { isDelivered, letterOf } from '../../game/message-log.ts';
 import type { Refusal } from '../../game/refusal.ts';
-import { armyOf, isAcceptor, isProposer, seatsOf, type Acceptor, type Proposer, type Seat } from '../../game/seats.ts';
+import { armyOf, isAcceptor, isProposer, type Acceptor, type Proposer, type Seat } from '../../game/seats.ts';
 import { chanceOfNext } from '../../game/state.ts';
 import { fits, toReply } from '../answer.ts';
 import type { SentLetter } from '../events.ts';
 import { samePair } from '../letters.ts';
-import { impossible } from '../possible.ts';
 import { findings, generalIn } from '../referee.ts';
 import { causeOf } from '../rules.ts';
 import { notBefore } from './back-off.ts';
@@ -16,7 +15,7 @@ import type { Act } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { tooHighFor } from './known-numbers.ts';
 import { senderIn } from './mission.ts';
-import { faultInEvent } from './record-validation.ts';
+import { RECORD } from './record.ts';
 import type { GameState } from './state.ts';
 
 export function mayMove({ letters }: GameHeader, seat: Seat, type: string): boolean {
@@ -45,10 +44,9 @@ export function decideMove(state: GameState, command: PlayerCommand, seat: Seat,
 /** The same checks as for a record that comes from outside. */
 function reasonAgainst(state: GameState, act: Act): Refusal | null {
   const { referee, header } = state;
-  const { armies } = header;
   const most = tooHighFor(state, act);
   const tooHigh: Refusal | null = most === null ? null : { code: 'number-too-high', params: { most } };
-  const reason = faultInEvent(act, { armies, seats: seatsOf(armies) }) ?? impossible(referee.messages, act) ?? tooHigh;
+  const reason = RECORD.faultInEvent(referee.messages, act) ?? tooHigh;
   if (reason !== null || header.level !== 'guided') return reason;
   // A general may follow a notebook that the rain has erased, but not a number that it raised by itself.
   const wrong = findings(referee, act).find(

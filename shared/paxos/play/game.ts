@@ -4,7 +4,6 @@ import type { Actor } from '../../game/commands.ts';
 import { decide as decideAny, type Decision as AnyDecision } from '../../game/decide.ts';
 import type * as Engine from '../../game/events.ts';
 import { evolve as evolveAny, newGame as newAnyGame } from '../../game/evolve.ts';
-import type { Protocol } from '../../game/protocol.ts';
 import { direct as directAny, playPrologue as playAnyPrologue } from '../../game/scene/director.ts';
 import { protocol } from '../protocol.ts';
 import type { Command } from './commands.ts';
@@ -15,13 +14,11 @@ import type { GameState } from './state.ts';
 export type Decision = AnyDecision<GameEvent>;
 type Apply = (event: GameEvent) => void;
 
-const paxos = protocol as unknown as Protocol;
-
 export const newGame = (header: GameHeader, digest?: Sha256): GameState =>
-  newAnyGame(paxos, header, digest) as GameState;
+  newAnyGame(protocol, header, digest) as GameState;
 
 export const evolve = (state: GameState, event: GameEvent): GameState =>
-  evolveAny(paxos, state, event as Engine.GameEvent) as GameState;
+  evolveAny(protocol, state, event as Engine.GameEvent) as GameState;
 
 export function fold(header: GameHeader, events: Iterable<GameEvent>): GameState {
   const state = newGame(header);
@@ -30,10 +27,10 @@ export function fold(header: GameHeader, events: Iterable<GameEvent>): GameState
 }
 
 export const decide = (state: GameState, command: Command, actor: Actor, now: number): Decision =>
-  decideAny(paxos, state, command, actor, now) as Decision;
+  decideAny(protocol, state, command, actor, now) as Decision;
 
 export const direct = (state: GameState, now: number, apply: Apply): void =>
-  directAny(paxos, state, now, apply as (event: Engine.GameEvent) => void);
+  directAny(protocol, state, now, apply as (event: Engine.GameEvent) => void);
 
 export const playPrologue = (state: GameState, apply: Apply): void =>
-  playAnyPrologue(paxos, state, apply as (event: Engine.GameEvent) => void);
+  playAnyPrologue(protocol, state, apply as (event: Engine.GameEvent) => void);

@@ -1,7 +1,7 @@
 /** Paxos in a room: the moves that clients may send, and the bots. */
 import * as v from 'valibot';
 import { acceptor, letterId, number, seat, some } from '../../game/schemas.ts';
-import type { Hosting, PartViews } from '../../room/hosting.ts';
+import type { HostingDefinition, PartViews } from '../../room/hosting.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
@@ -37,7 +37,9 @@ const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, PlayerCommand>>(
   MOVES.map((one) => [one.entries.type.literal, one]),
 );
 
-export const hosting: Hosting<{ move: PlayerCommand; event: GameEvent; view: PlayerView; state: GameState }> = {
+type Types = { move: PlayerCommand; event: GameEvent; view: PlayerView; state: GameState };
+
+export const hosting: HostingDefinition<Types> = {
   move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
   dealNight,
   forGame(state) {
@@ -48,7 +50,7 @@ export const hosting: Hosting<{ move: PlayerCommand; event: GameEvent; view: Pla
     return {
       newBot: botPolicy,
       isMoveDue: (one, now) => isMoveDue(state, one, now),
-      factFor: () => state.referee.chosen.length > 0,
+      hunchAnswer: () => state.referee.chosen.length > 0,
       takeRaid: () => (raid !== undefined && isRaidDue(state, raid) ? raid : null),
       parts: () => parts,
     };

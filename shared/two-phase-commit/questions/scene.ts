@@ -14,7 +14,7 @@ import {
   type SentLetter,
 } from '../letters.ts';
 import { OFFICER } from '../outline.ts';
-import { faultInEvent } from '../record.ts';
+import { RECORD } from '../record.ts';
 import { advance, newReferee, seatIn, type Referee } from '../referee.ts';
 import { findingOn, type Effect } from '../rules.ts';
 import type { Entry, Position } from './question.ts';
@@ -151,7 +151,8 @@ export class Scene {
   #play(act: ProtocolAct): void {
     this.#seq += 1;
     const fault =
-      faultInEvent(this.referee.messages, act)?.code ?? advance(this.referee, { ...act, seq: this.#seq, at: 0 })?.rule;
+      RECORD.faultInEvent(this.referee.messages, act)?.code ??
+      advance(this.referee, { ...act, seq: this.#seq, at: 0 })?.rule;
     if (fault !== undefined) throw new Error(`a question's game is not rule-abiding: ${fault}`);
   }
 }

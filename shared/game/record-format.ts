@@ -1,0 +1,91 @@
+/** Which lines a protocol's records may have. A live move passes the same checks as a line of a file. */
+import type { MessageLog } from './message-log.ts';
+import { defaultArmies } from './outline.ts';
+import { impossible, type PhysicalEvent, type Routing } from './possible.ts';
+import {
+  anySeat,
+  ENVELOPE,
+  expect,
+  faultIn,
+  isPositive,
+  nested,
+  orNull,
+  shape,
+  text,
+  type Check,
+  type Fault,
+  type JsonObject,
+  type Shape,
+} from './record-validation.ts';
+
+type Fields = Readonly<Record<string, Check>>;
+
+interface Typed {
+  readonly type: string;
+}
+
+export interface RecordDefinition extends Routing {
+  /** The shape of each type of event that the judge reads. Events of other types pass unchecked. */
+  readonly events: Readonly<Record<string, Shape>>;
+  /** The header's fields, besides or in place of `id` and `armies`. */
+  readonly header?: Fields;
+  /** The values of the header's optional fields. */
+  readonly defaults?: JsonObject;
+  /** Why a well-formed event can't happen, for a protocol that rules out more than the engine's `impossible` does. */
+  readonly impossible?: (messages: never, event: never) => Fault | null;
+}
+
+export interface RecordFormat {
+  readonly defaults: JsonObject;
+  readonly header: Shape;
+  readonly letterKinds: readonly string[];
+  /** Whether the format knows this type of event, and so checks it. */
+  readonly knows: (event: Typed) => boolean;
+  /** Why an event is malformed, or impossible after the events in this log. Null if it can happen. */
+  readonly faultInEvent: (messages: MessageLog, event: Typed) => Fault | null;
+}
+
+export function recordFormat(definition: RecordDefinition): RecordFormat {
+  const { outline, replies } = definition;
+  const { least, most } = outline.armies;
+  const shapes = new Map(Object.entries(definition.events));
+  const whyImpossible =
+    definition.impossible ?? ((messages: MessageLog, event: PhysicalEvent) => impossible(definition, messages, event));
+  return {
+    defaults: { armies: defaultArmies(outline), ...definition.defaults },
+    header: shape({
+      id: text,
+      armies: expect((n) => isPositive(n) && n >= least && n <= most, 'armies'),
+      ...definition.header,
+    }),
+    letterKinds: [...new Set(Object.entries(replies).flat(2))],
+    knows: ({ type }) => shapes.has(type),
+    faultInEvent(messages, event) {
+      const fields = shapes.get(event.type);
+      if (fields === undefined) return null;
+      const { armies } = messages;
+      const malformed = faultIn(event as Typed & JsonObject, fields, { armies, seats: outline.seats(armies) });
+      return malformed ?? whyImpossible(messages as never, event as never);
+    },
+  };
+}
+
+/** The shapes of the engine's events, for a protocol whose notebooks and unprompted letters have these fields. */
+export function standardEvents(notebookFields: Fields, letterFields: Fields = {}) {
+  const notebook = nested(shape(notebookFields), 'object');
+  return {
+    sent: shape({ letter: nested(shape({ ...ENVELOPE, kind: text, ...letterFields }), 'letter') }),
+    delivered: shape({ letter: text }),
+    captured: shape({ letter: text }),
+    answered: shape({
+      by: anySeat,
+      re: text,
+      notebook,
+      reply: orNull(nested(shape({ ...ENVELOPE, kind: text, re: text }), 'reply-or-null')),
+    }),
+    wrote: shape({ by: anySeat, notebook }),
+    crashed: shape({ seat: anySeat }),
+    recovered: shape({ seat: anySeat }),
+    ended: [],
+  };
+}
