@@ -22,6 +22,10 @@ export interface TableProtocol extends Protocol, Pick<FullProtocol, 'lessons'> {
   readonly desk: Component<DeskProps>;
   /** Enough of the rules for a first game. */
   readonly howToPlay?: Component<{ armies: number }>;
+  /** Prints a lesson, for playing it on paper. */
+  readonly lessonSheet?: Component<{ lesson: Lesson }>;
+  /** The rules that a player broke, in mistakes that can be retried. */
+  readonly mistakes?: (log: PlayerLog) => readonly string[];
 }
 
 /** Everything else too: what comes after a game, the course, and teaching. */
@@ -31,12 +35,8 @@ export interface PageProtocol extends FullProtocol, TableProtocol {
   readonly state?: StatePart;
   readonly verdict?: Component<VerdictProps>;
   readonly settingsFields?: Component<SettingsProps>;
-  /** The rules that a player broke, in mistakes that can be retried. */
-  readonly mistakes?: (log: PlayerLog) => readonly string[];
   /** For a protocol with `lessons`. */
   readonly ending?: Component<EndingProps>;
-  /** Prints a lesson, for playing it on paper. */
-  readonly lessonSheet?: Component<{ lesson: Lesson }>;
   /** For a protocol with `questions`. */
   readonly presenter?: Presenter;
   /** For a protocol with `puzzles`. */

@@ -1,7 +1,6 @@
 /** The geometry of the valley, in pixels. One row of camps is along its top edge, and the other along its bottom. */
+import type { Outline } from '../../shared/game/outline.ts';
 import { isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
-import type { Named } from '../../shared/game/protocol-id.ts';
-import { outlineOf } from '../../shared/protocols.ts';
 import type { Point } from './hill.ts';
 
 /** A letter in the valley. */
@@ -21,8 +20,8 @@ export interface Layout {
 }
 
 /** The two edges for someone without a seat: the generals far, and the officers near. */
-export function sidesOf(game: Named & { readonly armies: number }): Pick<Layout, 'far' | 'near'> {
-  const seats = outlineOf(game).seats(game.armies);
+export function sidesOf(outline: Outline, armies: number): Pick<Layout, 'far' | 'near'> {
+  const seats = outline.seats(armies);
   return { far: seats.filter(isAcceptor), near: seats.filter(isProposer) };
 }
 

@@ -1,3 +1,5 @@
+import { untrack } from 'svelte';
+
 /** Code that is downloaded when it is first needed. */
 export class Lazy<Value> {
   /** Reactive. Undefined until `load` has succeeded. */
@@ -17,6 +19,6 @@ export class Lazy<Value> {
 
   /** Starts to load what will soon be shown. Whatever shows it reports a failure. */
   prefetch(): void {
-    this.load().catch(() => undefined);
+    if (untrack(() => this.value) === undefined) this.load().catch(() => undefined);
   }
 }

@@ -14,7 +14,7 @@ import type { Credential } from '../net/credentials.ts';
 import type { Offline, Reply } from '../net/response.ts';
 import { outboxStorage } from '../net/outbox-storage.ts';
 import { DebriefFollow } from '../net/debrief-follow.svelte.ts';
-import { RoomModel, type Trouble } from '../play/room-model.svelte.ts';
+import { RoomModel, type Trouble, type Playable } from '../play/room-model.svelte.ts';
 import { isSameRooms, NO_ROOMS, roomsOf, type Rooms } from './entered-rooms.ts';
 
 type ClassOrder =
@@ -34,13 +34,15 @@ export class ClassModel {
   nudges = $state(0);
   /** The debrief of the whole class. */
   readonly debrief: DebriefFollow;
+  readonly #protocols: Playable;
   readonly #connection: Connection;
   readonly #place: Credential;
   readonly #outbox: Outbox<ClassOrder>;
   readonly #rejoin: Rejoin<'enterClass'>;
 
   /** The model takes ownership of the connection. */
-  constructor(connection: Connection, place: Credential) {
+  constructor(protocols: Playable, connection: Connection, place: Credential) {
+    this.#protocols = protocols;
     this.#connection = connection;
     this.#place = place;
     this.debrief = new DebriefFollow(this.request);
@@ -140,7 +142,7 @@ export class ClassModel {
   }
 
   #enterRoom(code: string): RoomModel {
-    return new RoomModel(this.#connection, { code, token: this.#place.token }, true);
+    return new RoomModel(this.#protocols, this.#connection, { code, token: this.#place.token }, true);
   }
 
   /** Replaces the rooms, and closes those that are dropped. */

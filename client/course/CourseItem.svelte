@@ -1,18 +1,23 @@
 <script lang="ts">
   import { addressOf, FINALE, STORY, type Item } from '../../shared/course/course.ts';
   import { protocolOfLesson, roleInLesson } from '../../shared/course/lesson-outlines.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { builtInLesson } from '../lessons/load.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
   import { starsOf } from '../lessons/stored-progress.ts';
   import Icon from '../parts/Icon.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import Stars from '../puzzles/Stars.svelte';
   import { itemTitle } from '../words/course.ts';
   import { roleWords } from '../words/lessons.ts';
 
   /** One item on the course page. Core items are stops on a rail, and the story's scenes branch off it. */
   let { item, isNext }: { item: Item; isNext: boolean } = $props();
+
+  const protocols = offeredProtocols();
+  const { cast, table } = $derived(protocolIn(protocols, protocolOfLesson(item.id)));
 
   const KINDS = {
     lesson: { icon: 'letters', name: m.course_kind_lesson },
@@ -26,7 +31,12 @@
   const scene = $derived(STORY.indexOf(item) + 1);
   const done = $derived(progress.isDone(item.id));
   /** Before the lesson is done, its idea would reveal the answer. */
-  const idea = $derived(item.kind === 'lesson' && done ? builtInLesson(item.id)?.idea : undefined);
+  const showsIdea = $derived(item.kind === 'lesson' && done);
+  const idea = $derived(showsIdea ? lessonWith(table.value?.lessons, item.id)?.idea : undefined);
+  $effect(() => {
+    if (showsIdea) table.prefetch();
+  });
+
   const climbed = $derived(item.kind === 'lesson' ? progress.climbed(item.id) : null);
   const { best, goals } = $derived(progress.finished(item.id) ?? {});
   const stars = $derived(starsOf(progress.finished(item.id) ?? {}));
@@ -48,7 +58,7 @@
       {#if done}<span class="hidden">{m.lesson_done()}</span>{/if}
       {#if scene > 0}<span>{m.course_optional()}</span>{:else if !item.core}<span>{KINDS[item.kind].name()}</span>{/if}
       {#if !done}<span>{m.lesson_minutes({ minutes: item.minutes })}</span>{/if}
-      {#if item.kind === 'lesson'}<span>{roleWords(roleInLesson(item.id), protocolOfLesson(item.id))}</span>{/if}
+      {#if item.kind === 'lesson'}<span>{roleWords(roleInLesson(item.id), cast)}</span>{/if}
       {#if climbed !== null}
         {#if climbed.best < climbed.goals}<span>
             {m.lessons_best({ best: climbed.best, goals: climbed.goals })}

@@ -7,15 +7,13 @@
   import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
   import { goalsReached, ownMistakes, type OwnPart, type Reached, type Role } from '../../shared/lessons/goals.ts';
   import type { Clock } from '../../shared/lessons/part.ts';
-  import { partOf } from '../../shared/protocols.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
+  import { tableProtocol } from '../protocol.ts';
   import { isHalfOfRaid, keepRaid } from './one-raid.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import Later from '../parts/Later.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { loadQuestions } from '../questions/load.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import { itemTitle } from '../words/course.ts';
   import { reachedWords } from '../words/lesson-result.ts';
@@ -76,24 +74,32 @@
     retries = false,
   }: Props = $props();
 
+  const { lessons } = tableProtocol();
+
   /** The most key points shown. Learners do not remember more. */
   const LINES = 3;
 
   /** A custom lesson is outside the course, whatever its id. */
   const item = $derived(view.lesson?.own === null ? lesson.id : null);
   const decisions = $derived(lesson.decisions ?? []);
-  /** Counts the slips that were made up for. They are in browser storage, so this counter triggers the update. */
+  const readNotes = () => ({
+    slips: lessons === undefined ? [] : slipsIn(lessons, decisions, session),
+    asked: sceneAnswers.of(session),
+    decided: hasDecidedWell(session),
+  });
+  /** They are in browser storage, so they are read again after each slip that is made up for. */
+  let notes = $derived(readNotes());
   let mended = $state(0);
   /** The server scores homework from its record, so there the questions are only practice, and the slips stay. */
   const isHomework = $derived(view.attempt !== null);
-  const erred = $derived(mended >= 0 ? (slipsIn(lesson, decisions, session)[isHomework ? mended : 0] ?? null) : null);
+  const erred = $derived(notes.slips[isHomework ? mended : 0] ?? null);
   const own = $derived.by((): OwnPart => {
-    const acted = model.play === null ? role === 'red' : partOf(lesson, 'lessons').hasPlayed(model.play.view);
-    const asked = mended >= 0 ? sceneAnswers.of(session) : [];
+    const acted = model.play === null ? role === 'red' : lessons?.hasPlayed(model.play.view) === true;
+    const { asked, decided } = notes;
     const answered = asked.length > 0 ? asked.every(({ right }) => right) : lastAnswer;
     return {
       acted,
-      decided: mended >= 0 && hasDecidedWell(session),
+      decided,
       answered: answered ?? (isAlone(view) ? false : null),
     };
   });
@@ -199,16 +205,15 @@
   </div>
   {#if erred !== null}
     {#key mended}
-      <Later part={() => loadQuestions(lesson)}>
-        <DecideAgain
-          concept={erred.concept}
-          practice={isHomework}
-          onright={() => {
-            if (!isHomework) erred.makeUp();
-            mended += 1;
-          }}
-        />
-      </Later>
+      <DecideAgain
+        concept={erred.concept}
+        practice={isHomework}
+        onright={() => {
+          if (!isHomework) erred.makeUp();
+          notes = readNotes();
+          mended += 1;
+        }}
+      />
     {/key}
   {:else if mended > 0}
     <p role="status">{m.again_done()}</p>

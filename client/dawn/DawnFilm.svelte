@@ -9,7 +9,7 @@
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import { pagePartOf } from '../protocols.ts';
+  import { pageProtocol } from '../protocol.ts';
   import GameBoard from '../replay/GameBoard.svelte';
   import type { Standing } from '../replay/replay-part.ts';
   import type { Story } from '../replay/story.ts';
@@ -72,7 +72,7 @@
     if (scene === 'over') untrack(() => onend?.());
   });
 
-  const part = $derived(pagePartOf(setting, 'replay'));
+  const part = pageProtocol().replay;
   const standings = $derived(index && part.standings(index));
   const seq = $derived(beat?.seq ?? (step < 0 ? 0 : (index?.seqs.at(-1) ?? 0)));
   const battle = $derived(step === story.beats.length ? part.battle(verdict, index ?? null) : null);

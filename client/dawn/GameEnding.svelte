@@ -7,7 +7,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import { pagePartOf } from '../protocols.ts';
+  import { pageProtocol } from '../protocol.ts';
   import GameBoard from '../replay/GameBoard.svelte';
   import type { Headline } from '../words/protocol-words.ts';
   import Credits from './Credits.svelte';
@@ -49,7 +49,7 @@
 
   const uid = $props.id();
   const cast = castHere();
-  const part = $derived(pagePartOf(setting, 'replay'));
+  const part = pageProtocol().replay;
   const standings = $derived(index && part.standings(index));
   const last = $derived(index?.seqs.at(-1) ?? 0);
   const battle = $derived(part.battle(verdict, index));

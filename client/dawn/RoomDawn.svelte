@@ -7,14 +7,12 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Verdict } from '../../shared/game/verdict.ts';
-  import { protocolOf } from '../../shared/protocols.ts';
   import type { GameView, RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import { lessonPlayed } from '../play/room-view.ts';
   import { castHere } from '../parts/cast.ts';
-  import Part from '../parts/Part.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { pagePartOf } from '../protocols.ts';
+  import { pageProtocol } from '../protocol.ts';
   import type { ReplayedGame } from '../replay/game.svelte.ts';
   import type { FullSession } from '../replay/open-session.ts';
   import { commanderOf, placeIn } from '../room/players-of.ts';
@@ -42,13 +40,14 @@
   }
   let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
 
+  const { lessons, replay, stars, ending: Debrief } = pageProtocol();
   const cast = castHere();
   const { session, header } = $derived(played);
-  const lesson = $derived(lessonPlayed(view));
+  const lesson = $derived(lessonPlayed(lessons, view));
   const index = $derived(game && game.session.index);
   const place = $derived(placeIn(view, model.play?.seat ?? null));
   const told = $derived(
-    pagePartOf(verdict, 'replay').story(verdict, index ?? null, {
+    replay.story(verdict, index ?? null, {
       cast,
       seat: place === 'red' ? null : place,
       red: place === 'red' ? m.valley_you() : commanderOf(view),
@@ -87,7 +86,7 @@
     {story}
     {headline}
     cause={causeIn(headline)}
-    stars={lesson === null ? protocolOf(verdict).stars(verdict) : null}
+    stars={lesson === null ? stars(verdict) : null}
     hunches={view.campaign?.hunches}
     onjudge={(words) => (judgement = words)}
     {lead}
@@ -108,14 +107,10 @@
 <!-- The result exists during the film, so that a lesson is counted even if the player leaves early. -->
 <div hidden={filming}>
   <div class="stack-4">
-    {#if lesson === null}
+    {#if lesson === null || Debrief === undefined}
       {@render layout(story.headline, lead)}
     {:else}
-      <Part of={verdict} name="ending">
-        {#snippet children(Debrief)}
-          <Debrief {model} {view} {lesson} {session} {verdict} {game} outcome={story.headline} {layout} {next} />
-        {/snippet}
-      </Part>
+      <Debrief {model} {view} {lesson} {session} {verdict} {game} outcome={story.headline} {layout} {next} />
     {/if}
     {@render children()}
   </div>

@@ -2,7 +2,7 @@
   import { widthOf } from '../../shared/diagram/labels.ts';
   import type { Picture } from '../../shared/diagram/picture.ts';
   import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
-  import type { NamedCast } from '../parts/cast.ts';
+  import type { NamedCast } from '../words/named-cast.ts';
   import type { Cast } from '../words/protocol-words.ts';
 
   /** The badge and name of each lane: on its left, or above it when time runs down. */

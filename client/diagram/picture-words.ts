@@ -5,7 +5,7 @@ import type { Words } from '../../shared/diagram/picture-labels.ts';
 import type { Mark, SpaceTime } from '../../shared/diagram/space-time.ts';
 import type { Named } from '../../shared/game/protocol-id.ts';
 import { m } from '../i18n/generated/messages.js';
-import { namedCast, type Names } from '../parts/cast.ts';
+import { namedCast, type Names } from '../words/named-cast.ts';
 import { pagePartOf } from '../protocols.ts';
 import { mishapWords } from '../words/events.ts';
 import type { DiagramPart } from './diagram-part.ts';
@@ -13,7 +13,7 @@ import type { DiagramPart } from './diagram-part.ts';
 /** A protocol's part, whose texts call the players by their names. */
 export function namedPart(named: Named, names: Names): DiagramPart {
   const part = pagePartOf(named, 'diagram');
-  return { ...part, words: { ...part.words, cast: namedCast(named, names) } };
+  return { ...part, words: { ...part.words, cast: namedCast(part.words.cast, names) } };
 }
 
 export function pictureWords(part: DiagramPart): Words {

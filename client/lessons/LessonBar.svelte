@@ -1,16 +1,16 @@
 <script lang="ts">
+  import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
   import { lessonChapterTitle } from '../words/course.ts';
-  import { lessonAt, roleIn } from '../play/room-view.ts';
+  import { roleIn } from '../play/room-view.ts';
   import Said from './Said.svelte';
 
   /** The bar above a lesson for people without a seat: the red army and spectators. */
-  let { view }: { view: RoomView } = $props();
+  let { view, lesson }: { view: RoomView; lesson: LessonForPlayers | null } = $props();
 
-  const lesson = $derived(view.lesson === null ? null : lessonAt(view.lesson));
   const chapter = $derived(lesson === null ? '' : lessonChapterTitle(lesson.id));
   const role = $derived(roleIn(view));
 

@@ -1,10 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
   import type { Role } from '../../shared/lessons/goals.ts';
   import { m } from '../i18n/generated/messages.js';
   import { terms } from '../i18n/terms.svelte.ts';
-  import { castOf } from '../protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import Said from './Said.svelte';
   import SeatPicture from './SeatPicture.svelte';
 
@@ -21,6 +22,8 @@
     below?: Snippet;
   }
   let { lesson, role, heading, chips, children, below }: Props = $props();
+
+  const protocols = offeredProtocols();
 </script>
 
 <article class="page-body">
@@ -37,7 +40,7 @@
   </div>
   {@render children()}
   <div class="small muted stack-1 screen-only">
-    {#each castOf(lesson).key(lesson, terms.textbook) as words (words)}<p>{words}</p>{/each}
+    {#each protocolIn(protocols, lesson).cast.key(lesson, terms.textbook) as words (words)}<p>{words}</p>{/each}
   </div>
   {@render below?.()}
 </article>

@@ -1,13 +1,16 @@
 <script lang="ts">
   import type { Role } from '../../shared/lessons/goals.ts';
-  import type { Named } from '../../shared/game/protocol-id.ts';
+  import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';
-  import { castOf } from '../protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { roleWords } from '../words/lessons.ts';
 
   /** Selects a solo player's role. The recommended role is first. */
   let { seats, of, role = $bindable() }: { seats: readonly Role[]; of: Named; role: Role | null } = $props();
+
+  const protocols = offeredProtocols();
+  const { cast } = $derived(protocolIn(protocols, of));
 </script>
 
 <div class="line-2">
@@ -15,13 +18,13 @@
     <span class="muted">{m.lesson_as()}</span>
     {#if seats.length > 1}
       <select class="select" bind:value={role}>
-        {#each seats as seat (seat)}<option value={seat}>{roleWords(seat, of)}</option>{/each}
+        {#each seats as seat (seat)}<option value={seat}>{roleWords(seat, cast)}</option>{/each}
       </select>
     {:else if role !== null}
-      <b>{roleWords(role, of)}</b>
+      <b>{roleWords(role, cast)}</b>
     {/if}
   </label>
   {#if role !== null}<span class="muted">
-      <Term of={role === 'red' ? 'adversary' : castOf(of).term(role)} below />
+      <Term of={role === 'red' ? 'adversary' : cast.term(role)} below />
     </span>{/if}
 </div>

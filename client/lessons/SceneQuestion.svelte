@@ -9,7 +9,8 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import AskSheet from '../parts/AskSheet.svelte';
-  import { namesAt, provideCast } from '../parts/cast.ts';
+  import { namesAt } from '../words/named-cast.ts';
+  import { provideCast } from '../parts/cast.ts';
   import { questionWords } from '../questions/words.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { sceneAnswers } from './choices.ts';

@@ -2,17 +2,17 @@
   import type { Setting } from '../../shared/game/header.ts';
   import { isAcceptor } from '../../shared/game/seats.ts';
   import type { Role } from '../../shared/lessons/goals.ts';
-  import { outlineOf } from '../../shared/protocols.ts';
   import Board from '../board/Board.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { provideCast } from '../parts/cast.ts';
+  import { provideCast, castHere } from '../parts/cast.ts';
 
   /** The board from this role's place. */
   let { setting, role }: { setting: Setting; role: Role | null } = $props();
 
   provideCast(() => setting);
+  const cast = castHere();
 
-  const seats = $derived(outlineOf(setting).seats(setting.armies));
+  const seats = $derived(cast.outline.seats(setting.armies));
   const near = $derived(role === 'red' ? seats.filter((seat) => !isAcceptor(seat)) : [role ?? 'P1']);
   const far = $derived(seats.filter((seat) => isAcceptor(seat) !== near.some(isAcceptor)));
 </script>

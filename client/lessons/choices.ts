@@ -3,9 +3,8 @@ import type { Move } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import { decisionAt } from '../../shared/lessons/decisions.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
-import type { Named } from '../../shared/game/protocol-id.ts';
-import { partOf, LOCATED } from '../../shared/protocols.ts';
-import { allConcepts, type Concept } from '../../shared/questions/concepts.ts';
+import type { Lessons } from '../../shared/lessons/part.ts';
+import type { Concept } from '../../shared/questions/concepts.ts';
 import { GameNotes, type Note } from './game-notes.ts';
 
 interface SceneAnswer extends Note {
@@ -16,44 +15,57 @@ interface SceneAnswer extends Note {
 /** The answers to a scene's questions, by the index of the step that asked. */
 export const sceneAnswers = new GameNotes<SceneAnswer>(
   'questions',
-  ({ concept }) => concept === null || (allConcepts(LOCATED) as readonly unknown[]).includes(concept),
+  ({ concept }) => concept === null || typeof concept === 'string',
 );
 
 const choices = new GameNotes('choices');
 
 /** Records a command that is about to be sealed, if it is a decision. */
-export function noteChoice(decisions: readonly Decision[], session: string, view: PlayerView, command: Move): void {
-  const index = indexOf(decisions, view, command);
-  if (index !== -1) note(session, view, index, partOf(view.header, 'lessons').isSound(command, view));
+export function noteChoice(
+  lessons: Lessons,
+  decisions: readonly Decision[],
+  session: string,
+  view: PlayerView,
+  command: Move,
+): void {
+  const index = indexOf(lessons, decisions, view, command);
+  if (index !== -1) note(lessons, session, view, index, lessons.isSound(command, view));
 }
 
-function indexOf(decisions: readonly Decision[], view: PlayerView, move: Move): number {
+function indexOf(lessons: Lessons, decisions: readonly Decision[], view: PlayerView, move: Move): number {
   if (decisions.length === 0) return -1;
-  return decisionAt(decisions, view.seat, partOf(view.header, 'lessons').actIn(move, view));
+  return decisionAt(decisions, view.seat, lessons.actIn(move, view));
 }
 
 /** In a scene, a later mistake spoils a decision that was right before. A version-1 lesson marks only the first. */
-function note(session: string, view: PlayerView, index: number, right: boolean): void {
+function note(lessons: Lessons, session: string, view: PlayerView, index: number, right: boolean): void {
   if (index === -1) return;
   const isFirst = !choices.of(session).some((one) => one.index === index);
-  const spoils = !right && partOf(view.header, 'lessons').marksOnlyFirst?.(view) !== true;
+  const spoils = !right && lessons.marksOnlyFirst?.(view) !== true;
   if (isFirst || spoils) choices.keep(session, { index, right });
 }
 
 /** Whether a sealed command was the player's own decision, and right at the first choice. */
 export function isChosenWell(
+  lessons: Lessons,
   decisions: readonly Decision[],
   session: string,
   view: PlayerView,
   command: Move,
 ): boolean {
-  const index = indexOf(decisions, view, command);
+  const index = indexOf(lessons, decisions, view, command);
   return choices.of(session).some((one) => one.index === index && one.right);
 }
 
 /** Records that the right command was shown before the player chose. The decision then counts as wrong. */
-export function noteShown(decisions: readonly Decision[], session: string, view: PlayerView, act: Move): void {
-  note(session, view, indexOf(decisions, view, act), false);
+export function noteShown(
+  lessons: Lessons,
+  decisions: readonly Decision[],
+  session: string,
+  view: PlayerView,
+  act: Move,
+): void {
+  note(lessons, session, view, indexOf(lessons, decisions, view, act), false);
 }
 
 /** A wrong decision or answer that the player can make up for. */
@@ -63,11 +75,11 @@ export interface Slip {
   readonly makeUp: () => void;
 }
 
-export function slipsIn(named: Named, decisions: readonly Decision[], session: string): readonly Slip[] {
+export function slipsIn(lessons: Lessons, decisions: readonly Decision[], session: string): readonly Slip[] {
   const decided = choices.of(session).flatMap(({ index, right }) => {
     const act = right ? undefined : decisions[index]?.act;
     if (act === undefined) return [];
-    const concept = partOf(named, 'lessons').concepts[act] as Concept;
+    const concept = lessons.concepts[act] as Concept;
     return [{ concept, makeUp: () => choices.keep(session, { index, right: true }) }];
   });
   const answered = sceneAnswers.of(session).flatMap(({ index, right, concept }) => {

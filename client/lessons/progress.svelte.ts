@@ -17,7 +17,6 @@ import {
   NO_PROGRESS,
   progressIn,
   RECENT,
-  RULE_IDS,
   SESSIONS,
   type Climbed,
   type Finished,
@@ -94,7 +93,7 @@ export class LearnerProgress {
           ? kept
           : { ...kept, lessons: { ...kept.lessons, [lesson]: { ...before, ...score } } };
       }
-      const mistakes = RULE_IDS.flatMap((rule) => {
+      const mistakes = [...new Set([...Object.keys(kept.mistakes), ...broken])].flatMap((rule) => {
         const again = broken.filter((one) => one === rule).length;
         const count = (kept.mistakes[rule] ?? 0) + (again === 0 ? -1 : again);
         return count > 0 ? [[rule, count] as const] : [];

@@ -4,10 +4,7 @@
  */
 import { FORMER_IDS, ITEMS } from '../../shared/course/course.ts';
 import type { RuleId } from '../../shared/game/verdict.ts';
-import { OUTLINES, LOCATED } from '../../shared/protocols.ts';
-import { allConcepts, type Concept } from '../../shared/questions/concepts.ts';
-
-export const RULE_IDS: readonly RuleId[] = OUTLINES.flatMap(({ rules }) => rules.map(({ id }) => id));
+import type { Concept } from '../../shared/questions/concepts.ts';
 
 export const PROGRESS_FORMAT = 'three-armies.progress/1';
 
@@ -88,8 +85,8 @@ export const NO_PROGRESS: Progress = {
 export const SESSIONS = 60;
 /** The number of answers to remember for each concept. */
 export const RECENT = 5;
-/** The most lessons read. The limit is needed because custom lessons can be added and removed. */
-const LESSONS = 200;
+/** The most lessons, rules or concepts that are read. Custom lessons can be added and removed without end. */
+const MOST_IDS = 200;
 /** The largest valid count. Nobody plays more often. */
 const MOST = 1_000_000;
 const ID = /^[A-Za-z0-9-]{1,80}$/;
@@ -103,7 +100,7 @@ export function progressIn(text: string): Progress | null {
     lessons: Object.fromEntries(
       Object.entries(objectIn(given['lessons']))
         .filter(([id]) => ID.test(id))
-        .slice(0, LESSONS)
+        .slice(0, MOST_IDS)
         .flatMap(([id, climbed]) => {
           const read = climbedIn(objectIn(climbed));
           return read === null ? [] : [[id, read]];
@@ -113,13 +110,15 @@ export function progressIn(text: string): Progress | null {
       const finished = objectIn(given['items'])[id];
       return typeof finished === 'object' && finished !== null ? bestOf(finished) : undefined;
     }),
-    mistakes: countsIn(given['mistakes'], RULE_IDS),
-    rules: RULE_IDS.filter((id) => listIn(given['rules']).includes(id)),
+    mistakes: countsIn(given['mistakes'], idsIn(keysIn(given['mistakes']))),
+    rules: idsIn(listIn(given['rules'])),
     streaks: countsIn(given['streaks'], PRACTISED),
     sessions: listIn(given['sessions'])
       .filter((id): id is string => typeof id === 'string' && id.length <= 100)
       .slice(-SESSIONS),
-    ...conceptsOf((concept) => answersIn(objectIn(objectIn(given['concepts'])[concept]))),
+    ...conceptsOf(idsIn(keysIn(given['concepts'])), (concept) =>
+      answersIn(objectIn(objectIn(given['concepts'])[concept])),
+    ),
   };
 }
 
@@ -141,7 +140,7 @@ export function merged(one: Progress, other: Progress): Progress {
     rules: [...new Set([...one.rules, ...other.rules])],
     streaks: most(one.streaks, other.streaks),
     sessions: [...new Set([...other.sessions, ...one.sessions])].slice(-SESSIONS),
-    ...conceptsOf((concept) => {
+    ...conceptsOf(keysIn({ ...one.concepts, ...other.concepts }), (concept) => {
       const [here, there] = [one.concepts?.[concept], other.concepts?.[concept]];
       return (there?.asked ?? 0) > (here?.asked ?? 0) ? there : here;
     }),
@@ -175,8 +174,11 @@ export function starsOf({ stars, fewest }: Finished): Earned | null {
   return stars ?? (fewest === undefined ? null : { solved: true, par: false, unaided: false });
 }
 
-function conceptsOf(answersOn: (concept: Concept) => Answers | undefined): Pick<Progress, 'concepts'> {
-  const entries = allConcepts(LOCATED).flatMap((concept) => {
+function conceptsOf(
+  concepts: readonly Concept[],
+  answersOn: (concept: Concept) => Answers | undefined,
+): Pick<Progress, 'concepts'> {
+  const entries = concepts.flatMap((concept) => {
     const answers = answersOn(concept);
     return answers === undefined ? [] : [[concept, answers] as const];
   });
@@ -249,6 +251,13 @@ type JsonObject = Readonly<Record<string, unknown>>;
 
 function objectIn(given: unknown): JsonObject {
   return typeof given === 'object' && given !== null && !Array.isArray(given) ? (given as JsonObject) : {};
+}
+
+const keysIn = (given: unknown): readonly string[] => Object.keys(objectIn(given));
+
+/** Any well-formed id is kept, because it may belong to a protocol that only a newer version has. */
+function idsIn(given: readonly unknown[]): readonly string[] {
+  return [...new Set(given)].filter((id): id is string => typeof id === 'string' && ID.test(id)).slice(0, MOST_IDS);
 }
 
 function listIn(given: unknown): readonly unknown[] {

@@ -1,5 +1,5 @@
 /** The players' names for a replay. They are stored beside a game and never in it, so no file or link carries them. */
-import type { Names } from '../parts/cast.ts';
+import type { Names } from '../words/named-cast.ts';
 import { library } from './library.ts';
 import { nameFor, sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';

@@ -21,7 +21,7 @@ export const ORIGIN_WORDS: Readonly<Record<Origin, () => string>> = {
 
 export function titleOf(card: SessionSummary): string {
   const { origin, name, lesson, seat, about, night } = card;
-  if (night !== undefined) return nightTitle(card, night.number);
+  if (night !== undefined) return nightTitle(castOf(card), night.number);
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
   const place = about?.codes.includes(name) === true ? m.room_title({ code: formatCode(name) }) : name;
   const played = lesson ? localized(lesson) : place !== name && isAlone(name) ? m.library_solo() : place;

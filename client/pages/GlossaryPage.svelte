@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '../../shared/lessons/lesson.ts';
-  import { OUTLINES } from '../../shared/protocols.ts';
   import { showFragment } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import Page from '../parts/Page.svelte';
@@ -9,9 +8,11 @@
   import { CONCEPTS, definitionName, definitionWords } from '../lessons/glossary.ts';
   import GlossaryTable from '../lessons/GlossaryTable.svelte';
   import RuleLines from '../lessons/RuleLines.svelte';
-  import { castOf } from '../protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
 
   onMount(showFragment);
+
+  const protocols = offeredProtocols();
 </script>
 
 {#snippet defined(definitions: readonly Definition[])}
@@ -66,9 +67,9 @@
     <section class="card stack-4 pad-4-5" aria-labelledby="rules-heading">
       <h2 class="heading-5" id="rules-heading">{m.glossary_rules()}</h2>
       <!-- The printed glossary is a one-page handout on the first protocol. -->
-      {#each OUTLINES as { id: protocol, rules }, i (protocol)}
+      {#each protocols as { outline: { id: protocol, rules }, cast }, i (protocol)}
         <div class="stack-4" class:screen-only={i > 0}>
-          <h3 class="heading-4 screen-only">{castOf({ protocol }).title()}</h3>
+          <h3 class="heading-4 screen-only">{cast.title()}</h3>
           <RuleLines rules={rules.map(({ id }) => id)} />
         </div>
       {/each}

@@ -12,6 +12,7 @@
   import CourseStart from '../course/CourseStart.svelte';
   import Valley from '../home/Valley.svelte';
   import { recallName } from '../net/credentials.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
   import { openRoom, playWithBots } from '../net/join-requests.ts';
@@ -28,8 +29,6 @@
   import OpenClass from '../home/OpenClass.svelte';
   import Story from '../home/Story.svelte';
   import { protocolIdOf } from '../../shared/game/protocol-id.ts';
-  import { OUTLINES } from '../../shared/protocols.ts';
-  import { castOf } from '../protocols.ts';
   import { campaignSettings } from '../../shared/room/campaign.ts';
   import TextField from '../parts/TextField.svelte';
 
@@ -63,9 +62,10 @@
   const play = (): Promise<void> =>
     go('play', () => playWithBots(name.trim() || m.home_player(), 'needed', campaignSettings({ protocol })));
 
+  const offered = offeredProtocols();
   const protocols = $derived(
-    OUTLINES.map(({ id }) => ({
-      label: castOf({ protocol: id }).title(),
+    offered.map(({ outline: { id }, cast }) => ({
+      label: cast.title(),
       hint: null,
       chosen: id === protocol,
       choose: () => (protocol = id),

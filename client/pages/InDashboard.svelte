@@ -9,6 +9,7 @@
   import { Connection } from '../net/connection.svelte.ts';
   import { openDeskSocket } from '../net/patched-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { refusalWords } from '../words/refusals.ts';
   import CodeAndLine from '../parts/CodeAndLine.svelte';
   import Page from '../parts/Page.svelte';
@@ -40,7 +41,7 @@
   const uid = $props.id();
 
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(new Connection(openDeskSocket(place.code)), place));
+  const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openDeskSocket(place.code)), place));
   const where = new DashboardAddress(untrack(() => place.code));
   provideClassReplays(model);
   onDestroy(() => model.close());

@@ -6,6 +6,7 @@
   import { Connection } from '../net/connection.svelte.ts';
   import { openSocket } from '../net/open-socket.ts';
   import { formatCode, roomCredentials, type Credential } from '../net/credentials.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { refusalWords } from '../words/refusals.ts';
   import Page from '../parts/Page.svelte';
   import DebriefPages from './DebriefPages.svelte';
@@ -15,11 +16,12 @@
   import RoomBar from '../room/RoomBar.svelte';
   import { RoomModel } from '../play/room-model.svelte.ts';
   import RoomNote from '../parts/RoomNote.svelte';
+  import RoomPages from './RoomPages.svelte';
 
   let { place, onlost, onswitch }: { place: Credential; onlost: () => void; onswitch: () => void } = $props();
 
   // A different credential creates a new component.
-  const model = untrack(() => new RoomModel(new Connection(openSocket(place.code)), place));
+  const model = untrack(() => new RoomModel(offeredProtocols(), new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
   const title = $derived(m.room_title({ code: formatCode(place.code) }));
@@ -78,9 +80,7 @@
       {/snippet}
     </Later>
   {:else if view?.you.host ?? isAlone(place.code)}
-    <Later part={() => import('./RoomPages.svelte')}>
-      {#snippet children(RoomPages)}<RoomPages {model} notices={resumed} />{/snippet}
-    </Later>
+    <RoomPages {model} notices={resumed} />
   {:else}
     <DebriefPages
       line={model.debrief}
@@ -89,11 +89,7 @@
       offered={m.debrief_offer_room}
     >
       {#snippet children(offer)}
-        <Later part={() => import('./RoomPages.svelte')}>
-          {#snippet children(RoomPages)}
-            <RoomPages {model}>{#snippet notices()}{@render resumed()}{@render offer()}{/snippet}</RoomPages>
-          {/snippet}
-        </Later>
+        <RoomPages {model}>{#snippet notices()}{@render resumed()}{@render offer()}{/snippet}</RoomPages>
       {/snippet}
     </DebriefPages>
   {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import { titleOf, viewsOf } from '../steps/table.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
   import { ClassModel } from '../class/class-model.svelte.ts';
@@ -25,7 +26,7 @@
   let { place }: { place: Credential } = $props();
 
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(new Connection(openDeskSocket(place.code)), place));
+  const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openDeskSocket(place.code)), place));
   onDestroy(() => model.close());
 
   let seenAt = $state(0);

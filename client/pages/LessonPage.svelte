@@ -1,13 +1,16 @@
 <script lang="ts">
+  import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { lessonWith } from '../../shared/lessons/built-in.ts';
   import type { Role } from '../../shared/lessons/goals.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
-  import Part from '../parts/Part.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { route } from '../browser/navigation.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import { lessonChapterTitle } from '../words/course.ts';
-  import { builtInLesson } from '../lessons/load.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import RoleChoice from '../lessons/RoleChoice.svelte';
   import Said from '../lessons/Said.svelte';
@@ -16,7 +19,13 @@
   import { localized } from '../words/lesson-texts.ts';
   import Soon from '../parts/Soon.svelte';
 
-  const lesson = $derived(builtInLesson(String(route.params.id ?? '')));
+  const id = $derived(String(route.params.id ?? ''));
+  const protocols = offeredProtocols();
+  const named = $derived(protocolOfLesson(id));
+  const table = $derived(protocolIn(protocols, named).table.value);
+  const lesson = $derived(lessonWith(table?.lessons, id));
+  const Sheet = $derived(table?.lessonSheet);
+
   let chosen = $state<Role | null>(null);
   const role = $derived(lesson?.seats.find((one) => one === chosen) ?? lesson?.seats[0] ?? null);
 
@@ -27,34 +36,36 @@
 
 <Page title={lesson ? localized(lesson.title) : m.course_title()}>
   {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
-  {#if lesson === undefined}
-    <p class="muted waiting-note" role="status">{m.part_coming()}</p>
-  {:else if lesson === null}
-    <RoomNote heading={m.lesson_unknown()} words={m.lesson_unknown_words()}>
-      <a class="button primary" href="/lessons">{m.course_title()}</a>
-    </RoomNote>
-  {:else}
-    <LessonIntro {lesson} {role}>
-      {#snippet heading()}
-        <div>
-          <p class="eyebrow">{lessonChapterTitle(lesson.id)}</p>
-          <h1 class="heading-6"><Said text={lesson.title} /></h1>
+  <WithProtocol of={named}>
+    {#if lesson === null}
+      <RoomNote heading={m.lesson_unknown()} words={m.lesson_unknown_words()}>
+        <a class="button primary" href="/lessons">{m.course_title()}</a>
+      </RoomNote>
+    {:else}
+      <LessonIntro {lesson} {role}>
+        {#snippet heading()}
+          <div>
+            <p class="eyebrow">{lessonChapterTitle(lesson.id)}</p>
+            <h1 class="heading-6"><Said text={lesson.title} /></h1>
+          </div>
+        {/snippet}
+        {#snippet chips()}
+          {#if progress.isDone(lesson.id)}<span class="chip soft-good">
+              <Icon name="check" />{m.lesson_done()}
+            </span>{/if}
+        {/snippet}
+        <div class="start screen-only">
+          <RoleChoice of={lesson} seats={lesson.seats} bind:role={() => role, choose} />
+          <StartButton {lesson} {role}>{m.lesson_start()}</StartButton>
         </div>
-      {/snippet}
-      {#snippet chips()}
-        {#if progress.isDone(lesson.id)}<span class="chip soft-good"><Icon name="check" />{m.lesson_done()}</span>{/if}
-      {/snippet}
-      <div class="start screen-only">
-        <RoleChoice of={lesson} seats={lesson.seats} bind:role={() => role, choose} />
-        <StartButton {lesson} {role}>{m.lesson_start()}</StartButton>
-      </div>
-      {#snippet below()}
-        <Soon>
-          <Part of={lesson} name="lessonSheet">{#snippet children(Sheet)}<Sheet {lesson} />{/snippet}</Part>
-        </Soon>
-      {/snippet}
-    </LessonIntro>
-  {/if}
+        {#snippet below()}
+          <Soon>
+            <Sheet {lesson} />
+          </Soon>
+        {/snippet}
+      </LessonIntro>
+    {/if}
+  </WithProtocol>
 </Page>
 
 <style>

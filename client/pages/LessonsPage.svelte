@@ -8,7 +8,7 @@
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
-  import { hasPagePart } from '../protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { chapterTitle } from '../words/course.ts';
   import { toPractise } from '../lessons/recommendation.ts';
   import { progress } from '../lessons/progress.svelte.ts';
@@ -18,7 +18,14 @@
 
   const { next, done, count } = $derived(standingOf((id) => progress.isDone(id)));
   const { best, goals } = $derived(progress.finished('exam') ?? {});
-  const practise = $derived(toPractise(progress.kept.mistakes));
+  const protocols = offeredProtocols();
+  const practise = $derived(toPractise(protocols, progress.kept.mistakes));
+  const table = $derived(practise?.protocol.table.value);
+  /** The first lesson about the rule to practise. */
+  const lesson = $derived(
+    table?.lessons?.builtIn.find(({ cards }) => cards.some(({ cites }) => cites === practise?.rule)),
+  );
+  $effect(() => practise?.protocol.table.prefetch());
 
   const isOnPath = (item: Item): boolean => item.core || STORY.includes(item);
   const chaptersWith = (isListed: (item: Item) => boolean) =>
@@ -57,11 +64,11 @@
         <h2 class="heading-4" id="practise-heading">{m.lessons_practise()}</h2>
         <p>{ruleWords(practise.rule, 'right')}</p>
         <p class="wrap-2">
-          {#if hasPagePart(practise, 'mistakes')}<a class="button" href="/retry">
+          {#if table?.mistakes !== undefined}<a class="button" href="/retry">
               <Icon name="duel" />{m.retry_practise()}
             </a>{/if}
-          {#if practise.lesson !== null}
-            <a class="button" href="/lessons/{practise.lesson.id}"><Said text={practise.lesson.title} /></a>
+          {#if lesson !== undefined}
+            <a class="button" href="/lessons/{lesson.id}"><Said text={lesson.title} /></a>
           {/if}
         </p>
       </section>

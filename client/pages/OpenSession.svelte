@@ -18,7 +18,7 @@
   import { ReplayedGame } from '../replay/game.svelte.ts';
   import type { WayBack } from '../library/way-back.ts';
   import { addressOf as addressOfPlace } from '../net/recent-places.ts';
-  import type { Names } from '../parts/cast.ts';
+  import type { Names } from '../words/named-cast.ts';
   import { backWords } from '../words/places.ts';
   import Soon from '../parts/Soon.svelte';
 

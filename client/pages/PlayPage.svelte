@@ -3,13 +3,18 @@
   import { providePresence } from '../board/absence.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
   import Later from '../parts/Later.svelte';
-  import { isAlone, lessonAt } from '../play/room-view.ts';
-  import { namesAt, provideCast } from '../parts/cast.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { isAlone } from '../play/room-view.ts';
+  import { tableProtocol } from '../protocol.ts';
+  import RedTable from '../red/RedTable.svelte';
+  import { namesAt } from '../words/named-cast.ts';
+  import { provideCast } from '../parts/cast.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';
-  import Part from '../parts/Part.svelte';
 
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const { desk: Desk } = tableProtocol();
 
   const beside = $derived(view.you.role === 'partner');
 
@@ -42,36 +47,28 @@
 {#if model.play !== null}
   {@const { play } = model}
   {#key play}
-    <Part of={play.header} name="desk">
-      {#snippet children(Desk)}
-        <Desk
-          {play}
-          room={model}
-          act={model.act}
-          now={model.now}
-          connected={model.status.state === 'online'}
-          paused={view.game?.running === false || beside}
-          lesson={view.lesson === null ? null : lessonAt(view.lesson)}
-          ondawn={ends && model.ends === null ? dawn : null}
-        />
-      {/snippet}
-    </Part>
+    <Desk
+      {play}
+      room={model}
+      act={model.act}
+      now={model.now}
+      connected={model.status.state === 'online'}
+      paused={view.game?.running === false || beside}
+      lesson={model.lesson}
+      ondawn={ends && model.ends === null ? dawn : null}
+    />
   {/key}
-{:else if view.you.seat !== null || (view.you.role === 'instructor' && view.game !== null && model.watch === null)}
-  <Later part={async () => ({ default: await model.load() })} />
 {:else if model.watch !== null}
   {@const { watch } = model}
-  <Later part={() => import('../room/WatchRoom.svelte')}>
-    {#snippet children(WatchRoom)}
-      <WatchRoom {model} {view} {watch} />
-    {/snippet}
-  </Later>
+  <WithProtocol of={watch.header} full>
+    <Later part={() => import('../room/WatchRoom.svelte')}>
+      {#snippet children(WatchRoom)}
+        <WatchRoom {model} {view} {watch} />
+      {/snippet}
+    </Later>
+  </WithProtocol>
 {:else if model.red !== null}
-  <Later part={() => import('../red/RedTable.svelte')}>
-    {#snippet children(RedTable)}
-      <RedTable {model} {view} />
-    {/snippet}
-  </Later>
+  <RedTable {model} {view} />
 {:else}
   <SpectatorPage {model} {view} />
 {/if}

@@ -1,13 +1,14 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
   import { codeFrom, forgetPlace, recallPlace, roomCredentials, type Credential } from '../net/credentials.ts';
-  import Later from '../parts/Later.svelte';
   import Page from '../parts/Page.svelte';
   import { route } from '../browser/navigation.ts';
   import { HAS_SERVER } from '../browser/base.ts';
   import { isAlone } from '../net/alone-room-code.ts';
+  import EnterRoom from '../room/EnterRoom.svelte';
   import InRoom from './InRoom.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
+  import NeedsServerPage from './NeedsServerPage.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));
   let place = $derived<Credential | null>(code === null ? null : recallPlace(code));
@@ -28,16 +29,10 @@
     <RoomNote heading={m.room_none()} words={m.room_none_words()} />
   </Page>
 {:else if !HAS_SERVER && !isAlone(code)}
-  <Later part={() => import('./NeedsServerPage.svelte')}>
-    {#snippet children(NeedsServerPage)}<NeedsServerPage />{/snippet}
-  </Later>
+  <NeedsServerPage />
 {:else if place === null}
   {#key code}
-    <Later part={() => import('../room/EnterRoom.svelte')}>
-      {#snippet children(EnterRoom)}
-        <EnterRoom {code} onjoined={() => (place = recallPlace(code))} />
-      {/snippet}
-    </Later>
+    <EnterRoom {code} onjoined={() => (place = recallPlace(code))} />
   {/key}
 {:else}
   {#key place}<InRoom {place} onlost={lose} onswitch={switchMember} />{/key}

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Verdict } from '../../shared/game/verdict.ts';
-  import { loadProtocol } from '../../shared/protocols.ts';
-  import { pagePart } from '../protocols.ts';
+  import { pageProtocol } from '../protocol.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import AttemptOver from '../class/AttemptOver.svelte';
@@ -28,9 +27,6 @@
   import SettingsForm from '../room/SettingsForm.svelte';
   import WaitingFor from '../room/WaitingFor.svelte';
   import WatcherList from '../room/WatcherList.svelte';
-  import Later from '../parts/Later.svelte';
-  import Part from '../parts/Part.svelte';
-  import type { Words } from '../words/protocol-words.ts';
 
   /** Shows the dawn, the result and the next action. The rest is in collapsible sections. */
   interface Props {
@@ -42,11 +38,14 @@
   }
   let { model, view, more = true, onresult = () => undefined }: Props = $props();
 
+  const protocol = pageProtocol();
+  const { words } = protocol;
+
   /** How long dawn waits for a record before it goes on without one. */
   const RECORD_PATIENCE_MS = 4000;
 
   const verdict = $derived(model.verdict?.verdict ?? null);
-  const lesson = $derived(lessonPlayed(view));
+  const lesson = $derived(lessonPlayed(protocol.lessons, view));
   const seat = $derived(model.play?.seat ?? null);
   /** The room runs in this browser, so no one else can take a seat. */
   const solo = $derived(isAlone(view.code));
@@ -93,12 +92,6 @@
     const opened = reply.ok ? await openBody({ kind: 'record', text: reply.text }) : null;
     return opened?.ok === true && opened.session.kind === 'record' ? new ReplayedGame(opened.session, shown) : null;
   }
-
-  /** Loads what it takes to tell a game from its verdict alone. */
-  async function dawnFor(shown: Verdict) {
-    await Promise.all([loadProtocol(shown), pagePart(shown, 'replay')]);
-    return { default: RoomDawn };
-  }
 </script>
 
 {#snippet next()}
@@ -112,16 +105,13 @@
 
 {#snippet details(verdict: Verdict)}
   <div class="stack-2">
-    <Part of={verdict} name="words">
-      {#snippet children(words: Words)}
-        {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
-          {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
-          <Fold heading={m.verdict_all()} kept>
-            {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}
-          </Fold>
-        {/if}
-      {/snippet}
-    </Part>
+    {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
+      {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
+      <Fold heading={m.verdict_all()} kept>
+        {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}
+      </Fold>
+    {/if}
+
     <div class="stack-2 screen-only">
       <Fold heading={m.verdict_record()}>
         <div class="stack-3">
@@ -154,11 +144,7 @@
   {:else}
     {@const played = view.game}
     {#key judged}
-      <Later part={() => dawnFor(verdict)}>
-        {#snippet children(Dawn)}
-          <Dawn {model} {view} {played} {verdict} {game} {onresult} {next}>{@render details(verdict)}</Dawn>
-        {/snippet}
-      </Later>
+      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next}>{@render details(verdict)}</RoomDawn>
     {/key}
   {/if}
 </div>

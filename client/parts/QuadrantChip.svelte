@@ -1,16 +1,18 @@
 <script lang="ts">
   import type { Quadrant } from '../../shared/game/verdict.ts';
-  import type { Named } from '../../shared/game/protocol-id.ts';
+  import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import Icon from './Icon.svelte';
-  import { castOf } from '../protocols.ts';
 
   /** `of` names the game's protocol. */
   let { quadrant, of = {} }: { quadrant: Quadrant; of?: Named } = $props();
 
+  const protocols = offeredProtocols();
+
   const ICONS = { sound: 'check', stuck: 'wait', lucky: 'narrow', fatal: 'warn' } as const;
 </script>
 
-<span class="chip {quadrant}"><Icon name={ICONS[quadrant]} />{castOf(of).quadrant(quadrant)}</span>
+<span class="chip {quadrant}"><Icon name={ICONS[quadrant]} />{protocolIn(protocols, of).cast.quadrant(quadrant)}</span>
 
 <style>
   .chip {

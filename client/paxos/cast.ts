@@ -1,11 +1,13 @@
 /** How Paxos and its seats are named. */
 import { armyOf, isAcceptor, quorumOf } from '../../shared/game/seats.ts';
+import { outline } from '../../shared/paxos/outline.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel, seatSign } from '../words/judge.ts';
 import type { Cast } from '../words/protocol-words.ts';
 import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 
 export const cast: Cast = {
+  outline,
   title: m.protocol_paxos,
   label: seatLabel,
   sign: seatSign,

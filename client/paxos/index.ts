@@ -8,10 +8,8 @@ import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
 import ending from './judge/LessonDebrief.svelte';
 import verdict from './judge/VerdictSheet.svelte';
-import lessonSheet from './lessons/LessonSheet.svelte';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
-import mistakes from './replay/mistakes.ts';
 import replay from './replay/replay.ts';
 import settingsFields from './SettingsFields.svelte';
 import table from './table.ts';
@@ -21,12 +19,10 @@ export default {
   ...table,
   diagram,
   replay,
-  mistakes,
   classWords,
   dashboard,
   slide,
   presenter,
-  lessonSheet,
   puzzleKit,
   state,
   verdict,

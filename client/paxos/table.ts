@@ -4,6 +4,8 @@ import { protocol } from '../../shared/paxos/protocol.ts';
 import type { TableProtocol } from '../protocol.ts';
 import desk from './desk/Desk.svelte';
 import howToPlay from './HowToPlay.svelte';
+import lessonSheet from './lessons/LessonSheet.svelte';
+import mistakes from './replay/mistakes.ts';
 import words from './words/words.ts';
 
-export default { ...protocol, lessons, desk, howToPlay, words } as unknown as TableProtocol;
+export default { ...protocol, lessons, desk, howToPlay, lessonSheet, mistakes, words } as unknown as TableProtocol;

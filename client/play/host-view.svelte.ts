@@ -2,25 +2,23 @@
 import type { GameEvent } from '../../shared/game/events.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../shared/diagram/watched-game.ts';
-import { protocolOf } from '../../shared/protocols.ts';
+import type { Protocol } from '../../shared/game/protocol.ts';
+import { InPlace } from './in-place.svelte.ts';
 
 export class HostView {
   readonly header: PlayerHeader;
-  readonly #game: WatchedGame;
-  /** Makes reads reactive. The fold changes in place, so always read it through the getter and keep no reference. */
-  #step = $state(0);
+  readonly #game: InPlace<WatchedGame>;
 
-  constructor(header: PlayerHeader) {
+  constructor(protocol: Protocol, header: PlayerHeader) {
     this.header = header;
-    this.#game = newWatchedGame(protocolOf(header), header);
+    this.#game = new InPlace(newWatchedGame(protocol, header));
   }
 
   get game(): WatchedGame {
-    return this.#step >= 0 ? this.#game : this.#game;
+    return this.#game.current;
   }
 
   take(events: readonly GameEvent[]): void {
-    for (const event of events) watchEvent(this.#game, event);
-    this.#step += 1;
+    this.#game.update((game) => events.forEach((event) => watchEvent(game, event)));
   }
 }

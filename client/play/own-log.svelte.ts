@@ -1,17 +1,17 @@
 /** This member's own log of one game, folded as far as received. Each seat, role and game has its own log. */
+import { untrack } from 'svelte';
 import type { GameEvent } from '../../shared/game/events.ts';
-import { isLoaded, loadProtocol } from '../../shared/protocols.ts';
+import type { Protocol } from '../../shared/game/protocol.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { GameView, You } from '../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
+import type { Lazy } from '../browser/lazy.svelte.ts';
 import { RedGame } from './red-army-game.svelte.ts';
 import { HostView } from './host-view.svelte.ts';
 import { LivePlayerGame } from './live-player-game.svelte.ts';
 import type { RedEvent } from '../../shared/game/redact.ts';
-import { loadedPart, pagePart } from '../protocols.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { PlayerFold } from './player-game.ts';
 
 export class OwnLog {
   readonly session: string;
@@ -21,16 +21,16 @@ export class OwnLog {
   readonly #isPlayer: boolean;
   readonly #isWatcher: boolean;
   readonly #events: LogFrame['events'][number][] = [];
-  /** Null without a seat, and until the protocol's code has loaded. */
-  play = $state.raw<LivePlayerGame | null>(null);
-  /** Null for anyone but an instructor, and until the protocol's code has loaded. */
-  watch = $state.raw<HostView | null>(null);
+  readonly #protocol: Lazy<Protocol>;
+  #play: LivePlayerGame | null = null;
+  #watch: HostView | null = null;
   readonly red: RedGame | null;
   /** Game time at which the last orders close; null until they are called for. */
   ends = $state.raw<number | null>(null);
   ended = false;
 
-  constructor({ session, header }: GameView, you: You) {
+  constructor(protocol: Lazy<Protocol>, { session, header }: GameView, you: You) {
+    this.#protocol = protocol;
     this.session = session;
     this.#place = placeOf(you);
     this.#header = header;
@@ -38,11 +38,6 @@ export class OwnLog {
     this.#isPlayer = you.role === 'player';
     this.#isWatcher = you.role === 'instructor';
     this.red = you.role === 'red' ? new RedGame() : null;
-    const fold = loadedPart(header, 'player');
-    if (fold !== undefined) this.#sit(fold);
-    if (isLoaded(header, 'protocol')) this.#oversee();
-    // The page asks again, and reports a failure.
-    this.load().catch(() => undefined);
   }
 
   /** How many events are held. */
@@ -50,25 +45,24 @@ export class OwnLog {
     return this.#events.length;
   }
 
-  /** Loads the protocol's code that this member's fold needs, and catches up with the log. */
-  async load(): Promise<void> {
-    if (this.#seat !== null) this.#sit((await pagePart(this.#header, 'player')).default);
-    if (this.#isWatcher) await loadProtocol(this.#header);
-    this.#oversee();
+  /** Null without a seat, and until the protocol has loaded. */
+  get play(): LivePlayerGame | null {
+    const protocol = this.#protocol.value;
+    if (protocol === undefined || this.#seat === null) return null;
+    return (this.#play ??= this.#caughtUp(new LivePlayerGame(this.#header, this.#seat, protocol)));
   }
 
-  #oversee(): void {
-    if (!this.#isWatcher || this.watch !== null) return;
-    const watch = new HostView(this.#header);
-    watch.take(this.#events as readonly GameEvent[]);
-    this.watch = watch;
+  /** Null for anyone but an instructor, and until the protocol has loaded. */
+  get watch(): HostView | null {
+    const protocol = this.#protocol.value;
+    if (protocol === undefined || !this.#isWatcher) return null;
+    return (this.#watch ??= this.#caughtUp(new HostView(protocol, this.#header)));
   }
 
-  #sit(fold: PlayerFold): void {
-    if (this.#seat === null || this.play !== null) return;
-    const play = new LivePlayerGame(this.#header, this.#seat, fold);
-    play.take(this.#events);
-    this.play = play;
+  /** A fold is made while the page renders, when only an untracked change of state is allowed. */
+  #caughtUp<Fold extends HostView | LivePlayerGame>(fold: Fold): Fold {
+    untrack(() => fold.take(this.#events as readonly GameEvent[]));
+    return fold;
   }
 
   /** The complete log of a finished game. Null before the end, and for a member who did not play. */
@@ -92,8 +86,8 @@ export class OwnLog {
       if (event.type === 'dawn') this.ends = event.ends;
       if (event.type === 'ended') this.ended = true;
     }
-    this.play?.take(news);
-    this.watch?.take(news as readonly GameEvent[]);
+    this.#play?.take(news);
+    this.#watch?.take(news as readonly GameEvent[]);
     this.red?.take(news as readonly RedEvent[]);
     return true;
   }

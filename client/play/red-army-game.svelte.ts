@@ -1,18 +1,16 @@
 /** What the commander of the red army sees of the game. */
 import type { RedEvent } from '../../shared/game/redact.ts';
+import { InPlace } from './in-place.svelte.ts';
 import { followRedView, newRedView, type RedView } from './red-army-view.ts';
 
 export class RedGame {
-  readonly #march = newRedView();
-  /** Makes reads reactive. The fold changes in place, so always read it through the getter and keep no reference. */
-  #step = $state(0);
+  readonly #march = new InPlace(newRedView());
 
   get march(): RedView {
-    return this.#step >= 0 ? this.#march : this.#march;
+    return this.#march.current;
   }
 
   take(events: readonly RedEvent[]): void {
-    for (const event of events) followRedView(this.#march, event);
-    this.#step += 1;
+    this.#march.update((march) => events.forEach((event) => followRedView(march, event)));
   }
 }

@@ -2,12 +2,18 @@
  * This browser's model of a room: the server's room view, and the fold of this member's own log. It enters the room. It
  * enters again with its log position after a reconnect, a missing frame, or a seat or role change.
  */
+import type { Outline } from '../../shared/game/outline.ts';
+import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
+import type { Protocol } from '../../shared/game/protocol.ts';
+import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
+import type { Lessons } from '../../shared/lessons/part.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Aid } from '../../shared/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
 import type { Answer, LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
+import type { Lazy } from '../browser/lazy.svelte.ts';
 import { library } from '../library/library.ts';
 import { RoomGames } from '../library/room-games.ts';
 import { isAlone } from '../net/alone-room-code.ts';
@@ -24,9 +30,16 @@ import { DebriefFollow } from '../net/debrief-follow.svelte.ts';
 import { OwnLog } from './own-log.svelte.ts';
 import type { HostView } from './host-view.svelte.ts';
 import type { LivePlayerGame } from './live-player-game.svelte.ts';
+import { lessonAt } from './room-view.ts';
 
 /** Why this browser has no access to the room, or has lost it. */
 export type Trouble = 'removed' | Refused;
+
+/** The protocols that a room may play. The model loads the one that it does. */
+export type Playable = readonly {
+  readonly outline: Outline;
+  readonly table: Lazy<Protocol & { readonly lessons?: Lessons }>;
+}[];
 
 type RoomOrder =
   | { readonly kind: 'act'; readonly command: WireCommand }
@@ -57,6 +70,7 @@ export class RoomModel {
   readonly debrief: DebriefFollow;
   /** Saves this room's games in the library. */
   readonly games = new RoomGames(library, (session) => this.record(session));
+  readonly #protocols: Playable;
   readonly #connection: Connection;
   readonly #place: Credential;
   readonly #beside: boolean;
@@ -71,7 +85,8 @@ export class RoomModel {
   #listed: boolean | null = null;
 
   /** `beside`: another object owns the connection, and uses it for other rooms too. */
-  constructor(connection: Connection, place: Credential, beside = false) {
+  constructor(protocols: Playable, connection: Connection, place: Credential, beside = false) {
+    this.#protocols = protocols;
     this.#connection = connection;
     this.#place = place;
     this.#beside = beside;
@@ -115,9 +130,9 @@ export class RoomModel {
     return this.#connection.status;
   }
 
-  /** Resolves once the protocol's code for this member's view of the game has loaded. */
-  async load(): Promise<void> {
-    await this.#log?.load();
+  /** The lesson that the room is set to. Null without one, and until its protocol has loaded. */
+  get lesson(): LessonForPlayers | null {
+    return this.view && lessonAt(protocolIn(this.#protocols, this.view).table.value?.lessons, this.view.lesson);
   }
 
   /** The game state for a member with a seat. */
@@ -256,15 +271,22 @@ export class RoomModel {
     else if (room.game?.session !== this.view?.game?.session) this.seated = [];
     if (!isSameStage(room, this.view)) this.replay = null;
     this.view = room;
+    this.#load(room);
     this.#seenAt = performance.now();
     this.#list(room);
     this.games.catchUp(room);
     const { game, you } = room;
     if (game?.session !== this.verdict?.session) this.verdict = null;
     if (game === null || this.#log?.isOf(game, you) === true) return false;
-    this.#log = new OwnLog(game, you);
+    this.#log = new OwnLog(this.#load(game.header), game, you);
     this.ownSession = null;
     return true;
+  }
+
+  #load(named: Named): Playable[number]['table'] {
+    const { table } = protocolIn(this.#protocols, named);
+    table.prefetch();
+    return table;
   }
 
   /** A student goes back through the class. Of solo games, only an unfinished campaign is worth going back to. */

@@ -1,17 +1,18 @@
-/** Finds the lesson that a room plays: a built-in lesson, or the host's custom lesson. */
+/** What a room's view says about its lesson and its people. */
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
+import type { Lessons } from '../../shared/lessons/part.ts';
 import type { LessonView, RoomView } from '../../shared/wire/room-view.ts';
 import type { Role } from '../../shared/lessons/goals.ts';
-import { builtInLesson } from '../lessons/load.ts';
 
-/** Null for a lesson that this page does not know, or has not loaded yet. */
-export function lessonAt(view: LessonView): LessonForPlayers | null {
-  return view.own ?? builtInLesson(view.id) ?? null;
+/** A built-in lesson, or the host's own. Null if the room plays none, or one that isn't among `lessons`. */
+export function lessonAt(lessons: Lessons | undefined, view: LessonView | null): LessonForPlayers | null {
+  return view && (view.own ?? lessonWith(lessons, view.id));
 }
 
 /** Also null if the room has since switched lessons, so that this game is not credited to the new lesson. */
-export function lessonPlayed({ lesson }: RoomView): LessonForPlayers | null {
-  return lesson === null || lesson.played !== lesson.id ? null : lessonAt(lesson);
+export function lessonPlayed(lessons: Lessons | undefined, { lesson }: RoomView): LessonForPlayers | null {
+  return lesson?.played === lesson?.id ? lessonAt(lessons, lesson) : null;
 }
 
 /** True if nobody waits for this player: the room is theirs, and no other person has a seat. */

@@ -38,7 +38,7 @@
   let key = $state<string>();
   let section = $state<HTMLElement>();
 
-  const sides = $derived(sidesOf(view.game?.header ?? view));
+  const sides = $derived(sidesOf(cast.outline, (view.game?.header ?? view).armies));
   const playing = $derived(view.phase === 'playing');
   const commands = $derived(playing && oncatch === undefined);
   const picked = $derived(messengers.find((one) => one.key === key));

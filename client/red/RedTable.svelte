@@ -5,7 +5,6 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { progressOf, stopsBefore, type News, type Walker } from '../play/red-army-view.ts';
-  import { lessonAt } from '../play/room-view.ts';
   import Briefing, { BRIEFING_MS } from '../seat/Briefing.svelte';
   import { refusalWords } from '../words/refusals.ts';
   import Catches from './Catches.svelte';
@@ -23,7 +22,7 @@
 
   const clock = new Ticking(() => model.now());
 
-  const aim = $derived(redGoalOf(view.lesson === null ? null : lessonAt(view.lesson), view));
+  const aim = $derived(redGoalOf(model.lesson, view));
   const seen = $derived.by(() => {
     const march = model.red?.march;
     const { captured = 0, arrived = 0, news = null } = march ?? {};

@@ -47,7 +47,7 @@
 </script>
 
 <div class={['game', { filmed }]}>
-  <Board {...sidesOf(setting)} {down} {letters} apart={LETTER} {sky}>
+  <Board {...sidesOf(cast.outline, setting.armies)} {down} {letters} apart={LETTER} {sky}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
       <SeatStanding standing={standing?.(seat)} order={battle?.orders.find((one) => one.seat === seat)?.words} />

@@ -4,7 +4,8 @@
   import { measureTop } from '../browser/page-top.ts';
   import MomentDiagram from '../diagram/MomentDiagram.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { castHere, provideCast, type Names } from '../parts/cast.ts';
+  import type { Names } from '../words/named-cast.ts';
+  import { castHere, provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
   import Soon from '../parts/Soon.svelte';
   import DiagramPanel from './DiagramPanel.svelte';

@@ -5,7 +5,7 @@ import type { Seat } from '../../shared/game/seats.ts';
 import { isClean, type Violation } from '../../shared/game/verdict.ts';
 import type { Hitch, Trail } from '../../shared/replay/letter-trails.ts';
 import { m } from '../i18n/generated/messages.js';
-import type { NamedCast } from '../parts/cast.ts';
+import type { NamedCast } from '../words/named-cast.ts';
 import type { Headline } from '../words/protocol-words.ts';
 import { listed } from '../words/text.ts';
 import { ruleWords } from '../words/by-id.ts';

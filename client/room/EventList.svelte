@@ -5,7 +5,6 @@
   import { formatGameTime, eventWords, seatingTime } from '../words/events.ts';
   import type { HostView } from '../play/host-view.svelte.ts';
   import type { Words } from '../words/protocol-words.ts';
-  import { outlineOf } from '../../shared/protocols.ts';
   import { ruleWords } from '../words/by-id.ts';
 
   let { watch, words: texts }: { watch: HostView; words: Words } = $props();
@@ -23,7 +22,7 @@
       return words === null ? [] : [{ seq: event.seq, at: event.at, words, broken, chosen }];
     }),
   );
-  const severityOf = (rule: string) => outlineOf(watch.header).rules.find(({ id }) => id === rule)?.severity ?? 'odd';
+  const severityOf = (rule: string) => words.cast.outline.rules.find(({ id }) => id === rule)?.severity ?? 'odd';
   const more = $derived(watch.game.seen.length > shown);
 </script>
 

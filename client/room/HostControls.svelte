@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import SureButton from '../parts/SureButton.svelte';
   import { HAS_SERVER } from '../browser/base.ts';
@@ -8,12 +9,11 @@
   import WithOthers from './WithOthers.svelte';
   import PersonName from './PersonName.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { castOf } from '../protocols.ts';
 
   /** The host's controls during a game. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
-  const cast = $derived(castOf(view));
+  const cast = castHere();
 
   const uid = $props.id();
 
@@ -52,7 +52,7 @@
     <ul class="stack-2">
       {#each seats as { seat, name, bot } (seat)}
         <li class="spread">
-          <p class="line-1-2"><Icon name={bot ? 'bot' : 'away'} /><b>{cast.label(seat)}</b> <PersonName {name} /></p>
+          <p class="line-1-2"><Icon name={bot ? 'bot' : 'away'} /><b>{cast.seat(seat)}</b> <PersonName {name} /></p>
           <button class="button" onclick={() => void model.arrange({ type: 'bot', seat, on: !bot })}>
             {bot ? m.host_bot_off() : m.host_bot_on()}
           </button>

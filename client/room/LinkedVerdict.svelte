@@ -4,9 +4,9 @@
   import { goToReplay } from '../browser/navigation.ts';
   import { offerGoTo } from '../parts/event-target.ts';
   import { lessonPlayed } from '../play/room-view.ts';
+  import { pageProtocol } from '../protocol.ts';
   import { openReplay, replayOpener } from './open-replay.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import Part from '../parts/Part.svelte';
 
   /** The verdict. Its events link to the replay if the user may have the record. */
   interface Props {
@@ -15,6 +15,8 @@
     verdict: Verdict;
   }
   let { model, view, verdict }: Props = $props();
+
+  const { lessons, verdict: VerdictSheet } = pageProtocol();
 
   let error = $state<string | null>(null);
 
@@ -27,12 +29,5 @@
   }
 </script>
 
-<Part of={verdict} name="verdict">
-  {#snippet children(VerdictSheet)}<VerdictSheet
-      {verdict}
-      under={3}
-      own={model.play?.seat ?? null}
-      inLesson={lessonPlayed(view) !== null}
-    />{/snippet}
-</Part>
+<VerdictSheet {verdict} under={3} own={model.play?.seat ?? null} inLesson={lessonPlayed(lessons, view) !== null} />
 {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}

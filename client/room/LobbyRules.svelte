@@ -1,21 +1,21 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { castHere } from '../parts/cast.ts';
   import Fold from '../parts/Fold.svelte';
-  import Part from '../parts/Part.svelte';
-  import { castOf } from '../protocols.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
 
   /** Enough of the rules for a first game. */
   let { view }: { view: RoomView } = $props();
 
+  const cast = castHere();
+
   const { armies } = $derived(view);
 </script>
 
-<Fold heading={m.lobby_rules()} beside={castOf(view).title()} level={2}>
+<Fold heading={m.lobby_rules()} beside={cast.title()} level={2}>
   <div class="stack-2">
-    {#key view.protocol}
-      <Part of={view} name="rules">{#snippet children(HowToPlay)}<HowToPlay {armies} />{/snippet}</Part>
-    {/key}
+    <WithProtocol of={view}>{#snippet children({ howToPlay: HowToPlay })}<HowToPlay {armies} />{/snippet}</WithProtocol>
     {#if view.campaign !== null}<p>{m.lobby_rules_campaign()}</p>{/if}
   </div>
 </Fold>

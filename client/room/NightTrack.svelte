@@ -2,6 +2,7 @@
   import type { CampaignView, NightView, RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import NightStars from '../library/NightStars.svelte';
+  import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { openNight } from './open-replay.ts';
@@ -9,6 +10,8 @@
 
   /** A campaign's nights in a row. A finished night shows its stars, and opens its replay. */
   let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
+
+  const cast = castHere();
 
   const numbers = $derived(Array.from({ length: campaign.length }, (_, i) => i + 1));
   /** The night that is on, or comes next. */
@@ -29,7 +32,7 @@
         {#if night?.stars}<NightStars stars={night.stars} />
         {:else}<span class="number">{number}</span>{/if}
       </span>
-      <span class="name small">{nightName(view, number)}</span>
+      <span class="name small">{nightName(cast, number)}</span>
       {#if night?.open}
         <span class="replay" aria-hidden="true"><Icon name="play" /></span>
         <button class="bare-button" aria-label={m.campaign_replay({ number })} onclick={() => void replay(night)}

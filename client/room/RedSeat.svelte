@@ -1,13 +1,15 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { castHere } from '../parts/cast.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { castOf } from '../protocols.ts';
   import PersonName from './PersonName.svelte';
   import RemoveButton from './RemoveButton.svelte';
 
   /** The red army's seat, which stands in the valley beside its camp. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const cast = castHere();
 
   const uid = $props.id();
 
@@ -27,7 +29,7 @@
       {/if}
     </p>
     <p class="goal small" id={uid}>
-      {castOf(view).redGoal()}
+      {cast.redGoal()}
       {#if view.campaign !== null}{m.lobby_red_rotates()}{/if}
     </p>
   </div>

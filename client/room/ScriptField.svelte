@@ -1,10 +1,10 @@
 <script lang="ts">
+  import type { FullProtocol } from '../../shared/full-protocol.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { EditableSettings } from './settings-editor.svelte.ts';
   import { readScript, writeScript, type ScriptFault, type ScriptWant } from './script-text.ts';
-  import { isLoaded, loadPart } from '../../shared/protocols.ts';
 
-  let { draft }: { draft: EditableSettings } = $props();
+  let { protocol, draft }: { protocol: FullProtocol; draft: EditableSettings } = $props();
 
   const uid = $props.id();
   const EXAMPLE = writeScript([
@@ -19,10 +19,9 @@
 
   const count = $derived(draft.settings.valley.script.length);
 
-  async function apply(): Promise<void> {
-    if (!isLoaded(draft.settings, 'settingsSchema')) await loadPart(draft.settings, 'settingsSchema');
+  function apply(): void {
     if (text === null) return;
-    const result = readScript(text, draft.settings);
+    const result = readScript(protocol, text);
     faults = result.ok ? [] : result.faults;
     applied = result.ok;
     if (!result.ok) return;
@@ -74,7 +73,7 @@
     </ul>
   {/if}
   <p class="apply line-3">
-    <button class="button" type="button" onclick={() => void apply()}>{m.lobby_script_apply()}</button>
+    <button class="button" type="button" onclick={apply}>{m.lobby_script_apply()}</button>
     <span role="status">{applied ? m.lobby_script_applied({ count }) : ''}</span>
   </p>
 </div>

@@ -4,9 +4,8 @@
   import Landscape from '../board/Landscape.svelte';
   import { sidesOf } from '../board/layout.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { provideCast } from '../parts/cast.ts';
+  import { provideCast, castHere } from '../parts/cast.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { castOf } from '../protocols.ts';
   import { mayTakeSeat } from './free-seats.ts';
   import RedSeat from './RedSeat.svelte';
   import SeatTile from './SeatTile.svelte';
@@ -15,11 +14,12 @@
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
   provideCast(() => view);
+  const cast = castHere();
 
   let width = $state(0);
   let height = $state(0);
 
-  const layout = $derived({ ...sidesOf(view), width: width || 358, height: height || 116 });
+  const layout = $derived({ ...sidesOf(cast.outline, view.armies), width: width || 358, height: height || 116 });
   const free = $derived(view.seats.filter(({ member, bot }) => member === null && !bot).length);
   const bots = $derived(view.seats.filter(({ member }) => member === null).length);
   const playing = $derived(view.phase === 'playing');
@@ -28,7 +28,7 @@
   const redCamp = $derived(showsRed ? Math.max(40, layout.width / 2 - 150) : layout.width / 2);
   const yourPlace = $derived.by(() => {
     if (view.you.role === 'red') return m.lobby_red_seat();
-    return view.you.seat === null ? null : castOf(view).label(view.you.seat);
+    return view.you.seat === null ? null : cast.label(view.you.seat);
   });
 </script>
 

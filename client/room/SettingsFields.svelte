@@ -1,10 +1,10 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
+  import WithProtocol from '../parts/WithProtocol.svelte';
   import ScriptField from './ScriptField.svelte';
   import { armyCounts, chances, dawns, levels, walks } from './settings-choices.ts';
   import type { EditableSettings } from './settings-editor.svelte.ts';
-  import Part from '../parts/Part.svelte';
 
   interface Props {
     draft: EditableSettings;
@@ -14,27 +14,26 @@
   let { draft, armies = true }: Props = $props();
 </script>
 
-{#snippet own(advanced: boolean)}
-  <Part of={draft.settings} name="settings">{#snippet children(Fields)}<Fields {draft} {advanced} />{/snippet}</Part>
-{/snippet}
-
-<div class="settings">
-  <Choice legend={m.lobby_level()} options={levels(draft)} />
-  {#if armies}<Choice legend={m.lobby_armies()} options={armyCounts(draft)} />{/if}
-  <Choice legend={m.lobby_walk()} options={walks(draft)} />
-  <Choice legend={m.lobby_captured()} options={chances(draft, 'capture')} />
-  <Choice legend={m.lobby_delayed()} options={chances(draft, 'delay')} />
-  <Choice legend={m.lobby_copied()} options={chances(draft, 'copy')} />
-  {@render own(false)}
-  <Choice legend={m.lobby_dawn()} options={dawns(draft)} />
-  <details class="full-row">
-    <summary class="heading-3-tight">{m.lobby_advanced()}</summary>
+<WithProtocol of={draft.settings} full>
+  {#snippet children(protocol)}{@const { outline, settingsFields: OwnFields } = protocol}
     <div class="settings">
-      {@render own(true)}
-      <ScriptField {draft} />
-    </div>
-  </details>
-</div>
+      <Choice legend={m.lobby_level()} options={levels(draft)} />
+      {#if armies}<Choice legend={m.lobby_armies()} options={armyCounts(outline, draft)} />{/if}
+      <Choice legend={m.lobby_walk()} options={walks(draft)} />
+      <Choice legend={m.lobby_captured()} options={chances(draft, 'capture')} />
+      <Choice legend={m.lobby_delayed()} options={chances(draft, 'delay')} />
+      <Choice legend={m.lobby_copied()} options={chances(draft, 'copy')} />
+      <OwnFields {draft} advanced={false} />
+      <Choice legend={m.lobby_dawn()} options={dawns(draft)} />
+      <details class="full-row">
+        <summary class="heading-3-tight">{m.lobby_advanced()}</summary>
+        <div class="settings">
+          <OwnFields {draft} advanced />
+          <ScriptField {protocol} {draft} />
+        </div>
+      </details>
+    </div>{/snippet}
+</WithProtocol>
 
 <style>
   .settings {

@@ -1,24 +1,33 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIdOf } from '../../shared/game/protocol-id.ts';
+  import { protocolIdOf, protocolIn } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
-  import Later from '../parts/Later.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { castOf } from '../protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { levelWords, protocols, steps } from './settings-choices.ts';
   import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
+  import SettingsFields from './SettingsFields.svelte';
 
   let { model }: { model: RoomModel } = $props();
 
+  const protocols = offeredProtocols();
+
   // The model of a room stays the same.
-  const draft = new SettingsEditor(settledRoom(untrack(() => model)));
+  const draft = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
 
   /** A class chooses the protocol of its rooms, and when they play a campaign. */
   const isFree = $derived(model.view?.class === null);
   const summary = $derived(
-    `${castOf(draft.settings).title()} · ${draft.isCampaign ? m.lobby_campaign() : levelWords(draft.settings.level)}`,
+    `${protocolIn(protocols, draft.settings).cast.title()} · ${draft.isCampaign ? m.lobby_campaign() : levelWords(draft.settings.level)}`,
+  );
+  const choices = $derived(
+    steps(
+      protocolIdOf(draft.settings),
+      (id) => draft.switchTo(id),
+      ...protocols.map(({ outline, cast }) => [outline.id, cast.title()] as const),
+    ),
   );
   const modes = $derived(
     steps(
@@ -33,18 +42,11 @@
 <Fold heading={m.host_settings()} beside={summary} kept>
   <div class="stack-4">
     {#if isFree}
-      <Choice
-        legend={m.lobby_protocol()}
-        options={protocols(protocolIdOf(draft.settings), (id) => draft.switchTo(id))}
-      />
+      <Choice legend={m.lobby_protocol()} options={choices} />
       <Choice legend={m.lobby_mode()} options={modes} />
     {/if}
     {#if !draft.isCampaign || !isFree}
-      <Later part={() => import('./SettingsFields.svelte')}>
-        {#snippet children(SettingsFields)}
-          <SettingsFields {draft} />
-        {/snippet}
-      </Later>
+      <SettingsFields {draft} />
     {/if}
   </div>
 </Fold>

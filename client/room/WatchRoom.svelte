@@ -7,24 +7,22 @@
   import { sidesOf } from '../board/layout.ts';
   import Note from '../board/Note.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { lessonAt } from '../play/room-view.ts';
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
+  import { pageProtocol } from '../protocol.ts';
   import LiveBoard from '../red/LiveBoard.svelte';
   import type { Walking } from '../red/Messengers.svelte';
   import { redGoalOf } from '../red/red-goal.ts';
   import RedBar from '../red/RedBar.svelte';
   import SeatStanding from '../replay/SeatStanding.svelte';
   import Diagram from '../diagram/Diagram.svelte';
-  import type { StatePart } from './protocol-parts.ts';
   import EventList from './EventList.svelte';
   import HostControls from './HostControls.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { HostView } from '../play/host-view.svelte.ts';
-  import Part from '../parts/Part.svelte';
-  import type { Words } from '../words/protocol-words.ts';
-  import { namesAt, provideCast } from '../parts/cast.ts';
+  import { namesAt } from '../words/named-cast.ts';
+  import { provideCast, castHere } from '../parts/cast.ts';
 
   /** The view of a host without a seat. It shows the whole game. */
   interface Props {
@@ -41,13 +39,15 @@
     () => watch.header,
     () => (view.phase === 'playing' ? namesAt(view) : new Map()),
   );
+  const { words, state: statePart } = pageProtocol();
+  const cast = castHere();
   const clock = new Ticking(() => model.now());
 
-  let isBehindScenes = $state(false);
+  let showsDetails = $state(false);
 
   const over = $derived(view.phase !== 'playing');
   /** With a goal, the host commands the red army, and everything but the board is in a dialog. */
-  const goal = $derived(redGoalOf(view.lesson === null ? null : lessonAt(view.lesson), view));
+  const goal = $derived(redGoalOf(model.lesson, view));
 
   const events = $derived(watch.game.seen.map(({ event }) => event));
   const raided = $derived(
@@ -68,7 +68,7 @@
     return fate === 'capture' ? m.watch_is_doomed({ seconds }) : m.watch_arrives({ seconds });
   }
 
-  const messengersIn = (words: Words): readonly Walking[] =>
+  const messengers = (): readonly Walking[] =>
     [...watch.game.walkers].map(([key, walker]) => {
       const { id, from, to } = walker.letter;
       const { copy, due, fate } = walker.messenger;
@@ -80,26 +80,20 @@
 </script>
 
 {#snippet board()}
-  <Part of={watch.header} name="words">
-    {#snippet children(words)}
-      <LiveBoard
-        {model}
-        {view}
-        messengers={messengersIn(words)}
-        {raided}
-        pinned={goal === null ? pinned : undefined}
-        now={clock.now}
-        {empty}
-        goal={goal === null ? undefined : bar}
-      />
-    {/snippet}
-  </Part>
+  <LiveBoard
+    {model}
+    {view}
+    messengers={messengers()}
+    {raided}
+    pinned={goal === null ? pinned : undefined}
+    now={clock.now}
+    {empty}
+    goal={goal === null ? undefined : bar}
+  />
 {/snippet}
 {#snippet empty()}<Note>{goal === null ? m.watch_valley_empty() : m.red_waiting()}</Note>{/snippet}
 {#snippet pinned(seat: Seat)}
-  <Part of={watch.header} name="state">
-    {#snippet children({ standing }: StatePart)}<SeatStanding standing={standing(watch.game.referee, seat)} />{/snippet}
-  </Part>
+  <SeatStanding standing={statePart?.standing(watch.game.referee, seat) ?? null} />
   {@const one = view.seats.find((place) => place.seat === seat)}
   {#if one !== undefined && one.member !== null && !over}
     {#if one.program}<p class="presence small" data-cuts>{one.name}</p>{/if}
@@ -110,12 +104,7 @@
 {/snippet}
 {#snippet bar()}
   <RedBar {model} {view} {goal} now={clock.now} stopped={(before: number) => stoppedBefore(events, before)}>
-    <button
-      class="button square"
-      aria-label={m.red_more()}
-      title={m.red_more()}
-      onclick={() => (isBehindScenes = true)}
-    >
+    <button class="button square" aria-label={m.red_more()} title={m.red_more()} onclick={() => (showsDetails = true)}>
       <Icon name="notes" />
     </button>
   </RedBar>
@@ -123,21 +112,17 @@
 {#snippet panels()}
   <div class="stack-4">
     {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
-    <Part of={watch.header} name="state">
-      {#snippet children({ StatePanel })}<StatePanel referee={() => watch.game.referee} />{/snippet}
-    </Part>
+    {#if statePart !== undefined}<statePart.StatePanel referee={() => watch.game.referee} />{/if}
   </div>
 {/snippet}
 {#snippet history()}
   {#if view.game !== null}
     {@const { session } = view.game}
     <div class="card diagram">
-      <Part of={watch.header} name="diagram">
-        <Diagram setting={watch.header} {session} seen={watch.game.seen} now={clock.now} />
-      </Part>
+      <Diagram setting={watch.header} {session} seen={watch.game.seen} now={clock.now} />
     </div>
   {/if}
-  <Part of={watch.header} name="words">{#snippet children(words)}<EventList {watch} {words} />{/snippet}</Part>
+  <EventList {watch} {words} />
 {/snippet}
 
 {#if !within}<h1 class="hidden">{goal === null ? m.watch_heading() : m.red_heading()}</h1>{/if}
@@ -148,9 +133,9 @@
   </div>
 {:else}
   {@render board()}
-  {#if isBehindScenes}
-    <Dialog title={m.red_more()} close={m.lesson_close()} onclose={() => (isBehindScenes = false)}>
-      <div class="stack-1"><Board {...sidesOf(watch.header)} camp={pinned} /></div>
+  {#if showsDetails}
+    <Dialog title={m.red_more()} close={m.lesson_close()} onclose={() => (showsDetails = false)}>
+      <div class="stack-1"><Board {...sidesOf(cast.outline, watch.header.armies)} camp={pinned} /></div>
       {@render history()}{@render panels()}
     </Dialog>
   {/if}

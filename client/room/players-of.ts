@@ -4,7 +4,7 @@ import type { Seat } from '../../shared/game/seats.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import { isAlone } from '../net/alone-room-code.ts';
-import type { Names } from '../parts/cast.ts';
+import type { Names } from '../words/named-cast.ts';
 
 const nightIn = ({ campaign, game }: RoomView) => campaign?.nights.find(({ session }) => session === game?.session);
 

@@ -1,10 +1,9 @@
 /** Reads and writes the valley's script as JSON. It validates the script with the same schema as the wire protocol. */
 import * as v from 'valibot';
+import type { FullProtocol } from '../../shared/full-protocol.ts';
 import type { ScriptLine } from '../../shared/game/network.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
-import type { Named } from '../../shared/game/protocol-id.ts';
-import { partOf } from '../../shared/protocols.ts';
 
 export interface ScriptFault {
   /** Counts from 1. Null if the fault concerns the whole text. */
@@ -51,8 +50,7 @@ export function writeScript(script: readonly ScriptLine[]): string {
   return script.length === 0 ? '' : `[\n${script.map((line) => `  ${JSON.stringify(line)}`).join(',\n')}\n]`;
 }
 
-/** The protocol's `settingsSchema` must have been loaded. */
-export function readScript(text: string, named: Named = {}): ScriptResult {
+export function readScript({ outline, settingsSchema }: FullProtocol, text: string): ScriptResult {
   if (text.trim() === '') return { ok: true, script: [] };
   let given: unknown;
   try {
@@ -61,8 +59,8 @@ export function readScript(text: string, named: Named = {}): ScriptResult {
     return fault('json');
   }
   if (!Array.isArray(given)) return fault('list');
-  const settings = defaultSettings(named);
-  const parsed = v.safeParse(partOf(named, 'settingsSchema'), {
+  const settings = defaultSettings(outline);
+  const parsed = v.safeParse(settingsSchema, {
     ...settings,
     valley: { ...settings.valley, script: given },
   });

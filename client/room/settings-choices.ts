@@ -1,10 +1,9 @@
 /** The preset values that a host can choose. A room opened with other values keeps them until a preset is chosen. */
 import { HELP_LEVELS, type HelpLevel } from '../../shared/game/header.ts';
+import type { Outline } from '../../shared/game/outline.ts';
 import type { ChoiceOption } from '../parts/choice-option.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { EditableSettings } from './settings-editor.svelte.ts';
-import { OUTLINES, outlineOf } from '../../shared/protocols.ts';
-import { castOf } from '../protocols.ts';
 
 type Step<Value> = readonly [value: Value, label: string, hint?: string];
 
@@ -36,13 +35,11 @@ export function levels(draft: EditableSettings): readonly ChoiceOption[] {
   return steps(draft.settings.level, (level) => draft.change({ level }), ...all);
 }
 
-export function armyCounts(draft: EditableSettings): readonly ChoiceOption[] {
+export function armyCounts(outline: Outline, draft: EditableSettings): readonly ChoiceOption[] {
   return steps(
     draft.settings.armies,
     (armies) => draft.change({ armies }),
-    ...(outlineOf(draft.settings).armies.most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).map(
-      (n) => [n, m.armies_count({ armies: n })] as const,
-    ),
+    ...(outline.armies.most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).map((n) => [n, m.armies_count({ armies: n })] as const),
   );
 }
 
@@ -70,8 +67,4 @@ export function chances(draft: EditableSettings, of: 'capture' | 'delay' | 'copy
 export function dawns(draft: EditableSettings): readonly ChoiceOption[] {
   const all = [30, 60, 180].map((seconds) => [seconds * 1000, m.room_seconds({ seconds })] as const);
   return steps(draft.settings.dawn, (dawn) => draft.change({ dawn }), ...all);
-}
-
-export function protocols(current: string, choose: (protocol: string) => void): readonly ChoiceOption[] {
-  return steps<string>(current, choose, ...OUTLINES.map(({ id }) => [id, castOf({ protocol: id }).title()] as const));
 }

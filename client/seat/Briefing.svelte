@@ -7,17 +7,20 @@
   import type { Snippet } from 'svelte';
   import type { PlayerHeader } from '../../shared/game/header.ts';
   import Note from '../board/Note.svelte';
+  import { castHere } from '../parts/cast.ts';
   import { nightBriefing, nightTitle } from '../words/missions.ts';
 
   /** Opens a night of a campaign. `children` says who the player is. The briefing itself isn't meant for the `red` army. */
   let { header, red = false, children }: { header: PlayerHeader; red?: boolean; children: Snippet } = $props();
 
+  const cast = castHere();
+
   const mission = $derived(header.mission ?? 1);
 </script>
 
 <Note>
-  <p class="title">{nightTitle(header, mission)}</p>
-  {#if !red}<p>{nightBriefing(header, mission)}</p>{/if}
+  <p class="title">{nightTitle(cast, mission)}</p>
+  {#if !red}<p>{nightBriefing(cast, mission)}</p>{/if}
   <p class="role">{@render children()}</p>
 </Note>
 

@@ -10,10 +10,9 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
-  import { provideCast } from '../parts/cast.ts';
+  import { provideCast, castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import Term from '../parts/Term.svelte';
-  import { castOf } from '../protocols.ts';
   import NightClock from './NightClock.svelte';
 
   /** Shows the seat, what it has been dealt in secret, and a campaign's clock. */
@@ -21,7 +20,7 @@
 
   const { play, view } = $derived(model);
   provideCast(() => play?.header ?? {});
-  const cast = $derived(castOf(play?.header ?? {}));
+  const cast = castHere();
   const secret = $derived(play === null ? '' : cast.secret(play.header));
   const campaign = $derived(view?.campaign ?? null);
   const lastOrders = $derived(view?.game?.header.campaign?.ends);

@@ -1,11 +1,13 @@
 /** How two-phase commit and its seats are named. */
 import { armyOf, isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
 import type { PlayerHeader } from '../../shared/two-phase-commit/header.ts';
+import { outline } from '../../shared/two-phase-commit/outline.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel, seatSign } from '../words/judge.ts';
 import type { Cast } from '../words/protocol-words.ts';
 
 export const cast: Cast = {
+  outline,
   title: m.tpc_title,
   label(who) {
     if (isProposer(who)) return m.tpc_seat_officer();

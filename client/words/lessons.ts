@@ -1,13 +1,12 @@
 /** A lesson's roles and goals, in the reader's language. */
 import type { Role } from '../../shared/lessons/goals.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
-import type { Named } from '../../shared/game/protocol-id.ts';
 import { m } from '../i18n/generated/messages.js';
-import { castOf } from '../protocols.ts';
 import { ruleWords } from './by-id.ts';
+import type { Cast } from './protocol-words.ts';
 
-export function roleWords(role: Role, named: Named = {}): string {
-  return role === 'red' ? m.lesson_role_red() : castOf(named).label(role);
+export function roleWords(role: Role, cast: Cast): string {
+  return role === 'red' ? m.lesson_role_red() : cast.label(role);
 }
 
 export function goalWords(goal: Goal): string {

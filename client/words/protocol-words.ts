@@ -1,5 +1,6 @@
 /** What a protocol says in the reader's language. Each call reads the current language, so callers redraw. */
 import type { Letter } from '../../shared/game/message-log.ts';
+import type { Outline } from '../../shared/game/outline.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Quadrant, Verdict, Violation } from '../../shared/game/verdict.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
@@ -18,6 +19,7 @@ export interface Headline {
 
 /** How a protocol and its seats are named. It is always loaded. */
 export interface Cast {
+  readonly outline: Outline;
   readonly title: () => string;
   /** "general 2", in lower case. */
   readonly label: (who: Violation['by']) => string;

@@ -1,5 +1,5 @@
 /** The panel between nights, the finale and its honours. */
-import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
+import { cleanup, fireEvent, render, screen, within, castOf } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { conductIn, type Conduct } from '../../client/room/campaign/conduct.ts';
 import { honoursOf } from '../../client/room/campaign/honours.ts';
@@ -41,8 +41,8 @@ const counting = (number: number) => ({ mission: { number, finished: true, nextI
 test('every night of every protocol has a name and a briefing, in a later campaign too', () => {
   for (const { id: protocol, nights } of OUTLINES) {
     for (let number = 1; number <= nights.length; number += 1) {
-      expect(nightTitle({ protocol }, number + nights.length)).toMatch(new RegExp(`^Night ${number}: \\w`));
-      expect(nightBriefing({ protocol }, number)).not.toBe('');
+      expect(nightTitle(castOf({ protocol }), number + nights.length)).toMatch(new RegExp(`^Night ${number}: \\w`));
+      expect(nightBriefing(castOf({ protocol }), number)).not.toBe('');
     }
   }
 });

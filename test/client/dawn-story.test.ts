@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { asRed } from '../../client/replay/story.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { namedCast } from '../../client/parts/cast.ts';
+import { namedCast } from '../../client/words/named-cast.ts';
 import { pagePartOf } from '../../client/protocols.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import { protocolOf } from '../../shared/protocols.ts';
@@ -14,6 +14,7 @@ import { randomGame } from '../support/random-game.ts';
 import { parseScene } from '../support/scene/parse.ts';
 import { playScene } from '../support/scene/play.ts';
 import { loadPageParts } from './support/page-parts.ts';
+import { castOf } from './support/render.ts';
 
 await loadPageParts('replay');
 beforeEach(() => language.choose('en'));
@@ -24,7 +25,7 @@ function tell(record, { names = NAMES, seat = null, red = null, isOpen = true } 
   const { header } = record;
   const [part, protocol] = [pagePartOf(header, 'replay'), protocolOf(header)];
   const verdict = protocol.judge(record);
-  const reader = { cast: namedCast(header, names), seat, red, plain: header.letters === 'announcements' };
+  const reader = { cast: namedCast(castOf(header), names), seat, red, plain: header.letters === 'announcements' };
   const story = part.story(verdict, isOpen ? part.index(record) : null, reader);
   const plain = JSON.parse(JSON.stringify(story).replaceAll('\u00a0', ' '));
   const credits = Object.fromEntries(plain.credits.map((credit) => [credit.seat, credit.words]));

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lessons } from '../../shared/paxos/lessons/lessons.ts';
 import { isChosenWell, noteChoice } from '../../client/lessons/choices.ts';
 import { rightWords } from '../../client/paxos/lessons/decision-words.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
@@ -34,8 +35,8 @@ test('a general reads why a letter was refused, or a number promised', () => {
 test('only the first choice at a decision is praised', () => {
   const { view } = paxos('P1').play;
   const decisions = [{ by: 'P1', act: 'prepare', n: 2 }] as const;
-  const well = (n: number): boolean => isChosenWell(decisions, 'g', view, prepare(n));
+  const well = (n: number): boolean => isChosenWell(lessons, decisions, 'g', view, prepare(n));
   expect([well(1), well(4)]).toEqual([false, false]);
-  noteChoice(decisions, 'g', view, prepare(4));
+  noteChoice(lessons, decisions, 'g', view, prepare(4));
   expect([well(1), well(4)]).toEqual([false, true]);
 });

@@ -1,5 +1,5 @@
 /** A seat during a night of a campaign: turns, back-off, the briefing, hunches, chimes and the clock. */
-import { cleanup, render, screen } from './support/render.ts';
+import { cleanup, render, screen, castOf } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { m } from '../../client/i18n/generated/messages.js';
 import ResumedNotice from '../../client/room/ResumedNotice.svelte';
@@ -151,7 +151,7 @@ describe('a general', () => {
   });
 
   test('reads the night’s briefing until their first move, or for a few seconds', async () => {
-    const briefing = `${nightTitle({}, 2)} ${nightBriefing({}, 2)} You’re now general 2.`;
+    const briefing = `${nightTitle(castOf({}), 2)} ${nightBriefing(castOf({}), 2)} You’re now general 2.`;
     await paxos('A2', NIGHT).by('P1', prepare(1)).wait().sit();
     expect(page()).toContain(briefing);
     await tap('Refuse');

@@ -1,6 +1,7 @@
 /** A player's desk while a scene runs. The real host plays the bots and gives the cues. */
 import { cleanup, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { lessons } from '../../shared/paxos/lessons/lessons.ts';
 import { m } from '../../client/i18n/generated/messages.js';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { slipsIn } from '../../client/lessons/choices.ts';
@@ -103,7 +104,7 @@ describe('a lesson’s decision', () => {
       await game.wait();
     }
     const { header } = game.view();
-    return { game, slips: () => slipsIn(header, builtIn('crossing').decisions, header.id).length };
+    return { game, slips: () => slipsIn(lessons, builtIn('crossing').decisions, header.id).length };
   }
 
   test('is asked without its answer, and praised until the next letter if it is right at the first try', async () => {

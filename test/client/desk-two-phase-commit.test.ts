@@ -2,10 +2,11 @@
 import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '../../client/i18n/generated/messages.js';
-import { namedCast } from '../../client/parts/cast.ts';
+import { namedCast } from '../../client/words/named-cast.ts';
 import { storyOf } from '../../client/two-phase-commit/verdict/story.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { canTap, heard, notebook, page, prompt, settled, showMe, shown, stamps, tap } from './support/desk.ts';
+import { castOf } from './support/render.ts';
 import { GENERALS, twoPhaseCommit } from './support/seated-game.ts';
 
 afterEach(cleanup);
@@ -122,7 +123,7 @@ describe('a general', () => {
       .sit();
     await tap(entry('aborted'));
     const verdict = judgeRecord(game.record);
-    const { headline, cause } = storyOf(verdict, null, { cast: namedCast(verdict), seat: null, red: null });
+    const { headline, cause } = storyOf(verdict, null, { cast: namedCast(castOf(verdict)), seat: null, red: null });
     expect(headline.won).toBe(false);
     expect(cause).toEqual([
       expect.stringMatching(/^general 2 and general 3 attacked, but general 1 went home/i),

@@ -1,7 +1,7 @@
 /** The film of a discussion, at every moment that the shortlist offers for the example games. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { namedCast } from '../../client/parts/cast.ts';
+import { namedCast } from '../../client/words/named-cast.ts';
 import { pagePartOf } from '../../client/protocols.ts';
 import { openBody } from '../../client/replay/open-session.ts';
 import { partOfStory } from '../../client/steps/discuss/shots.ts';
@@ -14,6 +14,7 @@ import {
 import { trailsOf } from '../../shared/replay/letter-trails.ts';
 import { loadPart, partOf, protocolOf } from '../../shared/protocols.ts';
 import { headerFor } from '../support/play.ts';
+import { castOf } from './support/render.ts';
 
 const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
   readdirSync(`examples/${folder}`).flatMap((file) =>
@@ -28,7 +29,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   const header = { ...headerFor('seed'), ...record.header };
   await Promise.all([loadPart(header, 'teaching'), loadPart(header, 'questions')]);
   const verdict = protocolOf(header).judge(record);
-  const cast = namedCast(header);
+  const cast = namedCast(castOf(header));
   const story = pagePartOf(header, 'replay').story(verdict, index, { cast, seat: null, red: null });
   const points = partOf(header, 'teaching').discussing.pointsIn(record, verdict);
   expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));

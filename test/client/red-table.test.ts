@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
+import { cleanup, fireEvent, render, screen, within, OFFERED, paxos } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Point } from '../../client/board/hill.ts';
@@ -72,7 +72,7 @@ describe('the room of whoever commands the red army', () => {
   test('its log is folded as such, and another role has another log', async () => {
     localStorage.clear();
     const line = new FakeLine();
-    const model = new RoomModel(new Connection(line), { code: 'K7Q4MX', token: 't'.repeat(32) });
+    const model = new RoomModel(OFFERED, new Connection(line), { code: 'K7Q4MX', token: 't'.repeat(32) });
     line.open();
     await settled();
     const events = [departed('L1', 'P1', 'A2'), departed('L2', 'P1', 'A3'), gone('captured', 'L2')];
@@ -327,7 +327,7 @@ describe('the lanes', () => {
   const size = { width: 64, height: 48 };
   const flights = (count: number, progress: number) =>
     Array.from({ length: count }, (_, i) => ({ key: `${i}`, from: 'P1', to: `A${1 + (i % 3)}`, progress }) as const);
-  const layout = { ...sidesOf({ armies: 3 }), width: 390, height: 300 };
+  const layout = { ...sidesOf(paxos.outline, 3), width: 390, height: 300 };
 
   test.each([1, 9, 36, 200])('%i messengers at one spot are all in the valley, and none overlaps another', (count) => {
     const { scale, points } = placeInLanes(layout, size, flights(count, 0));

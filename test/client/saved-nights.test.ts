@@ -1,5 +1,5 @@
 /** A campaign's nights are saved whole, and Past games lists them by campaign. */
-import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor, within, OFFERED } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { judgeText } from '../../shared/judge/judge.ts';
 import type { NightView, RoomView } from '../../shared/wire/room-view.ts';
@@ -75,7 +75,7 @@ async function enter(room: RoomView, events: readonly object[] = []): Promise<Ro
     const reply = offline ? { ok: false, code: 'offline', params: {} } : { ok: true, text: recordOf(session) };
     return Promise.resolve(reply as never);
   });
-  model = new RoomModel(connection, { ...PLACE, code: room.code });
+  model = new RoomModel(OFFERED, connection, { ...PLACE, code: room.code });
   line.open();
   await settled();
   line.take('enter').answer({ ok: true, room, log: { session: room.game?.session, from: 0, events }, verdict: null });

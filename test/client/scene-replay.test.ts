@@ -1,5 +1,5 @@
 /** Replays and verdicts of scenes: rain and raids are shown as what they are, and are nobody's moves. */
-import { cleanup, render, screen } from './support/render.ts';
+import { cleanup, render, screen, castOf } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import paxos from '../../client/paxos/diagram.ts';
 import { loadPageParts } from './support/page-parts.ts';
@@ -7,7 +7,7 @@ import { markTitle } from '../../client/diagram/picture-words.ts';
 import { factsOf } from '../../client/paxos/class/game-facts.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import VerdictSheet from '../../client/paxos/judge/VerdictSheet.svelte';
-import { namedCast } from '../../client/parts/cast.ts';
+import { namedCast } from '../../client/words/named-cast.ts';
 import replay from '../../client/paxos/replay/replay.ts';
 import { stopWords as wordsFor } from '../../client/paxos/replay/stop-words.ts';
 import { trackOfAll, trackOfOne, type Track } from '../../client/replay/track.ts';
@@ -41,7 +41,7 @@ function played(id: string, person: Seat) {
   return { record, verdict, log, index: sessionIndexOf(record) };
 }
 
-const cast = namedCast({});
+const cast = namedCast(castOf({}));
 const stopWords = (stop) => wordsFor(stop, cast);
 const rowsOf = ({ seqs, words }: Track): readonly string[] => seqs.map((seq) => words(seq, cast));
 const storyFor = (verdict, index, seat) => replay.story(verdict, index, { seat, cast, red: null });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ScriptLine } from '../../shared/game/network.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { readScript, writeScript } from '../../client/room/script-text.ts';
 
 const SCRIPT: readonly ScriptLine[] = [
@@ -10,11 +11,11 @@ const SCRIPT: readonly ScriptLine[] = [
 ];
 
 test('what is written of a script is read as the same script', () => {
-  expect(readScript(writeScript(SCRIPT))).toEqual({ ok: true, script: SCRIPT });
+  expect(readScript(paxos, writeScript(SCRIPT))).toEqual({ ok: true, script: SCRIPT });
 });
 
 test('no text is no script', () => {
-  expect([writeScript([]), readScript(' \n')]).toEqual(['', { ok: true, script: [] }]);
+  expect([writeScript([]), readScript(paxos, ' \n')]).toEqual(['', { ok: true, script: [] }]);
 });
 
 describe('what is wrong is named by its line and field', () => {
@@ -38,7 +39,7 @@ describe('what is wrong is named by its line and field', () => {
       ],
     ],
   ] as const)('%s', (text, wanted) => {
-    const result = readScript(text);
+    const result = readScript(paxos, text);
     expect(result.ok ? [] : result.faults.map(({ line, field, want }) => [line, field, want])).toEqual(wanted);
   });
 });

@@ -1,4 +1,5 @@
 /** Input as people really type it: input methods, full-width characters, pasted links and other keyboard layouts. */
+import { paxos } from '../../shared/paxos/index.ts';
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
@@ -58,7 +59,7 @@ describe('full-width characters and the digits of other scripts', () => {
 
   test('in a script', () => {
     const script = [{ match: { nth: 2 }, do: 'capture' }];
-    expect(readScript('[{"match"：{"nth"：２}，"do"："capture"}]')).toEqual({ ok: true, script });
+    expect(readScript(paxos, '[{"match"：{"nth"：２}，"do"："capture"}]')).toEqual({ ok: true, script });
   });
 });
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Question } from '../../../shared/compat/lessons/format.ts';
+  import { lessons } from '../../../shared/paxos/lessons/lessons.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -28,7 +29,9 @@
   /** The view changes in place, so it is read through the game each time. */
   const game = $derived(model.play as PlayerGame | null);
   const questions = $derived(
-    view.lesson === null || !isAlone(view) ? [] : ((lessonAt(view.lesson)?.questions ?? []) as readonly Question[]),
+    view.lesson === null || !isAlone(view)
+      ? []
+      : ((lessonAt(lessons, view.lesson)?.questions ?? []) as readonly Question[]),
   );
   /** The index of the due, unanswered question; -1 for none. */
   const index = $derived.by(() => {

@@ -3,6 +3,7 @@
   import Thumbnail from '../../diagram/Thumbnail.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
+  import { castOf } from '../../protocols.ts';
   import { nightTitle } from '../../words/missions.ts';
   import { outcomeWords, slipWords } from './card-words.ts';
   import type { RoomProgress } from './mission-progress.ts';
@@ -54,7 +55,7 @@
     {:else if summary?.phase === 'over'}<span class="chip">{m.board_over()}</span>{/if}
   </header>
   {#if progress !== undefined}
-    <p class="spread small">{nightTitle(progress, progress.mission)}<RoomStars nights={progress.nights} /></p>
+    <p class="spread small">{nightTitle(castOf(progress), progress.mission)}<RoomStars nights={progress.nights} /></p>
   {/if}
   {#if !hidden}
     <RoomStatus {card} />

@@ -1,5 +1,6 @@
 /** Reads a running game of Paxos for its card on the dashboard: what is chosen, who knows it, and whether officers duel. */
 import type { PlayerHeader } from '../../../shared/game/header.ts';
+import { lessons } from '../../../shared/paxos/lessons/lessons.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { samePair, type Letter } from '../../../shared/paxos/letters.ts';
 import { knowledgeOf, type Referee } from '../../../shared/paxos/referee.ts';
@@ -95,7 +96,7 @@ function read(referee: Referee, trace: Trace, moment: Moment): Reading {
     votes: mostVotes(referee),
     knowing: seats.filter((seat) => knowledgeOf(referee, seat).known.size > 0),
     outbidding: isOpen ? outbiddingIn(view, trace) : null,
-    goal: goalIn(lessonPlayed(view)?.goals ?? [], {
+    goal: goalIn(lessonPlayed(lessons, view)?.goals ?? [], {
       ...{ chosen: [...referee.chosenValues], chosenAt: trace.chosenAt, broken, now },
       ...{ over: !on, victory: on ? null : battleOf(referee).outcome === 'victory' },
     }),
@@ -141,6 +142,6 @@ function outbiddingIn({ armies, lesson }: RoomView, trace: Trace): Outbidding | 
   const before = bids.findLast(({ seat }) => seat !== last?.seat);
   if (first === undefined || last === undefined || before === undefined || !isDuel(trace, armies)) return null;
   const isTold = seats.scripts.hasCues(last.seat);
-  const isWanted = lesson !== null && lessonAt(lesson)?.goals.some(({ kind }) => kind === 'undecided') === true;
+  const isWanted = lessonAt(lessons, lesson)?.goals.some(({ kind }) => kind === 'undecided') === true;
   return isTold || isWanted ? null : { seat: last.seat, over: before.seat, since: first.at };
 }

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
   import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../shared/game/seats.ts';
+  import { lessons } from '../../../shared/paxos/lessons/lessons.ts';
   import { isRequest, samePair, type Letter, type Request } from '../../../shared/paxos/letters.ts';
   import { dutifully } from '../../../shared/paxos/play/bots/general-bot.ts';
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
@@ -114,7 +115,7 @@
 
   function onsent(command: PlayerCommand): void {
     practice.done(command);
-    const isPraised = header.level !== 'exam' && isChosenWell(here.decisions, header.id, play.view, command);
+    const isPraised = header.level !== 'exam' && isChosenWell(lessons, here.decisions, header.id, play.view, command);
     picks.clear();
     if (command.type === 'answer') inbox.putAside(command.re);
     // One tap sends both a proof and its announcement.
@@ -125,7 +126,7 @@
   function show(move: PlayerCommand): void {
     shownIn = situation;
     practice.shown();
-    noteShown(here.decisions, header.id, play.view, move);
+    noteShown(lessons, here.decisions, header.id, play.view, move);
   }
 
   function pinOf({ key, letter: one, isCopy }: Pinned): Pin {

@@ -1,4 +1,5 @@
 /** What a lesson, a mission or a class asks of the seat at a desk. */
+import { lessons } from '../../../shared/paxos/lessons/lessons.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { moveAsked } from '../../../shared/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
@@ -6,7 +7,7 @@ import { decisionAt } from '../../../shared/lessons/decisions.ts';
 import { actIn, classDecisions, missionDecisions } from '../../../shared/paxos/lessons/decisions.ts';
 import type { Decision } from '../../../shared/lessons/lesson.ts';
 import { noteChoice } from '../../lessons/choices.ts';
-import { hasCompany, lessonAt } from '../../play/room-view.ts';
+import { hasCompany } from '../../play/room-view.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { PartView } from '../../../shared/room/hosting.ts';
 
@@ -53,18 +54,17 @@ export class LessonContext {
 
 /** The lesson, mission or class game that a room plays. */
 export function lessonIn(room: RoomModel): LessonContext {
-  const lesson = $derived(room.view?.lesson ? lessonAt(room.view.lesson) : null);
   const isMission = $derived(room.view?.game?.header.mission !== undefined);
   const decisions = $derived.by(() => {
     const { view } = room;
     if (view === null) return [];
     if (isMission) return missionDecisions(view.armies);
-    if (view.lesson !== null) return lesson?.decisions ?? [];
+    if (view.lesson !== null) return room.lesson?.decisions ?? [];
     return view.class === null ? [] : classDecisions(view.armies);
   });
   $effect(() => {
     const { play } = room;
-    if (play !== null) play.tried = (command) => noteChoice(decisions, play.header.id, play.view, command);
+    if (play !== null) play.tried = (command) => noteChoice(lessons, decisions, play.header.id, play.view, command);
   });
   return new LessonContext(
     () => (room.view === null || room.view.lesson === null ? null : room.view.you.part),

@@ -3,7 +3,7 @@ import type { Battle } from '../../../shared/paxos/judge/verdict.ts';
 import { armyOf, type Acceptor } from '../../../shared/game/seats.ts';
 import type { Insight } from '../../../shared/paxos/replay/reasons.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { NamedCast } from '../../parts/cast.ts';
+import type { NamedCast } from '../../words/named-cast.ts';
 import { listed } from '../../words/text.ts';
 
 export function ordersWords({ armies }: Battle): readonly string[] {

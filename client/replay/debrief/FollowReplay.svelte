@@ -8,7 +8,7 @@
   import type { Viewpoint } from '../track.ts';
   import { ReplayedGame } from '../game.svelte.ts';
   import { storedNames } from '../../library/stored-names.ts';
-  import type { Names } from '../../parts/cast.ts';
+  import type { Names } from '../../words/named-cast.ts';
   import DebriefBar from './DebriefBar.svelte';
   import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
   import { movePlayhead } from './move-playhead.ts';

@@ -6,7 +6,7 @@
   import type { Viewpoint } from '../track.ts';
   import { ReplayedGame } from '../game.svelte.ts';
   import { storedNames } from '../../library/stored-names.ts';
-  import type { Names } from '../../parts/cast.ts';
+  import type { Names } from '../../words/named-cast.ts';
   import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
   import { movePlayhead } from './move-playhead.ts';
   import { tellHalts } from './tell-halts.svelte.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { castHere } from '../../parts/cast.ts';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
-  import { castOf } from '../../protocols.ts';
   import { nightBriefing, nightTitle } from '../../words/missions.ts';
   import Company from './Company.svelte';
   import NightTrack from '../NightTrack.svelte';
@@ -20,6 +20,8 @@
   }
   let { model, view, campaign, seconds, next }: Props = $props();
 
+  const cast = castHere();
+
   const place = $derived(campaign.next);
 
   let barHeight = $state(0);
@@ -36,11 +38,11 @@
   <div class="next ruled">
     {#if place !== null}<PlaceBadge {place} />{/if}
     <div>
-      <h2 class="heading-4">{nightTitle(view, next)}</h2>
+      <h2 class="heading-4">{nightTitle(cast, next)}</h2>
       <p>
-        {nightBriefing(view, next)}
+        {nightBriefing(cast, next)}
         {#if place !== null}
-          <b>{m.mission_next_seat({ who: place === 'red' ? m.lobby_red_seat() : castOf(view).label(place) })}</b>
+          <b>{m.mission_next_seat({ who: place === 'red' ? m.lobby_red_seat() : cast.label(place) })}</b>
         {/if}
       </p>
       {#if next === 2}<p class="muted small">{m.campaign_mistakes()}</p>{/if}

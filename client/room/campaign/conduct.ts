@@ -7,7 +7,7 @@ import { LOCATED } from '../../../shared/protocols.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import { library } from '../../library/library.ts';
 import type { StoredBody } from '../../library/stored-session.ts';
-import { namedCast } from '../../parts/cast.ts';
+import { namedCast } from '../../words/named-cast.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import { pagePart, pagePartOf } from '../../protocols.ts';
 import { openBody, seatsIn } from '../../replay/open-session.ts';

@@ -6,7 +6,8 @@
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import type { Reply } from '../../net/response.ts';
-  import { namedCast } from '../../parts/cast.ts';
+  import { castOf } from '../../protocols.ts';
+  import { namedCast } from '../../words/named-cast.ts';
   import Part from '../../parts/Part.svelte';
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
@@ -105,7 +106,7 @@
         <Part of={game.verdict} name="replay">
           {#snippet children(replay: ReplayPart)}
             {@const { headline } = replay.story(game.verdict, null, {
-              cast: namedCast(game.verdict),
+              cast: namedCast(castOf(game.verdict)),
               seat: null,
               red: null,
             })}

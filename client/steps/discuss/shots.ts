@@ -4,7 +4,7 @@ import { isAcceptor } from '../../../shared/game/seats.ts';
 import { trailsOf } from '../../../shared/replay/letter-trails.ts';
 import type { SessionIndex } from '../../../shared/replay/session-index.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { NamedCast } from '../../parts/cast.ts';
+import type { NamedCast } from '../../words/named-cast.ts';
 import { pagePartOf } from '../../protocols.ts';
 import type { Beat, Story } from '../../replay/story.ts';
 import { originWords } from '../../words/discussion.ts';

@@ -7,6 +7,7 @@ import type { Seat } from '../../../shared/game/seats.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
 import type { PlayerCommand, PlayerEvent } from '../../../shared/two-phase-commit/events.ts';
 import { nextMove, unanswered } from '../../../shared/two-phase-commit/help.ts';
+import { lessons } from '../../../shared/two-phase-commit/lessons/lessons.ts';
 import { isDecision } from '../../../shared/two-phase-commit/letters.ts';
 import { OFFICER, outline } from '../../../shared/two-phase-commit/outline.ts';
 import { inDoubt, outcomeOf, type Outcome, type Referee } from '../../../shared/two-phase-commit/referee.ts';
@@ -65,7 +66,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const votes = letters.size === 0 ? null : voters.length;
       return {
         outcome: { kind: KINDS[result] },
-        goal: goalIn(lessonPlayed(view)?.goals ?? [], result, !on),
+        goal: goalIn(lessonPlayed(lessons, view)?.goals ?? [], result, !on),
         resting: [...down],
         result,
         inDoubt: inDoubt(referee),

@@ -3,6 +3,7 @@
   import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
   import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
   import { adviceOn, hintsOn, unanswered } from '../../../shared/two-phase-commit/help.ts';
+  import { lessons } from '../../../shared/two-phase-commit/lessons/lessons.ts';
   import {
     REPLIES,
     type Letter,
@@ -57,7 +58,8 @@
 
   $effect(() => {
     const decisions = desk.lesson?.decisions;
-    if (decisions !== undefined) play.tried = (command) => noteChoice(decisions, header.id, play.view, command);
+    if (decisions !== undefined)
+      play.tried = (command) => noteChoice(lessons, decisions, header.id, play.view, command);
   });
 
   const letter = $derived(inbox.open);

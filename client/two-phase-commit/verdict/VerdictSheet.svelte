@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
   import VerdictLayout from '../../judge/VerdictLayout.svelte';
-  import { castHere, namedCast } from '../../parts/cast.ts';
+  import { namedCast } from '../../words/named-cast.ts';
+  import { castHere } from '../../parts/cast.ts';
+  import { cast as ownCast } from '../cast.ts';
   import words from '../words.ts';
   import Decisions from './Decisions.svelte';
   import { storyOf } from './story.ts';
@@ -10,7 +12,7 @@
   let { verdict, under, own = null }: VerdictProps<Verdict> = $props();
 
   const here = castHere();
-  const cast = $derived(namedCast(verdict, here.names));
+  const cast = $derived(namedCast(ownCast, here.names));
   const { headline, cause } = $derived(storyOf(verdict, null, { cast, seat: null, red: null }));
 </script>
 

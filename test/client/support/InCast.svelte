@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Component as AnyComponent } from 'svelte';
-  import { provideCast, type Names } from '../../../client/parts/cast.ts';
+  import type { Names } from '../../../client/words/named-cast.ts';
+  import { provideCast } from '../../../client/parts/cast.ts';
   import type { Named } from '../../../shared/game/protocol-id.ts';
 
   /** Shows a component in a game whose players have these names. */

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { providePresence } from '../../../client/board/absence.ts';
   import Board from '../../../client/board/Board.svelte';
-  import { namesAt, provideCast } from '../../../client/parts/cast.ts';
+  import { namesAt } from '../../../client/words/named-cast.ts';
+  import { provideCast } from '../../../client/parts/cast.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
 
   /** The board with the context that a room's page gives it. */

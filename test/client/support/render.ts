@@ -1,13 +1,17 @@
 /** The testing library, with a `render` that hands the protocols down as the router does. */
 import { render as renderBare } from '@testing-library/svelte';
+import { protocolIn } from '../../../shared/game/protocol-id.ts';
 import { rootContext } from '../../../client/protocol.ts';
 import { OFFERED } from '../../../client/registry.ts';
 
 export * from '@testing-library/svelte';
+export { OFFERED };
 
 await Promise.all(OFFERED.flatMap(({ table, full }) => [table.load(), full.load()]));
 
 export const [paxos, twoPhaseCommit] = OFFERED.map(({ full }) => full.value);
+
+export const castOf = (named) => protocolIn(OFFERED, named).cast;
 
 /** `protocol` stands for a `WithProtocol` above the component. */
 export function render(Component, props = {}, protocol = paxos) {

@@ -1,5 +1,5 @@
 /** A lesson played alone: the real pages, connected to the real host, which runs on a fake clock. */
-import { cleanup, render } from './render.ts';
+import { cleanup, render, OFFERED } from './render.ts';
 import { tick } from 'svelte';
 import { onTestFinished, vi } from 'vitest';
 import { AloneSession, type AloneDeps } from '../../../client/net/alone-request-handlers.ts';
@@ -49,7 +49,7 @@ export async function soloLesson(
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });
   if (!opened.ok) throw new Error(opened.code);
   const enter = async (): Promise<RoomModel> => {
-    const entered = new RoomModel(new Connection(socketTo(deps)), { code: opened.code, token: opened.token });
+    const entered = new RoomModel(OFFERED, new Connection(socketTo(deps)), { code: opened.code, token: opened.token });
     await quiet();
     return entered;
   };

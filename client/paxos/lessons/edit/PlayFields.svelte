@@ -5,6 +5,7 @@
   import { m } from '../../../i18n/generated/messages.js';
   import SettingsFields from '../../../room/SettingsFields.svelte';
   import { goalWords, roleWords } from '../../../words/lessons.ts';
+  import { cast } from '../../cast.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import PlainField from './PlainField.svelte';
   import SelectField from './SelectField.svelte';
@@ -24,7 +25,7 @@
     <SelectField
       label={m.own_lesson_first_seat()}
       value={chosen[0] ?? ''}
-      options={[...new Set(chosen)].map((role) => [role, roleWords(role)] as const)}
+      options={[...new Set(chosen)].map((role) => [role, roleWords(role, cast)] as const)}
       onchoose={(first: Role) => editing.set('seats', [first, ...chosen.filter((role) => role !== first)])}
     />
   {/if}
