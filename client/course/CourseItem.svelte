@@ -2,7 +2,6 @@
   import { addressOf, FINALE, STORY, type Item } from '../../shared/course/course.ts';
   import { protocolOfLesson, roleInLesson } from '../../shared/course/lesson-outlines.ts';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
@@ -32,7 +31,7 @@
   const done = $derived(progress.isDone(item.id));
   /** Before the lesson is done, its idea would reveal the answer. */
   const showsIdea = $derived(item.kind === 'lesson' && done);
-  const idea = $derived(showsIdea ? lessonWith(table.value?.lessons, item.id)?.idea : undefined);
+  const idea = $derived(showsIdea ? table.value?.lessons?.builtIn.find(({ id }) => id === item.id)?.idea : undefined);
   $effect(() => {
     if (showsIdea) table.prefetch();
   });

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { lessonWith } from '../../shared/lessons/built-in.ts';
   import type { Role } from '../../shared/lessons/goals.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
@@ -23,7 +22,7 @@
   const protocols = offeredProtocols();
   const named = $derived(protocolOfLesson(id));
   const table = $derived(protocolIn(protocols, named).table.value);
-  const lesson = $derived(lessonWith(table?.lessons, id));
+  const lesson = $derived(table?.lessons?.builtIn.find((one) => one.id === id) ?? null);
   const Sheet = $derived(table?.lessonSheet);
 
   let chosen = $state<Role | null>(null);

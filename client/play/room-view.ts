@@ -1,5 +1,4 @@
 /** What a room's view says about its lesson and its people. */
-import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { Lessons } from '../../shared/lessons/part.ts';
 import type { LessonView, RoomView } from '../../shared/wire/room-view.ts';
@@ -7,7 +6,7 @@ import type { Role } from '../../shared/lessons/goals.ts';
 
 /** A built-in lesson, or the host's own. Null if the room plays none, or one that isn't among `lessons`. */
 export function lessonAt(lessons: Lessons | undefined, view: LessonView | null): LessonForPlayers | null {
-  return view && (view.own ?? lessonWith(lessons, view.id));
+  return view && (view.own ?? lessons?.builtIn.find(({ id }) => id === view.id) ?? null);
 }
 
 /** Also null if the room has since switched lessons, so that this game is not credited to the new lesson. */

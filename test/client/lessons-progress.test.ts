@@ -10,6 +10,7 @@ import {
 } from '../../client/lessons/stored-progress.ts';
 import { toPractise } from '../../client/lessons/recommendation.ts';
 import { LearnerProgress, type Result } from '../../client/lessons/progress.svelte.ts';
+import { OFFERED } from './support/render.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -282,10 +283,10 @@ test('a finished `assemble` from an earlier release counts for the workshop', ()
 });
 
 describe('what comes next', () => {
-  test('the rule that was broken most is practised, in the first lesson that is about it', () => {
-    expect(toPractise({})).toBeNull();
-    const practise = toPractise({ L1: 1, O1: 3 });
+  test('the rule that was broken most is practised', () => {
+    expect(toPractise(OFFERED, {})).toBeNull();
+    const practise = toPractise(OFFERED, { L1: 1, O1: 3 });
     expect(practise?.rule).toBe('O1');
-    expect(practise?.lesson?.cards.some(({ cites }) => cites === 'O1')).toBe(true);
+    expect(practise?.protocol.outline.id).toBe('paxos');
   });
 });
