@@ -16,7 +16,8 @@
   import { castHere } from '../parts/cast.ts';
 
   /** The screen of whoever commands the red army. In a campaign it has a few catches, and no other command. */
-  let { model, view }: { model: Pick<RoomModel, 'red' | 'act' | 'rule' | 'now' | 'ends'>; view: RoomView } = $props();
+  let { model, view }: { model: Pick<RoomModel, 'red' | 'act' | 'rule' | 'now' | 'ends' | 'lesson'>; view: RoomView } =
+    $props();
 
   const cast = castHere();
 

@@ -22,7 +22,7 @@
       return words === null ? [] : [{ seq: event.seq, at: event.at, words, broken, chosen }];
     }),
   );
-  const severityOf = (rule: string) => words.cast.outline.rules.find(({ id }) => id === rule)?.severity ?? 'odd';
+  const severityOf = (rule: string) => texts.cast.outline.rules.find(({ id }) => id === rule)?.severity ?? 'odd';
   const more = $derived(watch.game.seen.length > shown);
 </script>
 

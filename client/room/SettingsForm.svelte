@@ -6,7 +6,7 @@
   import Fold from '../parts/Fold.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { offeredProtocols } from '../protocol.ts';
-  import { levelWords, protocols, steps } from './settings-choices.ts';
+  import { levelWords, steps } from './settings-choices.ts';
   import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
   import SettingsFields from './SettingsFields.svelte';
 
@@ -15,7 +15,7 @@
   const protocols = offeredProtocols();
 
   // The model of a room stays the same.
-  const draft = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+  const draft = new SettingsEditor(settledRoom(untrack(() => model)));
 
   /** A class chooses the protocol of its rooms, and when they play a campaign. */
   const isFree = $derived(model.view?.class === null);

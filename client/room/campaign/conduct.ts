@@ -57,7 +57,7 @@ export async function conductIn(body: StoredBody): Promise<NightConduct | null> 
   const { verdict } = judged;
   const { default: words } = await pagePart(verdict, 'words');
   const story = pagePartOf(verdict, 'replay').story(verdict, index, {
-    cast: namedCast(verdict),
+    cast: namedCast(words.cast),
     seat: null,
     red: null,
   });

@@ -20,7 +20,7 @@
 
 <section class="stack-4" aria-labelledby="play-heading">
   <h2 id="play-heading">{m.own_lesson_play()}</h2>
-  <TicksField {editing} path="seats" legend={m.lesson_as()} options={roles} words={roleWords} />
+  <TicksField {editing} path="seats" legend={m.lesson_as()} options={roles} words={(role) => roleWords(role, cast)} />
   {#if chosen.length > 1}
     <SelectField
       label={m.own_lesson_first_seat()}
