@@ -7,10 +7,11 @@
 import { outline } from '../shared/paxos/outline.ts';
 import { loadAllProtocols } from '../shared/protocols.ts';
 import { campaignSettings } from '../shared/room/campaign.ts';
-import { missionSettings } from '../shared/compat/rounds/ladder.ts';
 import type { RoomSettings } from '../shared/room/settings.ts';
 import { gather, pass, type Habits } from './support/friend.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
+import { paxos } from '../shared/paxos/index.ts';
+import { missionSettings } from '../shared/compat/rounds/ladder.ts';
 
 const CAMPAIGNS = Number(process.argv[2] ?? 50);
 const FRIENDS = 6;
@@ -97,7 +98,7 @@ if (!Number.isInteger(CAMPAIGNS) || CAMPAIGNS < 1) {
 }
 
 await loadAllProtocols();
-const settings = campaignSettings({});
+const settings = campaignSettings(paxos.outline);
 const nights = await play('campaign', { settings });
 console.table(byNight(nights));
 

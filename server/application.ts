@@ -98,7 +98,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const clientOf = clientsBehind(config.trustsProxy, log);
   const routes = createRoutes({
     forks,
-    share: { store, rooms, classes, limits, wallTime, clock, linkKey: linkKeyIn(store) },
+    share: { protocols, store, rooms, classes, limits, wallTime, clock, linkKey: linkKeyIn(store) },
     rateLimits,
     disk,
     limits,

@@ -8,8 +8,9 @@ import path from 'node:path';
 import compile from 'icu-minify/compile';
 import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
 import { protocolIdOf } from '../shared/game/protocol-id.ts';
-import { loadAllLessons } from '../shared/lessons/built-in.ts';
+import { builtInLessons } from '../shared/lessons/built-in.ts';
 import { ROOT } from './command.ts';
+import { PROTOCOLS } from '../shared/registry.ts';
 
 const FOLDER = path.join(ROOT, 'client/i18n/generated');
 
@@ -52,7 +53,7 @@ function compileEntry([key, message]: Entry): readonly [string, unknown] {
   }
 }
 
-const LESSONS = await loadAllLessons();
+const LESSONS = builtInLessons(PROTOCOLS);
 
 /** Every text in this language, at any depth of a lesson. */
 function textsIn(part: unknown, language: Language): readonly string[] {

@@ -18,6 +18,8 @@ import type { LogFrame } from '../../shared/wire/wire.ts';
 import { frozenClass, type FrozenClass } from './frozen-class.ts';
 import { InProcessServer } from './in-process-server.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 interface Rhythm {
   /** The clock's step, in milliseconds. */
@@ -198,7 +200,7 @@ export class SimulatedTerm {
       due = now + least + dice.below(most - least);
       if (view === null) return begin();
       const { cue } = view;
-      const option = questionAt(view)?.key;
+      const option = questionAt(protocolIn(PROTOCOLS, view.header), view)?.key;
       const command = cue && option ? ({ type: 'choose', step: cue.step, option } as const) : moveAsked(view);
       if (command !== null)
         line.emit('act', { id: `move-at-${now}`, command }, (answer) => answer.ok && see(answer.log));

@@ -2,9 +2,9 @@
   import { ONE_RAID } from '../../shared/course/course.ts';
   import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
   import { writeRecord } from '../../shared/game/record.ts';
-  import { loadLesson } from '../../shared/lessons/built-in.ts';
+  import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { playByBots } from '../../shared/lessons/by-bots.ts';
-  import { loadProtocol } from '../../shared/protocols.ts';
+  import { loadPart, loadProtocol, LOCATED } from '../../shared/protocols.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Later from '../parts/Later.svelte';
@@ -12,6 +12,7 @@
   import SideBySide from '../replay/SideBySide.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { keptRaid } from './one-raid.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
 
   /** Ends the lesson "One raid, two protocols" with what makes the difference, and both replays. */
 
@@ -33,9 +34,10 @@
   async function gameOf(id: string): Promise<Game> {
     const kept = keptRaid(id);
     if (kept !== null) return { text: kept, own: true };
-    const [lesson] = await Promise.all([loadLesson(id), loadProtocol(protocolOfLesson(id))]);
+    await Promise.all([loadPart(protocolOfLesson(id), 'lessons'), loadProtocol(protocolOfLesson(id))]);
+    const lesson = lessonWith(LOCATED, id);
     if (lesson === null) throw new RangeError(`unknown lesson: ${id}`);
-    return { text: writeRecord(playByBots(lesson)), own: false };
+    return { text: writeRecord(playByBots(protocolIn(LOCATED, lesson), lesson)), own: false };
   }
 
   const games = async () => ({ default: await Promise.all(ONE_RAID.map(gameOf)) });

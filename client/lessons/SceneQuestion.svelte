@@ -16,6 +16,7 @@
   import { sceneAnswers } from './choices.ts';
   import { progress } from './progress.svelte.ts';
   import type { PlayerGame } from '../play/player-game.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
 
   /** Asks the question that the scene is waiting on, and shows the explanation until the player has read it. */
   interface Props {
@@ -46,7 +47,7 @@
 
   $effect(() => {
     if (answer !== null || asked?.step === due) return;
-    const question = due === null ? null : untrack(() => questionAt(play.view));
+    const question = due === null ? null : untrack(() => questionAt(protocolIn(LOCATED, play.view.header), play.view));
     const own = isAboutOwnGame(LOCATED, untrack(() => play.view.cue?.topic) ?? '');
     // The cue also goes when this page's own answer reaches the log.
     if (!sending) asked = due === null || question === null ? null : { step: due, question, own };

@@ -10,6 +10,8 @@
   import { goToRoom, readyRoom } from '../browser/navigation.ts';
   import { recallName } from '../net/credentials.ts';
   import { playWithBots } from '../net/join-requests.ts';
+  import { LOCATED } from '../../shared/protocols.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
 
   /** Opens a room for a lesson in one click, with the learner in one seat and bots in the others. */
   interface Props {
@@ -33,7 +35,11 @@
     readyAlone();
     const seat = role ?? lesson.seats[0] ?? 'red';
     const name = recallName().trim() || m.home_player();
-    const reply = await playWithBots(name, seat === 'red' ? null : seat, settingsOf(lesson, own));
+    const reply = await playWithBots(
+      name,
+      seat === 'red' ? null : seat,
+      settingsOf(protocolIn(LOCATED, lesson), lesson, own),
+    );
     opening = false;
     if (reply.ok) await goToRoom(reply.code);
     else refusal = reply;

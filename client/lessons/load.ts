@@ -4,7 +4,7 @@ import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { protocolIdOf, type Named } from '../../shared/game/protocol-id.ts';
-import { isLoaded, loadPart } from '../../shared/protocols.ts';
+import { isLoaded, loadPart, LOCATED } from '../../shared/protocols.ts';
 import { comes } from '../browser/late-page.svelte.ts';
 
 const asked = new Set<string>();
@@ -21,5 +21,5 @@ export function hasLessons(named: Named): boolean {
 
 /** Undefined while it loads, and null if no built-in lesson has this id. */
 export function builtInLesson(id: string): Lesson | null | undefined {
-  return hasLessons(protocolOfLesson(id)) ? lessonWith(id) : undefined;
+  return hasLessons(protocolOfLesson(id)) ? lessonWith(LOCATED, id) : undefined;
 }

@@ -5,6 +5,8 @@ import { localized } from '../words/lesson-texts.ts';
 import type { Library } from './library.ts';
 import { sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
+import { LOCATED, loadPart } from '../../shared/protocols.ts';
+import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
 
 /** The title of the lesson that a room has just played. */
 export async function titlePlayed(lesson: LessonView | null): Promise<Text | null> {
@@ -34,8 +36,9 @@ export async function withLesson(library: Library, card: SessionSummary): Promis
 }
 
 async function builtInTitle(id: string): Promise<Text | null> {
-  const { loadLesson } = await import('../../shared/lessons/built-in.ts');
-  return (await loadLesson(id))?.title ?? null;
+  const { lessonWith } = await import('../../shared/lessons/built-in.ts');
+  await loadPart(protocolOfLesson(id), 'lessons');
+  return lessonWith(LOCATED, id)?.title ?? null;
 }
 
 /** A saved file's name starts with the lesson's title, if the game had one. */

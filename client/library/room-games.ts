@@ -11,6 +11,7 @@ import type { Library } from './library.ts';
 import { nameFor, sessionOf } from './session-summary.ts';
 import { annotate, keepOwn, keepRecord, type From } from './store-session.ts';
 import type { Company, Player } from './stored-session.ts';
+import { outlineOf } from '../../shared/protocols.ts';
 
 type Refusal = Exclude<Reply<'record'>, { ok: true }>;
 
@@ -104,7 +105,7 @@ export function among(view: RoomView, players: readonly Player[]): Pick<Company,
 function companyOf(view: RoomView, { session, number, stars, players }: NightView): Company {
   const { round = 1, length = number, nights = [] } = view.campaign ?? {};
   const place = players.find(({ member }) => member === view.you.member)?.place;
-  const { id } = nightOf(view, number);
+  const { id } = nightOf(outlineOf(view), number);
   return {
     night: { campaign: nights[0]?.session ?? session, round, number, length, id, stars },
     ...(place !== undefined && { place }),

@@ -6,7 +6,6 @@ import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { createHost } from '../../shared/host/host.ts';
 import { hosted as paxos } from '../../shared/paxos/hosted.ts';
-import { LOCATED } from '../../shared/protocols.ts';
 import { hosted as twoPhaseCommit } from '../../shared/two-phase-commit/hosted.ts';
 import { newToken } from './new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
@@ -14,6 +13,8 @@ import { browserStore } from './indexeddb-store.ts';
 import { newAloneCode } from './alone-room-code.ts';
 import type { WorkerConnect, WorkerUnsaved } from './alone-worker-messages.ts';
 import { AloneSession, type AloneDeps } from './alone-request-handlers.ts';
+
+const PROTOCOLS = [paxos, twoPhaseCommit];
 
 const SWEEP_MS = 60_000;
 /** Delays the deletion of old games, so that the page loads first. */
@@ -35,7 +36,7 @@ const tellUnsaved = (stream: string): void => self.postMessage({ stream } satisf
 async function start(): Promise<AloneDeps> {
   const store = await fallbackStore(browserStore(Date.now), Date.now, tellUnsaved);
   const host = createHost({
-    protocols: [paxos, twoPhaseCommit],
+    protocols: PROTOCOLS,
     store,
     clock: {
       now: () => performance.now(),
@@ -48,7 +49,7 @@ async function start(): Promise<AloneDeps> {
     wallTime: Date.now,
     ids: { code: newAloneCode, session: newToken, seed: newToken, tokenHash, sha256 },
     chance: Math.random,
-    judge: (text) => Promise.resolve({ judged: judgeText(LOCATED, text), summary: null }),
+    judge: (text) => Promise.resolve({ judged: judgeText(PROTOCOLS, text), summary: null }),
     limits: LIMITS,
     log: { error: (facts, sentence) => console.error(sentence, facts), warn: nothing },
     metrics: NO_METRICS,

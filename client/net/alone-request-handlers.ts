@@ -5,7 +5,6 @@ import { joinRoom, type JoinDeps } from '../../shared/host/requests/join-room.ts
 import { give, type Reply, type Result } from '../../shared/host/requests/result.ts';
 import { EnteredRooms } from '../../shared/host/requests/entered-rooms.ts';
 import { ROOM, type RoomSession } from '../../shared/host/requests/room-requests.ts';
-import { loadForGame } from '../../shared/host/room/game.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Member } from '../../shared/room/events.ts';
 import { tidyName } from '../../shared/room/names.ts';
@@ -34,20 +33,12 @@ const HANDLERS: {
 
 const isServed = (name: string): name is keyof Payloads => Object.hasOwn(HANDLERS, name);
 
-/** Opening or entering a room loads its protocol. This covers a room that changes to another. */
-async function loadFor({ name, payload }: WorkerRequest): Promise<void> {
-  const command = name === 'arrange' ? (payload as Requests['arrange']).command : null;
-  if (command?.type === 'settle') await loadForGame(command.settings).catch(console.error);
-}
-
 export class AloneSession implements RoomSession {
   readonly deps: RoomSession['deps'];
   readonly places = new EnteredRooms(this, 1);
   readonly #port: MessagePort;
   readonly #host: Host;
   readonly #join: JoinDeps;
-  /** Keeps requests in order while one of them waits for its protocol. */
-  #queue: Promise<void> = Promise.resolve();
   connected = true;
 
   constructor(port: MessagePort, { host, ...join }: AloneDeps) {
@@ -58,7 +49,7 @@ export class AloneSession implements RoomSession {
     this.#join = join;
     port.onmessage = ({ data }: MessageEvent<WorkerRequest | null>) => {
       if (data === null) this.#leave();
-      else this.#queue = this.#queue.then(() => loadFor(data)).then(() => this.#serve(data));
+      else this.#serve(data);
     };
   }
 

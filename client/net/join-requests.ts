@@ -28,6 +28,7 @@ import type { Reply } from './response.ts';
 import type { Refusal } from './retry-when-busy.ts';
 import { wantSeat } from './wanted-seat.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
+import { outlineOf } from '../../shared/protocols.ts';
 
 /** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
 export async function once<Result>(
@@ -226,7 +227,9 @@ export async function beginWorksheet(
 }
 
 export async function openRoom(name: string): Promise<Reply<'open'>> {
-  const reply = await once((connection) => connection.request('open', { name, settings: campaignSettings({}) }));
+  const reply = await once((connection) =>
+    connection.request('open', { name, settings: campaignSettings(outlineOf({})) }),
+  );
   if (!reply.ok) return reply;
   keep(reply, name);
   wantSeat(reply.code);

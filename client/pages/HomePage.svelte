@@ -31,6 +31,7 @@
   import { protocolIdOf } from '../../shared/game/protocol-id.ts';
   import { campaignSettings } from '../../shared/room/campaign.ts';
   import TextField from '../parts/TextField.svelte';
+  import { outlineOf } from '../../shared/protocols.ts';
 
   type Way = 'play' | 'open';
 
@@ -60,7 +61,7 @@
   }
 
   const play = (): Promise<void> =>
-    go('play', () => playWithBots(name.trim() || m.home_player(), 'needed', campaignSettings({ protocol })));
+    go('play', () => playWithBots(name.trim() || m.home_player(), 'needed', campaignSettings(outlineOf({ protocol }))));
 
   const offered = offeredProtocols();
   const protocols = $derived(

@@ -4,6 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { outlineOf } from '../../shared/protocols.ts';
 
   /** The host's controls before a game, either the first or the next. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
@@ -13,7 +14,8 @@
   const empty = $derived(view.seats.filter(({ member, bot }) => member === null && !bot).length);
   /** Some protocols start with fewer armies when seats are empty. */
   const mayStart = $derived(
-    empty === 0 || (view.lesson === null && view.class === null && armiesFor(view, view.seats.length - empty) !== null),
+    empty === 0 ||
+      (view.lesson === null && view.class === null && armiesFor(outlineOf(view), view.seats.length - empty) !== null),
   );
   const again = $derived(view.phase === 'over');
 

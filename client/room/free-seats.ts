@@ -1,6 +1,7 @@
 import { MOST_ARMIES } from '../../shared/room/campaign-seating.ts';
 import { seatingFor } from '../../shared/room/seating.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
+import { outlineOf } from '../../shared/protocols.ts';
 
 /** Whether this member has no place and can ask for one. In a class, students cannot choose their seats. */
 export function mayTakeSeat(view: RoomView): boolean {
@@ -10,6 +11,6 @@ export function mayTakeSeat(view: RoomView): boolean {
   if (view.phase === 'playing') return vacant && !view.you.host;
   if (view.campaign !== null) return vacant || view.armies < MOST_ARMIES;
   const taken = view.seats.length + (view.red === null ? 0 : 1);
-  const grows = view.lesson === null && (seatingFor(view, taken + 1)?.places.length ?? 0) > taken;
+  const grows = view.lesson === null && (seatingFor(outlineOf(view), taken + 1)?.places.length ?? 0) > taken;
   return vacant || grows;
 }

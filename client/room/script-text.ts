@@ -59,7 +59,7 @@ export function readScript({ outline, settingsSchema }: FullProtocol, text: stri
     return fault('json');
   }
   if (!Array.isArray(given)) return fault('list');
-  const settings = defaultSettings({ protocol: outline.id });
+  const settings = defaultSettings(outline);
   const parsed = v.safeParse(settingsSchema, {
     ...settings,
     valley: { ...settings.valley, script: given },

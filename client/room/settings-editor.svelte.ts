@@ -2,7 +2,7 @@
  * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
  */
 import { campaignSettings } from '../../shared/room/campaign.ts';
-import { defaultSettings, ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
+import { defaultSettings, type RoomSettings } from '../../shared/room/settings.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 import { outlineOf } from '../../shared/protocols.ts';
 
@@ -43,13 +43,15 @@ export class SettingsEditor implements EditableSettings {
   }
 
   get #current(): RoomSettings {
-    return this.#own ?? this.#of.settings() ?? ROOM_DEFAULTS;
+    return this.#own ?? this.#of.settings() ?? defaultSettings(outlineOf({}));
   }
 
   /** A night's settings aren't edited. Any change starts from the defaults, and sets up a single game instead. */
   get settings(): RoomSettings {
     const settings = this.#current;
-    return settings.mission === undefined ? settings : { ...defaultSettings(settings), armies: settings.armies };
+    return settings.mission === undefined
+      ? settings
+      : { ...defaultSettings(outlineOf(settings)), armies: settings.armies };
   }
 
   get isCampaign(): boolean {
@@ -57,7 +59,7 @@ export class SettingsEditor implements EditableSettings {
   }
 
   playCampaign(): void {
-    this.#settle(campaignSettings(this.settings, this.settings.armies));
+    this.#settle(campaignSettings(outlineOf(this.settings), this.settings.armies));
   }
 
   change(part: Partial<RoomSettings>): void {
@@ -69,8 +71,8 @@ export class SettingsEditor implements EditableSettings {
     const { armies, level, valley, pace, dawn } = this.settings;
     const { most } = outlineOf({ protocol }).armies;
     const kept = { armies: Math.min(armies, most), level, valley: { ...valley, script: [] }, pace, dawn };
-    const single = { ...defaultSettings({ protocol }), ...kept };
-    this.#settle(this.isCampaign ? campaignSettings({ protocol }, kept.armies) : single);
+    const single = { ...defaultSettings(outlineOf({ protocol })), ...kept };
+    this.#settle(this.isCampaign ? campaignSettings(outlineOf({ protocol }), kept.armies) : single);
   }
 
   #settle(settings: RoomSettings): void {

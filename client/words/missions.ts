@@ -3,7 +3,7 @@ import { nightOf } from '../../shared/room/campaign.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { Cast } from './protocol-words.ts';
 
-const wordsOf = (cast: Cast, mission: number) => cast.nights[nightOf({ protocol: cast.outline.id }, mission).id];
+const wordsOf = (cast: Cast, mission: number) => cast.nights[nightOf(cast.outline, mission).id];
 
 /** "The raid". `mission` counts a room's nights from 1, across its campaigns. */
 export function nightName(cast: Cast, mission: number): string {
@@ -13,7 +13,7 @@ export function nightName(cast: Cast, mission: number): string {
 /** "Night 4: The raid". */
 export function nightTitle(cast: Cast, mission: number): string {
   return m.night_title({
-    number: nightOf({ protocol: cast.outline.id }, mission).number,
+    number: nightOf(cast.outline, mission).number,
     name: nightName(cast, mission),
   });
 }

@@ -3,10 +3,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { addressOf, FORMER_IDS, ITEMS } from '../../shared/course/course.ts';
-import { loadAllLessons } from '../../shared/lessons/built-in.ts';
+import { builtInLessons } from '../../shared/lessons/built-in.ts';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { built } from '../system/package-root.ts';
 import { CommandError, UsageError, type Command } from './command.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 /** Marks a folder as one that this command may overwrite. */
 const MARK = '.three-armies-site';
@@ -22,7 +23,7 @@ const WRITTEN = [
   ...PAGE_ADDRESSES.filter((address) => address !== '/' && !address.includes(':')),
   ...ITEMS.map(addressOf),
   ...[...FORMER_IDS.values()].map((id) => `/course/${id}`),
-  ...(await loadAllLessons()).map(({ id }) => `/lessons/${id}`),
+  ...builtInLessons(PROTOCOLS).map(({ id }) => `/lessons/${id}`),
 ];
 
 /** The constants that client/site/offline.js describes. */

@@ -3,7 +3,6 @@ import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import type { GameEvent } from '../../shared/game/events.ts';
 import type { GameHeader } from '../../shared/game/header.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
-import { outlineOf, protocolOf } from '../../shared/protocols.ts';
 import { findGame } from '../../shared/class/state/games.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { SHARE_DAYS, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
@@ -20,10 +19,13 @@ import type { LinkKey } from './link-signing-key.ts';
 import { grantIn, linkFor } from './signed-link.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import { mayShare } from './replay-share-rights.ts';
+import type { Protocol } from '../../shared/game/protocol.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 const DAY_MS = 86_400_000;
 
 export interface Sharing {
+  readonly protocols: readonly Protocol[];
   readonly store: Pick<Store, 'read'>;
   readonly rooms: Pick<Rooms, 'find'>;
   readonly classes: Pick<Classes, 'find'>;
@@ -56,7 +58,10 @@ export async function makeLink(wish: ShareRequests['shares'], sharing: Sharing):
 }
 
 /** Reads the linked game from the store. Refuses if the game has been deleted since the link was made. */
-export async function openLink(link: string, { store, wallTime, clock, linkKey }: Sharing): Promise<Shared | Refused> {
+export async function openLink(
+  link: string,
+  { protocols, store, wallTime, clock, linkKey }: Sharing,
+): Promise<Shared | Refused> {
   const grant = grantIn(link, await linkKey());
   if (grant === null) return refused('bad-link');
   const { session, seat, until } = grant;
@@ -71,11 +76,12 @@ export async function openLink(link: string, { store, wallTime, clock, linkKey }
     await inSteps(lines, clock, (line) => (text += `${seatsOnly(line)}\n`));
     return { until, text };
   }
-  const events: PlayerEvent[] = [];
-  const seen = await replayFor(stretches, { role: 'player', seat }, clock);
-  await inSteps(seen, clock, (line) => events.push(JSON.parse(line) as PlayerEvent));
   const header = JSON.parse(head) as GameHeader;
-  return { until, log: { header: protocolOf(header).playerHeader(header, seat), seat, events } };
+  const protocol = protocolIn(protocols, header);
+  const events: PlayerEvent[] = [];
+  const seen = await replayFor(protocol, stretches, { role: 'player', seat }, clock);
+  await inSteps(seen, clock, (line) => events.push(JSON.parse(line) as PlayerEvent));
+  return { until, log: { header: protocol.playerHeader(header, seat), seat, events } };
 }
 
 async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Promise<Rights | Refused> {
@@ -87,7 +93,8 @@ async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Pro
   const [head] = (await store.read(sessionStream(session))).flatMap(({ lines }) => lines);
   if (room === null || head === undefined) return refused('session-gone');
   const header = JSON.parse(head) as GameHeader;
-  return mayShare({ tokenHash, host: place.host }, room, outlineOf(header).seats(header.armies));
+  const seats = protocolIn(sharing.protocols, header).outline.seats(header.armies);
+  return mayShare({ tokenHash, host: place.host }, room, seats);
 }
 
 /**

@@ -16,7 +16,6 @@ import type { PosedQuestion, Question } from '../questions/question.ts';
 import type { Reply } from '../room/events.ts';
 import type { GroundTruth, Guess, GuessGrades } from './model/legacy.ts';
 import type { Evidence } from './model/evidence.ts';
-import type { RoomSettings } from '../room/settings.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
 export interface Test {
@@ -127,8 +126,6 @@ export interface Columns<Event = GameEvent> {
 }
 
 export interface Teaching {
-  /** The settings of a mission on the ladder that older clients' classes play, counted from 1. */
-  readonly missionSettings: (number: number, armies: number) => RoomSettings;
   readonly columns: Columns;
   readonly marking: Marking;
   readonly discussing: Discussing;

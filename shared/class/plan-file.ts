@@ -5,7 +5,7 @@ import { decodeFile, sizeFault, type FileFault } from '../files/text-file.ts';
 import { customLessonIn, lessonWith } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { protocolIdOf, type Named } from '../game/protocol-id.ts';
-import { isKnown } from '../protocols.ts';
+import { isKnown, LOCATED } from '../protocols.ts';
 import { PLAN_LIMITS, type Step } from './model/plan.ts';
 import { planSteps, rulesOf } from './steps/table.ts';
 
@@ -103,7 +103,7 @@ function planIn(file: Readonly<Record<string, unknown>>): ReadPlan {
   if (!Array.isArray(given)) return refuse(fault('no-steps'));
   if (!Array.isArray(included)) return refuse(fault('invalid', 0, ['lessons']));
 
-  const own = included.map(customLessonIn);
+  const own = included.map((value) => customLessonIn(LOCATED, value));
   if (own.includes(null)) return refuse(fault('bad-lesson', own.indexOf(null) + 1));
   const lessons = own.filter((lesson) => lesson !== null);
   const steps = given.map((step: unknown) => (isObject(step) ? { minutes: null, ...withoutId(step) } : step)) as Step[];
@@ -127,13 +127,13 @@ export function faultInPlan(
 ): PlanFault | null {
   if (steps.length === 0) return fault('no-steps');
   if (steps.length > PLAN_LIMITS.steps) return fault('too-many-steps', PLAN_LIMITS.steps);
-  const [issue] = v.safeParse(planSteps, steps, { abortEarly: true }).issues ?? [];
+  const [issue] = v.safeParse(planSteps(LOCATED), steps, { abortEarly: true }).issues ?? [];
   if (issue !== undefined) return faultOf(issue);
   for (const [at, step] of steps.entries()) {
     const { lesson, settings } = playsOf(step);
     if (settings !== undefined && protocolIdOf(settings) !== protocol) return fault('other-protocol', 0, [at]);
     if (typeof lesson !== 'string') continue;
-    const played = lessons.find(({ id }) => id === lesson) ?? lessonWith(lesson);
+    const played = lessons.find(({ id }) => id === lesson) ?? lessonWith(LOCATED, lesson);
     if (played === null) return fault('unknown-lesson', 0, [at]);
     if (protocolIdOf(played) !== protocol) return fault('other-protocol', 0, [at]);
   }

@@ -1,30 +1,24 @@
-/** Finds lessons through the registry. A page loads only those of the protocol that it needs. */
+/** Finds lessons among several protocols. */
 import { inCourseOrder } from '../course/course.ts';
 import { protocolOfLesson } from '../course/lesson-outlines.ts';
-import { loadPart, OUTLINES, partOf } from '../protocols.ts';
+import { findProtocol } from '../game/protocol-id.ts';
 import type { Lesson } from './lesson.ts';
+import type { LessonFiles, WithLessons } from './part.ts';
 
-/** The `lessons` part of the lesson's protocol must be loaded. Null if no built-in lesson has this id. */
-export function lessonWith(id: string): Lesson | null {
-  return partOf(protocolOfLesson(id), 'lessons').builtIn.find((lesson) => lesson.id === id) ?? null;
+/** Null if none of these protocols has a built-in lesson with this id. */
+export function lessonWith(protocols: readonly WithLessons[], id: string): Lesson | null {
+  return findProtocol(protocols, protocolOfLesson(id))?.lessons?.builtIn.find((lesson) => lesson.id === id) ?? null;
 }
 
-export async function loadLesson(id: string): Promise<Lesson | null> {
-  await loadPart(protocolOfLesson(id), 'lessons');
-  return lessonWith(id);
+/** In the order of the course. */
+export function builtInLessons(protocols: readonly WithLessons[]): readonly Lesson[] {
+  return inCourseOrder(protocols.flatMap(({ lessons }) => lessons?.builtIn ?? []));
 }
 
-/** The lessons of every protocol, in the order of the course. They must be loaded. */
-export function builtInLessons(): readonly Lesson[] {
-  return inCourseOrder(OUTLINES.flatMap(({ id }) => partOf({ protocol: id }, 'lessons').builtIn));
-}
-
-export async function loadAllLessons(): Promise<readonly Lesson[]> {
-  await Promise.all(OUTLINES.map(({ id }) => loadPart({ protocol: id }, 'lessons')));
-  return builtInLessons();
-}
-
-/** The custom lesson in a parsed file, or null if it has a fault. The `lessonFiles` part must be loaded. */
-export function customLessonIn(value: unknown): Lesson | null {
-  return partOf({}, 'lessonFiles')?.lessonIn(value) ?? null;
+/** The custom lesson in a parsed file. Null if it has a fault, or if none of these protocols reads lesson files. */
+export function customLessonIn(
+  protocols: readonly { readonly lessonFiles?: LessonFiles }[],
+  value: unknown,
+): Lesson | null {
+  return protocols.find(({ lessonFiles }) => lessonFiles !== undefined)?.lessonFiles?.lessonIn(value) ?? null;
 }

@@ -7,22 +7,24 @@ import { evolve, newGame } from '../game/evolve.ts';
 import type { SessionRecord } from '../game/record.ts';
 import { direct, playPrologue } from '../game/scene/director.ts';
 import { hasEnded, type GameState } from '../game/state.ts';
-import { protocolOf } from '../protocols.ts';
 import { gameHeader } from '../room/settings.ts';
 import type { Lesson } from './lesson.ts';
 import { settingsOf } from './settings-of.ts';
+import type { Protocol } from '../game/protocol.ts';
+import type { WithLessons } from './part.ts';
 
 /**
- * The protocol and its lessons must be loaded. The game has no bad luck, and stops at a `play` step, which depends on
- * chance. `watch` sees each event before it is applied, and returns false to stop soon after.
+ * The game has no bad luck, and stops at a `play` step, which depends on chance. `watch` sees each event before it is
+ * applied, and returns false to stop soon after.
  */
 export function playByBots(
+  protocol: Protocol & WithLessons,
   lesson: Lesson,
   watch: (state: GameState, event: GameEvent) => boolean = () => true,
 ): SessionRecord {
-  const protocol = protocolOf(lesson);
   const valley = { ...lesson.valley, capture: 0, delay: 0, copy: 0 };
-  const header = gameHeader(settingsOf({ ...lesson, valley, night: null }, false), `bots-${lesson.id}`, 'rehearsal');
+  const settings = settingsOf(protocol, { ...lesson, valley, night: null }, false);
+  const header = gameHeader(protocol.outline, settings, `bots-${lesson.id}`, 'rehearsal');
   const state = newGame(protocol, header);
   const events: GameEvent[] = [];
   let goesOn = true as boolean;

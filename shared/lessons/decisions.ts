@@ -4,10 +4,9 @@
  */
 import type { RecordEvent, SessionRecord } from '../game/record.ts';
 import type { Verdict } from '../game/verdict.ts';
-import { partOf } from '../protocols.ts';
 import { ownMistakes, type Role } from './goals.ts';
 import type { Decision } from './lesson.ts';
-import type { Act, Moved } from './part.ts';
+import type { Act, Moved, WithLessons } from './part.ts';
 
 /** The index of the decision that matches this seat's act, or -1. */
 export function decisionAt(decisions: readonly Decision[], seat: Role, act: Act | null): number {
@@ -20,14 +19,15 @@ export function decisionAt(decisions: readonly Decision[], seat: Role, act: Act 
  * each kind.
  */
 export function hasDecided(
+  protocol: WithLessons,
   decisions: readonly Decision[],
   role: Role,
   verdict: Verdict,
   record: SessionRecord,
 ): boolean {
-  const wrong = new Set(ownMistakes(role, verdict).map(({ seq }) => seq));
+  const wrong = new Set(ownMistakes(protocol.outline, role, verdict).map(({ seq }) => seq));
   const made = new Map<number, boolean>();
-  for (const { seq, act } of movesOf(role, record)) {
+  for (const { seq, act } of movesOf(protocol, role, record)) {
     const decision = decisionAt(decisions, role, act);
     const counts = !made.has(decision) || (record.header['scene'] !== undefined && wrong.has(seq));
     if (decision !== -1 && counts) made.set(decision, !wrong.has(seq));
@@ -36,8 +36,8 @@ export function hasDecided(
 }
 
 /** Whether the seat did anything at all, by the record. */
-export function hasActed(role: Role, record: SessionRecord): boolean {
-  if (role !== 'red') return movesOf(role, record).length > 0;
+export function hasActed(protocol: WithLessons, role: Role, record: SessionRecord): boolean {
+  if (role !== 'red') return movesOf(protocol, role, record).length > 0;
   const start = startOfPlay(record);
   // A scene's raid has no `due`.
   const isRed = (event: RecordEvent): boolean =>
@@ -51,9 +51,7 @@ export function startOfPlay({ events }: Pick<SessionRecord, 'events'>): number {
 }
 
 /** The moves made in a seat after the prologue. */
-function movesOf(role: Role, { header, events }: SessionRecord): readonly Moved[] {
+function movesOf({ lessons }: WithLessons, role: Role, { events }: SessionRecord): readonly Moved[] {
   const start = startOfPlay({ events });
-  return partOf(header, 'lessons')
-    .movesIn(events)
-    .filter(({ by, seq }) => by === role && seq > start);
+  return lessons?.movesIn(events).filter(({ by, seq }) => by === role && seq > start) ?? [];
 }

@@ -1,9 +1,13 @@
 /** Checks whether a game went as its lesson expects. The lesson's closing story is only true of such a game. */
 import type { Verdict } from '../game/verdict.ts';
-import { partOf } from '../protocols.ts';
 import type { Expectation } from './lesson.ts';
+import type { WithLessons } from './part.ts';
 
-export function isAsExpected({ outcome, chosen, breaks = [] }: Expectation, verdict: Verdict): boolean {
+export function isAsExpected(
+  { lessons }: WithLessons,
+  { outcome, chosen, breaks = [] }: Expectation,
+  verdict: Verdict,
+): boolean {
   // Violations of severity `odd` do not affect the story. Nor do unlisted consequences of the rain: which rules an
   // erased notebook leads its general to break depends on the ballot numbers in play.
   const broken = verdict.violations.filter(
@@ -12,7 +16,7 @@ export function isAsExpected({ outcome, chosen, breaks = [] }: Expectation, verd
   );
   return (
     outcome.includes(verdict.outcome) &&
-    (chosen === undefined || isSame(chosen, partOf(verdict, 'lessons').chosenIn?.(verdict) ?? [])) &&
+    (chosen === undefined || isSame(chosen, lessons?.chosenIn?.(verdict) ?? [])) &&
     isSame(
       breaks,
       broken.map(({ rule }) => rule),

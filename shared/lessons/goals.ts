@@ -4,9 +4,9 @@ import type { RecordEvent } from '../game/record.ts';
 import { armyOf } from '../game/seats.ts';
 import { messengerKey } from '../game/state.ts';
 import type { Verdict, Violation, RuleId } from '../game/verdict.ts';
-import { OUTLINES, partOf } from '../protocols.ts';
 import type { Goal, Lesson } from './lesson.ts';
-import type { Clock } from './part.ts';
+import type { Clock, WithLessons } from './part.ts';
+import type { Outline } from '../game/outline.ts';
 
 /** The player's role in a lesson: a seat, or the commander of the red army. */
 export type Role = Lesson['seats'][number];
@@ -46,16 +46,18 @@ export interface Reached {
 }
 
 export function goalsReached(
+  protocol: WithLessons,
   goals: readonly Goal[],
   role: Role,
   verdict: Verdict,
   clock: Clock | null,
   own: OwnPart,
 ): readonly Reached[] {
-  return goals.map((goal) => ({ goal, reached: own.acted && isReached(goal, role, verdict, clock, own) }));
+  return goals.map((goal) => ({ goal, reached: own.acted && isReached(protocol, goal, role, verdict, clock, own) }));
 }
 
 function isReached(
+  { outline, lessons }: WithLessons,
   goal: Goal,
   role: Role,
   verdict: Verdict,
@@ -76,11 +78,11 @@ function isReached(
     case 'unbroken':
       return verdict.outcome !== 'broken';
     case 'clean':
-      return !ownMistakes(role, verdict).some(({ severity }) => severity === 'unsafe');
+      return !ownMistakes(outline, role, verdict).some(({ severity }) => severity === 'unsafe');
     case 'break':
       return ownViolations(role, verdict).some(({ rule }) => rule === goal.rule);
     default:
-      return partOf(verdict, 'lessons').reaches?.(goal, role, verdict, clock) ?? null;
+      return lessons?.reaches?.(goal, role, verdict, clock) ?? null;
   }
 }
 
@@ -94,13 +96,8 @@ export function ownViolations(role: Role, verdict: Verdict): readonly Violation<
   return violations.filter(({ by, world }) => world !== true && (by === role || by === `army ${armyOf(role)}`));
 }
 
-const HIDDEN: ReadonlySet<string> = new Set(
-  OUTLINES.flatMap(({ rules }) =>
-    rules.filter((rule) => 'cause' in rule && rule.cause === 'hidden').map(({ id }) => id),
-  ),
-);
-
 /** The violations that count against a player. Those that depend on what the player couldn't know don't. */
-export function ownMistakes(role: Role, verdict: Verdict): readonly Violation<RuleId>[] {
-  return ownViolations(role, verdict).filter(({ rule, severity }) => severity !== 'odd' && !HIDDEN.has(rule));
+export function ownMistakes({ rules }: Outline, role: Role, verdict: Verdict): readonly Violation<RuleId>[] {
+  const hidden = rules.filter((rule) => 'cause' in rule && rule.cause === 'hidden').map(({ id }) => id);
+  return ownViolations(role, verdict).filter(({ rule, severity }) => severity !== 'odd' && !hidden.includes(rule));
 }

@@ -5,6 +5,7 @@ import type { Seat } from '../game/seats.ts';
 import type { Verdict } from '../game/verdict.ts';
 import type { PlayerView } from '../game/view.ts';
 import type { Lesson, ProtocolGoal } from './lesson.ts';
+import type { Outline } from '../game/outline.ts';
 
 /** A player's move, in the form that decisions use. */
 export interface Act {
@@ -48,6 +49,12 @@ export interface Lessons {
   chosenIn?(verdict: Verdict): readonly string[];
   /** The settings that a lesson implies, beyond those that it names. */
   impliedSettings?(lesson: Lesson): object;
+}
+
+/** As much of a protocol as its lessons need. */
+export interface WithLessons {
+  readonly outline: Outline;
+  readonly lessons?: Lessons;
 }
 
 /** Only Paxos has custom lessons, so a lesson file names no protocol. */

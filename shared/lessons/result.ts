@@ -4,6 +4,7 @@ import type { Verdict, RuleId } from '../game/verdict.ts';
 import { hasActed, hasDecided, startOfPlay } from './decisions.ts';
 import { clockOf, goalsReached, ownViolations, type Role } from './goals.ts';
 import type { Lesson } from './lesson.ts';
+import type { WithLessons } from './part.ts';
 
 /** Null for a question that was not answered, or not when it was asked. */
 export type Mark = 'right' | 'wrong' | null;
@@ -26,6 +27,7 @@ export interface Result {
 
 /** Fills every field. A field is optional only because older results lack it. */
 export function resultOf(
+  protocol: WithLessons,
   { goals, decisions = [] }: Pick<Lesson, 'goals' | 'decisions'>,
   role: Role,
   judged: Verdict,
@@ -35,10 +37,10 @@ export function resultOf(
   const start = startOfPlay(record);
   const verdict = { ...judged, violations: judged.violations.filter(({ seq }) => seq > start) };
   const clock = clockOf(record.events);
-  const acted = hasActed(role, record);
-  const reached = goalsReached(goals, role, verdict, clock, {
+  const acted = hasActed(protocol, role, record);
+  const reached = goalsReached(protocol, goals, role, verdict, clock, {
     acted,
-    decided: hasDecided(decisions, role, verdict, record),
+    decided: hasDecided(protocol, decisions, role, verdict, record),
     answered:
       record.header['scene'] === undefined
         ? answers.findLast((mark) => mark !== null) === 'right'

@@ -5,16 +5,22 @@ import type { GameHeader } from '../game/header.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Scene } from '../game/scene/scene.ts';
 import type { PlayerView } from '../game/view.ts';
-import { protocolOf, LOCATED } from '../protocols.ts';
-import { allTopics } from '../questions/concepts.ts';
-import { generateQuestion, type Question } from '../questions/question.ts';
+import type { Question } from '../questions/question.ts';
 import type { Role } from './goals.ts';
 import type { Mark } from './result.ts';
+import type { Outline } from '../game/outline.ts';
+import type { Protocol } from '../game/protocol.ts';
+import type { Questions } from '../questions/part.ts';
+
+interface WithQuestions {
+  readonly outline: Outline;
+  readonly questions?: Questions;
+}
 
 /** The question that the player's cue asks. It differs from game to game. Null if the cue asks none. */
-export function questionAt(view: PlayerView): Question | null {
-  const topic = allTopics(LOCATED).find((one) => one === view.cue?.topic);
-  return topic === undefined ? null : generateQuestion(LOCATED, topic, seedAt(view), view);
+export function questionAt({ outline, questions }: WithQuestions, view: PlayerView): Question | null {
+  const topic = outline.syllabus?.topics.find((one) => one === view.cue?.topic);
+  return topic === undefined ? null : (questions?.generate(topic, seedAt(view), view) ?? null);
 }
 
 export function seedAt({ header, cue }: PlayerView): string {
@@ -27,15 +33,18 @@ export function askingSteps({ prologue = [], steps }: Scene): readonly number[] 
 }
 
 /** One mark for each question of the scene. The record must be that of a game played here. */
-export function markScene({ header, events }: SessionRecord, role: Role): readonly Mark[] {
-  const protocol = protocolOf(header);
+export function markScene(
+  protocol: Protocol & WithQuestions,
+  { header, events }: SessionRecord,
+  role: Role,
+): readonly Mark[] {
   const state = newGame(protocol, header as GameHeader);
   const view = role === 'red' ? undefined : state.scene?.views.get(role);
   const marks = new Map<number, Mark>();
   let question: Question | null = null;
   for (const event of events as readonly GameEvent[]) {
     evolve(protocol, state, event);
-    if (event.type === 'cued' && event.seat === role && view !== undefined) question = questionAt(view);
+    if (event.type === 'cued' && event.seat === role && view !== undefined) question = questionAt(protocol, view);
     if (event.type === 'chose' && event.seat === role) {
       marks.set(event.step, event.option === question?.key ? 'right' : 'wrong');
     }

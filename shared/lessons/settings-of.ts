@@ -1,8 +1,8 @@
 /** Converts a lesson to the settings of a room that plays it. */
-import { partOf } from '../protocols.ts';
 import type { RoomSettings } from '../room/settings.ts';
 import { forPlayers } from './for-players.ts';
 import type { Lesson } from './lesson.ts';
+import type { WithLessons } from './part.ts';
 
 /** Every field that is not listed here is a setting. So a new setting cannot get lost. */
 const NO_SETTINGS: ReadonlySet<string> = new Set([
@@ -26,12 +26,12 @@ const NO_SETTINGS: ReadonlySet<string> = new Set([
 ]);
 
 /** `own`: the lesson does not come with the game, so the room gets its texts, too. */
-export function settingsOf(lesson: Lesson, own: boolean): RoomSettings {
+export function settingsOf({ lessons }: WithLessons, lesson: Lesson, own: boolean): RoomSettings {
   const settings = Object.entries(lesson).filter(([name]) => !NO_SETTINGS.has(name));
   return {
     ...(Object.fromEntries(settings) as unknown as RoomSettings),
     ...(lesson.night === null ? {} : { night: lesson.night }),
-    ...partOf(lesson, 'lessons').impliedSettings?.(lesson),
+    ...lessons?.impliedSettings?.(lesson),
     lesson: own ? { ...forPlayers(lesson) } : { id: lesson.id },
   };
 }

@@ -1,11 +1,10 @@
 /** Who plays where in a campaign among friends. The game grows with the company, seats rotate, and bots fill the rest. */
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
-import type { Named } from '../game/protocol-id.ts';
-import { outlineOf } from '../protocols.ts';
 import { campaignSettings, FEWEST_WITH_RED, nightOf, redIn } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { placeAfter } from './seating.ts';
 import { seatOf, type RoomState, type Sight } from './state.ts';
+import type { Outline } from '../game/outline.ts';
 
 const USUAL_ARMIES = 3;
 export const MOST_ARMIES = 5;
@@ -18,19 +17,20 @@ export function neededSeat(free: readonly Seat[], taken: readonly Seat[]): Seat 
 }
 
 /** The fewest armies, from the usual number up, that have a seat for each of these people. */
-function armiesSeating(named: Named, people: number): number {
-  const { armies, seats } = outlineOf(named);
+function armiesSeating({ armies, seats }: Outline, people: number): number {
   let count = USUAL_ARMIES;
   while (count < armies.most && seats(count).length < people) count += 1;
   return count;
 }
 
 /** Adds an army for one more person. Null during a night, and if the game is as large as it gets. */
-export function growCampaign({ settings, chairs, phase }: RoomState, member: Member): readonly RoomEvent[] | null {
-  const armies = armiesSeating(settings, chairs.size + 1);
-  const added = outlineOf(settings)
-    .seats(armies)
-    .filter((seat) => !chairs.has(seat));
+export function growCampaign(
+  outline: Outline,
+  { chairs, phase }: RoomState,
+  member: Member,
+): readonly RoomEvent[] | null {
+  const armies = armiesSeating(outline, chairs.size + 1);
+  const added = outline.seats(armies).filter((seat) => !chairs.has(seat));
   const seat = neededSeat(added, [...chairs.keys()]);
   if (phase === 'playing' || armies > MOST_ARMIES || seat === undefined) return null;
   return [
@@ -46,7 +46,7 @@ interface Lineup {
 }
 
 /** The night that `start` would begin. After a night, everyone moves on by one seat. */
-export function nextLineup(room: RoomState): Lineup {
+export function nextLineup(outline: Outline, room: RoomState): Lineup {
   const { settings, chairs, red, intermission } = room;
   const movesOn = intermission !== null;
   const mission = (settings.mission ?? 1) + (movesOn ? 1 : 0);
@@ -54,13 +54,13 @@ export function nextLineup(room: RoomState): Lineup {
   const people = [...seated.map(([member]) => member), ...(red === null ? [] : [red])];
   const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
   const keepsRed = red !== null && (!movesOn || people.length === 1 || redIn(room.nights.at(-1)) !== red);
-  const draftsRed = !keepsRed && hasRedArmy(room, mission, people.length - programs.length);
+  const draftsRed = !keepsRed && hasRedArmy(outline, room, mission, people.length - programs.length);
   const blue = people.length - (keepsRed || draftsRed ? 1 : 0);
   // The first night keeps the size that the host has chosen, and a program keeps its seat.
   const least = Math.max(movesOn ? 0 : settings.armies, ...programs.map(armyOf));
-  const armies = Math.max(least, armiesSeating(settings, blue));
+  const armies = Math.max(least, armiesSeating(outline, blue));
 
-  const ring = outlineOf(settings)
+  const ring = outline
     .seats(armies)
     .filter((seat) => !programs.includes(seat))
     .sort((a, b) => armyOf(a) - armyOf(b));
@@ -83,8 +83,8 @@ export function nextLineup(room: RoomState): Lineup {
 }
 
 /** A red army that the friends chose plays every night. One that was drafted for its own night goes home afterwards. */
-function hasRedArmy({ settings, red, nights }: RoomState, mission: number, people: number): boolean {
-  const isItsNight = (number: number): boolean => nightOf(settings, number).id === 'red-army';
+function hasRedArmy(outline: Outline, { red, nights }: RoomState, mission: number, people: number): boolean {
+  const isItsNight = (number: number): boolean => nightOf(outline, number).id === 'red-army';
   const wasDrafted = isItsNight(mission - 1) && redIn(nights.at(-2)) === null;
   return (red !== null && !wasDrafted) || (isItsNight(mission) && people >= FEWEST_WITH_RED);
 }
@@ -101,19 +101,17 @@ function draft({ nights }: RoomState, places: Lineup['places'], ring: readonly S
 }
 
 /** Seats the room for its next night. */
-export function seatForNight(room: RoomState): readonly RoomEvent[] {
-  const { mission, armies, places } = nextLineup(room);
+export function seatForNight(outline: Outline, room: RoomState): readonly RoomEvent[] {
+  const { mission, armies, places } = nextLineup(outline, room);
   const moves = [...places].map(([member, seat]): RoomEvent => {
     if (seat === 'red') return { type: 'commanded', member };
     const isProgram = seatOf(room, member) === seat && room.chairs.get(seat)?.program === true;
     return { type: 'sat', member, seat, ...(isProgram && { program: true }) };
   });
-  const bots = outlineOf(room.settings)
-    .seats(armies)
-    .filter((seat) => ![...places.values()].includes(seat));
+  const bots = outline.seats(armies).filter((seat) => ![...places.values()].includes(seat));
   // The players move first, because a seat that one of them leaves loses its bot.
   return [
-    { type: 'settled', settings: campaignSettings(room.settings, armies, mission) },
+    { type: 'settled', settings: campaignSettings(outline, armies, mission) },
     ...moves,
     ...bots.map((seat): RoomEvent => ({ type: 'manned', seat, bot: true })),
   ];

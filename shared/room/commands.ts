@@ -1,7 +1,6 @@
 /** The commands of a room. The sender is a separate argument, never part of the command. */
 import type { Seat } from '../game/seats.ts';
-import type { Reaction, Score } from './campaign.ts';
-import type { Aid, Member, Reply } from './events.ts';
+import type { Aid, Member, Reply, Reaction, Score } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
 export type RoomCommand =

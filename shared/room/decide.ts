@@ -1,16 +1,24 @@
-/** decideRoom: a command becomes events of the room's log, or a refusal code. Pure. */
+/** Turns a command into events of the room's log, or into a refusal. */
 import type { Seat } from '../game/seats.ts';
 import { growCampaign, neededSeat, seatForNight } from './campaign-seating.ts';
 import { MOST_HUNCHES } from './campaign.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
-import { nextMission } from '../compat/rounds/ladder.ts';
+import { nextMission } from '../compat/rounds/next-mission.ts';
 import { grow, rotate, shrink } from './seating.ts';
 import { heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
+import type { Outline } from '../game/outline.ts';
+import type { Hosting } from './hosting.ts';
 
 export type RoomDecision =
   | { readonly ok: true; readonly events: readonly RoomEvent[] }
   | { readonly ok: false; readonly code: RoomRefusal };
+
+/** The protocol that the room's settings name. */
+interface RoomProtocol {
+  readonly outline: Outline;
+  readonly hosting: Hosting;
+}
 
 const done = (...events: RoomEvent[]): RoomDecision => ({ ok: true, events });
 const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });
@@ -20,6 +28,7 @@ const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });
  * answer to the sender's hunch at that moment.
  */
 export function decideRoom(
+  protocol: RoomProtocol,
   room: RoomState,
   command: RoomCommand,
   by: Member,
@@ -31,7 +40,7 @@ export function decideRoom(
   if (room.class !== null && isSeating(room, command)) return refuse('class-seats');
   switch (command.type) {
     case 'sit':
-      return sit(room, by, command);
+      return sit(protocol.outline, room, by, command);
     case 'command':
       return takeRed(room, by);
     case 'stand':
@@ -39,7 +48,7 @@ export function decideRoom(
     case 'leave':
       return by === room.host ? refuse('host-stays') : done({ type: 'left', member: by });
     case 'bot':
-      return man(room, by, command.seat, command.on);
+      return setBot(room, by, command.seat, command.on);
     case 'stopped':
     case 'helped':
       return noteAid(room, command, by, seq);
@@ -57,7 +66,7 @@ export function decideRoom(
     case 'start':
     case 'linger':
     case 'release':
-      return by === room.host ? rule(room, command, session) : refuse('not-host');
+      return by === room.host ? decideForHost(protocol, room, command, session) : refuse('not-host');
   }
 }
 
@@ -74,7 +83,12 @@ type HostsCommand = Extract<
   { type: 'fill' | 'remove' | 'settle' | 'speed' | 'start' | 'linger' | 'release' }
 >;
 
-function rule(room: RoomState, command: HostsCommand, session: string): RoomDecision {
+function decideForHost(
+  { outline, hosting }: RoomProtocol,
+  room: RoomState,
+  command: HostsCommand,
+  session: string,
+): RoomDecision {
   switch (command.type) {
     case 'fill':
       return done(
@@ -101,11 +115,12 @@ function rule(room: RoomState, command: HostsCommand, session: string): RoomDeci
     case 'start': {
       if (room.phase === 'playing') return refuse('game-on');
       if (room.frozen !== null) return refuse('frozen');
-      if (room.settings.campaign && room.class === null) return done(...seatForNight(room), { type: 'begun', session });
+      if (room.settings.campaign && room.class === null)
+        return done(...seatForNight(outline, room), { type: 'begun', session });
       if (room.intermission !== null && room.class === null)
-        return done(...nextMission(room), { type: 'begun', session });
+        return done(...nextMission(hosting, room), { type: 'begun', session });
       const empty = [...room.chairs.values()].some(({ member, bot }) => member === null && !bot);
-      const reseated = empty ? shrink(room) : rotate(room);
+      const reseated = empty ? shrink(outline, room) : rotate(outline, room);
       return reseated === null ? refuse('seats-empty') : done(...reseated, { type: 'begun', session });
     }
   }
@@ -155,13 +170,14 @@ function reply(
 }
 
 function sit(
+  outline: Outline,
   room: RoomState,
   by: Member,
   { seat: wanted, program }: Extract<RoomCommand, { type: 'sit' }>,
 ): RoomDecision {
   const seat = wanted === 'any' || wanted === 'needed' ? freeSeat(room, by, wanted) : wanted;
   if (seat === null) {
-    const grown = program ? null : (room.settings.campaign ? growCampaign : grow)(room, by);
+    const grown = program ? null : (room.settings.campaign ? growCampaign : grow)(outline, room, by);
     return grown === null ? refuse('no-free-seat') : done(...grown);
   }
   const chair = room.chairs.get(seat);
@@ -200,7 +216,7 @@ function freeSeat(room: RoomState, by: Member, wanted: 'any' | 'needed'): Seat |
   return (wanted === 'needed' || room.settings.campaign ? neededSeat(free, taken) : free[0]) ?? null;
 }
 
-function man(room: RoomState, by: Member, seat: Seat, bot: boolean): RoomDecision {
+function setBot(room: RoomState, by: Member, seat: Seat, bot: boolean): RoomDecision {
   const chair = room.chairs.get(seat);
   if (!chair) return refuse('unknown-seat');
   if (by !== room.host && (chair.member !== by || bot)) return refuse('not-host');

@@ -1,8 +1,8 @@
 /** The log of a room: who is in it and who sits where, from its opening on. Its games have logs of their own. */
 import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Hunch, Reaction, Score } from './campaign.ts';
 import type { RoomSettings } from './settings.ts';
+import type { Stars } from '../game/verdict.ts';
 
 /** A pseudonym, `m1`, `m2` … Names are stored separately, so they can be deleted without changing any log. */
 export type Member = string;
@@ -27,6 +27,22 @@ export interface Aided {
   readonly member: Member;
   readonly aid: Aid;
   readonly seq: number;
+}
+
+export const REACTIONS = ['cheer', 'laugh', 'gasp', 'sorry'] as const;
+export type Reaction = (typeof REACTIONS)[number];
+
+/** A waiting player's guess about the game that is on. */
+export interface Hunch {
+  readonly member: Member;
+  readonly yes: boolean;
+  readonly right: boolean;
+}
+
+export interface Score {
+  readonly stars: Stars;
+  /** In milliseconds of game time. */
+  readonly length: number;
 }
 
 export type RoomEvent =

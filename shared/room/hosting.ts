@@ -18,9 +18,11 @@ export interface HostingDefinition<T extends Types = ErasedTypes> {
   readonly forGame: (state: Narrowed<T>['state']) => HostedGame<T>;
   /** Deals a night of a campaign. */
   readonly dealNight?: (table: NightTable, dice: Dice) => DealtNight;
+  /** The settings of a mission on the ladder that older clients play, counted from 1. */
+  readonly missionSettings?: (number: number, armies: number) => RoomSettings;
 }
 
-export type Hosting = Required<HostingDefinition>;
+export type Hosting = HostingDefinition & Required<Pick<HostingDefinition, 'dealNight'>>;
 
 /** Who is about to play which night. */
 export interface NightTable {

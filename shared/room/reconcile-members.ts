@@ -3,6 +3,7 @@ import type { Seat } from '../game/seats.ts';
 import { mayTake } from './decide.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { evolveRoom, sightOf, seatOf, type RoomState, type Sight } from './state.ts';
+import type { Outlined } from '../game/outline.ts';
 
 /** Somebody who belongs in the room, by the hash of their token. */
 export interface DesiredMember {
@@ -12,12 +13,16 @@ export interface DesiredMember {
 }
 
 /** The host always stays. A member who has seen another seat of this game cannot take the new one, and watches. */
-export function reconcileMembers(room: RoomState, wanted: readonly DesiredMember[]): readonly RoomEvent[] {
+export function reconcileMembers(
+  protocols: Outlined,
+  room: RoomState,
+  wanted: readonly DesiredMember[],
+): readonly RoomEvent[] {
   const events: RoomEvent[] = [];
   let state = room;
   const add = (event: RoomEvent): void => {
     events.push(event);
-    state = evolveRoom(state, event);
+    state = evolveRoom(protocols, state, event);
   };
   const byToken = new Map(wanted.map((one) => [one.token, one]));
   for (const [member, token] of room.members) {

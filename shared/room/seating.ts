@@ -1,9 +1,8 @@
 /** Free play in a protocol whose outline has a `seating`: the game grows with the company, and seats rotate. */
-import type { Named } from '../game/protocol-id.ts';
 import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
-import { outlineOf } from '../protocols.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { heldBy, type RoomState, type Sight } from './state.ts';
+import type { Outline } from '../game/outline.ts';
 
 export interface Seating {
   readonly armies: number;
@@ -12,8 +11,7 @@ export interface Seating {
 }
 
 /** Null if the protocol's seats don't depend on the number of people. */
-export function seatingFor(named: Named, people: number): Seating | null {
-  const { seating, seats } = outlineOf(named);
+export function seatingFor({ seating, seats }: Outline, people: number): Seating | null {
   if (seating === undefined) return null;
   const { armies, red } = seating(people);
   return { armies, places: red ? [...seats(armies), 'red'] : seats(armies) };
@@ -25,9 +23,9 @@ export function placeAfter<Place>(place: Place, places: readonly Place[]): Place
 }
 
 /** A class seats its own rooms, and a lesson has its own seats. */
-function seatingIn(room: RoomState, people: number): Seating | null {
+function seatingIn(outline: Outline, room: RoomState, people: number): Seating | null {
   const isFree = room.class === null && room.settings.lesson === undefined && room.settings.scene === undefined;
-  return isFree && room.phase !== 'playing' ? seatingFor(room.settings, people) : null;
+  return isFree && room.phase !== 'playing' ? seatingFor(outline, people) : null;
 }
 
 /** Each place in order of rotation, with its player. Null for a bot, or for nobody. */
@@ -42,10 +40,10 @@ function placed(member: Member | null, place: Sight): readonly RoomEvent[] {
 }
 
 /** Makes a place for one more person when every seat has a player. Null if the game can't grow. */
-export function grow(room: RoomState, member: Member): readonly RoomEvent[] | null {
+export function grow(outline: Outline, room: RoomState, member: Member): readonly RoomEvent[] | null {
   const players = playersIn(room);
-  if (room.red === member) return seatingIn(room, players.size) && [];
-  const seating = seatingIn(room, players.size + 1);
+  if (room.red === member) return seatingIn(outline, room, players.size) && [];
+  const seating = seatingIn(outline, room, players.size + 1);
   const place = seating?.places.find((one) => !players.has(one));
   if (seating === null || place === undefined) return null;
   const settled: RoomEvent = { type: 'settled', settings: { ...room.settings, armies: seating.armies } };
@@ -53,31 +51,30 @@ export function grow(room: RoomState, member: Member): readonly RoomEvent[] | nu
 }
 
 /** The number of armies with which the people who are seated can start by themselves. Null if they need bots. */
-export function armiesFor(named: Named, seated: number): number | null {
-  const { armies, seating, seats } = outlineOf(named);
+export function armiesFor({ armies, seating, seats }: Outline, seated: number): number | null {
   if (seating === undefined) return null;
   for (let count = armies.least; count <= armies.most; count += 1) if (seats(count).length === seated) return count;
   return null;
 }
 
 /** Removes the empty seats, by moving their neighbours up. Null if too few seats would be left. */
-export function shrink(room: RoomState): readonly RoomEvent[] | null {
+export function shrink(outline: Outline, room: RoomState): readonly RoomEvent[] | null {
   const taken = [...room.chairs].filter(([, { member, bot }]) => member !== null || bot);
-  const armies = seatingIn(room, taken.length) && armiesFor(room.settings, taken.length);
+  const armies = seatingIn(outline, room, taken.length) && armiesFor(outline, taken.length);
   if (armies === null) return null;
-  const seats = outlineOf(room.settings).seats(armies);
+  const seats = outline.seats(armies);
   const moves = taken.flatMap(([from, { member }], i) => (seats[i] === from ? [] : placed(member, seats[i] ?? from)));
   return [...moves, { type: 'settled', settings: { ...room.settings, armies } }];
 }
 
 /** Moves everyone on by one place after a game, unless one person plays alone or the players have changed seats by hand. */
-export function rotate(room: RoomState): readonly RoomEvent[] {
+export function rotate(outline: Outline, room: RoomState): readonly RoomEvent[] {
   const players = [...playersIn(room)].filter(([place]) => place === 'red' || room.chairs.get(place)?.program !== true);
   const played = players.flatMap(([place, member]) => {
     const held = member === null ? null : heldBy(room, member);
     return held === null ? [] : [held === place];
   });
-  if (room.phase !== 'over' || played.length < 2 || played.includes(false) || !seatingIn(room, players.length))
+  if (room.phase !== 'over' || played.length < 2 || played.includes(false) || !seatingIn(outline, room, players.length))
     return [];
   const places = players.map(([place]) => place);
   const moves = players.flatMap(([place, member]) => placed(member, placeAfter(place, places)));

@@ -2,9 +2,9 @@
 import * as v from 'valibot';
 import { HELP_LEVELS } from '../game/header.ts';
 import { milliseconds, number, span } from '../game/schemas.ts';
-import type { Named } from '../game/protocol-id.ts';
-import { isKnown, OUTLINES, partOf } from '../protocols.ts';
+import { findProtocol } from '../game/protocol-id.ts';
 import type { RoomSettings } from './settings.ts';
+import type { Outline, Outlined } from '../game/outline.ts';
 
 export const COMMON_SETTINGS = {
   level: v.picklist(HELP_LEVELS),
@@ -22,15 +22,16 @@ export function withFirstNight<Settings extends Pick<RoomSettings, 'campaign' | 
   return settings.campaign ? { mission: 1, ...settings } : settings;
 }
 
-export const protocolId = v.picklist(OUTLINES.map(({ id }) => id));
+export type SettingsSchema = v.GenericSchema<unknown, RoomSettings>;
 
-const knownProtocol = v.pipe(
-  v.looseObject({ protocol: protocolId }),
-  v.transform((input) => input as unknown as RoomSettings),
-);
+/** Protocols, for code that only validates settings. */
+export type SettingsSources = readonly { readonly outline: Outline; readonly settingsSchema: SettingsSchema }[];
+
+export const protocolId = (protocols: Outlined) => v.picklist(protocols.map(({ outline }) => outline.id));
 
 /** The settings of whichever protocol they name. */
-export const roomSettings: v.GenericSchema<unknown, RoomSettings> = v.lazy((input) => {
-  const named = (input ?? {}) as Named;
-  return isKnown(named) ? partOf(named, 'settingsSchema') : knownProtocol;
-});
+export function roomSettings(protocols: SettingsSources): SettingsSchema {
+  // This only ever refuses, and names the field at fault.
+  const unknown = v.looseObject({ protocol: protocolId(protocols) }) as unknown as SettingsSchema;
+  return v.lazy((input) => findProtocol(protocols, input ?? {})?.settingsSchema ?? unknown);
+}

@@ -8,8 +8,8 @@ import {
 } from '../game/header.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import type { Scene } from '../game/scene/scene.ts';
-import { protocolField, type Named } from '../game/protocol-id.ts';
-import { outlineOf } from '../protocols.ts';
+import { protocolField } from '../game/protocol-id.ts';
+import type { Outline } from '../game/outline.ts';
 
 /** The room's lesson: content for the players, which the room itself does not read. */
 export interface LessonNote {
@@ -39,23 +39,25 @@ export interface RoomSettings extends Setting {
 /** The allowed speeds of game time relative to real time. */
 export const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
+export const COMMON_DEFAULTS = {
+  level: 'coached',
+  pace: [3000, 7000],
+  dawn: 60_000,
+  valley: CALM_VALLEY,
+} as const satisfies Partial<RoomSettings>;
+
 /** The settings of a new room that plays this protocol. */
-export function defaultSettings(named: Named): RoomSettings {
-  return {
-    ...protocolField(named),
-    armies: 3,
-    ...outlineOf(named).defaults,
-    level: 'coached',
-    pace: [3000, 7000],
-    dawn: 60_000,
-    valley: CALM_VALLEY,
-  };
+export function defaultSettings({ id, defaults }: Outline): RoomSettings {
+  return { ...protocolField({ protocol: id }), armies: 3, ...defaults, ...COMMON_DEFAULTS };
 }
 
-export const ROOM_DEFAULTS = defaultSettings({});
-
 /** The record keeps every setting, so a game that is forked from it has the same ones. */
-export function gameHeader(settings: Omit<RoomSettings, 'campaign'>, id: string, seed: string): GameHeader {
+export function gameHeader(
+  outline: Outline,
+  settings: Omit<RoomSettings, 'campaign'>,
+  id: string,
+  seed: string,
+): GameHeader {
   const { protocol, dawn, night, lesson, ...others } = settings;
   const named = protocolField(protocol === undefined ? {} : { protocol });
   return {
@@ -63,7 +65,7 @@ export function gameHeader(settings: Omit<RoomSettings, 'campaign'>, id: string,
     ...named,
     id,
     ...others,
-    ...outlineOf(settings).deal?.(settings as never),
+    ...outline.deal?.(settings as never),
     seed,
     ...(lesson === undefined ? {} : { lesson: lesson.id }),
     ...(night === undefined ? {} : { night: { at: night, within: dawn } }),

@@ -1,9 +1,9 @@
 /** The state of a room, computed by folding its event log. */
 import type { Seat } from '../game/seats.ts';
-import { outlineOf } from '../protocols.ts';
-import type { FinishedNight, Hunch, Reaction } from './campaign.ts';
-import type { Aided, Member, Reply, RoomEvent } from './events.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
+import type { Aided, Member, Reply, RoomEvent, Hunch, Reaction, Score } from './events.ts';
+import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
+import type { Outlined } from '../game/outline.ts';
+import { protocolIn } from '../game/protocol-id.ts';
 
 export type Phase = 'lobby' | 'playing' | 'over';
 
@@ -16,6 +16,17 @@ export interface Chair {
 
 /** The part of a game that a member may see, and so has seen: a seat's log, or the red army's. */
 export type Sight = Seat | 'red';
+
+export interface FinishedNight {
+  readonly session: string;
+  readonly mission: number;
+  readonly places: ReadonlyMap<Member, Sight>;
+  /** Everyone who was in the room at dawn, watchers included. */
+  readonly witnesses: readonly Member[];
+  readonly hunches: readonly Hunch[];
+  /** Null until the game is judged. */
+  readonly score: Score | null;
+}
 
 export interface RoomState {
   readonly code: string;
@@ -72,11 +83,12 @@ const NIGHTS_KEPT = 30;
 
 const FREE: Chair = { member: null, bot: false };
 
+/** The state before the first event, which replaces these settings. */
 export const NO_ROOM: RoomState = {
   code: '',
   class: null,
   attempt: null,
-  settings: ROOM_DEFAULTS,
+  settings: { armies: 0, ...COMMON_DEFAULTS },
   phase: 'lobby',
   session: null,
   host: null,
@@ -136,7 +148,8 @@ export function isOpen({ phase, guarded }: RoomState): boolean {
   return phase !== 'playing' && !guarded;
 }
 
-export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
+/** It takes the list, because a room can change its protocol between games. */
+export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEvent): RoomState {
   switch (event.type) {
     case 'opened':
       return {
@@ -145,7 +158,7 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
         class: event.class ?? null,
         attempt: event.attempt ?? null,
         settings: event.settings,
-        chairs: chairsFor(event.settings, new Map()),
+        chairs: chairsFor(protocols, event.settings, new Map()),
       };
     case 'joined':
       return {
@@ -185,18 +198,20 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
       const chair = room.chairs.get(event.seat) ?? FREE;
       return { ...room, chairs: new Map(room.chairs).set(event.seat, { ...chair, bot: event.bot }) };
     }
-    case 'settled':
+    case 'settled': {
+      const chairs = chairsFor(protocols, event.settings, room.chairs);
       return {
         ...room,
         settings: event.settings,
         intermission: null,
         ready: [],
-        chairs: chairsFor(event.settings, room.chairs),
-        partners: new Map([...room.partners].filter(([, seat]) => seatsIn(event.settings).includes(seat))),
+        chairs,
+        partners: new Map([...room.partners].filter(([, seat]) => chairs.has(seat))),
       };
+    }
     case 'resized': {
       const settings = { ...room.settings, armies: event.armies };
-      return { ...room, settings, chairs: chairsFor(settings, room.chairs) };
+      return { ...room, settings, chairs: chairsFor(protocols, settings, room.chairs) };
     }
     case 'frozen':
       return { ...room, frozen: { still: event.still } };
@@ -263,11 +278,10 @@ function withTonight(room: RoomState): readonly FinishedNight[] {
   return [...nights, tonight].slice(-NIGHTS_KEPT);
 }
 
-const seatsIn = (settings: RoomSettings): readonly Seat[] => outlineOf(settings).seats(settings.armies);
-
 /** Drops the seats that the settings no longer have. Their players no longer have a seat. */
-function chairsFor(settings: RoomSettings, before: ReadonlyMap<Seat, Chair>): Map<Seat, Chair> {
-  return new Map(seatsIn(settings).map((seat) => [seat, before.get(seat) ?? FREE]));
+function chairsFor(protocols: Outlined, settings: RoomSettings, before: ReadonlyMap<Seat, Chair>): Map<Seat, Chair> {
+  const seats = protocolIn(protocols, settings).outline.seats(settings.armies);
+  return new Map(seats.map((seat) => [seat, before.get(seat) ?? FREE]));
 }
 
 /** The room with this member removed from any seat, as player or partner. */

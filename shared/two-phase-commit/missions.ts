@@ -45,7 +45,7 @@ const rungOf = (number: number): Rung => LADDER[number - 1] ?? STORM;
 export function missionSettings(number: number, armies: number): RoomSettings & Settings {
   const { level, allReady, faults } = rungOf(number);
   return {
-    ...defaultSettings({ protocol: outline.id }),
+    ...defaultSettings(outline),
     ...(allReady && { ready: Array.from({ length: armies }, () => true) }),
     armies,
     level,
@@ -79,7 +79,7 @@ export function dealNight({ id, armies, people, red }: NightTable): DealtNight &
 export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid' | 'hunchAnswer'> {
   const { header, referee } = state;
   const { mission, campaign } = header;
-  let isRaidPlanned = mission !== undefined && rungOf(campaign ? nightOf(header, mission).number : mission).raid;
+  let isRaidPlanned = mission !== undefined && rungOf(campaign ? nightOf(outline, mission).number : mission).raid;
   return {
     isMoveDue: (seat) => isMoveDue(state, seat),
     hunchAnswer: (seat) => (seat === OFFICER ? inDoubt(referee).length > 0 : seatIn(referee, OFFICER).decided !== null),

@@ -17,7 +17,6 @@ import { advance, newReferee } from './referee.ts';
 import { isInDoubt, findingOn, newSeatState, noteLetter, noteRaid, type Effect } from './rules.ts';
 import { factsOf, fatalSlip } from './story.ts';
 import type { PlayerView } from './view.ts';
-import { missionSettings } from './missions.ts';
 import { protocol } from './protocol.ts';
 import { questionBefore } from './questions/from-game.ts';
 import { conclusionOn } from './questions/knowledge.ts';
@@ -174,4 +173,4 @@ const columns: Columns<GameEvent> = {
   cellsOf: (event) => ({ notebook_state: 'notebook' in event ? event.notebook.state : '' }),
 };
 
-export const teaching = { missionSettings, columns, marking, discussing, playing };
+export const teaching = { columns, marking, discussing, playing };

@@ -7,8 +7,9 @@ import { PLANS } from '../../shared/class/model/plan.ts';
 import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
 import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 
-const COMMIT = defaultSettings({ protocol: 'two-phase-commit' });
+const COMMIT = defaultSettings(twoPhaseCommit.outline);
 const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 
 function taught(state, command) {

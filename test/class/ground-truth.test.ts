@@ -9,6 +9,7 @@ import { advance, newReferee } from '../../shared/paxos/referee.ts';
 import type { Acceptor } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import { playLesson } from '../support/lesson-play.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const TWO: RuleSettings = { armies: 2, acceptRule: 'textbook', tent: 'separate' };
 /** This general accepts a time. */
@@ -86,7 +87,7 @@ test('of two armies, a general who has promised nothing knows that the choice is
 });
 
 test.each(['one-officer', 'crossing', 'retry', 'five-armies'])('every deduction is true throughout %s', (id) => {
-  const { header, events } = playLesson(lessonWith(id) ?? expect.fail(id), 1).play;
+  const { header, events } = playLesson(lessonWith(PROTOCOLS, id) ?? expect.fail(id), 1).play;
   const referee = newReferee(header);
   for (const event of events.filter(isProtocolEvent)) {
     advance(referee, event as ProtocolEvent);

@@ -4,6 +4,8 @@ import { PLANS, type Step } from '../../shared/class/model/plan.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { partOf } from '../../shared/protocols.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 
 const question = { text: '多数派是几个？', options: ['2', '3'], answer: 1 };
 const lesson = { ...oneOfficer, id: 'mine' };
@@ -15,7 +17,7 @@ const PLAN: PlanFile = {
     { kind: 'vote', minutes: 4, question },
     { kind: 'play', minutes: 9, lesson: 'mine' },
     { kind: 'play', minutes: 9, lesson: 'all-at-once' },
-    { kind: 'play', minutes: 9, settings: defaultSettings({}) },
+    { kind: 'play', minutes: 9, settings: defaultSettings(paxos.outline) },
   ],
   lessons: [lesson],
 };
@@ -85,7 +87,7 @@ describe('a file is refused', () => {
     ['repeated', ['question', 'options'], { kind: 'vote', question: { ...question, options: ['a', 'a'] } }],
     ['other-protocol', [], { kind: 'play', lesson: commitLesson?.id }],
     ['unknown-lesson', [], { kind: 'play', lesson: 'theirs' }],
-    ['other-protocol', [], { kind: 'play', settings: defaultSettings({ protocol: 'two-phase-commit' }) }],
+    ['other-protocol', [], { kind: 'play', settings: defaultSettings(twoPhaseCommit.outline) }],
   ])('with the step and the field: %s', (code, path, step) => {
     expect(read(changed({ steps: [PLANS[20][0], step] }))).toMatchObject({ fault: { code, path: [1, ...path] } });
   });

@@ -16,11 +16,12 @@ import { resultOf } from '../../shared/lessons/result.ts';
 import { markScene } from '../../shared/lessons/scene-questions.ts';
 import { unanswered } from '../../shared/paxos/play/bots/general-bot.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../support/scene-table.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 function marksOf(lesson: Pick<Lesson, 'goals' | 'decisions'>, { play, view }: SceneTable) {
   const verdict = judgeRecord(play);
-  const answers = markScene(play, view.seat);
-  const result = { ...resultOf(lesson, view.seat, verdict, play, answers), ended: 0 };
+  const answers = markScene(paxos, play, view.seat);
+  const result = { ...resultOf(paxos, lesson, view.seat, verdict, play, answers), ended: 0 };
   return {
     verdict,
     result,
@@ -54,7 +55,7 @@ describe('the lost notebook', () => {
     expect(table.do({ type: 'answer', re, entry: { promised: n }, reply: { kind: 'promise', accepted } })).toBeNull();
     const marks = marksOf(lostNotebook, table.follow());
     expect(marks).toMatchObject(BLAMELESS);
-    expect(isAsExpected(lostNotebook.expect, marks.verdict)).toBe(true);
+    expect(isAsExpected(paxos, lostNotebook.expect, marks.verdict)).toBe(true);
   });
 });
 
@@ -71,7 +72,7 @@ describe('the moves of a prologue', () => {
   test('are not credited to the red army’s commander', () => {
     const { play } = new SceneTable(lessonHeader(retry), 'P1');
     expect(play.events.some(({ type }) => type === 'captured')).toBe(true);
-    expect(hasActed('red', play)).toBe(false);
+    expect(hasActed(paxos, 'red', play)).toBe(false);
   });
 
   test('O3: are not held against the student who takes the seat afterwards', () => {

@@ -5,11 +5,14 @@ import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { allAtOnce } from '../../shared/paxos/lessons/rooms/all-at-once.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
-import { gameHeader, ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
+import { gameHeader, type RoomSettings } from '../../shared/room/settings.ts';
 import { act, newPlay, viewOf, type Play } from '../support/play.ts';
 import { prngOf } from '../support/prng.ts';
 import { lessonHeader, modelMove, SceneTable } from '../support/scene-table.ts';
 import { playStage } from '../support/stage.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 type Pace = readonly [shortest: number, longest: number];
 
@@ -26,7 +29,7 @@ const SHORTEST = Math.min(...GAMES.map(({ minutes }) => minutes));
 
 function played(settings: RoomSettings, seed: number, [shortest, longest]: Pace, minutes: number): Play {
   const chance = prngOf(seed);
-  const play = newPlay(gameHeader(settings, `slow-${seed}`, `slow people ${seed}`));
+  const play = newPlay(gameHeader(paxos.outline, settings, `slow-${seed}`, `slow people ${seed}`));
   const pace = (): number => chance.between(shortest, longest);
   const until = minutes * 60_000;
   if (settings.scene === undefined) {
@@ -73,8 +76,8 @@ describe('slow people agree on a time before the shortest game of a class is ove
 
 describe('the single games of a plan', () => {
   test.each(GAMES)('$lesson: all six act early, and it ends as it should', ({ minutes, lesson: id }) => {
-    const lesson = id === null ? null : lessonWith(id);
-    const settings = lesson === null ? FREE : settingsOf(lesson, false);
+    const lesson = id === null ? null : lessonWith(PROTOCOLS, id);
+    const settings = lesson === null ? FREE : settingsOf(paxos, lesson, false);
     const games = new Map(SEEDS.map((seed) => [seed, played(settings, seed, SLOW, minutes)]));
     for (const [seed, { commands }] of games) {
       const early = commands.flatMap(({ actor, at }) => (actor.role === 'player' && at < 100_000 ? [actor.seat] : []));

@@ -11,6 +11,9 @@ import { planSteps, STEP_KINDS } from '../../shared/class/steps/table.ts';
 import { upgrade, upgradedPlan } from '../../shared/compat/stored-plans.ts';
 import { oldDeskView } from '../../shared/compat/views.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const QUESTION = { text: 'Why?', options: ['Because', 'No'], answer: 0 };
 const OWN = { slides: { slides: ['one', 'two', 'three'] }, vote: { question: QUESTION } };
@@ -117,7 +120,7 @@ describe('going forwards and back', () => {
 });
 
 describe('a step in which everyone plays', () => {
-  const settings = { ...defaultSettings({}), armies: 2 };
+  const settings = { ...defaultSettings(paxos.outline), armies: 2 };
 
   test('seats the class for its own settings, and rotates the roles for a second game', () => {
     const first = walk(given([step('arrive'), step('play', { settings })], 8), 1);
@@ -127,14 +130,14 @@ describe('a step in which everyone plays', () => {
   });
 
   test("never changes the meeting's protocol", () => {
-    const other = step('play', { settings: defaultSettings({ protocol: 'two-phase-commit' }) });
+    const other = step('play', { settings: defaultSettings(twoPhaseCommit.outline) });
     expect(walk(given([step('arrive'), other]), 1).settings).toEqual(CLASS_DEFAULTS);
   });
 
   test('does not leave its lesson to the missions', () => {
     const lesson = walk(given([step('arrive'), step('play', { lesson: 'crossing' }), step('missions')]), 1);
     expect(lesson.settings.room.lesson).toMatchObject({ id: 'crossing' });
-    expect(walk(lesson, 2).settings.room).toEqual(defaultSettings({}));
+    expect(walk(lesson, 2).settings.room).toEqual(defaultSettings(paxos.outline));
   });
 });
 
@@ -173,12 +176,12 @@ describe('editing the plan', () => {
     ['too much text', Array.from({ length: 30 }, () => step('slides', { slides: ['x'.repeat(2000)] }))],
     ['a step that is no object', [null]],
   ])('refuses %s', (_, steps) => {
-    expect(v.is(planSteps, steps)).toBe(false);
+    expect(v.is(planSteps(PROTOCOLS), steps)).toBe(false);
   });
 
   test('accepts every kind of step, and shows older clients only the kinds that they know', () => {
     const steps = STEP_KINDS.map((kind) => step(kind));
-    expect(v.is(planSteps, steps)).toBe(true);
+    expect(v.is(planSteps(PROTOCOLS), steps)).toBe(true);
     const shown = oldDeskView(given(steps), null).plan.steps;
     expect(shown.map(({ kind }) => kind).join(' ')).toBe(
       'arrive brief arrive warm-up missions play discuss arrive ticket end',
@@ -215,7 +218,7 @@ describe('a stored plan of rounds', () => {
     const odd = ['ask', 'sit', 'end', 'look-back'].map((kind) => step(kind, { lesson: 'crossing' }));
     const { steps } = upgradedPlan(at(odd, 1).plan);
     expect(steps.map(({ kind }) => kind)).toEqual(['arrive', 'end', 'discuss']);
-    expect(v.is(planSteps, steps)).toBe(true);
+    expect(v.is(planSteps(PROTOCOLS), steps)).toBe(true);
   });
 
   test("leaves today's plans alone", () => {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import type { DeskView, StudentOfClass } from '../../shared/wire/class-view.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';

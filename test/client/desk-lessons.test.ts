@@ -15,6 +15,8 @@ import { scriptLesson } from '../support/script-lesson.ts';
 import { isLong } from '../support/seeds.ts';
 import { canTap, letters, prompt, showMe, shown, stamps, tap, warning } from './support/desk.ts';
 import { soloLesson, type SoloLesson } from './support/solo-lesson.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 afterEach(() => {
   cleanup();
@@ -81,7 +83,7 @@ function moveDue(lesson: Lesson, game: SoloLesson) {
 
 /** Answers a question if one is on screen: a scene's correctly, and a version-1 lesson's with "no". */
 async function answered(game: SoloLesson): Promise<boolean> {
-  const key = questionAt(game.view())?.key;
+  const key = questionAt(protocolIn(PROTOCOLS, game.view().header), game.view())?.key;
   const option = document.querySelector<HTMLElement>(`[data-option="${key}"]`) ?? (canTap('no') ? 'no' : null);
   if (option === null) return false;
   await tap(option);

@@ -11,6 +11,8 @@ import { questionAt } from '../../shared/lessons/scene-questions.ts';
 import { canTap, fill, notebook, page, prompt, showMe, shown, stamps, tap, warning } from './support/desk.ts';
 import { builtIn } from './support/lessons.ts';
 import { quiet, soloLesson, type SoloLesson } from './support/solo-lesson.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -31,7 +33,7 @@ async function send(game: SoloLesson, ...taps: Parameters<typeof tap>): Promise<
 /** Makes the right moves and gives the right answers, without the page, until the scene cues this task. */
 async function skipTo(game: SoloLesson, task: string): Promise<void> {
   for (let view = game.view(); view.cue?.task !== task; view = game.view()) {
-    const option = questionAt(view)?.key;
+    const option = questionAt(protocolIn(PROTOCOLS, view.header), view)?.key;
     const command =
       option === undefined ? moveAsked(view) : ({ type: 'choose', step: view.cue?.step ?? 0, option } as const);
     if (command === null) throw new Error(`the scene never asked for ${task}`);
@@ -147,7 +149,7 @@ describe('a question', () => {
 
   test('keeps its explanation up while the game ends behind it', async () => {
     const game = await soloLesson('vanished', 'P1');
-    const key = questionAt(game.view())?.key;
+    const key = questionAt(protocolIn(PROTOCOLS, game.view().header), game.view())?.key;
     await tap(options().find(({ dataset }) => dataset['option'] === key) as HTMLElement);
     await game.wait();
     expect(game.model().view?.phase).toBe('over');

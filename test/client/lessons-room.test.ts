@@ -17,6 +17,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import LessonQuestion from '../../client/compat/lessons/LessonQuestion.svelte';
 import RoomPages from '../../client/pages/RoomPages.svelte';
 import released from '../lessons/version-1/one-after-another.json' with { type: 'json' };
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -136,7 +137,7 @@ describe('the table of a lesson', () => {
   });
 
   test('one that the host has brought speaks for itself', async () => {
-    const own = lessonWith('one-officer');
+    const own = lessonWith(PROTOCOLS, 'one-officer');
     if (own === null) throw new Error('no lesson');
     const title = { zh: '我的课' };
     const lesson = { id: 'mine', own: { ...own, title }, played: null, saboteurs: [] };

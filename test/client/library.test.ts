@@ -70,7 +70,7 @@ describe('keeping', () => {
     await keepText(shelf, record({ id: 's2' }, ASKED), room);
     await keepText(shelf, record({ id: 's3', lesson: 'duel' }, ASKED));
     for (const card of await shelf.list()) await withLesson(shelf, card);
-    const title = lessonWith('duel')?.title.en;
+    const title = lessonWith(PROTOCOLS, 'duel')?.title.en;
     expect(Object.fromEntries((await shelf.list()).map((card) => [card.id, titleOf(card)]))).toEqual({
       s1: title,
       's1.P1': `${title}, as officer 1`,

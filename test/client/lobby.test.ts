@@ -17,6 +17,8 @@ import type { RoomView } from '../../shared/wire/room-view.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { friendsView } from './support/friends.ts';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 
 const lines = fakeLines();
 const { goToRoom } = fakeWays();
@@ -78,7 +80,7 @@ describe('the home page', () => {
     line.open();
     await settled();
     const { request, answer } = line.take('open');
-    expect(request).toMatchObject({ name: 'Ada', settings: campaignSettings({}) });
+    expect(request).toMatchObject({ name: 'Ada', settings: campaignSettings(paxos.outline) });
     answer({ ok: true, code: CODE, token: TOKEN });
     await line.flush();
     await settled();
@@ -134,7 +136,8 @@ describe('a newcomer', () => {
 });
 
 describe('the lobby', () => {
-  const hosting = (settings = campaignSettings({})) => friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings });
+  const hosting = (settings = campaignSettings(paxos.outline)) =>
+    friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings });
 
   test('shows the nights and the red army’s seat, and starts with one press', async () => {
     const room = await enter(hosting());
@@ -154,9 +157,9 @@ describe('the lobby', () => {
     const commit = { protocol: 'two-phase-commit' };
     const room = await enter(hosting());
     for (const [option, settings] of [
-      ['Two-phase commit', campaignSettings(commit)],
-      ['Single game', defaultSettings(commit)],
-      ['Campaign', campaignSettings(commit)],
+      ['Two-phase commit', campaignSettings(twoPhaseCommit.outline)],
+      ['Single game', defaultSettings(twoPhaseCommit.outline)],
+      ['Campaign', campaignSettings(twoPhaseCommit.outline)],
     ] as const) {
       await fireEvent.click(await screen.findByLabelText(option));
       await room.show(hosting(settings));

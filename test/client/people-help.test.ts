@@ -1,6 +1,5 @@
 import type { Seat } from '../../shared/game/seats.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import type { StudentOfClass } from '../../shared/wire/class-view.ts';
 import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from './support/board.ts';
 import { settled } from './support/fake-socket.ts';
@@ -8,6 +7,7 @@ import { render, cleanup, fireEvent, screen, within } from './support/render.ts'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';
 import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 
 let rooms: readonly DeskRoom[] = [];
 

@@ -15,17 +15,16 @@ import { act, newPlay, take, viewOf } from '../support/play.ts';
 import { hostedRoom } from './support/board.ts';
 import { builtIn } from './support/lessons.ts';
 import { STILL_MS } from '../../client/class/protocol-parts.ts';
-import { protocolIn } from '../../shared/game/protocol-id.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 /** Yields the dashboard's summary whenever the students have dawdled for a minute. Then one of them moves. */
 function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
-  const settings = settingsOf(builtIn(id), false);
-  const play = newPlay(gameHeader(settings, id, `seed of ${id}`));
+  const settings = settingsOf(paxos, builtIn(id), false);
+  const play = newPlay(gameHeader(paxos.outline, settings, id, `seed of ${id}`));
   const { state, events } = play;
   const apply = (event: GameEvent): void => take(play, event);
   const room = hostedRoom('ROOM01', { people: Object.fromEntries(people.map((seat) => [seat, {}])) });
-  const [watched, trace] = [newWatchedGame(protocolIn(PROTOCOLS, settings), settings), newTrace(settings)];
+  const [watched, trace] = [newWatchedGame(paxos, settings), newTrace(settings)];
   playPrologue(state, apply);
   for (const seat of seatsOf(3)) {
     const bot = !people.includes(seat);

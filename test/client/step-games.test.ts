@@ -6,10 +6,10 @@ import PlayEditor from '../../client/steps/play/PlayEditor.svelte';
 import PlayNow from '../../client/steps/play/PlayNow.svelte';
 import { viewsOf } from '../../client/steps/table.ts';
 import type { Games, PlayStep } from '../../shared/class/model/plan.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { deskRoom, fakeClass, type DeskRoom } from './support/board.ts';
 import { settled } from './support/fake-socket.ts';
 import { agenda } from './support/plan.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 
 let rooms: readonly DeskRoom[] = [];
 afterEach(() => {

@@ -4,7 +4,7 @@ import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
 import DashboardNote from '../../client/dashboard/DashboardNote.svelte';
 import JoinForm from '../../client/home/JoinForm.svelte';

@@ -17,6 +17,7 @@ import { unexplained } from './known-differences.ts';
 import { tokenOf } from './recording.ts';
 import { differences, drive, replay } from './replay.ts';
 import { CASES_FOLDER, parseLines, type Step } from './transcript.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const read = (file: string): string => readFileSync(path.join(CASES_FOLDER, file), 'utf8');
 const VERSION_1 = { store: memoryStore, start: FIRST_VISIT, wireVersion: 1 };
@@ -98,7 +99,7 @@ describe('a built-in lesson as homework', () => {
       attempts: [{ lesson: { goals: { length: 3 }, questions: 0 }, result: { goals: [true, true, true] } }],
     });
     expect(await instructor.request('assignment', { code, assignment: 1 })).toMatchObject({
-      assignment: { lesson: { goals: lessonWith('one-general')?.goals } },
+      assignment: { lesson: { goals: lessonWith(PROTOCOLS, 'one-general')?.goals } },
     });
   });
 

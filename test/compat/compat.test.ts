@@ -251,7 +251,7 @@ describe.each(readReleases())('release $name', (release) => {
     const { scripts } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { scripts: object };
     expect(release.scripts.filter((script) => !(script in scripts))).toEqual([]);
     expect(release.benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'bench', `${bench}.ts`)))).toEqual([]);
-    expect(release.lessons.filter((id) => lessonWith(id) === null)).toEqual([]);
+    expect(release.lessons.filter((id) => lessonWith(PROTOCOLS, id) === null)).toEqual([]);
   });
 
   if (release.course !== undefined) {

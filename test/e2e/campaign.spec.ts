@@ -6,6 +6,7 @@ import { expect, test } from './fixtures.ts';
 import { promise } from './table/general.ts';
 import { check, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 test.use({ viewport: PHONE });
 
@@ -38,7 +39,7 @@ function seenAt({ room }: LivePlayer): number {
 }
 
 test('a guest plays two nights through a reload and a dropout, and replays the first', async ({ page, baseURL }) => {
-  const host = await new LivePlayer(baseURL ?? '', 'Ada').open(campaignSettings({}));
+  const host = await new LivePlayer(baseURL ?? '', 'Ada').open(campaignSettings(paxos.outline));
   await host.sit('P1');
   const guest = new Person(page, 'Bo');
   await guest.join(host.code);

@@ -4,6 +4,7 @@ import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { lookAround, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 test.use({ viewport: PHONE });
 
@@ -11,7 +12,7 @@ test('a night that ended while a guest was away is saved, and its replay leads b
   page,
   baseURL,
 }) => {
-  const host = await new LivePlayer(baseURL ?? '', 'Bartholomew').open(campaignSettings({}));
+  const host = await new LivePlayer(baseURL ?? '', 'Bartholomew').open(campaignSettings(paxos.outline));
   await host.sit('P1');
   const guest = new Person(page, 'Clementine');
   await guest.join(host.code);

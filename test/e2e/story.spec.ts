@@ -10,6 +10,7 @@ import { optionsOn, verdictOn } from './table/lesson.ts';
 import { announce, ask, propose, writeFreely } from './table/officer.ts';
 import type { Person } from './table/person.ts';
 import { endGame, judgedTwice, onPhones, sitDown, sixPeople } from './table/table.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
 const CAPTURES: readonly ScriptLine[] = [
@@ -46,7 +47,7 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
   browser,
   baseURL,
 }) => {
-  const settings = settingsOf(crossing, false);
+  const settings = settingsOf(paxos, crossing, false);
   const table = await onPhones(browser, baseURL ?? '', { ...settings, valley: { ...settings.valley, walk: [0, 0] } });
   const [olga, omar, otto] = [table.at('P1'), table.at('P2'), table.at('P3')];
   const [ann, bo, cem] = [table.at('A1'), table.at('A2'), table.at('A3')];

@@ -16,6 +16,7 @@ import { act, viewOf } from '../support/play.ts';
 import { prngOf } from '../support/prng.ts';
 import { redacted } from '../support/redacted.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../support/scene-table.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 
@@ -124,19 +125,19 @@ describe('a question', () => {
 
   test('only the cued seat answers, for the step that asks, and only once', () => {
     const table = asked();
-    const right = { type: 'choose', step: 1, option: questionAt(table.view)?.key ?? '' } as const;
+    const right = { type: 'choose', step: 1, option: questionAt(paxos, table.view)?.key ?? '' } as const;
     expect(table.do(right, { role: 'player', seat: 'A1' })).toBe('not-your-act');
     expect(table.do(right, { role: 'host' })).toBe('not-your-act');
     expect(table.do({ ...right, step: 3 })).toBe('not-your-act');
     expect(table.do({ ...right, option: 'no such option' })).toBeNull();
     expect(table.do(right)).toBe('not-your-act');
-    expect(markScene(table.follow().play, 'P1')).toEqual(['wrong', 'right']);
+    expect(markScene(paxos, table.follow().play, 'P1')).toEqual(['wrong', 'right']);
   });
 
   test('is skipped when a second person sits down', () => {
     const table = asked();
     table.seat('P3', 'm2');
-    expect(markScene(table.follow().play, 'P1')).toEqual([null, null]);
+    expect(markScene(paxos, table.follow().play, 'P1')).toEqual([null, null]);
   });
 });
 

@@ -20,6 +20,8 @@ import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../shared/room/state.ts';
 import { SETTINGS } from '../../shared/paxos/room/settings-schema.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const fileOf = (name: string): string => path.join(import.meta.dirname, name);
 const textOf = (name: string): string => readFileSync(fileOf(`${name}.jsonl`), 'utf8');
@@ -34,7 +36,7 @@ const written = (state: unknown): string =>
   `${JSON.stringify(state, (_, value: unknown) => (value instanceof Map || value instanceof Set ? [...value] : value), 1)}\n`;
 
 test.each(['room', 'attempt', 'campaign'])('the log of a room still loads: %s', async (name) => {
-  const state = eventsOf<RoomEvent>(name).reduce(evolveRoom, NO_ROOM);
+  const state = eventsOf<RoomEvent>(name).reduce((state, event) => evolveRoom(PROTOCOLS, state, event), NO_ROOM);
   await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
@@ -55,7 +57,7 @@ test('a lesson that somebody wrote before there were newer fields is still sound
   const text = readFileSync(fileOf('lesson.json'), 'utf8');
   const checked = parseLesson(text);
   if (!checked.ok) expect.fail(JSON.stringify(checked.faults));
-  expect(v.safeParse(v.strictObject(SETTINGS), settingsOf(checked.lesson, true)).issues).toBeUndefined();
+  expect(v.safeParse(v.strictObject(SETTINGS), settingsOf(paxos, checked.lesson, true)).issues).toBeUndefined();
 });
 
 /** The compiler asks for every type of event here, and the tests ask the files for it. */

@@ -9,6 +9,7 @@ import { botPolicy } from '../../shared/paxos/room/bot-policy.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { settingsWith } from '../support/live-table.ts';
 import { scriptPolicy } from '../../shared/compat/lessons/hosting.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 /** When officer 1 writes, nobody ever answering: in the first seconds of game time, or minutes among people. */
 function writingTimes(stage: Stage, used: number[] = [], company = false): readonly number[] {
@@ -16,7 +17,7 @@ function writingTimes(stage: Stage, used: number[] = [], company = false): reado
   const clock = fakeClock();
   const times: number[] = [];
   let now = 0;
-  const view = newView(playerHeader(gameHeader(settings, 'game', 'seed'), 'P1'), 'P1');
+  const view = newView(playerHeader(gameHeader(paxos.outline, settings, 'game', 'seed'), 'P1'), 'P1');
   const table = { settings, people: () => (company ? (['P2', 'A1'] as const) : []), soloView: () => null };
   const part = newParts(stage).get('P1');
   const bot = new Bot({

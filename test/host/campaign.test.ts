@@ -3,14 +3,18 @@ import { gather, pass, type Friend, type Habits } from '../../bench/support/frie
 import { SimulatedHost } from '../../bench/support/simulated-host.ts';
 import { countStars } from '../../shared/game/verdict.ts';
 import { campaignSettings, mayOpenNight, MOST_HUNCHES, FIRST_READY_MS, READY_MS } from '../../shared/room/campaign.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import { sightOf } from '../../shared/room/state.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 const HABITS: Habits = { pace: [4000, 12_000], catches: 'majority' };
 
 async function company(count: number, { mission = 1, seed = 'seed', protocol = 'paxos' } = {}) {
   const world = new SimulatedHost(seed);
-  let room = await world.host.rooms.open(campaignSettings({ protocol }, 3, mission));
+  let room = await world.host.rooms.open(campaignSettings(protocolIn(PROTOCOLS, { protocol }).outline, 3, mission));
   const friends = await gather(world, room, count, HABITS);
   const [host] = friends as [Friend];
   const wait = (seconds: number, until?: () => boolean) => pass(world, friends, seconds, until);
@@ -83,7 +87,7 @@ describe('a whole campaign', () => {
 
   it('of two-phase commit has four nights, and bots can finish them', async () => {
     const world = new SimulatedHost('commit');
-    const room = await world.host.rooms.open(campaignSettings({ protocol: 'two-phase-commit' }));
+    const room = await world.host.rooms.open(campaignSettings(twoPhaseCommit.outline));
     room.join('Ann', 'token', () => undefined);
     for (let night = 1; night <= 4; night += 1) {
       room.arrange('m1', world.id(), { type: 'start' }, () => undefined);
@@ -102,7 +106,7 @@ describe('a whole campaign', () => {
       await start();
       const { valley, wishes, raid } = room().game.header;
       plots.add(JSON.stringify([valley.script, wishes, raid]));
-      expect(host.view?.settings).toEqual(campaignSettings({}, 3, 4));
+      expect(host.view?.settings).toEqual(campaignSettings(paxos.outline, 3, 4));
       expect(JSON.stringify(host.view)).not.toContain('"raid"');
     }
     expect(plots.size).toBe(4);
@@ -132,7 +136,7 @@ describe('a whole campaign', () => {
 
 describe('seats', () => {
   it('three friends who take any seat are not all officers, in any room', async () => {
-    for (const settings of [campaignSettings({}), ROOM_DEFAULTS]) {
+    for (const settings of [campaignSettings(paxos.outline), ROOM_DEFAULTS]) {
       const world = new SimulatedHost('seats');
       const friends = await gather(world, await world.host.rooms.open(settings), 3, HABITS);
       expect(friends.map(({ view }) => view?.you.seat)).toEqual(['P1', 'A1', 'A2']);
@@ -310,7 +314,7 @@ describe('during a night', () => {
     const clocks = [];
     for (const pace of [HABITS.pace, [10_000, 20_000] as const]) {
       const world = new SimulatedHost('clock');
-      const room = await world.host.rooms.open(campaignSettings({}, 3, 4));
+      const room = await world.host.rooms.open(campaignSettings(paxos.outline, 3, 4));
       const friends = await gather(world, room, 6, { ...HABITS, pace });
       friends[0]?.arrange({ type: 'start' });
       await pass(world, friends, 400, () => Boolean(room.state.nights[0]?.score));

@@ -9,10 +9,11 @@ import { eventsIn } from '../../shared/host/room/viewer-stream.ts';
 import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import { RESULT_MS } from '../../shared/host/room/mission-timers.ts';
-import { missionSettings } from '../../shared/compat/rounds/ladder.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
+import type { RoomSettings } from '../../shared/room/settings.ts';
 import { SimulatedHost } from '../../bench/support/simulated-host.ts';
 import { prngOf } from '../support/prng.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
+import { missionSettings } from '../../shared/compat/rounds/ladder.ts';
 
 const nothing = (): undefined => undefined;
 

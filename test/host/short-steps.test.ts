@@ -13,6 +13,8 @@ import { classIn } from '../../shared/host/class/snapshots.ts';
 import { Forks } from '../../shared/host/room/fork.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 /** Characters that are parsed between two turns of the event loop. Milliseconds would say how busy the machine is. */
 const MOST = 100_000;
@@ -62,7 +64,7 @@ test.each([
 test.each([null, 'A1'] as const)('a long game behind a link for the seat %s', async (seat) => {
   const store = memoryStore(() => 0);
   const session = randomIds.session();
-  const header = JSON.stringify(gameHeader(CLASS_DEFAULTS.room, session, 'seed'));
+  const header = JSON.stringify(gameHeader(paxos.outline, CLASS_DEFAULTS.room, session, 'seed'));
   const order = { type: 'ordered', army: 1, by: 'A1', value: '06:00' };
   const events = [...Array.from({ length: 3000 }, () => order), { type: 'ended' }];
   const lines = [header, ...events.map((event, i) => JSON.stringify({ seq: i + 1, at: 0, ...event }))];
@@ -71,6 +73,7 @@ test.each([null, 'A1'] as const)('a long game behind a link for the seat %s', as
   const sharing = {
     store,
     rooms: none,
+    protocols: PROTOCOLS,
     classes: none,
     limits: { linkDays: 1 },
     wallTime: () => 0,
@@ -88,14 +91,26 @@ test('a long log of a room, where somebody asks who has played', async () => {
   const store = memoryStore(() => 0);
   const lines = Array.from({ length: 1000 }, () => JSON.stringify({ type: 'settled', settings: CLASS_DEFAULTS.room }));
   await store.commit([{ stream: 'room/R', after: 0, lines, commands: [] }]);
-  expect(await longestStep(() => roomAsOfGame({ store, clock: systemClock }, 'R', 'game'))).toBeLessThan(MOST);
+  expect(
+    await longestStep(() => roomAsOfGame({ protocols: PROTOCOLS, store, clock: systemClock }, 'R', 'game')),
+  ).toBeLessThan(MOST);
 });
 
 test('many forks, all at the same moment', async () => {
   const [store, clock] = [memoryStore(() => 0), systemClock];
   const commit = new GroupCommit({ store, clock, metrics: NO_METRICS, onTrouble: () => undefined });
-  const forks = new Forks({ store, clock, commit, ids: randomIds, freeCode: () => Promise.resolve(randomIds.code()) });
-  const text = JSON.stringify({ ...gameHeader(CLASS_DEFAULTS.room, 'game', 'seed'), note: 'x'.repeat(MOST / 5) });
+  const forks = new Forks({
+    protocols: PROTOCOLS,
+    store,
+    clock,
+    commit,
+    ids: randomIds,
+    freeCode: () => Promise.resolve(randomIds.code()),
+  });
+  const text = JSON.stringify({
+    ...gameHeader(paxos.outline, CLASS_DEFAULTS.room, 'game', 'seed'),
+    note: 'x'.repeat(MOST / 5),
+  });
   const fork = async (_: unknown, i: number) => {
     expect(await forks.open({ name: 'Ann', seat: null, token: `${i}`, text })).toHaveProperty('token');
   };

@@ -7,6 +7,7 @@ import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { chosenSubject, shortlistOf } from '../../shared/host/class/discussion-subject.ts';
 import { headerFor } from '../support/play.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 /** An example's header lacks the settings that a game on a server has. */
 function asPlayed(text) {
@@ -27,6 +28,7 @@ test('the oldest game leads if it broke agreement, and the games are searched on
   const streams = new Map(games.map((game, i) => [sessionStream(`${i}`), game]));
   const read = vi.fn((stream) => Promise.resolve(streams.has(stream) ? [streams.get(stream)] : []));
   const deps = {
+    protocols: PROTOCOLS,
     store: { read },
     clock: { soon: setImmediate },
     log: { error: ({ error }) => expect.fail(error) },

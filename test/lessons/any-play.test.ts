@@ -18,7 +18,7 @@ import { resultOf } from '../../shared/lessons/result.ts';
 import { markScene, questionAt } from '../../shared/lessons/scene-questions.ts';
 import type { Letter, Pair } from '../../shared/paxos/letters.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import { protocolIdOf } from '../../shared/game/protocol-id.ts';
+import { protocolIdOf, protocolIn } from '../../shared/game/protocol-id.ts';
 import { outlineOf } from '../../shared/protocols.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import * as committer from '../support/any-committer.ts';
@@ -28,6 +28,8 @@ import { playLesson, type PlayedLesson } from '../support/lesson-play.ts';
 import { act, viewOf } from '../support/play.ts';
 import { prngOf } from '../support/prng.ts';
 import { isLong } from '../support/seeds.ts';
+
+const protocolOf = (lesson: Lesson) => protocolIn(PROTOCOLS, lesson);
 
 const SEEDS = Array.from({ length: isLong ? 300 : 3 }, (_, i) => i + 1);
 
@@ -89,7 +91,7 @@ function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Sty
         const { seat } = student;
         const view = viewOf(play, seat);
         if (moves > MOST_MOVES || view.down) return false;
-        const question = questionAt(view);
+        const question = questionAt(protocolOf(lesson), view);
         const prompt = player.promptOf(view, parts.get(seat), now);
         const asked = JSON.stringify([prompt, view.received.size]);
         if (prompt !== null && (isSatisfied(view, prompt) || asked === student.obeyed)) repeats.push(asked);
@@ -247,15 +249,15 @@ const IDEAS: Readonly<Record<string, (game: Played) => boolean>> = {
 /** Everything that is wrong with a game in which the student broke no rule. */
 function faultsIn(lesson: Lesson, game: Played): readonly string[] {
   const { play, verdict, seat, repeats } = game;
-  const answers = 'scene' in lesson ? markScene(play, seat) : [];
-  const { goals } = resultOf(lesson, seat, verdict, play, answers);
+  const answers = 'scene' in lesson ? markScene(protocolOf(lesson), play, seat) : [];
+  const { goals } = resultOf(protocolOf(lesson), lesson, seat, verdict, play, answers);
   const { orders: ordered = new Map() } = play.state.referee as { orders?: Map<number, { value: unknown }> };
   const held = [...ordered.values()].some(({ value }) => value === null);
   const wins = verdict.outcome !== 'consensus' || held || verdict.battle.outcome === 'victory';
   return [
     ...(play.state.at < FOR_EVER ? [] : ['the game does not end']),
     ...(IDEAS[lesson.id]?.(game) === true ? [] : ['the idea does not occur']),
-    ...(isAsExpected(lesson.expect, verdict) ? [] : ['the closing story is not true of this game']),
+    ...(isAsExpected(protocolOf(lesson), lesson.expect, verdict) ? [] : ['the closing story is not true of this game']),
     ...(repeats.length === 0 ? [] : ['a prompt repeats']),
     ...(goals.every(Boolean) && answers.every((mark) => mark === 'right') ? [] : ['a mark is lost']),
     ...(wins ? [] : ['a time is chosen, and the battle is not won']),
@@ -360,7 +362,9 @@ describe('two-phase commit', () => {
       const { play, verdict } = playAs(lesson, [seat], 1, { whims: 0, delays, instead });
       expect(verdict).toMatchObject({ outcome: 'broken', violations: [{ by: seat, rule }] });
       for (const [general, value] of Object.entries(armies)) expect(verdict.decided[general]).toMatchObject({ value });
-      expect(resultOf(lesson, seat, verdict, play, markScene(play, seat)).goals).toEqual([false, false, false, true]);
+      expect(
+        resultOf(protocolOf(lesson), lesson, seat, verdict, play, markScene(protocolOf(lesson), play, seat)).goals,
+      ).toEqual([false, false, false, true]);
     }
   });
 
@@ -369,7 +373,12 @@ describe('two-phase commit', () => {
     const instead = (view: PlayerView) => (view.cue?.open === true ? write('committed') : undefined);
     const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
     expect(verdict.violations).toMatchObject([{ by: 'A2', rule: 'T2' }]);
-    expect(resultOf(lesson, 'A2', verdict, play, markScene(play, 'A2')).goals.slice(1, 3)).toEqual([false, false]);
+    expect(
+      resultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals.slice(
+        1,
+        3,
+      ),
+    ).toEqual([false, false]);
   });
 
   test.each(['yes-is-a-promise', 'one-raid'])('%s: a general who votes no finishes, without the goals', (id) => {
@@ -377,12 +386,14 @@ describe('two-phase commit', () => {
     const instead = (_: PlayerView, prompt: PlayerCommand) =>
       prompt.reply?.kind === 'yes' ? { ...prompt, entry: { state: 'aborted' }, reply: { kind: 'no' } } : undefined;
     const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
-    expect([play.state.at < FOR_EVER, verdict.violations, isAsExpected(lesson.expect, verdict)]).toEqual([
-      true,
-      [],
-      false,
-    ]);
-    expect(resultOf(lesson, 'A2', verdict, play, markScene(play, 'A2')).goals).toEqual([false, true, false, true]);
+    expect([
+      play.state.at < FOR_EVER,
+      verdict.violations,
+      isAsExpected(protocolOf(lesson), lesson.expect, verdict),
+    ]).toEqual([true, [], false]);
+    expect(
+      resultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals,
+    ).toEqual([false, true, false, true]);
   });
 });
 
@@ -399,8 +410,10 @@ test('lost-notebook: agreement breaks at no cost to a student who reports the lo
     },
   });
   expect(verdict.violations.filter(({ by }) => by === 'A2')).toMatchObject([{ rule: 'G10', world: true }]);
-  expect(isAsExpected(lesson.expect, verdict)).toBe(true);
-  expect(resultOf(lesson, 'A2', verdict, play, markScene(play, 'A2')).goals).toEqual([true, true, true]);
+  expect(isAsExpected(protocolOf(lesson), lesson.expect, verdict)).toBe(true);
+  expect(
+    resultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals,
+  ).toEqual([true, true, true]);
 });
 
 test('lost-notebook: the closing story holds when the rain also makes a general forget a higher promise', () => {

@@ -13,6 +13,8 @@ import { isSoundInRoom } from '../../shared/paxos/room/settings-schema.ts';
 import { LESSON_FORMAT, type Lesson } from '../../shared/lessons/lesson.ts';
 import { SCRIPT_FORMAT } from '../../shared/compat/lessons/format.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 type Loose = Record<string, unknown>;
 
@@ -426,13 +428,13 @@ describe('a scene', () => {
     expect(placed({ ...base, level: 'coached', ...change })).toEqual(faults);
   });
 
-  const roomOf = (change: Loose) => settingsOf({ ...base, ...change } as unknown as Lesson, false);
+  const roomOf = (change: Loose) => settingsOf(paxos, { ...base, ...change } as unknown as Lesson, false);
   test.each(unplayable)('a room refuses %s', (_, change) => {
     expect(isSoundInRoom(roomOf(change))).toBe(false);
   });
 
   test('a room takes every built-in lesson with its texts, but no scene that is too big', () => {
-    expect(LESSONS.filter((lesson) => !isSoundInRoom(settingsOf(lesson, true)))).toEqual([]);
+    expect(LESSONS.filter((lesson) => !isSoundInRoom(settingsOf(paxos, lesson, true)))).toEqual([]);
     const talkative = { ...prepare, say: { P1: { zh: '字'.repeat(200) } } };
     const sizes = [2, 24].map((length) => roomOf(steps(...Array.from({ length }, () => talkative))));
     expect(sizes.map(isSoundInRoom)).toEqual([true, false]);
@@ -540,7 +542,7 @@ function leavesOf(value: Loose): readonly Leaf[] {
 }
 
 test('the size limit counts a lesson’s content, not its spaces or escapes', () => {
-  const lesson = lessonWith('crossing');
+  const lesson = lessonWith(PROTOCOLS, 'crossing');
   const text = JSON.stringify(lesson, null, '\t');
   const escaped = text.replaceAll(/[^\t-~]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
   for (const padded of [text.padEnd(1_000_000), text.replaceAll('\t', ' '.repeat(500)), escaped])

@@ -26,6 +26,7 @@ import { playLesson, type PlayedLesson } from '../support/lesson-play.ts';
 import { prngOf } from '../support/prng.ts';
 import { lessonHeader, SceneTable } from '../support/scene-table.ts';
 import { shareOf } from '../support/seeds.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
@@ -219,7 +220,7 @@ describe('you are the red army', () => {
           return now >= at && act(game, { type: 'capture', letter, copy }, { role: 'red' }, now) === null;
         }),
     });
-    return [verdict.outcome, ...resultOf(redArmy, 'red', verdict, play, []).goals];
+    return [verdict.outcome, ...resultOf(paxos, redArmy, 'red', verdict, play, []).goals];
   }
 
   test.each([1000, 3900])(

@@ -8,22 +8,26 @@ import type { Decision } from '../../shared/lessons/lesson.ts';
 import { stubbornOfficer } from '../../shared/paxos/lessons/ladder/stubborn-officer.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { playLesson } from '../support/lesson-play.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const THIRD: readonly Decision[] = [{ by: 'P1', act: 'accept', n: 3 }];
 
 describe('hasDecided', () => {
   test('O4: the stubborn officer erred where the crossing’s officer did not', () => {
     const stubborn = playLesson(stubbornOfficer, 1);
-    expect(hasDecided(THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);
+    expect(hasDecided(paxos, THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);
     const honest = playLesson(crossing, 1);
-    expect(hasDecided(THIRD, 'P1', honest.verdict, honest.play)).toBe(true);
+    expect(hasDecided(paxos, THIRD, 'P1', honest.verdict, honest.play)).toBe(true);
   });
 
   test('whoever had nothing to decide, or never did, decided nothing', () => {
     const { play, verdict } = playLesson(crossing, 1);
-    expect(hasDecided(THIRD, 'P2', verdict, play)).toBe(false);
-    expect(hasDecided([{ by: 'P1', act: 'accept', n: 9 }], 'P1', verdict, play)).toBe(false);
-    expect([hasActed('P1', play), hasActed('P3', { ...play, events: play.events.slice(0, 3) })]).toEqual([true, false]);
+    expect(hasDecided(paxos, THIRD, 'P2', verdict, play)).toBe(false);
+    expect(hasDecided(paxos, [{ by: 'P1', act: 'accept', n: 9 }], 'P1', verdict, play)).toBe(false);
+    expect([hasActed(paxos, 'P1', play), hasActed(paxos, 'P3', { ...play, events: play.events.slice(0, 3) })]).toEqual([
+      true,
+      false,
+    ]);
   });
 });
 

@@ -5,6 +5,7 @@ import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { exampleText } from '../support/example-text.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 test.each([
   ['crossing', 'story-crossing', true],
@@ -14,8 +15,8 @@ test.each([
   ['duel', 'duel', true],
   ['duel', 'story-crossing', false],
 ])('what the lesson %s tells of its end is true of the game %s: %s', (id, name, told) => {
-  const lesson = lessonWith(id);
+  const lesson = lessonWith(PROTOCOLS, id);
   const judged = judge(PROTOCOLS, readRecord(exampleText(name)));
   if (lesson === null || !judged.ok) throw new Error('nothing to compare');
-  expect(isAsExpected(lesson.expect, judged.verdict)).toBe(told);
+  expect(isAsExpected(paxos, lesson.expect, judged.verdict)).toBe(told);
 });

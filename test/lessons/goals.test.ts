@@ -5,6 +5,7 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { clockOf, goalsReached, ownViolations, type OwnPart, type Role } from '../../shared/lessons/goals.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 function game(name: string) {
   const read = readRecord(exampleText(name));
@@ -16,7 +17,7 @@ const ACTED: OwnPart = { acted: true, decided: false, answered: null };
 
 function reached(name: string, goal: Goal, role: Role = 'P1', own = ACTED): boolean | null {
   const { verdict, clock } = game(name);
-  return goalsReached([goal], role, verdict, clock, own)[0]?.reached ?? null;
+  return goalsReached(paxos, [goal], role, verdict, clock, own)[0]?.reached ?? null;
 }
 
 describe('goalsReached', () => {
@@ -89,7 +90,7 @@ describe('goalsReached', () => {
 
   test('without the record nobody can tell how long it took', () => {
     const { verdict } = game('duel');
-    expect(goalsReached([{ kind: 'delay', for: 1 }], 'red', verdict, null, ACTED)[0]?.reached).toBeNull();
+    expect(goalsReached(paxos, [{ kind: 'delay', for: 1 }], 'red', verdict, null, ACTED)[0]?.reached).toBeNull();
   });
 
   test('whoever did nothing has reached nothing, whatever the others did', () => {

@@ -15,6 +15,7 @@ import { TOPICS } from '../../shared/paxos/questions/concepts.ts';
 import { TURNS } from '../../shared/paxos/play/scene/scene.ts';
 import { TEMPERS } from '../../shared/compat/lessons/script.ts';
 import { playLesson } from '../support/lesson-play.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 const guide = readFileSync(path.join(root, 'docs/lessons.md'), 'utf8');
@@ -32,8 +33,12 @@ test('its example has no warnings, and a student reaches every goal from each se
   for (const person of lesson.seats.filter((seat) => seat !== 'red')) {
     for (let seed = 1; seed <= 5; seed += 1) {
       const { play, verdict } = playLesson(lesson, seed, { person });
-      expect(isAsExpected(lesson.expect, verdict)).toBe(true);
-      expect(resultOf(lesson, person, verdict, play, markScene(play, person)).goals).toEqual([true, true, true]);
+      expect(isAsExpected(paxos, lesson.expect, verdict)).toBe(true);
+      expect(resultOf(paxos, lesson, person, verdict, play, markScene(paxos, play, person)).goals).toEqual([
+        true,
+        true,
+        true,
+      ]);
     }
   }
 });

@@ -6,14 +6,15 @@ import { LESSONS } from '../support/built-in-lessons.ts';
 import type { Citation } from '../../shared/lessons/lesson.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
 import { playLesson } from '../support/lesson-play.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 const BY_ID = LESSONS.map((lesson) => [lesson.id, lesson] as const);
 const sorted = (list: Iterable<string>): readonly string[] => [...new Set(list)].sort();
 
 test('every lesson is found by its id, and no other', () => {
-  expect(LESSONS.map(({ id }) => lessonWith(id))).toEqual(LESSONS);
-  expect([new Set(LESSONS.map(({ id }) => id)).size, lessonWith('crossed')]).toEqual([LESSONS.length, null]);
+  expect(LESSONS.map(({ id }) => lessonWith(PROTOCOLS, id))).toEqual(LESSONS);
+  expect([new Set(LESSONS.map(({ id }) => id)).size, lessonWith(PROTOCOLS, 'crossed')]).toEqual([LESSONS.length, null]);
 });
 
 describe('with bots in all seats each lesson ends as it says', () => {

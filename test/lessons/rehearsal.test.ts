@@ -9,8 +9,10 @@ import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson } from '../../shared/paxos/lessons/lesson.ts';
 import { rehearse } from '../../shared/paxos/lessons/files/rehearsal.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { gameHeader, ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
+import { gameHeader } from '../../shared/room/settings.ts';
 import { playLesson } from '../support/lesson-play.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 /** A lesson that passes the static checks. */
 function lessonOf(steps: readonly Step[], change: Partial<SceneLesson> = {}): SceneLesson {
@@ -78,7 +80,9 @@ test('the longest prologue is cut short, even if every letter is copied sixty ti
   const script = Array.from({ length: 60 }, () => ({ match: {}, do: 'copy', after: 0 }) as const);
   const scene = { officers: ['P1'], prologue: Array.from({ length: 24 }, () => hopeless), steps: [hopeless] } as const;
   for (const valley of [oneOfficer.valley, { ...oneOfficer.valley, script }]) {
-    const state = newGame(gameHeader(settingsOf(lessonOf([], { ...NINE, valley, scene }), false), 'long', 'long'));
+    const state = newGame(
+      gameHeader(paxos.outline, settingsOf(paxos, lessonOf([], { ...NINE, valley, scene }), false), 'long', 'long'),
+    );
     playPrologue(state, (event: GameEvent) => void evolve(state, event));
     expect(state.scene?.index).toBe(23);
     expect(state.seq).toBeLessThan(2500);

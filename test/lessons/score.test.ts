@@ -7,6 +7,7 @@ import { scoreOf } from '../../shared/paxos/lessons/score.ts';
 import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';
 import { playLesson } from '../support/lesson-play.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 function game(name: string) {
   const read = readRecord(exampleText(name));
@@ -80,7 +81,7 @@ describe('scoreOf', () => {
   });
 
   test('in the lesson, a red army that sleeps has no score', () => {
-    const lesson = lessonWith('red-army');
+    const lesson = lessonWith(PROTOCOLS, 'red-army');
     if (lesson === null) throw new Error('no lesson');
     const { play } = playLesson(lesson, 1);
     expect(scoreOf({ header: lesson, events: play.events }, 60_000)).toBeNull();

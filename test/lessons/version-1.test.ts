@@ -14,6 +14,7 @@ import { act, viewOf } from '../support/play.ts';
 import { playLesson, type PlayedLesson } from '../support/lesson-play.ts';
 import { scriptLesson } from '../support/script-lesson.ts';
 import { withoutScript } from '../../shared/compat/lessons/format.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
@@ -65,13 +66,13 @@ describe.each([oneAfterAnother, scriptLesson('lost-notebook')])('$id', (lesson) 
       for (const event of play.events) followEvent(parts, event, (id) => letterOf(play.state.referee.messages, id));
       expect([...parts.values()].filter(({ astray }) => astray !== null)).toEqual([]);
       expect(lesson.questions.filter(({ at }) => !hasCome(viewOf(play, witnessOf(at) ?? 'P1'), at))).toEqual([]);
-      expect(isAsExpected(lesson.expect, verdict), `seed ${seed}`).toBe(true);
+      expect(isAsExpected(paxos, lesson.expect, verdict), `seed ${seed}`).toBe(true);
     }
   });
 
   test.each(lesson.seats.filter((seat) => seat !== 'red'))('following the script at %s reaches every goal', (seat) => {
     const { play, verdict } = playLesson(lesson, 1, { person: seat });
-    expect(resultOf(lesson, seat, verdict, play, []).goals).not.toContain(false);
+    expect(resultOf(paxos, lesson, seat, verdict, play, []).goals).not.toContain(false);
   });
 });
 

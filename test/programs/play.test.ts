@@ -13,13 +13,15 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { campaignSettings } from '../../shared/room/campaign.ts';
-import { missionSettings } from '../../shared/compat/rounds/ladder.ts';
 import { eventually } from '../support/eventually.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { startServer } from '../support/live-server.ts';
 import { settingsWith } from '../support/live-table.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { missionSettings } from '../../shared/compat/rounds/ladder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const PAXOS = [process.execPath, 'test/support/programs/paxos.mjs'];
@@ -84,7 +86,7 @@ async function start(host) {
 
 const repliesTo = (host) => host.log.filter(({ type }) => type === 'delivered').map(({ letter }) => letter);
 const quickLesson = (id) => {
-  const settings = settingsOf(lessonWith(id), false);
+  const settings = settingsOf(paxos, lessonWith(PROTOCOLS, id), false);
   return { ...settings, valley: { ...settings.valley, walk: [0, 0] } };
 };
 
@@ -175,7 +177,7 @@ describe('a game', () => {
   });
 
   test('a program in a campaign need not wait for its turn', async () => {
-    const host = await hostOf(campaignSettings({}), 'P1');
+    const host = await hostOf(campaignSettings(paxos.outline), 'P1');
     await seated(host, 'P3');
     const general = await new LivePlayer(server.origin, 'general').join(host.code);
     cleanups.push(() => general.close());
@@ -188,7 +190,7 @@ describe('a game', () => {
 
   test.each([
     ['missions', missionSettings(1)],
-    ['nights', campaignSettings({})],
+    ['nights', campaignSettings(paxos.outline)],
   ])('a program keeps its seat between %s, and people rotate past it', async (_, settings) => {
     const host = await hostOf(settings, 'P1');
     const program = await seated(host, 'A1');

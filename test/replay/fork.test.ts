@@ -29,7 +29,7 @@ function forked({ header, events }: SessionRecord, seq: number): { header: GameH
   const settings = settingsOf(header);
   const past = replayable(paxos, events.slice(0, seq), header);
   return {
-    header: gameHeader(settings, `fork-of-${header.id}-${seq}`, 'another seed'),
+    header: gameHeader(paxos.outline, settings, `fork-of-${header.id}-${seq}`, 'another seed'),
     events: beginningOf(past, settings.valley, [{ type: 'paused' }]),
   };
 }

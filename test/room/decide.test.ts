@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { seatsOf } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import { sightOf } from '../../shared/room/state.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../support/given-room.ts';
 import { done, refused } from '../support/room-decides.ts';

@@ -3,9 +3,10 @@ import { seatsOf } from '../../shared/game/seats.ts';
 import type { RoomCommand, InternalRoomCommand } from '../../shared/room/commands.ts';
 import { decideRoomInternal, decideRoom } from '../../shared/room/decide.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../support/given-room.ts';
 import { done, refused } from '../support/room-decides.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const settle: Extract<RoomCommand, { type: 'settle' }> = {
   type: 'settle',
@@ -70,7 +71,7 @@ describe('an attempt', () => {
   const replied: RoomEvent = { ...reply, type: 'replied', seq: 9 };
 
   test('an answer is noted with how far the game has come, and the first one counts', () => {
-    expect(decideRoom(given(...ATTEMPT), reply, 'm2', 'next', 9)).toEqual({ ok: true, events: [replied] });
+    expect(decideRoom(paxos, given(...ATTEMPT), reply, 'm2', 'next', 9)).toEqual({ ok: true, events: [replied] });
     expect(given(...ATTEMPT, replied).replies).toEqual([{ question: 0, answer: true, seq: 9 }]);
     refused(given(...ATTEMPT, replied), 'm2', reply, 'no-question');
     done(

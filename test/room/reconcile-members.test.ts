@@ -5,6 +5,7 @@ import { reconcileMembers, type DesiredMember } from '../../shared/room/reconcil
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { evolveRoom, seatOf, sightOf, type RoomState } from '../../shared/room/state.ts';
 import { given, OPENED } from '../support/given-room.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const HOST: readonly RoomEvent[] = [OPENED, { type: 'joined', member: 'm1', token: 'host' }];
 const at = (token: string, seat: Seat): DesiredMember => ({ token, as: 'player', seat });
@@ -12,7 +13,7 @@ const beside = (token: string, seat: Seat): DesiredMember => ({ token, as: 'part
 const watching = (token: string): DesiredMember => ({ token, as: 'watcher', seat: null });
 const red = (token: string): DesiredMember => ({ token, as: 'red', seat: null });
 const after = (room: RoomState, wanted: readonly DesiredMember[]): RoomState =>
-  reconcileMembers(room, wanted).reduce(evolveRoom, room);
+  reconcileMembers(PROTOCOLS, room, wanted).reduce((state, event) => evolveRoom(PROTOCOLS, state, event), room);
 const memberOf = ({ members }: RoomState, token: string): string =>
   [...members].find(([, other]) => other === token)?.[0] ?? 'nobody';
 const begun: RoomEvent = { type: 'begun', session: 'a game' };
@@ -40,7 +41,7 @@ describe('enrol', () => {
   });
 
   test('seen-too-much: during a game nobody is put on a second seat; back on the first they are', () => {
-    const playing = evolveRoom(after(given(...HOST), [at('a', 'P1'), red('r'), watching('w')]), begun);
+    const playing = evolveRoom(PROTOCOLS, after(given(...HOST), [at('a', 'P1'), red('r'), watching('w')]), begun);
     const moved = after(playing, [at('a', 'A1'), at('r', 'P2'), at('w', 'A3')]);
     expect(['a', 'r', 'w'].map((token) => sightOf(moved, memberOf(moved, token)))).toEqual([null, null, 'A3']);
     // The seat that was left is a bot's, until its player comes back.
@@ -84,7 +85,7 @@ property.prop([fc.array(wantedLists, { maxLength: 5 })], { seed: 17, numRuns: 30
         expect(sightOf(room, memberOf(room, token))).toBe(as === 'red' ? 'red' : seat);
         expect(seatOf(room, memberOf(room, token))).toBe(as === 'player' ? seat : null);
       }
-      expect(reconcileMembers(room, wanted)).toEqual([]);
+      expect(reconcileMembers(PROTOCOLS, room, wanted)).toEqual([]);
     }
   },
 );
@@ -92,11 +93,11 @@ property.prop([fc.array(wantedLists, { maxLength: 5 })], { seed: 17, numRuns: 30
 property.prop([wantedLists, fc.array(wantedLists, { maxLength: 5 })], { seed: 18, numRuns: 300 })(
   'fog: during a game nobody sees two seats, whatever a class wants',
   (first, lists) => {
-    let room = evolveRoom(after(given(...HOST), first), begun);
+    let room = evolveRoom(PROTOCOLS, after(given(...HOST), first), begun);
     const seen = new Map<string, Set<string>>();
     for (const wanted of [first, ...lists]) {
-      for (const event of reconcileMembers(room, wanted)) {
-        room = evolveRoom(room, event);
+      for (const event of reconcileMembers(PROTOCOLS, room, wanted)) {
+        room = evolveRoom(PROTOCOLS, room, event);
         for (const [member, token] of room.members) {
           const sight = sightOf(room, member);
           if (sight === null) continue;

@@ -4,6 +4,7 @@ import type { RoomCommand, RoomRefusal } from '../../shared/room/commands.ts';
 import { decideRoomInternal, decideRoom } from '../../shared/room/decide.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { given, OPEN, OPENED, OVER, PLAYING, sat } from '../support/given-room.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 type Example = readonly [room: readonly RoomEvent[], by: string, command: RoomCommand];
 
@@ -30,7 +31,7 @@ const EXAMPLES: Readonly<Record<Exclude<RoomRefusal, 'room-full'>, Example>> = {
 };
 
 test.each(Object.entries(EXAMPLES))('%s', (code, [room, by, command]) => {
-  expect(decideRoom(given(...room), command, by, 'next')).toEqual({ ok: false, code });
+  expect(decideRoom(paxos, given(...room), command, by, 'next')).toEqual({ ok: false, code });
 });
 
 test('room-full', () => {

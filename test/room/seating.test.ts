@@ -3,25 +3,29 @@ import { decideRoom } from '../../shared/room/decide.ts';
 import { seatingFor } from '../../shared/room/seating.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
 import { evolveRoom, NO_ROOM } from '../../shared/room/state.ts';
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 const COMMIT = { protocol: 'two-phase-commit' };
 
 /** A room in which m1, the host, and the other people have each asked for any seat. */
 function roomOf(people, settings = {}, named = COMMIT) {
   const room = {
-    state: evolveRoom(NO_ROOM, {
+    state: evolveRoom(PROTOCOLS, NO_ROOM, {
       type: 'opened',
       code: 'K7Q4MX',
-      settings: { ...defaultSettings(named), ...settings },
+      settings: { ...defaultSettings(protocolIn(PROTOCOLS, named).outline), ...settings },
     }),
     /** Returns the code of the refusal, or null. */
     send(by, command) {
-      const decision = decideRoom(room.state, command, by, 'game');
-      if (decision.ok) room.state = decision.events.reduce(evolveRoom, room.state);
+      const decision = decideRoom(protocolIn(PROTOCOLS, room.state.settings), room.state, command, by, 'game');
+      if (decision.ok)
+        room.state = decision.events.reduce((state, event) => evolveRoom(PROTOCOLS, state, event), room.state);
       return decision.ok ? null : decision.code;
     },
     start: () => room.send('m1', { type: 'start' }),
-    finish: () => (room.state = evolveRoom(room.state, { type: 'over' })),
+    finish: () => (room.state = evolveRoom(PROTOCOLS, room.state, { type: 'over' })),
     places: () =>
       [
         ...[...room.state.chairs].map(([seat, { member, bot }]) => `${seat}:${member ?? (bot ? 'bot' : '-')}`),
@@ -29,7 +33,7 @@ function roomOf(people, settings = {}, named = COMMIT) {
       ].join(' '),
   };
   for (let i = 1; i <= people; i += 1) {
-    room.state = evolveRoom(room.state, { type: 'joined', member: `m${i}`, token: `token ${i}` });
+    room.state = evolveRoom(PROTOCOLS, room.state, { type: 'joined', member: `m${i}`, token: `token ${i}` });
     room.last = room.send(`m${i}`, { type: 'sit', seat: 'any' });
   }
   return room;
@@ -46,7 +50,9 @@ describe('two-phase commit in free play', () => {
     for (const armies of [2, 3]) {
       const room = roomOf(people, { armies });
       expect([room.last, room.start(), room.places()]).toEqual([null, null, places]);
-      expect(seatingFor(COMMIT, people).places).toEqual(places.split(' ').map((one) => one.split(':')[0]));
+      expect(seatingFor(twoPhaseCommit.outline, people).places).toEqual(
+        places.split(' ').map((one) => one.split(':')[0]),
+      );
     }
   });
 

@@ -5,9 +5,11 @@ import { describe, expect, test } from 'vitest';
 import { playerHeader, type PlayerHeader } from '../../shared/paxos/play/header.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { gameHeader, ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
+import { gameHeader } from '../../shared/room/settings.ts';
 import { SETTINGS } from '../../shared/paxos/room/settings-schema.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../..', file), 'utf8');
 const names = Object.keys(SETTINGS);
@@ -41,11 +43,12 @@ test.each(names.filter((name) => !WITHOUT_CHOICE.includes(name)))('the host can 
 });
 
 test('a lesson passes on every setting that a room has by default', () => {
-  expect(Object.keys(settingsOf(oneOfficer, false))).toEqual(expect.arrayContaining(Object.keys(ROOM_DEFAULTS)));
+  expect(Object.keys(settingsOf(paxos, oneOfficer, false))).toEqual(expect.arrayContaining(Object.keys(ROOM_DEFAULTS)));
 });
 
 test('a player is given every field of PlayerHeader, the optional ones included', () => {
   const header = gameHeader(
+    paxos.outline,
     { ...ROOM_DEFAULTS, letters: 'announcements', scene: oneOfficer.scene, mission: 2 },
     'game',
     'seed',

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { seatsOf } from '../../shared/game/seats.ts';
-import { gameHeader, ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
+import { gameHeader } from '../../shared/room/settings.ts';
 import { NO_ROOM, seatOf } from '../../shared/room/state.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../support/given-room.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const FREE = { member: null, bot: false };
 const BOT = { member: null, bot: true };
@@ -90,7 +92,7 @@ describe('games', () => {
   });
 
   test('get a header of the room’s settings, with a wish for each officer', () => {
-    const header = gameHeader({ ...ROOM_DEFAULTS, armies: 2, wishes: ['06:30'] }, 'session', 'seed');
+    const header = gameHeader(paxos.outline, { ...ROOM_DEFAULTS, armies: 2, wishes: ['06:30'] }, 'session', 'seed');
     expect(header).toMatchObject({ id: 'session', seed: 'seed', armies: 2, wishes: { P1: '06:30', P2: '06:00' } });
     expect(header['pace']).toEqual(ROOM_DEFAULTS.pace);
   });

@@ -13,6 +13,7 @@ import { allHeard } from '../support/live-return.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
 import { passTime } from '../support/pass-time.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
+import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 
 let clock: FakeClock;
 let server: LiveServer;
@@ -40,7 +41,7 @@ async function finish(player: LivePlayer): Promise<void> {
   for (let turns = 0; !player.view.ended; turns += 1) {
     if (turns > 100) throw new Error('the scene is stuck');
     const { view } = player;
-    const question = questionAt(view);
+    const question = questionAt(twoPhaseCommit, view);
     const move = question === null ? promptOf(view) : { type: 'choose', step: view.cue?.step, option: question.key };
     await (move === null ? passTime(clock, 1000, [player]) : player.do(move));
     await allHeard(player);
@@ -50,7 +51,7 @@ async function finish(player: LivePlayer): Promise<void> {
 
 test('a room plays a built-in lesson, and refuses any other scene', async () => {
   const player = arrive('Ada');
-  const settings = settingsOf(oneRaid, false);
+  const settings = settingsOf(twoPhaseCommit, oneRaid, false);
   await player.open(settings);
   for (const change of [{ scene: { steps: [{ do: 'play' }] } }, { armies: 2 }, { lesson: { id: 'crossing' } }]) {
     expect(await player.arrange({ type: 'settle', settings: { ...settings, ...change } })).toMatchObject({ ok: false });

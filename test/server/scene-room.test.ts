@@ -21,9 +21,10 @@ import { passTime } from '../support/pass-time.ts';
 import { redacted } from '../support/redacted.ts';
 import { lessonHeader, modelMove, sceneHeader, SceneTable } from '../support/scene-table.ts';
 import { scriptLesson } from '../support/script-lesson.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
-const RETRY = settingsOf(retry, false);
+const RETRY = settingsOf(paxos, retry, false);
 const WON = { outcome: 'consensus', violations: [], battle: { outcome: 'victory', value: '06:00' } };
 
 let store: Store;
@@ -197,7 +198,7 @@ describe('a fork of a scene is an ordinary game', () => {
 });
 
 test('a client of wire version 1 opens a room with its own lesson, and gets only events that it knows', async () => {
-  const player = await alone('P2', settingsOf(scriptLesson('one-after-another'), false), 1);
+  const player = await alone('P2', settingsOf(paxos, scriptLesson('one-after-another'), false), 1);
   await passTime(clock, 60_000, [player], 2000);
   expect(player.room?.you.part).toMatchObject({ done: 0, due: true });
   await player.do({ type: 'prepare', to: ALL, n: 2 });

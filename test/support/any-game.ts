@@ -5,6 +5,8 @@ import { evolve, newGame, newRedactor } from '../../shared/game/evolve.ts';
 import { hasEnded } from '../../shared/game/state.ts';
 import { OUTLINES, partOf, protocolOf } from '../../shared/protocols.ts';
 import { defaultSettings, gameHeader } from '../../shared/room/settings.ts';
+import { PROTOCOLS as BUILT_IN } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 export const PROTOCOLS = OUTLINES.map(({ id }) => id);
 
@@ -14,9 +16,9 @@ export const HOST = { role: 'host' };
 export const CLOCK = { role: 'clock' };
 
 export function headerOf(protocol, seed, valley = {}, further = {}) {
-  const defaults = defaultSettings({ protocol });
+  const defaults = defaultSettings(protocolIn(BUILT_IN, { protocol }).outline);
   const settings = { ...defaults, level: 'exam', valley: { ...defaults.valley, ...valley }, ...further };
-  return gameHeader(settings, `game-${seed}`, seed);
+  return gameHeader(protocolIn(BUILT_IN, settings).outline, settings, `game-${seed}`, seed);
 }
 
 /** The move that a room's bot would make with this view. */

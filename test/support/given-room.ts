@@ -1,11 +1,12 @@
 /** Rooms to begin a test with: what happened in them, folded. */
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../shared/room/state.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 export function given(...events: readonly RoomEvent[]): RoomState {
-  return events.reduce(evolveRoom, NO_ROOM);
+  return events.reduce((state, event) => evolveRoom(PROTOCOLS, state, event), NO_ROOM);
 }
 
 const joined = (member: string): RoomEvent => ({ type: 'joined', member, token: `hash of ${member}` });

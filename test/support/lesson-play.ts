@@ -8,6 +8,7 @@ import { gameHeader } from '../../shared/room/settings.ts';
 import { newPlay, type Play } from './play.ts';
 import { prngOf } from './prng.ts';
 import { playStage, type StageTable } from './stage.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 export interface PlayedLesson {
   readonly play: Play;
@@ -20,7 +21,12 @@ export interface LessonTable extends Pick<StageTable, 'first' | 'until' | 'seats
 }
 
 export function playLesson(lesson: Lesson, seed: number, { person, ...table }: LessonTable = {}): PlayedLesson {
-  const header = gameHeader(settingsOf(lesson, false), `lesson-${lesson.id}-${seed}`, `seed of ${lesson.id} ${seed}`);
+  const header = gameHeader(
+    paxos.outline,
+    settingsOf(paxos, lesson, false),
+    `lesson-${lesson.id}-${seed}`,
+    `seed of ${lesson.id} ${seed}`,
+  );
   const chance = prngOf(seed);
   const [shortest, longest] = lesson.pace;
   const roundTrip = 2 * lesson.valley.walk[1] + 2 * longest;

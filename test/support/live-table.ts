@@ -1,9 +1,12 @@
 /** A room with somebody on every seat, and a game that has begun. */
 import type { Seat } from '../../shared/game/seats.ts';
 import { outlineOf } from '../../shared/protocols.ts';
-import { defaultSettings, ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
+import { defaultSettings, type RoomSettings } from '../../shared/room/settings.ts';
 import type { LiveServer } from './live-server.ts';
 import { LivePlayer } from './live-player.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 export interface LiveTable {
   readonly host: LivePlayer;
@@ -17,7 +20,7 @@ export function settingsWith(
   further: Partial<Omit<RoomSettings, 'valley'>> = {},
 ): RoomSettings {
   return {
-    ...defaultSettings(further),
+    ...defaultSettings(protocolIn(PROTOCOLS, further).outline),
     level: 'exam',
     ...further,
     valley: { ...ROOM_DEFAULTS.valley, walk: [0, 0], ...valley },

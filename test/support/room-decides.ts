@@ -4,11 +4,12 @@ import type { RoomCommand, RoomRefusal } from '../../shared/room/commands.ts';
 import { decideRoom } from '../../shared/room/decide.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import type { RoomState } from '../../shared/room/state.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 export function refused(room: RoomState, by: string, command: RoomCommand, code: RoomRefusal): void {
-  expect(decideRoom(room, command, by, 'next')).toEqual({ ok: false, code });
+  expect(decideRoom(paxos, room, command, by, 'next')).toEqual({ ok: false, code });
 }
 
 export function done(room: RoomState, by: string, command: RoomCommand, ...events: RoomEvent[]): void {
-  expect(decideRoom(room, command, by, 'next')).toEqual({ ok: true, events });
+  expect(decideRoom(paxos, room, command, by, 'next')).toEqual({ ok: true, events });
 }

@@ -13,6 +13,8 @@ import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { protocolOf } from '../../shared/protocols.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 export interface ScenePlay {
   readonly header: GameHeader;
@@ -46,7 +48,12 @@ export function actInScene(play: ScenePlay, command: Command, actor: Actor, at: 
 
 export function playScene(lesson: Lesson, seed: number, { seats, until, wakes, first }: Table) {
   const protocol = protocolOf(lesson);
-  const header = gameHeader(settingsOf(lesson, false), `lesson-${lesson.id}-${seed}`, `seed of ${lesson.id} ${seed}`);
+  const header = gameHeader(
+    protocolIn(PROTOCOLS, lesson).outline,
+    settingsOf(protocolIn(PROTOCOLS, lesson), lesson, false),
+    `lesson-${lesson.id}-${seed}`,
+    `seed of ${lesson.id} ${seed}`,
+  );
   const state = newGame(protocol, header);
   const play: ScenePlay = { header, state, events: [], views: state.scene?.views ?? new Map() };
   playPrologue(protocol, state, take(play));

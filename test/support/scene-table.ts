@@ -16,18 +16,26 @@ import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 import { act, headerFor, newPlay, take, viewOf, type Play } from './play.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 export const sceneHeader = (scene: Scene, further: Partial<GameHeader> = {}): GameHeader =>
   headerFor('scene', { walk: [1000, 1000] }, { scene, ...further });
 
-export const lessonHeader = (lesson: Lesson): GameHeader => gameHeader(settingsOf(lesson, false), lesson.id, 'a seed');
+export const lessonHeader = (lesson: Lesson): GameHeader =>
+  gameHeader(
+    protocolIn(PROTOCOLS, lesson).outline,
+    settingsOf(protocolIn(PROTOCOLS, lesson), lesson, false),
+    lesson.id,
+    'a seed',
+  );
 
 /**
  * What a model student does next: the move that is asked for, or the right answer to the question. A saboteur named in
  * `stage` proposes its own time.
  */
 export function modelMove(view: PlayerView, stage?: Stage): PlayerCommand | ChooseCommand | null {
-  const question = questionAt(view);
+  const question = questionAt(protocolIn(PROTOCOLS, view.header), view);
   if (question !== null) return { type: 'choose', step: view.cue?.step ?? 0, option: question.key };
   const move = moveAsked(view);
   const sabotages = move?.type === 'accept' && stage?.[view.seat]?.breaks !== undefined;

@@ -15,6 +15,8 @@ import { hasEnded } from '../../shared/game/state.ts';
 import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/game/seats.ts';
 import { letterOf } from '../../shared/game/message-log.ts';
 import { act, take, viewOf, type Play } from './play.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 export interface StageTable {
   /** Which seats bots play; all by default. */
@@ -98,7 +100,7 @@ function commandOf(
   const view = viewOf(play, seat);
   const { scene } = play.state;
   if (scene !== null) {
-    const key = seat === person ? questionAt(view)?.key : undefined;
+    const key = seat === person ? questionAt(protocolIn(PROTOCOLS, view.header), view)?.key : undefined;
     if (key !== undefined) return { type: 'choose', step: scene.index, option: key };
     return seat === person ? moveAsked(view) : null;
   }

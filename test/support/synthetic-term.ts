@@ -7,6 +7,7 @@ import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 export interface TermShape {
   readonly code: string;
@@ -97,7 +98,7 @@ export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] 
   }
 
   function setLesson(assignment: number): void {
-    const [lesson, scope] = [lessonWith('one-officer'), { assignment }];
+    const [lesson, scope] = [lessonWith(PROTOCOLS, 'one-officer'), { assignment }];
     if (lesson === null) throw new Error('The built-in lesson is missing.');
     batches.push([{ type: 'assigned', assignment, lesson, own: false, title: null, until: null }]);
     for (const person of numbers.map((number) => `p${number}`)) {

@@ -20,6 +20,7 @@ import { newDatabase } from '../support/postgres.ts';
 import { isLong } from '../support/seeds.ts';
 import { readyAt } from '../support/server-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const BIN = 'node_modules/.bin/three-armies';
@@ -155,7 +156,7 @@ test.each([['a tarball', fromTarball] as const, ...(isLong ? [['a git URL', inst
     const cwd = temporaryFolder();
     const { run, serve } = commandIn(cwd, install());
     const origin = await serve();
-    const host = await new LivePlayer(origin, 'host').open(settingsOf(oneOfficer, false));
+    const host = await new LivePlayer(origin, 'host').open(settingsOf(paxos, oneOfficer, false));
     await host.arrange({ type: 'fill' });
     await host.arrange({ type: 'start' });
     await host.arrange({ type: 'speed', speed: 8 });

@@ -9,17 +9,20 @@ import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import { FIRST_FAULT, REQUESTS, type RequestName } from '../../shared/wire/schemas.ts';
 import { ALIEN_KEYS, BARE, extended, WELL_FORMED, withEach } from '../support/hostile.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 
 /** The wire's schema and then, for a move, the check that a room of Paxos makes. */
 function accepts(name: RequestName, request: unknown): boolean {
   const parsed = v.safeParse(REQUESTS[name], request);
   if (!parsed.success) return false;
   const { command } = parsed.output;
-  if (name === 'act') return isEngineCommand(command) || faultInMove({}, command, name) === null;
-  return name !== 'arrange' || command.type !== 'stopped' || faultInMove({}, command.command, name) === null;
+  if (name === 'act') return isEngineCommand(command) || faultInMove(paxos.hosting, command, name) === null;
+  return name !== 'arrange' || command.type !== 'stopped' || faultInMove(paxos.hosting, command.command, name) === null;
 }
 
 const without = (object: object, key: string): object =>
@@ -201,7 +204,8 @@ describe('the lesson of a room', () => {
   const own = forPlayers(crossing);
 
   test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s is one', (_, lesson) => {
-    for (const isOwn of [false, true]) expect(settle(settingsOf(lesson, isOwn))).toBe(true);
+    for (const isOwn of [false, true])
+      expect(settle(settingsOf(protocolIn(PROTOCOLS, lesson), lesson, isOwn))).toBe(true);
   });
 
   test('is no larger than its file may be, in bytes', () => {

@@ -11,6 +11,7 @@
   import SureButton from '../../parts/SureButton.svelte';
   import { goToOwnLesson } from '../../browser/navigation.ts';
   import { choicesOf } from './lesson-choices.ts';
+  import { LOCATED } from '../../../shared/protocols.ts';
 
   /** The class's own lessons, and those in this browser that can be saved to it. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -35,7 +36,7 @@
   }
 
   function written(text: string): string | null {
-    const lesson = customLessonIn(jsonIn(text));
+    const lesson = customLessonIn(LOCATED, jsonIn(text));
     return lesson === null ? null : JSON.stringify(lesson);
   }
 

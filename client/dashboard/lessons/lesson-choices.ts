@@ -5,6 +5,7 @@ import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { jsonIn, type OwnLesson } from '../../lessons/own-lessons.svelte.ts';
 import { localized } from '../../words/lesson-texts.ts';
 import { protocolIdOf, type Named } from '../../../shared/game/protocol-id.ts';
+import { LOCATED } from '../../../shared/protocols.ts';
 
 export type Source = 'ladder' | 'class' | 'browser';
 
@@ -21,12 +22,12 @@ export interface Choice {
 /** All lessons except this browser's invalid drafts. With `of`, only that protocol's. */
 export function choicesOf(ofClass: DeskView['lessons'], drafts: readonly OwnLesson[], of?: Named): readonly Choice[] {
   const all = [
-    ...builtInLessons().map((lesson) => choice('ladder', lesson.id, lesson)),
+    ...builtInLessons(LOCATED).map((lesson) => choice('ladder', lesson.id, lesson)),
     ...ofClass.map(({ id, title }): Choice => {
       return { value: `class/${id}`, from: 'class', id, title: localized(title), lesson: null };
     }),
     ...drafts.flatMap(({ key, text }) => {
-      const lesson = customLessonIn(jsonIn(text));
+      const lesson = customLessonIn(LOCATED, jsonIn(text));
       return lesson === null ? [] : [choice('browser', key, lesson)];
     }),
   ];

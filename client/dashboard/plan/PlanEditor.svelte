@@ -21,6 +21,7 @@
   import { draftOf, loadSchemas } from './plan-draft.ts';
   import PlanFileButtons from './PlanFileButtons.svelte';
   import StepFields from './StepFields.svelte';
+  import { outlineOf } from '../../../shared/protocols.ts';
 
   let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
 
@@ -33,7 +34,7 @@
   const planned = $derived({
     ...view,
     lessons,
-    settings: isSwitched ? { ...view.settings, room: defaultSettings({ protocol }) } : view.settings,
+    settings: isSwitched ? { ...view.settings, room: defaultSettings(outlineOf({ protocol })) } : view.settings,
   });
   const now = $derived(view.agenda.steps.map(keyOf)[view.agenda.at]);
 

@@ -13,6 +13,7 @@ import { once } from '../../net/join-requests.ts';
 import { newToken } from '../../net/new-token.ts';
 import { openSocket } from '../../net/open-socket.ts';
 import type { Reply } from '../../net/response.ts';
+import { outlineOf } from '../../../shared/protocols.ts';
 
 const RENEW_MS = 2000;
 /** A tab that has crashed can't say so, and one in the background may run its timers only once a minute. */
@@ -33,7 +34,7 @@ export function rehearsalOf({ code, rehearsal }: Pick<DeskView, 'code' | 'rehear
 export async function openRehearsal(view: DeskView, password: string): Promise<Reply<'openClass'>> {
   const { code: real, agenda, settings } = view;
   const reply = await openClass(password, agenda.steps, {
-    settings: { ...settings, room: defaultSettings(settings.room) },
+    settings: { ...settings, room: defaultSettings(outlineOf(settings.room)) },
     rehearsal: true,
   });
   if (!reply.ok) return reply;

@@ -17,6 +17,7 @@
   import { actsCsv, nameFor } from './exports.ts';
   import type { fetchGame } from './fetch-game.ts';
   import { gameWords } from './session-words.ts';
+  import { LOCATED } from '../../../shared/protocols.ts';
 
   /** A finished game that is still stored. */
   interface Props {
@@ -56,7 +57,7 @@
         {@render action(m.keep_again(), () => (coming = fetch(game)))}
       {:else}
         {@const { verdict } = found}
-        {@const review = found.review?.(lessonWith(game.lesson ?? '')?.goals ?? [])}
+        {@const review = found.review?.(lessonWith(LOCATED, game.lesson ?? '')?.goals ?? [])}
         <p class="line-2" style:width="100%">
           <QuadrantChip of={verdict} quadrant={verdict.quadrant} />
           <GoalMark goal={review?.goal ?? null} />

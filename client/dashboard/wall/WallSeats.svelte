@@ -9,6 +9,7 @@
   import RoomStars from '../rooms/RoomStars.svelte';
   import { nameWords, waitingIn } from '../seats/seat-options.ts';
   import WallName from './WallName.svelte';
+  import { outlineOf } from '../../../shared/protocols.ts';
 
   /** A tile for each room, as large as fits: who sits there, and the stars of its finished nights. */
   interface Props {
@@ -57,7 +58,7 @@
             <span class="stars"><RoomStars nights={own?.nights ?? []} /></span>
           </p>
           {#if showsNights && own !== undefined}
-            {@const { number: night, length } = nightOf(own, own.mission)}
+            {@const { number: night, length } = nightOf(outlineOf(own), own.mission)}
             <p class="nights" class:stars={own.nights.length > 0} aria-hidden={own.nights.length > 0}>
               {own.nights.map(starsOf).join(' ') || m.clock_night({ night, length })}
             </p>

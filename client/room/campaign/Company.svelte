@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { REACTIONS, type Reaction } from '../../../shared/room/campaign.ts';
+  import { REACTIONS, type Reaction } from '../../../shared/room/events.ts';
   import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';

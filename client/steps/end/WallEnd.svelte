@@ -10,6 +10,7 @@
   import { deadlineWords } from '../../words/dates.ts';
   import { homeworkTitle } from '../../words/homework.ts';
   import WallTerms from '../ticket/WallTerms.svelte';
+  import { LOCATED } from '../../../shared/protocols.ts';
 
   /** The key points, beside the class's open homework or else the textbook's terms. */
   let { view }: { view: DeskView } = $props();
@@ -18,7 +19,7 @@
   /** A meeting without missions gets the key points of its last lesson. */
   const last = $derived(view.played.findLast(({ meeting }) => meeting === view.meeting));
   const hasMissions = $derived(view.agenda.steps.some(({ kind }) => kind === 'missions'));
-  const cards = $derived(hasMissions ? [] : (lessonWith(last?.lesson ?? '')?.cards.slice(0, 3) ?? []));
+  const cards = $derived(hasMissions ? [] : (lessonWith(LOCATED, last?.lesson ?? '')?.cards.slice(0, 3) ?? []));
   /** The newest two, because more QR codes would be too small to scan. */
   const homework = $derived(view.assignments.filter((one) => !one.records && isTaking(one, Date.now())).slice(-2));
 </script>

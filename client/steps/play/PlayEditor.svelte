@@ -12,6 +12,7 @@
   import Fold from '../../parts/Fold.svelte';
   import { SettingsEditor } from '../../room/settings-editor.svelte.ts';
   import SettingsFields from '../../room/SettingsFields.svelte';
+  import { outlineOf } from '../../../shared/protocols.ts';
 
   /** Chooses what everyone plays: a guided game, a lesson, or a game with the instructor's settings. */
   interface Props {
@@ -44,7 +45,7 @@
   }
 
   function choose(chosen: string): void {
-    if (chosen === 'settings') play({ settings: defaultSettings(view.settings.room) });
+    if (chosen === 'settings') play({ settings: defaultSettings(outlineOf(view.settings.room)) });
     else play({ lesson: choices.find((one) => one.value === chosen)?.id ?? null });
   }
 </script>

@@ -33,6 +33,7 @@ import {
   type StepChange,
 } from './plan.ts';
 import { deleting, leaving, move, roomsToSeat, seat, swap } from './seats.ts';
+import { outlineOf, LOCATED } from '../../protocols.ts';
 
 /** Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
@@ -195,7 +196,7 @@ function withProtocol(
   context: DecisionContext,
 ): ClassDecision {
   if (!planned.ok || protocol === undefined || protocol === protocolIdOf(state.settings.room)) return planned;
-  const settled = settle(state, { ...state.settings, room: defaultSettings({ protocol }) }, context);
+  const settled = settle(state, { ...state.settings, room: defaultSettings(outlineOf({ protocol })) }, context);
   return settled.ok ? done(...settled.events, ...planned.events) : settled;
 }
 
@@ -232,6 +233,6 @@ function lessonToAssign(
   { lessons }: ClassState,
   { lesson: id, own, script }: Extract<ClassCommand, { own: boolean }>,
 ): Homework | null {
-  const lesson = (own ? lessons.get(id) : (script ?? lessonWith(id))) ?? null;
+  const lesson = (own ? lessons.get(id) : (script ?? lessonWith(LOCATED, id))) ?? null;
   return lesson && { lesson, own };
 }

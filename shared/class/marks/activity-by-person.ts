@@ -4,11 +4,12 @@ import type { SessionRecord } from '../../game/record.ts';
 import type { Seat } from '../../game/seats.ts';
 import type { RuleId, Violation } from '../../game/verdict.ts';
 import { hasActed } from '../../lessons/decisions.ts';
-import { outlineOf, partOf } from '../../protocols.ts';
+import { outlineOf, partOf, LOCATED } from '../../protocols.ts';
 import type { Member } from '../../room/events.ts';
 import type { Sight } from '../../room/state.ts';
 import type { Student } from '../model/people.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 export interface Activity {
   /** The person acted at least once. The acts of a substitute bot do not count. */
@@ -50,7 +51,7 @@ export function activityIn(record: SessionRecord, violations: readonly Violation
   return {
     lasted: events.at(-1)?.at ?? 0,
     seats: graded.map(({ rules, ...person }) => ({ ...person, broken: rules.size })),
-    red: { acted: hasActed('red', record), broken: 0 },
+    red: { acted: hasActed(protocolIn(LOCATED, record.header), 'red', record), broken: 0 },
   };
 }
 

@@ -1,7 +1,7 @@
 /** The state of a class. `state/evolve.ts` computes it from the log. */
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { Member } from '../../room/events.ts';
-import { ROOM_DEFAULTS } from '../../room/settings.ts';
+import { defaultSettings } from '../../room/settings.ts';
 import type { Discussion } from './discussion.ts';
 import type { ClassSettings, MissionSet, RehearsalStatus } from './events.ts';
 import type { Portfolio } from './evidence.ts';
@@ -11,8 +11,9 @@ import { NO_MARKING, NO_TERM, type Marking, type Term } from './marks.ts';
 import type { Person, SeatPlace, Student } from './people.ts';
 import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
 import type { Quizzes } from './questions.ts';
+import { outlineOf } from '../../protocols.ts';
 
-export const CLASS_DEFAULTS: ClassSettings = { room: ROOM_DEFAULTS, leftovers: 'bots' };
+export const CLASS_DEFAULTS: ClassSettings = { room: defaultSettings(outlineOf({})), leftovers: 'bots' };
 
 export interface Enrolled {
   /** The hash of the student's token. */

@@ -99,7 +99,7 @@ export function settingsIn(settings: RoomSettings, students: Placed, room: strin
   if (!isSeatedByCompany(settings)) return settings;
   const places = [...students].flatMap(({ place }) => (place?.room === room ? [place] : []));
   const seated = places.map(({ seat }) => (seat === null ? 0 : armyOf(seat)));
-  return { ...settings, armies: Math.max(seatingFor(settings, places.length)?.armies ?? 0, ...seated) };
+  return { ...settings, armies: Math.max(seatingFor(outlineOf(settings), places.length)?.armies ?? 0, ...seated) };
 }
 
 export function seatsIn(settings: RoomSettings, students: Placed, room: string): readonly Seat[] {
@@ -116,7 +116,7 @@ export function seatCompany(
   company: ReadonlyMap<Student, SeatPlace | null>,
   rotate: boolean,
 ): ReadonlyMap<Student, SeatPlace> {
-  const sights = seatingFor(settings, company.size)?.places ?? [];
+  const sights = seatingFor(outlineOf(settings), company.size)?.places ?? [];
   const seats = sights.filter((sight) => sight !== 'red');
   const slots = Array.from({ length: Math.max(sights.length, company.size) }, (_, i): SeatPlace => {
     const sight = sights[i];

@@ -4,9 +4,10 @@ import { SLIDES, type BriefStep } from '../model/plan.ts';
 import { notesText, stepSchema, type StepRules } from './step-rules.ts';
 
 export const brief: StepRules<BriefStep> = {
-  schema: stepSchema('brief', {
-    slideNotes: v.exactOptional(v.strictObject(v.entriesFromList(SLIDES, v.exactOptional(notesText)))),
-  }),
+  schema: () =>
+    stepSchema('brief', {
+      slideNotes: v.exactOptional(v.strictObject(v.entriesFromList(SLIDES, v.exactOptional(notesText)))),
+    }),
   slides: () => SLIDES.length,
   repeat: () => null,
 };

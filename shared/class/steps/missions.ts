@@ -13,7 +13,7 @@ import { COMPANY, isSeatedByCompany, placesIn, seatCompany } from '../state/seat
 import { stepSchema, type StepRules } from './step-rules.ts';
 
 export const missions: StepRules<StepBase<'missions'>> = {
-  schema: stepSchema('missions', {}),
+  schema: () => stepSchema('missions', {}),
   // Each room rotates its own seats, and takes in latecomers, as its next night starts.
   games: { prepare: withoutLesson, seats: needsRooms },
 };
@@ -21,7 +21,7 @@ export const missions: StepRules<StepBase<'missions'>> = {
 /** An earlier step's lesson may have had another number of armies. */
 function withoutLesson({ settings }: ClassState): readonly ClassEvent[] {
   if (settings.room.lesson === undefined) return [];
-  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(settings.room) } }];
+  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(outlineOf(settings.room)) } }];
 }
 
 /** Fewer latecomers than this join the existing rooms rather than a room of bots. */
@@ -60,7 +60,7 @@ export function decideNextMission(state: ClassState, { room, after, present }: N
   const number = last !== undefined && last.campaign === campaign ? last.number + 1 : 1;
   const next = new Map(nextPlaces(state, room, present, after !== null));
   if (next.size === 0) return [];
-  const isRedNight = campaign === true && nightOf(state.settings.room, number).id === 'red-army';
+  const isRedNight = campaign === true && nightOf(outlineOf(state.settings.room), number).id === 'red-army';
   const drafted = isRedNight ? commanderAmong(next, present) : undefined;
   if (drafted !== undefined) next.set(drafted, { room, seat: null, role: 'red' });
   return [

@@ -1,10 +1,9 @@
 /** Everyone plays one game: a lesson, or a free game with the given settings. */
 import * as v from 'valibot';
-import { protocolIdOf } from '../../game/protocol-id.ts';
+import { protocolIdOf, protocolIn } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { lessonId } from '../../lessons/schema.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
-import { roomSettings } from '../../room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
 import { move, newRound } from '../decide/seats.ts';
 import { eventsOf } from '../model/decision.ts';
@@ -14,12 +13,14 @@ import type { ClassState } from '../model/state.ts';
 import { inTurn } from '../state/evolve.ts';
 import { returnOfDrafted } from './missions.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
+import { outlineOf, LOCATED } from '../../protocols.ts';
 
 export const play: StepRules<PlayStep> = {
-  schema: stepSchema('play', {
-    lesson: v.exactOptional(v.nullable(lessonId)),
-    settings: v.exactOptional(roomSettings),
-  }),
+  schema: (settings) =>
+    stepSchema('play', {
+      lesson: v.exactOptional(v.nullable(lessonId)),
+      settings: v.exactOptional(settings),
+    }),
   plays: (step) => step,
   games: {
     prepare: (state, step) =>
@@ -51,10 +52,10 @@ export function settleFor(state: ClassState, step: PlayStep): readonly ClassEven
 function lessonSettings({ lessons, settings: { room } }: ClassState, id: PlayStep['lesson']): RoomSettings | null {
   if (id === null) {
     const isGuided = room.lesson === undefined && room.level === 'guided';
-    return isGuided ? null : { ...defaultSettings(room), armies: room.armies, level: 'guided' };
+    return isGuided ? null : { ...defaultSettings(outlineOf(room)), armies: room.armies, level: 'guided' };
   }
   if (id === undefined || room.lesson?.id === id) return null;
   const own = lessons.get(id);
-  const lesson = own ?? lessonWith(id);
-  return lesson && settingsOf(lesson, own !== undefined);
+  const lesson = own ?? lessonWith(LOCATED, id);
+  return lesson && settingsOf(protocolIn(LOCATED, lesson), lesson, own !== undefined);
 }

@@ -6,7 +6,8 @@ import { stepSchema, type StepRules } from './step-rules.ts';
 const slide = v.pipe(v.string(), v.maxLength(SLIDE_LIMITS.text));
 
 export const slides: StepRules<SlidesStep> = {
-  schema: stepSchema('slides', { slides: v.pipe(v.array(slide), v.minLength(1), v.maxLength(SLIDE_LIMITS.slides)) }),
+  schema: () =>
+    stepSchema('slides', { slides: v.pipe(v.array(slide), v.minLength(1), v.maxLength(SLIDE_LIMITS.slides)) }),
   slides: (step) => step.slides.length,
   slideText: (step, index) => step.slides[index],
   repeat: () => null,

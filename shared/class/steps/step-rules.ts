@@ -8,9 +8,11 @@ import type { ClassEvent } from '../model/events.ts';
 import { PLAN_LIMITS } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
+import type { SettingsSchema } from '../../room/settings-schema.ts';
 
 export interface StepRules<Step> {
-  readonly schema: v.GenericSchema<unknown, Step>;
+  /** `settings` validates the settings of a room. */
+  readonly schema: (settings: SettingsSchema) => v.GenericSchema<unknown, Step>;
   /** How many slides the step has. */
   slides?(step: Step): number;
   /** The instructor's own slide that students see. */

@@ -17,10 +17,11 @@ import { stepSchema, type StepRules } from './step-rules.ts';
 import { ticket } from './ticket.ts';
 import { vote } from './vote.ts';
 import { warmUp } from './warm-up.ts';
+import { roomSettings, type SettingsSources } from '../../room/settings-schema.ts';
 
 /** A kind that has no fields of its own, and does nothing when the class enters or leaves it. */
 const plain = <Kind extends string>(kind: Kind): StepRules<StepBase<Kind>> => ({
-  schema: stepSchema(kind, {}) as v.GenericSchema<unknown, StepBase<Kind>>,
+  schema: () => stepSchema(kind, {}) as v.GenericSchema<unknown, StepBase<Kind>>,
 });
 
 const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
@@ -48,16 +49,18 @@ export function rulesOf(step: StoredStep | undefined): Partial<StepRules<StoredS
 
 const knownKind = v.looseObject({ kind: v.picklist(STEP_KINDS) });
 
-export const STEP_SCHEMA = v.lazy((input) => rulesOf(input as Step).schema ?? knownKind) as v.GenericSchema<
-  unknown,
-  Step
->;
-
 /** A whole plan, in a request or in a file. */
-export const planSteps = v.pipe(
-  v.array(STEP_SCHEMA),
-  v.minLength(1),
-  v.maxLength(PLAN_LIMITS.steps),
-  v.check((steps) => new Set(steps.map((_, at) => stepId({ steps, at }))).size === steps.length, 'ids'),
-  v.check((steps) => JSON.stringify(steps).length <= PLAN_LIMITS.size, 'size'),
-);
+export function planSteps(protocols: SettingsSources) {
+  const settings = roomSettings(protocols);
+  const schemas = new Map<unknown, v.GenericSchema>(
+    STEP_KINDS.map((kind) => [kind, STEP_RULES[kind].schema(settings)]),
+  );
+  const step = v.lazy((input) => schemas.get((input as Partial<Step> | null | undefined)?.kind) ?? knownKind);
+  return v.pipe(
+    v.array(step as v.GenericSchema<unknown, Step>),
+    v.minLength(1),
+    v.maxLength(PLAN_LIMITS.steps),
+    v.check((steps) => new Set(steps.map((_, at) => stepId({ steps, at }))).size === steps.length, 'ids'),
+    v.check((steps) => JSON.stringify(steps).length <= PLAN_LIMITS.size, 'size'),
+  );
+}

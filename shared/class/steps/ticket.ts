@@ -6,9 +6,10 @@ import { closeTicket } from '../questions/quiz.ts';
 import { ownQuestion, stepSchema, type StepRules } from './step-rules.ts';
 
 export const ticket: StepRules<TicketStep> = {
-  schema: stepSchema('ticket', {
-    questions: v.exactOptional(v.pipe(v.array(ownQuestion), v.maxLength(QUESTION_LIMITS.inTicket))),
-  }),
+  schema: () =>
+    stepSchema('ticket', {
+      questions: v.exactOptional(v.pipe(v.array(ownQuestion), v.maxLength(QUESTION_LIMITS.inTicket))),
+    }),
   leave: closeTicket,
   // The students have seen the answers.
   repeat: ({ questions: _asked, ...step }) => step,

@@ -5,7 +5,7 @@ import { currentDiscussion } from '../state/discussion.ts';
 import { ownQuestion, stepSchema, type StepRules } from './step-rules.ts';
 
 export const vote: StepRules<VoteStep> = {
-  schema: stepSchema('vote', { question: ownQuestion }),
+  schema: () => stepSchema('vote', { question: ownQuestion }),
   // Votes belong to the wording that students saw. After the first, an edit can only correct the key, until it is revealed.
   enter: (state, step) => {
     const question = keyedOwn(step.question, state.settings.room);

@@ -10,7 +10,7 @@ import { stepId, type StepBase } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 
-export const warmUp: StepRules<StepBase<'warm-up'>> = { schema: stepSchema('warm-up', {}), leave: closeWarmUp };
+export const warmUp: StepRules<StepBase<'warm-up'>> = { schema: () => stepSchema('warm-up', {}), leave: closeWarmUp };
 
 export interface WarmUpView {
   readonly puzzle: PuzzleId;

@@ -2,10 +2,7 @@
 import type { HelpLevel } from '../../game/header.ts';
 import { CALM_VALLEY, type NetworkSettings, type ScriptAction, type ScriptLine } from '../../game/network.ts';
 import { acceptorsOf, quorumOf } from '../../game/seats.ts';
-import type { RoomEvent } from '../../room/events.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
-import type { RoomState } from '../../room/state.ts';
-import { rotatedSeat } from '../../room/seating.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../paxos/room/settings.ts';
 
 /** From easiest to hardest. The last one repeats, with a new seed each time. */
 export const MISSIONS = ['rivals', 'lost-proposal', 'stragglers', 'storm'] as const;
@@ -62,21 +59,4 @@ export function missionSettings(number: number, armies = ROOM_DEFAULTS.armies): 
     dawn: ORDERS_WITHIN,
     mission: number,
   };
-}
-
-/** Prepares the next mission in a room without a class: harder settings, rotated seats, and bots on the empty ones. */
-export function nextMission({ settings: { mission = 0, armies }, chairs }: RoomState): readonly RoomEvent[] {
-  const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
-  const moves = [...chairs].map(([from, { member, program }]): RoomEvent => {
-    const seat = rotatedSeat(from, armies, programs);
-    return member === null
-      ? { type: 'manned', seat, bot: true }
-      : { type: 'sat', member, seat, ...(program && { program }) };
-  });
-  // The players move first, because a seat that one of them leaves loses its bot.
-  return [
-    { type: 'settled', settings: missionSettings(mission + 1, armies) },
-    ...moves.filter(({ type }) => type === 'sat'),
-    ...moves.filter(({ type }) => type === 'manned'),
-  ];
 }

@@ -91,7 +91,11 @@ export function assignmentCard(
   if ('task' in assignment) return { ...terms, task: assignment.task };
   const { lesson } = assignment;
   // Version-1 clients expect `questions` in every lesson.
-  return { ...terms, lesson: { questions: [], ...forPlayers(examOf(lesson)) }, seats: lesson.seats };
+  return {
+    ...terms,
+    lesson: { questions: [], ...forPlayers(examOf(lesson)) },
+    seats: lesson.seats,
+  };
 }
 
 /** From the first step to the wrap-up. Instructors don't always get that far, so a step that is an hour overdue is over too. */

@@ -39,6 +39,7 @@ import { settingsOf } from '../../lessons/settings-of.ts';
 import { partOf, LOCATED } from '../../protocols.ts';
 import { isNamesake } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 /** Unless `returning` is false, a known name continues that student's work. */
 type Named = Introduction & { readonly returning?: boolean };
@@ -94,6 +95,7 @@ export class Attempts {
       const { link, code } = this.#log.state;
       const lesson = script ?? assignment.lesson;
       const settings = settingsOf(
+        protocolIn(LOCATED, lesson),
         examOf(withoutScript(lesson, role)),
         assignment.own || (knowsScenes && lesson.scene === undefined),
       );
@@ -283,11 +285,11 @@ export class Attempts {
     if (lesson === null || judged === null || !read.ok) return;
     const answers =
       'scene' in lesson
-        ? markScene(read.record, attempt.role)
+        ? markScene(protocolIn(LOCATED, lesson), read.record, attempt.role)
         : (partOf(read.record.header, 'teaching').gradeReplies?.(read.record, attempt.role, lesson, replies).marks ??
           []);
     const result = {
-      ...resultOf(lesson, attempt.role, judged.verdict, read.record, answers),
+      ...resultOf(protocolIn(LOCATED, lesson), lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),
     };
     this.#log.runInternal({ type: 'score', room: room.code, result });
@@ -304,7 +306,7 @@ export class Attempts {
       // A damaged record must not hide the results of everyone else.
       const read = readRecord(LOCATED, await this.#deps.verdicts.record(session).catch(() => ''));
       if (!read.ok) continue;
-      const completed = { ...result, acted: hasActed(role, read.record) };
+      const completed = { ...result, acted: hasActed(protocolIn(LOCATED, read.record.header), role, read.record) };
       await this.#log.record({ type: 'score', room, result: completed });
     }
   }

@@ -28,7 +28,7 @@ import { inSteps } from '../base/time-slicing.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
 
-type Deps = Pick<ClassDeps, 'store' | 'clock' | 'log' | 'verdicts'>;
+type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'log' | 'verdicts'>;
 
 /** The games are held in memory during the search. It reads this many events of upsets, and as many of the latest others. */
 const MAX_EVENTS = 100_000;

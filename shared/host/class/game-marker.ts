@@ -16,6 +16,7 @@ import { sightsIn, type RoomState, type Sight } from '../../room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 /** The class may move on just after a night has begun. A night that is shorter than this counts against nobody. */
 const SHORTEST_NIGHT_MS = 45_000;
@@ -75,7 +76,7 @@ export class GameMarker {
     if (summary === null) return null;
     const { members, lessons } = this.#log.decided;
     const students = members.get(room.code) ?? new Map<Member, string>();
-    const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(id));
+    const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(LOCATED, id));
     const decisions = lesson === null ? null : (lesson.decisions ?? []);
     const observed = [...evidenceIn(record, room.aids, decisions)].flatMap(([member, { evidence }]) => {
       const who = students.get(member);
@@ -114,7 +115,7 @@ export class GameMarker {
     const [own = NOBODY] = evidenceIn(record, room.aids, lesson.decisions ?? []).values();
     const replied = partOf(record.header, 'teaching').gradeReplies?.(record, role, lesson, room.replies);
     const evidence = [...own.evidence, ...(replied?.evidence ?? [])];
-    const acted = hasActed(role, record);
+    const acted = hasActed(protocolIn(LOCATED, record.header), role, record);
     const isFirst = !hasEvidence(workIn(portfolio, scope).get(who));
     return [
       ...(acted && isFirst && evidence.length > 0 ? [{ type: 'observed', scope, who, evidence } as const] : []),

@@ -7,7 +7,7 @@ import { sightsIn } from '../../room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
 
-type Deps = Pick<ClassDeps, 'store' | 'clock' | 'verdicts'>;
+type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'verdicts'>;
 
 /** Keyed by session. The value is null for an unreadable game. Unfinished and deleted games are left out. */
 export async function activityByGame(
@@ -49,13 +49,13 @@ export async function legacyGradesOf(deps: Deps, state: ClassState): Promise<Leg
 }
 
 async function activityOfStudents(
-  { store, clock, verdicts }: Deps,
+  { protocols, store, clock, verdicts }: Deps,
   { members }: ClassState,
   { session, room }: Played,
 ): Promise<readonly StudentActivity[] | null | 'on'> {
   const summary = await verdicts.summary(session);
   if (summary === null) return (await verdicts.isOver(session)) ? null : 'on';
-  const during = await roomAsOfGame({ store, clock }, room, session);
+  const during = await roomAsOfGame({ protocols, store, clock }, room, session);
   return activityByStudent(
     summary.activity,
     members.get(room) ?? new Map(),

@@ -2,16 +2,15 @@
 import * as v from 'valibot';
 import type { Actor, Move } from '../../game/commands.ts';
 import type { Refusal } from '../../game/refusal.ts';
-import type { Named } from '../../game/protocol-id.ts';
-import { partOf } from '../../protocols.ts';
 import type { Member } from '../../room/events.ts';
 import { seatOf, type RoomState } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { WireCommand } from '../../wire/schemas.ts';
+import type { Hosting } from '../../room/hosting.ts';
 
 /** Null if this is a move of the protocol. The wire's schema has checked only that it has a type. */
-export function faultInMove(named: Named, move: Move, request: 'act' | 'arrange'): Refused | null {
-  const { issues } = v.safeParse(partOf(named, 'hosting').move, move, FIRST_FAULT);
+export function faultInMove(hosting: Hosting, move: Move, request: 'act' | 'arrange'): Refused | null {
+  const { issues } = v.safeParse(hosting.move, move, FIRST_FAULT);
   if (issues === undefined) return null;
   const path = [request === 'act' ? 'command' : 'command.command', v.getDotPath(issues[0]) ?? []].flat().join('.');
   return refused('bad-request', { request, at: path.slice(0, 60) });

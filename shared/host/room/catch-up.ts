@@ -3,13 +3,13 @@ import { sessionStream } from '../base/stream-names.ts';
 import type { GameEvent } from '../../game/events.ts';
 import { evolve, newGame, newRedactor } from '../../game/evolve.ts';
 import type { GameHeader } from '../../game/header.ts';
-import { protocolOf } from '../../protocols.ts';
 import type { Viewer } from '../../game/redact.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Stretch } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import type { Game } from './game.ts';
 import type { ViewerStream } from './viewer-stream.ts';
+import type { Protocol } from '../../game/protocol.ts';
 
 /**
  * Passes a viewer's events after the first `from` to `use`. The list is complete at the moment of that call. Every
@@ -24,7 +24,7 @@ export async function withLog(
 ): Promise<void> {
   let texts = stream.after(from);
   while (texts === null) {
-    const before = await replayFor(await store.read(sessionStream(game.session)), stream.viewer, clock);
+    const before = await replayFor(game.protocol, await store.read(sessionStream(game.session)), stream.viewer, clock);
     // The stream may have grown meanwhile.
     const rest = stream.after(before.length);
     if (rest !== null) texts = [...before.slice(from), ...rest];
@@ -34,13 +34,13 @@ export async function withLog(
 
 /** Rebuilds this viewer's whole log of a session from the lines of the session's stream. */
 export async function replayFor(
+  protocol: Protocol,
   stretches: readonly Stretch[],
   viewer: Viewer,
   clock: Pick<HostDeps['clock'], 'soon'>,
 ): Promise<readonly string[]> {
   const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
   const header = JSON.parse(first) as GameHeader;
-  const protocol = protocolOf(header);
   const state = newGame(protocol, header);
   const redact = newRedactor(protocol, state.referee);
   const log: string[] = [];

@@ -10,7 +10,6 @@ import { memberWith, type Sight } from '../../room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
-import { partOf } from '../../protocols.ts';
 
 interface ControlledRoom extends Pick<PendingOwner, 'deps' | 'changed'> {
   readonly stalled: boolean;
@@ -31,7 +30,7 @@ export class ClassControl {
   /** Makes these the room's only members besides the host, each in the given role and seat. */
   reconcileMembers(wanted: readonly (DesiredMember & { readonly name: string | null })[]): void {
     const before = this.#pending.state;
-    const events = reconcileMembers(before, wanted);
+    const events = reconcileMembers(this.#room.deps.protocols, before, wanted);
     this.#pending.add(events, null);
     for (const event of events) {
       if (event.type !== 'joined') continue;
@@ -77,13 +76,10 @@ export class ClassControl {
 
   /** Starts a mission with bots on the empty seats. */
   async beginMission({ number, campaign }: MissionSet): Promise<void> {
-    const { settings } = this.#pending.state;
-    const { armies } = settings;
-    this.settle(
-      campaign
-        ? campaignSettings(settings, armies, number)
-        : partOf(settings, 'teaching').missionSettings(number, armies),
-    );
+    const { outline, hosting } = this.#pending.protocol;
+    const { armies } = this.#pending.state.settings;
+    const ladder = campaign ? undefined : hosting.missionSettings?.(number, armies);
+    this.settle(ladder ?? campaignSettings(outline, armies, number));
     await this.begin(this.#room.deps.ids.session());
   }
 

@@ -6,7 +6,6 @@ import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { GameEvent, UnstampedEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
 import { readRecord } from '../../judge/judge.ts';
-import { loadPart, outlineOf, LOCATED, protocolOf } from '../../protocols.ts';
 import type { Seat } from '../../game/seats.ts';
 import { beginningOf } from '../../replay/fork.ts';
 import { replayable } from '../../replay/tolerant-reader.ts';
@@ -18,6 +17,7 @@ import { inSteps } from '../base/time-slicing.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Append } from '../base/store.ts';
 import type { RoomDeps } from './deps.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 export interface Fork {
   /** The host's name, as it is stored. */
@@ -37,7 +37,7 @@ export interface Opened {
   readonly token: string;
 }
 
-type ForkDeps = Pick<RoomDeps, 'store' | 'clock' | 'commit' | 'freeCode' | 'ids'>;
+type ForkDeps = Pick<RoomDeps, 'protocols' | 'store' | 'clock' | 'commit' | 'freeCode' | 'ids'>;
 
 export class Forks {
   readonly #deps: ForkDeps;
@@ -82,21 +82,22 @@ export class Forks {
 async function logsOf(
   { seat, token, text }: Fork,
   code: string,
-  { ids, clock }: ForkDeps,
+  { protocols, ids, clock }: ForkDeps,
 ): Promise<Refused | readonly [game: Append, room: Append]> {
   // Parsing the whole text counts as one time slice.
   await inSteps([text], clock, () => undefined);
-  const read = readRecord(LOCATED, text);
+  const read = readRecord(protocols, text);
   if (!read.ok) return refused('not-a-record', { line: read.flaw.line, reason: read.flaw.code });
   const { header: before, events } = read.record;
   const { armies } = before;
-  const seats = outlineOf(before).seats(armies);
-  const forking = await loadPart(before, 'forking');
+  const protocol = protocolIn(protocols, before);
+  const { outline, forking } = protocol;
+  const seats = outline.seats(armies);
   if (seat !== null && !seats.includes(seat)) return refused('unknown-seat', { seat, armies });
   if (forking === undefined || before.id.length > LONGEST_ID) return refused('not-playable', { line: 1 });
   const past: GameEvent[] = [];
   const unplayable: number[] = [];
-  await inSteps(replayable(protocolOf(before), events, before), clock, (event) => {
+  await inSteps(replayable(protocol, events, before), clock, (event) => {
     const plain = forking.playableEvent(event);
     if (plain !== null) past.push(plain);
     // An invalid messenger event is skipped, and a new messenger sets out.
@@ -108,7 +109,7 @@ async function logsOf(
   const session = ids.session();
   // The fork gets a new seed. The old seed is in the record and would predict every messenger's fate.
   const header: GameHeader = {
-    ...gameHeader(settings, session, ids.seed()),
+    ...gameHeader(outline, settings, session, ids.seed()),
     parent: { session: before.id, seq: events.length },
   };
   const taken = seats.map((one): UnstampedEvent => ({

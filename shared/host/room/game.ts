@@ -8,15 +8,13 @@ import { nextDeadline } from '../../game/delivery.ts';
 import type { GameEvent } from '../../game/events.ts';
 import { evolve, newGame, newRedactor } from '../../game/evolve.ts';
 import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type GameHeader } from '../../game/header.ts';
-import type { Protocol } from '../../game/protocol.ts';
 import type { Viewer } from '../../game/redact.ts';
 import type { Refusal } from '../../game/refusal.ts';
 import { direct, playPrologue } from '../../game/scene/director.ts';
 import type { Seat } from '../../game/seats.ts';
 import { hasEnded, type GameState } from '../../game/state.ts';
 import type { PlayerView } from '../../game/view.ts';
-import type { Named } from '../../game/protocol-id.ts';
-import { isKnown, loadPart, outlineOf, partOf, protocolOf } from '../../protocols.ts';
+import { findProtocol } from '../../game/protocol-id.ts';
 import type { HostedGame, PartViews } from '../../room/hosting.ts';
 import type { Chair, Sight } from '../../room/state.ts';
 import type { GameView } from '../../wire/room-view.ts';
@@ -26,6 +24,7 @@ import type { Append, Stretch } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { ViewerStream } from './viewer-stream.ts';
+import type { FullProtocol, Protocols } from '../../full-protocol.ts';
 
 export type ViewerKey = Sight | 'spectator' | 'instructor';
 
@@ -38,6 +37,7 @@ interface Shown {
 }
 
 export interface GameOptions {
+  readonly protocol: FullProtocol;
   readonly header: GameHeader;
   readonly clock: Clock;
   readonly sha256: Sha256;
@@ -50,15 +50,10 @@ export interface GameOptions {
 
 const NO_PARTS: PartViews = new Map();
 
-/** Loads what a game of this protocol needs. A server has loaded it already. */
-export async function loadForGame(named: Named): Promise<void> {
-  await Promise.all([loadPart(named, 'protocol'), loadPart(named, 'hosting')]);
-}
-
 export class Game {
   readonly header: GameHeader;
   readonly viewers: ReadonlyMap<ViewerKey, ViewerStream>;
-  readonly protocol: Protocol;
+  readonly protocol: FullProtocol;
   readonly hosted: HostedGame;
   readonly #clock: Clock;
   readonly #state: GameState;
@@ -74,13 +69,13 @@ export class Game {
   #truth: { readonly seq: number; readonly truth: GroundTruth } | null = null;
 
   /** `length`: how many lines the store has. */
-  private constructor({ header, clock, sha256, keep, speed, red }: GameOptions, length: number) {
+  private constructor({ protocol, header, clock, sha256, keep, speed, red }: GameOptions, length: number) {
     this.header = header;
     this.#clock = clock;
-    this.protocol = protocolOf(header);
-    this.#state = newGame(this.protocol, header, sha256);
-    this.#redact = newRedactor(this.protocol, this.#state.referee);
-    this.hosted = partOf(header, 'hosting').forGame(this.#state);
+    this.protocol = protocol;
+    this.#state = newGame(protocol, header, sha256);
+    this.#redact = newRedactor(protocol, this.#state.referee);
+    this.hosted = protocol.hosting.forGame(this.#state);
     this.#stream = new EventStream({
       name: sessionStream(header.id),
       state: this.#state,
@@ -97,7 +92,12 @@ export class Game {
     });
     this.#since = clock.now();
     this.#speed = speed;
-    this.viewers = new Map(viewersOf(header, red).map(([key, viewer]) => [key, new ViewerStream(viewer, keep)]));
+    this.viewers = new Map(
+      viewersOf(protocol.outline.seats(header.armies), red).map(([key, viewer]) => [
+        key,
+        new ViewerStream(viewer, keep),
+      ]),
+    );
   }
 
   /** A new session: its header is the first line to append. The players are seated after a scene's prologue. */
@@ -114,15 +114,19 @@ export class Game {
   }
 
   /** Resumes a stored session. Game time continues from its last event. */
-  static async resume(stretches: readonly Stretch[], options: Omit<GameOptions, 'header'>): Promise<Game> {
+  static async resume(
+    protocols: Protocols,
+    stretches: readonly Stretch[],
+    options: Omit<GameOptions, 'protocol' | 'header'>,
+  ): Promise<Game> {
     const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
     const header = JSON.parse(first) as GameHeader;
     const format: string = header.format;
-    if (format !== (header.protocol === undefined ? RECORD_FORMAT : PROTOCOL_RECORD_FORMAT) || !isKnown(header)) {
+    const protocol = findProtocol(protocols, header);
+    if (format !== (header.protocol === undefined ? RECORD_FORMAT : PROTOCOL_RECORD_FORMAT) || protocol === undefined) {
       throw new DamagedStream(sessionStream(header.id), `unknown format: ${header.protocol ?? format}`);
     }
-    await loadForGame(header);
-    const game = new Game({ header, ...options }, lines.length + 1);
+    const game = new Game({ protocol, header, ...options }, lines.length + 1);
     const logs = new Map<ViewerKey, string[]>([...game.viewers.keys()].map((key) => [key, []]));
     await inSteps(lines, options.clock, (line) => {
       const event = JSON.parse(line) as GameEvent;
@@ -205,7 +209,7 @@ export class Game {
   /** The current ground truth, whether or not any player knows it. */
   get truth(): GroundTruth {
     const { seq } = this.#state;
-    const { pause } = partOf(this.header, 'teaching');
+    const pause = this.protocol.teaching?.pause;
     if (pause === undefined) throw new RangeError(`${this.protocol.outline.id} has no pause`);
     if (this.#truth?.seq !== seq) this.#truth = { seq, truth: pause.truthOf(this.#state) };
     return this.#truth.truth;
@@ -310,11 +314,9 @@ export class Game {
   }
 }
 
-function viewersOf(header: GameHeader, red: boolean): readonly (readonly [ViewerKey, Viewer])[] {
+function viewersOf(seats: readonly Seat[], red: boolean): readonly (readonly [ViewerKey, Viewer])[] {
   return [
-    ...outlineOf(header)
-      .seats(header.armies)
-      .map((seat) => [seat, { role: 'player', seat }] as const),
+    ...seats.map((seat) => [seat, { role: 'player', seat }] as const),
     ...(red ? [['red', { role: 'red' }] as const] : []),
     ['spectator', { role: 'spectator' }],
     ['instructor', { role: 'instructor' }],

@@ -4,13 +4,18 @@ import type { Clock } from '../base/clock.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import type { Store } from '../base/store.ts';
 import { roomStream } from '../base/stream-names.ts';
+import type { Outlined } from '../../game/outline.ts';
 
 /**
  * The room's last state during this game. The next game resets the list of who played. Null if the room never had this
  * game.
  */
 export async function roomAsOfGame(
-  { store, clock }: { readonly store: Pick<Store, 'read'>; readonly clock: Pick<Clock, 'soon'> },
+  {
+    protocols,
+    store,
+    clock,
+  }: { readonly protocols: Outlined; readonly store: Pick<Store, 'read'>; readonly clock: Pick<Clock, 'soon'> },
   code: string,
   session: string,
 ): Promise<RoomState | null> {
@@ -21,7 +26,7 @@ export async function roomAsOfGame(
     if (isPast) return;
     const event = JSON.parse(line) as RoomEvent;
     isPast = room.session === session && (event.type === 'begun' || event.type === 'cleared');
-    if (!isPast) room = evolveRoom(room, event);
+    if (!isPast) room = evolveRoom(protocols, room, event);
   });
   return room.session === session ? room : null;
 }

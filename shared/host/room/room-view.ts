@@ -1,5 +1,5 @@
 /** Builds one member's view of the room. It is an allowlist: a new room field stays hidden until listed here. */
-import { protocolIdOf } from '../../game/protocol-id.ts';
+import { protocolIdOf, protocolIn } from '../../game/protocol-id.ts';
 import type { LessonForPlayers } from '../../lessons/for-players.ts';
 import type { Seat } from '../../game/seats.ts';
 import { nextLineup } from '../../room/campaign-seating.ts';
@@ -16,7 +16,7 @@ import type { AdmissionOwner, RoomAdmission } from './room-admission-requests.ts
 export interface ViewedRoom extends AdmissionOwner {
   readonly game: Game | null;
   readonly stalled: boolean;
-  readonly deps: Pick<HostDeps, 'lan'>;
+  readonly deps: Pick<HostDeps, 'protocols' | 'lan'>;
   readonly door: Pick<RoomAdmission, 'shownTo'>;
   readonly missions: { readonly nextIn: number | null; readonly sinceDawn: number | null };
 }
@@ -119,14 +119,15 @@ function missionOf({ state: { settings, intermission }, missions }: ViewedRoom):
   return { number: settings.mission, finished: intermission !== null, nextIn: missions.nextIn };
 }
 
-function campaignOf({ state, names, missions }: ViewedRoom, viewer: Member): CampaignView | null {
+function campaignOf({ state, names, missions, deps }: ViewedRoom, viewer: Member): CampaignView | null {
   const { settings, phase, ready, reactions, hunches } = state;
   if (!settings.campaign) return null;
-  const { round, number, length } = nightOf(settings, settings.mission ?? 1);
+  const { outline } = protocolIn(deps.protocols, settings);
+  const { round, number, length } = nightOf(outline, settings.mission ?? 1);
   const isOn = phase === 'playing';
-  const nights = nightsSoFar(state).map(({ session, mission, score, places, hunches: all }) => ({
+  const nights = nightsSoFar(outline, state).map(({ session, mission, score, places, hunches: all }) => ({
     session,
-    number: nightOf(settings, mission).number,
+    number: nightOf(outline, mission).number,
     stars: score?.stars ?? null,
     open: mayOpenNight(state, viewer, session),
     players: [...places].map(([member, place]) => {
@@ -145,7 +146,7 @@ function campaignOf({ state, names, missions }: ViewedRoom, viewer: Member): Cam
     hunches: hunches
       .filter(({ member }) => member === viewer)
       .map(({ yes, right }) => ({ yes, right: isOn ? null : right })),
-    next: isOn || state.class !== null ? null : (nextLineup(state).places.get(viewer) ?? null),
+    next: isOn || state.class !== null ? null : (nextLineup(outline, state).places.get(viewer) ?? null),
     sinceDawn: isOn ? null : missions.sinceDawn,
   };
 }

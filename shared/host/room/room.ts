@@ -2,7 +2,6 @@
 import { roomStream } from '../base/stream-names.ts';
 import { isEngineCommand, type Move } from '../../game/commands.ts';
 import type { Seat } from '../../game/seats.ts';
-import type { Named } from '../../game/protocol-id.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal, decideRoom } from '../../room/decide.ts';
 import type { Member } from '../../room/events.ts';
@@ -26,6 +25,7 @@ import { UncommittedRoom, type PendingOwner, type RoomPast } from './uncommitted
 import { RoomPresence } from './room-presence.ts';
 import { viewFor, type RoomViewer } from './room-view.ts';
 import type { ViewerStream } from './viewer-stream.ts';
+import type { Hosting } from '../../room/hosting.ts';
 
 /** The class that a room belongs to, and the hash of its instructor's token. */
 export interface OfClass {
@@ -201,14 +201,14 @@ export class Room implements Running, StreamOwner, PendingOwner {
   arrange(member: Member, id: string, command: RoomCommand, answer: Answer): void {
     const own = ownId(member, id);
     const decide = (): boolean | Refused => {
-      const fault = command.type === 'stopped' ? faultInMove(this.#played, command.command, 'arrange') : null;
+      const fault = command.type === 'stopped' ? faultInMove(this.#hosting, command.command, 'arrange') : null;
       if (fault !== null) return fault;
       const session = this.deps.ids.session();
       const before = this.#pending.state;
       const { game } = this.#pending;
       const sight = command.type === 'hunch' ? sightOf(before, member) : null;
       const fact = sight !== null && sight !== 'red' && game?.hosted.hunchAnswer?.(sight) === true;
-      const decision = decideRoom(before, command, member, session, game?.seq, fact);
+      const decision = decideRoom(this.#pending.protocol, before, command, member, session, game?.seq, fact);
       if (!decision.ok) return refused(decision.code);
       this.#pending.add(decision.events, own);
       if (command.type === 'start') this.#pending.begin(session);
@@ -225,7 +225,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   act(member: Member, id: string, command: WireCommand, answer: Answer): void {
     const own = ownId(member, id);
     const decide = (): boolean | Refused => {
-      const fault = isEngineCommand(command) ? null : faultInMove(this.#played, command, 'act');
+      const fault = isEngineCommand(command) ? null : faultInMove(this.#hosting, command, 'act');
       if (fault !== null) return fault;
       this.missions.noteActivity(member);
       const { state, game } = this.#pending;
@@ -243,9 +243,9 @@ export class Room implements Running, StreamOwner, PendingOwner {
     this.#writer.run(own, command.type === 'end' ? null : { who: member }, decide, answer);
   }
 
-  /** Names the protocol that moves must belong to. After a game, the settings may already name another. */
-  get #played(): Named {
-    return this.#pending.game?.header ?? this.#pending.state.settings;
+  /** Moves must belong to the game's protocol. After a game, the settings may already name another. */
+  get #hosting(): Hosting {
+    return (this.#pending.game?.protocol ?? this.#pending.protocol).hosting;
   }
 
   /** Handles a bot's command. A bot has a seat but no membership. Returns false if the command is refused. */

@@ -1,13 +1,13 @@
 /** The registry of a host's rooms. It creates rooms and loads them from the store. */
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { RoomEvent } from '../../room/events.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
+import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
 import { DamagedStream } from '../base/damaged-stream.ts';
 import { sizeOf } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
-import { Game, loadForGame } from './game.ts';
+import { Game } from './game.ts';
 import { NO_PAST } from './uncommitted-room.ts';
 import { Room, type OfClass, type RoomKeeper } from './room.ts';
 
@@ -35,9 +35,8 @@ export class Rooms extends Registry<Room> {
     });
   }
 
-  /** A new room under a code of its own. */
-  async open(settings: RoomSettings = ROOM_DEFAULTS, ofClass: OfClass | null = null): Promise<Room> {
-    await loadForGame(settings);
+  /** A new room under a code of its own. By default it plays the host's first protocol. */
+  async open(settings = this.#defaults(), ofClass: OfClass | null = null): Promise<Room> {
     const code = await this.#deps.freeCode();
     const room = this.add(new Room(code, this.#deps, NO_PAST));
     room.open(settings, ofClass);
@@ -49,8 +48,14 @@ export class Rooms extends Registry<Room> {
     return [...this].flatMap(({ code, state }) => [roomStream(code), sessionStream(state.session ?? '')]);
   }
 
+  #defaults(): RoomSettings {
+    const [first] = this.#deps.protocols;
+    if (first === undefined) throw new RangeError('a host needs a protocol');
+    return defaultSettings(first.outline);
+  }
+
   async #load(code: string): Promise<Room | null> {
-    const { store, clock, limits, ids, log, tellClass } = this.#deps;
+    const { protocols, store, clock, limits, ids, log, tellClass } = this.#deps;
     const stretches = await store.read(roomStream(code));
     if (stretches.length === 0) return null;
     const commands = new Set(stretches.flatMap((stretch) => stretch.commands));
@@ -60,9 +65,8 @@ export class Rooms extends Registry<Room> {
     await inSteps(lines, clock, (line) => {
       const event = JSON.parse(line) as RoomEvent;
       if (event.type === 'begun') sessions.push(event.session);
-      state = evolveRoom(state, event);
+      state = evolveRoom(protocols, state, event);
     });
-    await loadForGame(state.settings);
     let game: Game | null = null;
     let size = sizeOf(stretches);
     for (const session of sessions) {
@@ -78,10 +82,10 @@ export class Rooms extends Registry<Room> {
       if (!isLast) continue;
       // The game's record was deleted, so the room returns to its state before the game.
       if (played.length === 0) {
-        state = evolveRoom(state, { type: 'cleared' });
+        state = evolveRoom(protocols, state, { type: 'cleared' });
         continue;
       }
-      game = await Game.resume(played, {
+      game = await Game.resume(protocols, played, {
         clock,
         sha256: ids.sha256,
         keep: limits.tailEvents,

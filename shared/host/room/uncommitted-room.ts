@@ -5,7 +5,6 @@
 import { roomStream } from '../base/stream-names.ts';
 import { Dice } from '../../game/dice.ts';
 import type { GameHeader } from '../../game/header.ts';
-import { partOf } from '../../protocols.ts';
 import { nightOf, redIn } from '../../room/campaign.ts';
 import type { InternalRoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal } from '../../room/decide.ts';
@@ -17,6 +16,8 @@ import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { Bots, type BotsOwner } from './bots.ts';
 import type { RoomDeps } from './deps.ts';
 import { Game } from './game.ts';
+import type { FullProtocol } from '../../full-protocol.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 /** A room as loaded from the store. */
 export interface RoomPast {
@@ -66,13 +67,18 @@ export class UncommittedRoom {
       name: roomStream(owner.code),
       state,
       length,
-      evolve: evolveRoom,
+      evolve: (before, event) => evolveRoom(owner.deps.protocols, before, event),
       show: (now) => ({ state: now, game: this.#game }),
     });
   }
 
   get state(): RoomState {
     return this.#stream.pending;
+  }
+
+  /** The protocol that the settings name. After a game, it may differ from the game's. */
+  get protocol(): FullProtocol {
+    return protocolIn(this.#owner.deps.protocols, this.state.settings);
   }
 
   get game(): Game | null {
@@ -105,9 +111,12 @@ export class UncommittedRoom {
   begin(session: string): void {
     const { clock, limits, ids } = this.#owner.deps;
     const { settings, speed, class: ofClass, chairs, red } = this.state;
+    const { protocol } = this;
     const seed = ids.seed();
-    const header = settings.campaign ? nightHeader(this.state, session, seed) : gameHeader(settings, session, seed);
-    const options = { header, clock, sha256: ids.sha256, keep: limits.tailEvents, speed };
+    const header = settings.campaign
+      ? nightHeader(protocol, this.state, session, seed)
+      : gameHeader(protocol.outline, settings, session, seed);
+    const options = { protocol, header, clock, sha256: ids.sha256, keep: limits.tailEvents, speed };
     this.#game = Game.begin({ ...options, red: ofClass !== null || red !== null }, chairs);
     this.bots.stopAll();
     this.fillBots();
@@ -174,18 +183,23 @@ export class UncommittedRoom {
 const LAST_ORDERS_MS = 20_000;
 
 /** The plot follows from the game's secret seed, so not even the host can know it. */
-function nightHeader({ settings, chairs, red, nights }: RoomState, session: string, seed: string): GameHeader {
-  const { id, length } = nightOf(settings, settings.mission ?? 1);
+function nightHeader(
+  { outline, hosting }: FullProtocol,
+  { settings, chairs, red, nights }: RoomState,
+  session: string,
+  seed: string,
+): GameHeader {
+  const { id, length } = nightOf(outline, settings.mission ?? 1);
   const people = [...chairs].flatMap(([seat, { member, bot }]) => (member === null || bot ? [] : [seat]));
   const earlier = nights
     .slice(-length)
     .flatMap((night) => (night.score === null ? [] : [{ length: night.score.length, red: redIn(night) !== null }]));
   const table = { id, armies: settings.armies, people, red: red !== null, earlier };
-  const { catches, backOff, ...dealt } = partOf(settings, 'hosting').dealNight(table, new Dice(`${seed} plot`));
+  const { catches, backOff, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
   // Only the room's very first night is guided. Those who play again know the rules.
   const level = (settings.mission ?? 1) === 1 ? 'guided' : 'exam';
   return {
-    ...gameHeader({ ...settings, ...dealt, level, dawn: LAST_ORDERS_MS }, session, seed),
+    ...gameHeader(outline, { ...settings, ...dealt, level, dawn: LAST_ORDERS_MS }, session, seed),
     campaign: { ends: dealt.night, ...(catches !== undefined && { catches }), ...(backOff && { backOff }) },
   };
 }

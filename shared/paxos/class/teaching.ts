@@ -17,7 +17,6 @@ import { groundTruthOf } from './ground-truth.ts';
 import { marking } from './marking.ts';
 import { solve } from './solve.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
-import { missionSettings } from '../../compat/rounds/ladder.ts';
 
 const playing: Playing<PlayerView, PlayerCommand, PosedQuestion> = {
   nextMove(view, now) {
@@ -55,7 +54,7 @@ const columns: Columns<GameEvent> = {
   },
 };
 
-export const teaching = { missionSettings, columns, marking, discussing, playing, pause, gradeReplies };
+export const teaching = { columns, marking, discussing, playing, pause, gradeReplies };
 
 function variantsOf(view: PlayerView, move: PlayerCommand): readonly PlayerCommand[] {
   if (move.type === 'accept') return TIMES.slice(2, 5).map((value) => ({ ...move, value }));

@@ -1,6 +1,7 @@
 /** The settings of a room that plays Paxos. */
 import type * as Room from '../../room/settings.ts';
-import { ROOM_DEFAULTS as ANY_DEFAULTS } from '../../room/settings.ts';
+import { defaultSettings } from '../../room/settings.ts';
+import { outline } from '../outline.ts';
 import type { Scene } from '../play/scene/scene.ts';
 import type { Stage } from '../play/stage.ts';
 import type { RuleSettings } from '../settings.ts';
@@ -12,4 +13,4 @@ export interface RoomSettings extends Room.RoomSettings, RuleSettings {
   readonly stage?: Stage;
 }
 
-export const ROOM_DEFAULTS = ANY_DEFAULTS as RoomSettings;
+export const ROOM_DEFAULTS = defaultSettings(outline) as RoomSettings;

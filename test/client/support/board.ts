@@ -3,7 +3,7 @@ import { agenda, FIRST_STEP } from './plan.ts';
 import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../../shared/class/model/state.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
-import { ROOM_DEFAULTS } from '../../../shared/room/settings.ts';
+import { ROOM_DEFAULTS } from '../../../shared/paxos/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { RoomView, SeatView } from '../../../shared/wire/room-view.ts';
 import type { ClassModel } from '../../../client/class/class-model.svelte.ts';

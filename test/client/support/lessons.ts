@@ -9,6 +9,7 @@ import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 import { FakeLine, settled } from './fake-socket.ts';
 import { OFFERED } from './render.ts';
 import { roomView } from './rooms.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 
 export interface LessonRoom {
   readonly line: FakeLine;
@@ -16,7 +17,7 @@ export interface LessonRoom {
 }
 
 export function builtIn(id: string): Lesson {
-  const lesson = lessonWith(id);
+  const lesson = lessonWith(PROTOCOLS, id);
   if (lesson === null) throw new Error(`no lesson ${id}`);
   return lesson;
 }

@@ -21,6 +21,7 @@ import { fakeClock } from '../../../bench/support/fake-clock.ts';
 import { testHost } from '../../support/host-table.ts';
 import { builtIn } from './lessons.ts';
 import { PROTOCOLS } from '../../../shared/registry.ts';
+import { protocolIn } from '../../../shared/game/protocol-id.ts';
 
 export interface SoloLesson {
   readonly model: () => RoomModel;
@@ -45,7 +46,7 @@ export async function soloLesson(
   const clock = fakeClock();
   const host = testHost({ PROTOCOLS, createHost, memoryStore, judgeGame, sha256 }, clock, `seed of ${played.id}`);
   const deps: AloneDeps = { host, tokenHash: (token) => `hash of ${token}`, keepName: () => Promise.resolve() };
-  const settings = { ...settingsOf(played, isOwn), ...further };
+  const settings = { ...settingsOf(protocolIn(PROTOCOLS, played), played, isOwn), ...further };
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });
   if (!opened.ok) throw new Error(opened.code);
   const enter = async (): Promise<RoomModel> => {

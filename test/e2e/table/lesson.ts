@@ -7,6 +7,8 @@ import { loadAllProtocols, protocolOf } from '../../../shared/protocols.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../../shared/wire/wire.ts';
 import { expect } from '../fixtures.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
+import { protocolIn } from '../../../shared/game/protocol-id.ts';
 
 export const verdictOn = (page: Page): Locator => page.getByRole('heading', { name: /^(Verdict|裁决)$/, level: 1 });
 
@@ -76,7 +78,7 @@ export async function rightOption(page: Page): Promise<Locator> {
   const { newView, viewEvent } = protocolOf(room.game.header);
   const view = newView(room.game.header, room.you.seat);
   for (const event of events) viewEvent(view, event);
-  const question = questionAt(view);
+  const question = questionAt(protocolIn(PROTOCOLS, view.header), view);
   if (question === null) throw new Error('no question is due');
   return optionsOn(page).and(page.locator(`[data-option="${question.key}"]`));
 }

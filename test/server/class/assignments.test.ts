@@ -16,6 +16,7 @@ import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { modelMove } from '../../support/scene-table.ts';
 import { scriptLesson } from '../../support/script-lesson.ts';
+import { paxos } from '../../../shared/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 /** Letters at once, and bots that do not wait. */
@@ -277,7 +278,7 @@ describe('what came of it', () => {
   test('a scene’s question is marked by the first answer, and one that dawn cuts off earns nothing', async () => {
     const [wrong, early] = [await playing('Li'), await playing('Wang')];
     for (const player of [wrong, early]) await follow(player, () => player.view.cue?.task === 'ask');
-    const { key, options } = questionAt(wrong.view) ?? expect.fail('no question');
+    const { key, options } = questionAt(paxos, wrong.view) ?? expect.fail('no question');
     const choice = { type: 'choose', step: wrong.view.cue?.step ?? 0 } as const;
     await wrong.do({ ...choice, option: options.find(({ id }) => id !== key)?.id ?? '' });
     expect(await wrong.act({ ...choice, option: key })).toMatchObject({ code: 'after-end' });

@@ -10,6 +10,7 @@ import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { instructorAt, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
+import { paxos } from '../../../shared/paxos/index.ts';
 
 let store: Store;
 let server: LiveServer;
@@ -66,7 +67,7 @@ test('too-many-lessons, and one with a fault is none', async () => {
 
 test('its rooms play it; whoever plays is told its texts, and the game is remembered as its', async () => {
   const [student] = await studentsAt(server, code, 1);
-  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(own, true) } });
+  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(paxos, own, true) } });
   await instructor.rule({ type: 'seat', all: false });
   await student?.enterRoom();
   expect(student?.room?.lesson).toMatchObject({ id: own.id, own: { title: own.title, minutes: own.minutes } });
@@ -77,7 +78,7 @@ test('its rooms play it; whoever plays is told its texts, and the game is rememb
 });
 test('a game is remembered as that of its lesson, though the class was told of it late and has set another', async () => {
   await studentsAt(server, code, 1);
-  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(own, true) } });
+  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(paxos, own, true) } });
   await instructor.rule({ type: 'seat', all: false });
   const [room = ''] = instructor.desk.rooms;
   await instructor.begin(room);
@@ -86,7 +87,7 @@ test('a game is remembered as that of its lesson, though the class was told of i
     ok: true,
   });
   await instructor.until(() => instructor.room?.phase === 'over', 'the end');
-  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(crossing, false) } });
+  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(paxos, crossing, false) } });
   await instructor.until(() => instructor.room?.lesson?.id === crossing.id, 'the next lesson');
   await server.close();
   // As if the server had stopped before the class was told.
@@ -105,7 +106,7 @@ test('a game is remembered as that of its lesson, though the class was told of i
 
 test('whoever sits beside a saboteur is told nothing of the secret before the game is over', async () => {
   const [first, second] = await studentsAt(server, code, 2);
-  const room: RoomSettings = { ...settingsOf(crossing, false), stage: { P1: { breaks: 'O4' } } };
+  const room: RoomSettings = { ...settingsOf(paxos, crossing, false), stage: { P1: { breaks: 'O4' } } };
   await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room } });
   await instructor.rule({ type: 'seat', all: false });
   // Who came first sits there already.

@@ -8,6 +8,7 @@ import { promptOf } from '../../support/any-committer.ts';
 import { instructorAt, type LiveInstructor } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
+import { twoPhaseCommit } from '../../../shared/two-phase-commit/index.ts';
 
 let server: LiveServer;
 let instructor: LiveInstructor;
@@ -41,7 +42,11 @@ test('a lesson on two-phase commit is played at home and marked on its concepts'
     if (move === null) await player.until(() => isAsked() || promptOf(view()) !== null, 'a prompt');
     else await player.do(move);
   }
-  await player.do({ type: 'choose', step: view().cue?.step ?? 0, option: questionAt(view())?.key ?? '' });
+  await player.do({
+    type: 'choose',
+    step: view().cue?.step ?? 0,
+    option: questionAt(twoPhaseCommit, view())?.key ?? '',
+  });
   await instructor.until(() => instructor.desk.assignments[0]?.scored === 1, 'the result');
   expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({
     marks: { p1: { understanding: 100, participation: 100, byConcept: { unanimity: {} } } },

@@ -8,6 +8,7 @@ import { m } from '../../../i18n/generated/messages.js';
 import { localized } from '../../../words/lesson-texts.ts';
 import { writeJson, valueAt, withAt } from '../../../lessons/json-text.ts';
 import { idIn, jsonIn, type OwnLesson, type OwnLessons } from '../../../lessons/own-lessons.svelte.ts';
+import { LOCATED } from '../../../../shared/protocols.ts';
 
 const LONGEST_ID = 40;
 
@@ -55,7 +56,7 @@ export function copyText(lesson: Lesson, own: OwnLessons): string {
 export function withFreeId(text: string, own: OwnLessons): string {
   const id = idIn(text) ?? FRAME.id;
   const isFree = (one: string): boolean =>
-    chapterOfLesson(one) === null && lessonWith(one) === null && own.withId(one) === null;
+    chapterOfLesson(one) === null && lessonWith(LOCATED, one) === null && own.withId(one) === null;
   let next = id;
   for (let n = 2; !isFree(next); n += 1) next = `${id.slice(0, LONGEST_ID - 1 - String(n).length)}-${n}`;
   return next === id ? text : withAt(text, 'id', next);

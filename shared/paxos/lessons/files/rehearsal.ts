@@ -15,6 +15,12 @@ import type { LessonFault } from './fault.ts';
 import type { SceneLesson } from '../lesson.ts';
 import { resultOf } from '../../../lessons/result.ts';
 import { stepsIn } from './scene-faults.ts';
+import { protocol } from '../../protocol.ts';
+import { lessons } from '../lessons.ts';
+import type { Protocol } from '../../../game/protocol.ts';
+import type { WithLessons } from '../../../lessons/part.ts';
+
+const paxos = { ...protocol, lessons } as unknown as Protocol & WithLessons;
 
 /** The lesson must be valid. A `play` step depends on chance, so the rehearsal stops there. */
 export function rehearse(lesson: SceneLesson): readonly LessonFault[] {
@@ -30,7 +36,7 @@ function playThrough(lesson: SceneLesson): { readonly record: SessionRecord; rea
   const steps = stepsIn(lesson.scene);
   const failures: LessonFault[] = [];
 
-  const record = playByBots(lesson, (any, event) => {
+  const record = playByBots(paxos, lesson, (any, event) => {
     const state = any as GameState;
     const { scene } = state;
     if (scene !== null && (event.type === 'stepped' || event.type === 'ended')) {
@@ -49,7 +55,7 @@ function playThrough(lesson: SceneLesson): { readonly record: SessionRecord; rea
 }
 
 function expectationFaults({ expect }: SceneLesson, verdict: Verdict): readonly LessonFault[] {
-  if (isAsExpected(expect, verdict)) return [];
+  if (isAsExpected(paxos, expect, verdict)) return [];
   const broken = verdict.violations.filter(({ severity }) => severity !== 'odd');
   const found = {
     outcome: [verdict.outcome],
@@ -57,14 +63,14 @@ function expectationFaults({ expect }: SceneLesson, verdict: Verdict): readonly 
     breaks: [...new Set(broken.map(({ rule }) => rule))],
   };
   return (['outcome', 'chosen', 'breaks'] as const)
-    .filter((field) => !isAsExpected({ ...found, [field]: expect[field] }, verdict))
+    .filter((field) => !isAsExpected(paxos, { ...found, [field]: expect[field] }, verdict))
     .map((field) => ({ path: `expect.${field}`, code: 'unexpected', params: { got: JSON.stringify(found[field]) } }));
 }
 
 /** Bots are asked no questions, and they play faster than people, so the goals `answer` and `delay` are left out. */
 function missedGoals(lesson: SceneLesson, verdict: Verdict, record: SessionRecord): readonly LessonFault[] {
   const seats = lesson.seats.filter((seat) => seat !== 'red');
-  const results = seats.map((seat) => resultOf(lesson, seat, verdict, record, []));
+  const results = seats.map((seat) => resultOf(paxos, lesson, seat, verdict, record, []));
   return lesson.goals.flatMap(({ kind }, i): readonly LessonFault[] => {
     const seat = seats.find((_, at) => results[at]?.goals[i] === false);
     if (seat === undefined || kind === 'answer' || kind === 'delay') return [];
