@@ -3,7 +3,7 @@ import { isAnswerSecret } from '../../shared/class/state/discussion.ts';
 import { findGame } from '../../shared/class/state/games.ts';
 import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
 import type { DebriefSubscriber, Presenter } from '../../shared/host/base/debrief-presenter.ts';
-import { questionResults } from '../../shared/host/class/question-results.ts';
+import { questionResults } from '../../shared/compat/poll/question-results.ts';
 import type { DebriefAsk } from '../../shared/wire/debrief.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { SocketDeps } from './deps.ts';

@@ -1,6 +1,6 @@
 /** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
 import type { Socket as BareSocket } from 'socket.io';
-import { viewForVersion } from '../../shared/compat/own-questions.ts';
+import { viewForVersion } from '../../shared/compat/wire/own-questions.ts';
 import { protocolField, type Named } from '../../shared/game/protocol-id.ts';
 import type { Member } from '../../shared/room/events.ts';
 import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';

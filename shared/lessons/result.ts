@@ -55,3 +55,20 @@ export function resultOf(
     acted,
   };
 }
+
+/** Ranks by most goals, fewest mistakes, then most right answers. */
+export function isBetter(one: Result, other: Result): boolean {
+  const [a, b] = [weightsOf(one), weightsOf(other)];
+  const i = a.findIndex((weight, at) => weight !== b[at]);
+  return i !== -1 && (a[i] ?? 0) > (b[i] ?? 0);
+}
+
+function weightsOf({ acted, goals, broken, answers }: Result): readonly number[] {
+  return [
+    // In older results, an attempt without a move can have reached goals.
+    acted === false && goals.includes(true) ? 0 : 1,
+    goals.filter(Boolean).length,
+    -broken.filter(({ root }) => root).length,
+    answers.filter((mark) => mark === 'right').length,
+  ];
+}

@@ -5,5 +5,10 @@ import { forking } from './room/forks.ts';
 import { hosting } from './room/hosting.ts';
 import { settingsSchema } from './room/settings-schema.ts';
 import { withScripts } from '../compat/lessons/hosting.ts';
+import { missionSettings } from '../compat/rounds/ladder.ts';
 
-export const hosted = defineFullProtocol(protocol, { hosting: withScripts(hosting), settingsSchema, forking });
+export const hosted = defineFullProtocol(protocol, {
+  hosting: { ...withScripts(hosting), missionSettings },
+  settingsSchema,
+  forking,
+});

@@ -12,7 +12,7 @@ import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
 import type { Activity, Agenda } from '../class/model/plan.ts';
-import type { OldDeskView, OldStudentView } from '../compat/views.ts';
+import type { OldDeskView, OldStudentView } from '../compat/wire/views.ts';
 import type { RuleId } from '../game/verdict.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { ClassSettings, RehearsalStatus } from '../class/model/events.ts';

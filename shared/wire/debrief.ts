@@ -1,8 +1,8 @@
 /** A presented debrief: everybody shares one cursor in a finished game. The cursor is not written to any log. */
 import type { GroundTruth } from '../class/model/legacy.ts';
-import type { GradeCounts } from '../class/marks/guess-grades.ts';
+import type { GradeCounts } from '../compat/poll/guess-grades.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Tally } from '../compat/views.ts';
+import type { Tally } from '../compat/wire/views.ts';
 
 export interface DebriefCursor {
   readonly session: string;

@@ -22,13 +22,13 @@ import { MOST_MOVES, KEEP_DAYS, type ClassCommand, type StudentCommand } from '.
 import { MARK_KINDS } from '../class/model/marks.ts';
 import { STAGES } from '../class/model/discussion.ts';
 import { planSteps } from '../class/steps/table.ts';
-import { oldSteps, roundsCommands } from '../compat/rounds.ts';
+import { oldSteps, roundsCommands } from '../compat/rounds/rounds.ts';
 import { WALL_SCENES, type Guess } from '../class/model/legacy.ts';
 import { SESSIONS_AT_ONCE } from '../class/marks/activity-by-person.ts';
 import type { ClassSettings } from '../class/model/events.ts';
 import type { SeatPlace } from '../class/model/people.ts';
 import { STANCES, type DebriefCursor } from './debrief.ts';
-import { HAND_IN, SHEET_COMMANDS } from './legacy-schemas.ts';
+import { HAND_IN, SHEET_COMMANDS } from '../compat/sheets/schemas.ts';
 import {
   column,
   identifier,

@@ -11,7 +11,7 @@ import type { RuleBreak, StudentActivity } from '../class/marks/activity-by-pers
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Extent } from '../judge/judge.ts';
 import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discussion-views.ts';
-import type { SheetView } from '../class/progress-sheets.ts';
+import type { SheetView } from '../compat/sheets/sheets.ts';
 import type { WorksheetView } from '../class/questions/worksheets.ts';
 import type { Member } from '../room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';

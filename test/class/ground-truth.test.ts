@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groundTruthOf } from '../../shared/paxos/class/ground-truth.ts';
+import { groundTruthOf } from '../../shared/compat/poll/ground-truth.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { isProtocolEvent } from '../../shared/paxos/play/record.ts';

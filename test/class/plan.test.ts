@@ -6,7 +6,7 @@ import { decideClassInternal } from '../../shared/class/decide/internal.ts';
 import type { DecisionContext } from '../../shared/class/model/decision.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
 import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../shared/class/model/plan.ts';
-import { sceneOf } from '../../shared/compat/views.ts';
+import { sceneOf } from '../../shared/compat/wire/views.ts';
 import { CLASS_DEFAULTS, NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
 import { evolveClass } from '../../shared/class/state/evolve.ts';
 

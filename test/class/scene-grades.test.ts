@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { activityIn, ruleBreaksOf } from '../../shared/class/marks/activity-by-person.ts';
 import { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
-import { assignmentGrade } from '../../shared/class/marks/grade.ts';
+import { assignmentGrade } from '../../shared/compat/grades/grade.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { hasActed } from '../../shared/lessons/decisions.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';

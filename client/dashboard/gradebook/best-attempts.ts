@@ -1,5 +1,5 @@
 /** Summarizes an assignment's attempts: each student's best attempt. */
-import { isBetter } from '../../../shared/class/marks/grade.ts';
+import { isBetter } from '../../../shared/lessons/result.ts';
 import type { AttemptView } from '../../../shared/wire/class-view.ts';
 import type { Students } from './students.ts';
 

@@ -1,6 +1,6 @@
 /** Fetches what the spreadsheet of one meeting or homework has besides the gradebook's cells. */
 import type { Scope } from '../../../shared/class/model/evidence.ts';
-import { assignmentGrade, classGrade, type GradedGame } from '../../../shared/class/marks/grade.ts';
+import { assignmentGrade, classGrade, type GradedGame } from '../../../shared/compat/grades/grade.ts';
 import type { Grade, Part } from '../../../shared/class/model/legacy.ts';
 import type { GradebookColumn, GradebookRow } from '../../../shared/class/marks/gradebook.ts';
 import type { Marks } from '../../../shared/class/model/marks.ts';

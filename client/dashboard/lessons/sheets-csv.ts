@@ -1,5 +1,5 @@
 /** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/grades.md lists the columns. */
-import type { SheetView } from '../../../shared/class/progress-sheets.ts';
+import type { SheetView } from '../../../shared/compat/sheets/sheets.ts';
 import { ALL_RULES } from '../../../shared/protocols.ts';
 import { csvText } from '../csv-text.ts';
 

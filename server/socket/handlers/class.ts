@@ -1,7 +1,7 @@
 /** Handlers for entering a class as instructor or student, and for students' requests in a class. */
 import { timingSafeEqual } from 'node:crypto';
 import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../shared/class/model/people.ts';
-import { needsUpgrade, viewForVersion } from '../../../shared/compat/own-questions.ts';
+import { needsUpgrade, viewForVersion } from '../../../shared/compat/wire/own-questions.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';

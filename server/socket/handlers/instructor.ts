@@ -1,6 +1,6 @@
 /** Handlers for requests that only the instructor of a class may send. */
 import { discussionNotes } from '../../../shared/class/questions/discussion-views.ts';
-import { sheetViews } from '../../../shared/class/progress-sheets.ts';
+import { sheetViews } from '../../../shared/compat/sheets/sheets.ts';
 import { findGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';

@@ -7,7 +7,7 @@ import { recordsIn } from '../../../shared/class/students/records.ts';
 import type { RecordId } from '../../../shared/class/model/people.ts';
 import { countedIn, gradebookOf } from '../../../shared/class/marks/term-marks.ts';
 import { ownResults } from '../../../shared/class/questions/ticket-contents.ts';
-import { workForVersion } from '../../../shared/compat/own-questions.ts';
+import { workForVersion } from '../../../shared/compat/wire/own-questions.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
 import { marksIn } from '../../../shared/class/marks/scope-marks.ts';

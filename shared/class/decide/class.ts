@@ -1,7 +1,7 @@
 /** Turns a command from the instructor or a student into events of the class's log, or a refusal code. */
-import { decideGuess } from '../../compat/poll.ts';
-import { decideRounds, oldChangeFor } from '../../compat/rounds.ts';
-import { upgradedSteps, withoutRounds } from '../../compat/stored-plans.ts';
+import { decideGuess } from '../../compat/poll/poll.ts';
+import { decideRounds, oldChangeFor } from '../../compat/rounds/rounds.ts';
+import { upgradedSteps, withoutRounds } from '../../compat/rounds/stored-plans.ts';
 import { protocolIdOf } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { defaultSettings } from '../../room/settings.ts';
@@ -13,7 +13,7 @@ import { MOST_ASSIGNMENTS, type Homework } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
-import { decideHandIn, decideSheets, sheetKey } from '../progress-sheets.ts';
+import { decideHandIn, decideSheets, sheetKey } from '../../compat/sheets/sheets.ts';
 import { decideQuiz, quizAtStep } from '../questions/quiz.ts';
 import { assignmentIn } from '../state/assignments.ts';
 import { evolveClass } from '../state/evolve.ts';

@@ -1,5 +1,5 @@
 /** Decides the commands that the server issues itself. */
-import { upgrade } from '../../compat/stored-plans.ts';
+import { upgrade } from '../../compat/rounds/stored-plans.ts';
 import type { InternalClassCommand } from '../model/commands.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';

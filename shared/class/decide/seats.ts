@@ -1,5 +1,5 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
-import { askThatIsOn } from '../../compat/poll.ts';
+import { askThatIsOn } from '../../compat/poll/poll.ts';
 import type { Seat } from '../../game/seats.ts';
 import { outlineOf } from '../../protocols.ts';
 import { placeAfter } from '../../room/seating.ts';

@@ -1,5 +1,5 @@
 /** Fills the gradebook from the log and the register. */
-import type { Result } from '../../lessons/result.ts';
+import { isBetter, type Result } from '../../lessons/result.ts';
 import { memo } from '../collections.ts';
 import { scopeKey, type Scope } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';
@@ -18,7 +18,7 @@ import {
   type Register,
   type StudentRecord,
 } from '../students/records.ts';
-import { assignmentGrade, isBetter } from './grade.ts';
+import { assignmentGrade } from '../../compat/grades/grade.ts';
 import { homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from './gradebook.ts';
 import { marksIn, meetingsOf, worksheetScore } from './scope-marks.ts';
 

@@ -1,5 +1,5 @@
 /** The fold of a class's log into its state. */
-import { evolvePolls } from '../../compat/poll.ts';
+import { evolvePolls } from '../../compat/poll/poll.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { withEntry, withoutEntry } from '../collections.ts';
@@ -8,7 +8,7 @@ import { NO_WORK, firstAttempts, scopeKey, workIn, type Portfolio } from '../mod
 import type { AssignmentTerms } from '../model/homework.ts';
 import type { Quizzes } from '../model/questions.ts';
 import type { ClassState, WarmUp } from '../model/state.ts';
-import { evolveSheets } from '../progress-sheets.ts';
+import { evolveSheets } from '../../compat/sheets/sheets.ts';
 import { evolveKeys } from './answer-keys.ts';
 import { evolveAttempts, evolveWorksheets } from './assignments.ts';
 import { evolveDiscussions, withoutDiscussions } from './discussion.ts';

@@ -1,6 +1,6 @@
 /** Computes each student's activity in the games of a class, from the records and the room logs. */
 import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
-import { classGrade } from '../../class/marks/grade.ts';
+import { classGrade } from '../../compat/grades/grade.ts';
 import type { LegacyGrades } from '../../class/model/legacy.ts';
 import type { ClassState, Played } from '../../class/model/state.ts';
 import { sightsIn } from '../../room/state.ts';

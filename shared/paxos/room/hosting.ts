@@ -12,7 +12,6 @@ import { botPolicy } from './bot-policy.ts';
 import { dealNight } from './nights.ts';
 import type { Seat } from '../../game/seats.ts';
 import type { SeatOrders } from '../play/stage.ts';
-import { missionSettings } from '../../compat/rounds/ladder.ts';
 
 export const MOVES = [
   v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
@@ -43,7 +42,6 @@ type Types = { move: PlayerCommand; event: GameEvent; view: PlayerView; state: G
 export const hosting: HostingDefinition<Types> = {
   move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
   dealNight,
-  missionSettings,
   forGame(state) {
     const { raid, stage = {} } = state.header;
     const parts: PartViews = new Map(

@@ -1,7 +1,7 @@
 import { PLANS, type Agenda, type Step } from '../../../shared/class/model/plan.ts';
 import { NO_CLASS } from '../../../shared/class/model/state.ts';
-import { upgradedSteps } from '../../../shared/compat/stored-plans.ts';
-import { oldDeskView } from '../../../shared/compat/views.ts';
+import { upgradedSteps } from '../../../shared/compat/rounds/stored-plans.ts';
+import { oldDeskView } from '../../../shared/compat/wire/views.ts';
 
 /** Of a class that has just been opened. */
 export const FIRST_STEP = oldDeskView(NO_CLASS, null).plan;

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { NO_SHEETS, type Sheet } from '../../../shared/class/model/legacy.ts';
-import { sheetViews, type SheetView } from '../../../shared/class/progress-sheets.ts';
+import { sheetViews, type SheetView } from '../../../shared/compat/sheets/sheets.ts';
 import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 

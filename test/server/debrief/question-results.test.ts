@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { questionResults } from '../../../shared/host/class/question-results.ts';
+import { questionResults } from '../../../shared/compat/poll/question-results.ts';
 import type { ClassEvent } from '../../../shared/class/model/events.ts';
 import type { Guess, GroundTruth } from '../../../shared/class/model/legacy.ts';
 import { CLASS_DEFAULTS, NO_CLASS } from '../../../shared/class/model/state.ts';

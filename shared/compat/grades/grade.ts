@@ -1,9 +1,9 @@
-/** A student's grade from 0 to 100, with its breakdown. docs/grades.md explains the rule to instructors. */
+/** The single grade from 0 to 100 that earlier releases gave, with its breakdown. Exports still have its columns. */
 import type { Result } from '../../lessons/result.ts';
-import type { Grade, GuessGrades, Part, Standing } from '../model/legacy.ts';
-import type { Student } from '../model/people.ts';
-import type { StudentActivity } from './activity-by-person.ts';
-import { QUESTIONS } from './guess-grades.ts';
+import type { Grade, GuessGrades, Part, Standing } from '../../class/model/legacy.ts';
+import type { Student } from '../../class/model/people.ts';
+import type { StudentActivity } from '../../class/marks/activity-by-person.ts';
+import { QUESTIONS } from '../poll/guess-grades.ts';
 
 /** What each part of a class's grade is worth. */
 export const WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;
@@ -86,23 +86,6 @@ export function assignmentGrade(attempts: number, best: Result | null, assigned:
     { what: 'goals', count: reached, all: goals.length, points: standing === 'active' ? forGoals : 0 },
     { what: 'answers', count: right, all: questions, points: standing === 'active' ? total - forGoals : 0 },
   ]);
-}
-
-/** Ranks by most goals, fewest mistakes, then most right answers. */
-export function isBetter(one: Result, other: Result): boolean {
-  const [a, b] = [weightsOf(one), weightsOf(other)];
-  const i = a.findIndex((weight, at) => weight !== b[at]);
-  return i !== -1 && (a[i] ?? 0) > (b[i] ?? 0);
-}
-
-function weightsOf({ acted, goals, broken, answers }: Result): readonly number[] {
-  return [
-    // In older results, an attempt without a move can have reached goals.
-    acted === false && goals.includes(true) ? 0 : 1,
-    goals.filter(Boolean).length,
-    -broken.filter(({ root }) => root).length,
-    answers.filter((mark) => mark === 'right').length,
-  ];
 }
 
 function graded(standing: Standing, lasted: number, parts: readonly Part[]): Grade {

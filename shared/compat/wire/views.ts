@@ -1,5 +1,5 @@
 /** The fields of a class's views that only older clients read. They name only the kinds of step that those clients know. */
-import { memo } from '../class/collections.ts';
+import { memo } from '../../class/collections.ts';
 import {
   OLD_KINDS,
   SCENES,
@@ -10,12 +10,12 @@ import {
   type OldKind,
   type OldStep,
   type WallScene,
-} from '../class/model/legacy.ts';
-import type { Student } from '../class/model/people.ts';
-import type { Plan, StoredStep } from '../class/model/plan.ts';
-import type { ClassState } from '../class/model/state.ts';
-import { isAnswerSecret } from '../class/state/discussion.ts';
-import type { Seat } from '../game/seats.ts';
+} from '../../class/model/legacy.ts';
+import type { Student } from '../../class/model/people.ts';
+import type { Plan, StoredStep } from '../../class/model/plan.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { isAnswerSecret } from '../../class/state/discussion.ts';
+import type { Seat } from '../../game/seats.ts';
 
 export interface OldDeskView {
   readonly round: number;

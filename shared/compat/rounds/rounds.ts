@@ -1,18 +1,18 @@
 /** The commands with which older clients run a class in rounds. Today's pages send none of them. */
 import * as v from 'valibot';
-import type { StepChange } from '../class/decide/plan.ts';
-import { newRound, nextRound } from '../class/decide/seats.ts';
-import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../class/model/decision.ts';
-import type { ClassEvent } from '../class/model/events.ts';
-import { OLD_KINDS, type OldGo, type OldStep, type RoundsCommand } from '../class/model/legacy.ts';
-import { PLAN_LIMITS, gamesAt, isPaused, type Plan, type StoredStep } from '../class/model/plan.ts';
-import type { ClassState } from '../class/model/state.ts';
-import { inTurn } from '../class/state/evolve.ts';
-import { settleFor, undraft } from '../class/steps/play.ts';
-import { rulesOf } from '../class/steps/table.ts';
-import { number, numberOrNone } from '../game/schemas.ts';
-import { lessonId } from '../lessons/schema.ts';
-import { askThatIsOn, freeze, show, thaw } from './poll.ts';
+import type { StepChange } from '../../class/decide/plan.ts';
+import { newRound, nextRound } from '../../class/decide/seats.ts';
+import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../../class/model/decision.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
+import { OLD_KINDS, type OldGo, type OldStep, type RoundsCommand } from '../../class/model/legacy.ts';
+import { PLAN_LIMITS, gamesAt, isPaused, type Plan, type StoredStep } from '../../class/model/plan.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { inTurn } from '../../class/state/evolve.ts';
+import { settleFor, undraft } from '../../class/steps/play.ts';
+import { rulesOf } from '../../class/steps/table.ts';
+import { number, numberOrNone } from '../../game/schemas.ts';
+import { lessonId } from '../../lessons/schema.ts';
+import { askThatIsOn, freeze, show, thaw } from '../poll/poll.ts';
 
 const oldStep: v.GenericSchema<unknown, OldStep> = v.strictObject({
   kind: v.picklist(OLD_KINDS),

@@ -2,9 +2,9 @@
  * Clients before wire version 4 can't show an instructor's own question, so they aren't sent one. They sit out a vote, and
  * are told to upgrade when their ticket reaches such a question. A page of those versions reloads by itself.
  */
-import { isOwn, type PosedClassQuestion } from '../class/model/questions.ts';
-import type { ClassView } from '../wire/class-view.ts';
-import type { WorkView } from '../wire/marks-view.ts';
+import { isOwn, type PosedClassQuestion } from '../../class/model/questions.ts';
+import type { ClassView } from '../../wire/class-view.ts';
+import type { WorkView } from '../../wire/marks-view.ts';
 
 const OWN_QUESTIONS_SINCE = 4;
 

@@ -1,8 +1,8 @@
 /** Schemas for the requests of wire version 1 that today's pages no longer send. */
 import * as v from 'valibot';
-import { numberOrNone } from '../game/schemas.ts';
-import type { Sheet } from '../class/model/legacy.ts';
-import { outlineOf } from '../protocols.ts';
+import { numberOrNone } from '../../game/schemas.ts';
+import type { Sheet } from '../../class/model/legacy.ts';
+import { outlineOf } from '../../protocols.ts';
 
 const MOST_LESSONS = 60;
 const count = v.pipe(numberOrNone, v.maxValue(1_000_000));

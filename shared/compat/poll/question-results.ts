@@ -1,8 +1,8 @@
 /** Compares a class's answers to the questions in one game with the ground truth. The results are anonymous. */
-import { countGrades } from '../../class/marks/guess-grades.ts';
+import { countGrades } from './guess-grades.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { DebriefAsk } from '../../wire/debrief.ts';
-import { tallyOf } from '../../compat/views.ts';
+import { tallyOf } from '../wire/views.ts';
 
 /** `all` includes results that the class was not shown. Questions that nobody answered are left out. */
 export function questionResults({ asks }: ClassState, session: string, all: boolean): readonly DebriefAsk[] {

@@ -4,7 +4,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { HandIn, Sheet, SheetCommand, SheetEvent, Sheets } from './model/legacy.ts';
+import type { HandIn, Sheet, SheetCommand, SheetEvent, Sheets } from '../../class/model/legacy.ts';
 
 /** A sheet as the instructor sees it. */
 export interface SheetView {

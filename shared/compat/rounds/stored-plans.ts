@@ -2,9 +2,9 @@
  * The plans of earlier releases, which ran a class in rounds: seat everyone, play, poll, debrief. Such a plan stays as it
  * is stored for as long as older clients run it. Today's pages see it upgraded, and their first command stores the upgrade.
  */
-import { memo } from '../class/collections.ts';
-import type { ClassCommand } from '../class/model/commands.ts';
-import type { ClassEvent } from '../class/model/events.ts';
+import { memo } from '../../class/collections.ts';
+import type { ClassCommand } from '../../class/model/commands.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
 import {
   PLANS,
   minutesOf,
@@ -14,8 +14,8 @@ import {
   type RetiredStep,
   type Step,
   type StoredStep,
-} from '../class/model/plan.ts';
-import type { ClassState } from '../class/model/state.ts';
+} from '../../class/model/plan.ts';
+import type { ClassState } from '../../class/model/state.ts';
 
 const isRetired = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
 

@@ -1,11 +1,11 @@
 /** The poll of older clients: the games stop, every student guesses what has been chosen, and the class then sees the truth. */
-import { withEntry } from '../class/collections.ts';
-import { legacyGrades } from '../class/marks/legacy-grades.ts';
-import { done, refuse, type ClassDecision, type DecisionContext } from '../class/model/decision.ts';
-import type { Ask, Guess, PollEvent } from '../class/model/legacy.ts';
-import type { Student } from '../class/model/people.ts';
-import type { ClassState } from '../class/model/state.ts';
-import { partOf } from '../protocols.ts';
+import { withEntry } from '../../class/collections.ts';
+import { legacyGrades } from './legacy-grades.ts';
+import { done, refuse, type ClassDecision, type DecisionContext } from '../../class/model/decision.ts';
+import type { Ask, Guess, PollEvent } from '../../class/model/legacy.ts';
+import type { Student } from '../../class/model/people.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { partOf } from '../../protocols.ts';
 
 /** The active question with its number, or null. */
 export function askThatIsOn({ asks }: ClassState): (Ask & { readonly number: number }) | null {
