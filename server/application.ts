@@ -29,6 +29,7 @@ import { newRateLimits } from './limits/rate-limiters.ts';
 import { createSockets } from './socket/socket-server.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
 import type { Protocols } from '../shared/full-protocol.ts';
+import { requestSchemas } from '../shared/wire/schemas.ts';
 
 export interface ApplicationOptions {
   readonly protocols: Protocols;
@@ -122,6 +123,7 @@ export function createApplication(options: ApplicationOptions): Application {
     protocols,
     elsewhere,
     handlers: HANDLERS,
+    schemas: requestSchemas(protocols),
     rooms,
     classes,
     classPassword,

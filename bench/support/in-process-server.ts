@@ -20,7 +20,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
-import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import { requestSchemas, type RequestName, type Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
@@ -144,12 +144,13 @@ export class InProcessServer {
       ...{ ...both, store, wallTime },
       ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
       chance: () => this.#dice.below(1000) / 1000,
-      judge: (text) => Promise.resolve(judgeGame(text)),
+      judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
       lan: () => [],
     });
     const deps: SessionDeps = {
       ...{ ...both, rooms: host.rooms, classes: host.classes, verdicts: host.verdicts },
       handlers: HANDLERS,
+      schemas: requestSchemas(PROTOCOLS),
       classPassword: null,
       rateLimits: newRateLimits(LIMITS, clock),
       disk: new DiskBudget(LIMITS.diskBytes, undefined, log),

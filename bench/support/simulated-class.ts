@@ -66,7 +66,7 @@ async function startServer(seed: string) {
       page: '/nowhere',
       config: configFrom({ HOST: '127.0.0.1' }, '/'),
       store,
-      judge: (text) => Promise.resolve(judgeGame(text)),
+      judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
       log: pino({ level: 'error' }, { write }),
       clock,
       wallTime: clock.now,

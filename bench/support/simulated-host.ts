@@ -56,7 +56,7 @@ export class SimulatedHost {
       wallTime: clock.now,
       ids: { code: id, session: id, seed: () => `${this.#seed} ${id()}`, tokenHash: (token) => token, sha256 },
       chance: () => dice.below(1000) / 1000,
-      judge: (text) => Promise.resolve(judgeGame(text)),
+      judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
       limits: LIMITS,
       log: { error: note, warn: note },
       metrics: NO_METRICS,

@@ -10,10 +10,10 @@ import { decodeFile, FILE_LIMITS, sizeFault, type FileText } from '../../shared/
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
 import { readRecordFile } from '../../shared/judge/judge.ts';
-import { protocolOf } from '../../shared/protocols.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { UsageError, type Command } from './command.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 
 const options = { timeline: { type: 'boolean' } } as const;
 
@@ -44,8 +44,8 @@ async function judgeFile(file: string, cwd: string, byEvent: boolean): Promise<v
     process.exitCode = 2;
     await print(read);
   } else if (byEvent) {
-    for (const line of protocolOf(read.record.header).timeline(read.record)) await print(line);
-  } else await print(protocolOf(read.record.header).judge(read.record));
+    for (const line of protocolIn(PROTOCOLS, read.record.header).timeline(read.record)) await print(line);
+  } else await print(protocolIn(PROTOCOLS, read.record.header).judge(read.record));
 }
 
 /** Waits for a slow reader. Otherwise a long timeline would pile up in memory. */

@@ -4,8 +4,9 @@ import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { loadAllProtocols } from '../../shared/protocols.ts';
 import { channelTo } from '../system/thread-channel.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
-const FUNCTIONS = { judgeGame };
+const FUNCTIONS = { judgeGame: (text: string) => judgeGame(PROTOCOLS, text) };
 export type JudgeThread = typeof FUNCTIONS;
 
 await loadAllProtocols();

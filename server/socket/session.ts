@@ -8,7 +8,7 @@ import { EnteredRooms, type RoomReader } from '../../shared/host/requests/entere
 import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/room/events.ts';
 import { refused } from '../../shared/wire/refusal.ts';
-import { FIRST_FAULT, REQUESTS, type RequestName, type Requests } from '../../shared/wire/schemas.ts';
+import { FIRST_FAULT, type RequestName, type Requests, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import type { LastViews } from '../../shared/wire/view-patches.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
@@ -18,9 +18,6 @@ import { refuseNewerLogs } from './refuse-newer-logs.ts';
 import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import { classSubscriber, isTooOld, RoomSocket, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
-
-/** Typed by request name, so that a validated payload has that request's type. */
-const SCHEMAS: { readonly [Name in RequestName]: v.GenericSchema<unknown, Requests[Name]> } = REQUESTS;
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
 const COSTS: Readonly<Record<string, number>> = {
@@ -53,6 +50,7 @@ export type Handlers = {
 
 export interface SessionDeps extends SocketDeps {
   readonly handlers: Handlers;
+  readonly schemas: RequestSchemas;
 }
 
 export interface ClassPlace {
@@ -148,7 +146,8 @@ export class Session implements RoomReader {
     if (!this.#takeTokens(COSTS[request] ?? 1)) {
       if (this.#bucket.refusedInARow > this.deps.limits.hastyRequests) this.#socket.disconnect(true);
       else this.#answer(request, acknowledge, refused('too-fast', { seconds: 1 }));
-    } else if (!isRequest(name)) this.#answer(request, acknowledge, refused('unknown-request', { request }));
+    } else if (!isRequest(this.deps.schemas, name))
+      this.#answer(request, acknowledge, refused('unknown-request', { request }));
     else if (acknowledge === null) this.#answer(request, null, refused('no-answer', { request }));
     else this.#serve(name, args, acknowledge);
   }
@@ -186,7 +185,7 @@ export class Session implements RoomReader {
   }
 
   #serve<Name extends RequestName>(name: Name, args: readonly unknown[], acknowledge: Acknowledge): void {
-    const schema: v.GenericSchema<unknown, Requests[Name]> = SCHEMAS[name];
+    const schema: v.GenericSchema<unknown, Requests[Name]> = this.deps.schemas[name];
     const parsed = v.safeParse(schema, args[0], FIRST_FAULT);
     if (!parsed.success || args.length !== 2) {
       const at = parsed.issues ? (v.getDotPath(parsed.issues[0]) ?? '') : '';
@@ -236,8 +235,8 @@ export class Session implements RoomReader {
   }
 }
 
-function isRequest(name: unknown): name is RequestName {
-  return typeof name === 'string' && Object.hasOwn(REQUESTS, name);
+function isRequest(schemas: RequestSchemas, name: unknown): name is RequestName {
+  return typeof name === 'string' && Object.hasOwn(schemas, name);
 }
 
 /** Even when the disk budget is spent, people can end their game, get its record and leave. */

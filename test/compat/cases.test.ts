@@ -132,7 +132,7 @@ test.each(['apostrophes.db', 'apostrophes-6bffcfcf.db'])(
       const server = await startServer({
         store,
         wallTime: () => RETURN_VISIT,
-        judge: (text) => Promise.resolve(judgeGame(text)),
+        judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
       });
       const instructor = Object.assign(instructorAt(server), { code });
       await instructor.enterClass(tokenOf('teacher'));

@@ -13,8 +13,6 @@ import type { backUp } from '../../server/store/backup.ts';
 import type { openDatabase } from '../../server/store/open-postgres.ts';
 import type { sqliteStore } from '../../server/store/sqlite-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import type { builtInLessons, lessonWith } from '../../shared/lessons/built-in.ts';
-import type { settingsOf } from '../../shared/lessons/settings-of.ts';
 import type { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
 import { type ExportCode } from './exports.ts';
@@ -22,6 +20,10 @@ import type { Recording, Reply } from './recording.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
 import { kindOf, type Step } from './transcript.ts';
+import type { Protocols } from '../../shared/full-protocol.ts';
+import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
+import type { Lesson } from '../../shared/lessons/lesson.ts';
+import type { RoomSettings } from '../../shared/room/settings.ts';
 
 /** The modules that the recorder takes from a release, under every path that they have had. */
 const MODULES = [
@@ -39,7 +41,7 @@ const MODULES = [
   ],
   ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
   ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
-  ...['shared/puzzles/puzzles.ts', 'shared/course/course.ts'],
+  ...['shared/registry.ts', 'shared/puzzles/puzzles.ts', 'shared/course/course.ts'],
 ];
 
 /** Room and class codes, sessions, tokens, links and letter ids. */
@@ -65,9 +67,9 @@ export interface ReleaseCode extends ExportCode {
   readonly loadAllProtocols?: () => Promise<void>;
   readonly OUTLINES?: readonly { readonly id: string }[];
   readonly partOf: (named: { protocol: string }, part: 'hosting') => { readonly move: Schema };
-  readonly builtInLessons?: typeof builtInLessons;
-  readonly lessonWith: (id: string) => NonNullable<ReturnType<typeof lessonWith>>;
-  readonly settingsOf: typeof settingsOf;
+  readonly builtInLessons?: () => readonly Lesson[];
+  readonly lessonWith: (id: string) => Lesson;
+  readonly settingsOf: (lesson: Lesson, own: boolean) => RoomSettings;
   readonly shortestSolution: (puzzle: string) => readonly string[];
   readonly ITEMS?: readonly { readonly kind: string; readonly id: string }[];
   readonly LADDER: readonly { readonly id: string }[];
@@ -87,6 +89,22 @@ export const storage = new Map<string, string>();
 const seenIds = new Set<string>();
 const postMessage = Reflect.get(Worker.prototype, 'postMessage');
 
+/** Since protocols are passed in, these take one more argument than in the earlier releases. */
+function withProtocolsBound(code: Record<string, unknown>): object {
+  const protocols = code['PROTOCOLS'] as Protocols | undefined;
+  if (protocols === undefined) return {};
+  const call = (name: string, ...args: unknown[]) => (code[name] as (...all: unknown[]) => unknown)(...args);
+  return {
+    REQUESTS: call('requestSchemas', protocols),
+    OUTLINES: protocols.map(({ outline }) => outline),
+    partOf: (named: Named) => protocolIn(protocols, named).hosting,
+    builtInLessons: () => call('builtInLessons', protocols),
+    lessonWith: (id: string) => call('lessonWith', protocols, id),
+    settingsOf: (lesson: Named, own: boolean) => call('settingsOf', protocolIn(protocols, lesson), lesson, own),
+    shortestSolution: (id: string) => call('shortestSolution', protocols, id),
+  };
+}
+
 export async function loadRelease(name: string): Promise<ReleaseCode> {
   for (const folder of [source, output]) fs.mkdirSync(folder);
   execFileSync('git', ['archive', '--output', `${source}.tar`, name], { cwd: root });
@@ -103,7 +121,7 @@ export async function loadRelease(name: string): Promise<ReleaseCode> {
   for (const [key, value] of Object.entries(browser)) Object.defineProperty(globalThis, key, { value });
   const modules = existing(MODULES).map((file) => import(pathToFileURL(file).href) as Promise<object>);
   const code = Object.assign({}, ...(await Promise.all(modules))) as Record<string, unknown>;
-  const release = { actRows: code['actsOf'], ...code } as ReleaseCode;
+  const release = { actRows: code['actsOf'], ...code, ...withProtocolsBound(code) } as ReleaseCode;
   await release.loadAllProtocols?.();
   return release;
 }

@@ -6,6 +6,7 @@ import type { StudentView } from '../../shared/wire/class-view.ts';
 import { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
 import { kindOf, parseLines, type Action, type Step } from './transcript.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 export interface Difference {
   /** The client, its request and the path of the field, as in `host enter: answer.room.seats.0.name`. */
@@ -84,7 +85,7 @@ export async function drive({ store, start, wireVersion }: Visit): Promise<Drive
     clock: driver.clock,
     wallTime: driver.wallTime,
     ids: { seed: () => SEED },
-    judge: (text) => Promise.resolve(judgeGame(text)),
+    judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
   });
   driver.origin = server.origin;
   onTestFinished(async () => {

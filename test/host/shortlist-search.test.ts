@@ -19,7 +19,7 @@ function asPlayed(text) {
 function example(name, padding = 0) {
   const text = readFileSync(`examples/${name}.jsonl`, 'utf8');
   const idle = Array.from({ length: padding }, () => '{"type":"resumed","at":0}');
-  return { lines: asPlayed(text).toSpliced(-1, 0, ...idle), ...judgeGame(text) };
+  return { lines: asPlayed(text).toSpliced(-1, 0, ...idle), ...judgeGame(PROTOCOLS, text) };
 }
 
 test('the oldest game leads if it broke agreement, and the games are searched only once', async () => {

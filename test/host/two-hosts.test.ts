@@ -33,7 +33,7 @@ function hostOn(store: Store): Host {
       sha256,
     },
     chance: () => 0.5,
-    judge: (text) => Promise.resolve(judgeGame(text)),
+    judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
     limits: LIMITS,
     log: { error: nothing, warn: nothing },
     metrics: NO_METRICS,

@@ -3,6 +3,7 @@ import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { VerdictCache } from '../../shared/host/room/verdict-cache.ts';
 import { exampleText } from '../support/example-text.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 test('a record that could not be read once is judged when it is asked for again', async () => {
   const inner = memoryStore(Date.now);
@@ -11,7 +12,7 @@ test('a record that could not be read once is judged when it is asked for again'
   let broken = true;
   const read: typeof inner.read = (...asked) =>
     broken ? Promise.reject(new Error('the disk is gone')) : inner.read(...asked);
-  const verdicts = new VerdictCache({ ...inner, read }, (text) => Promise.resolve(judgeGame(text)));
+  const verdicts = new VerdictCache({ ...inner, read }, (text) => Promise.resolve(judgeGame(PROTOCOLS, text)));
   await expect(verdicts.on('story')).rejects.toThrow('the disk is gone');
   broken = false;
   expect((await verdicts.on('story'))?.verdict.outcome).toBe('consensus');

@@ -20,7 +20,7 @@ export interface HostModule {
   readonly PROTOCOLS: Protocols;
   readonly createHost: typeof createHost;
   readonly memoryStore: typeof memoryStore;
-  readonly judgeGame: (text: string) => JudgedGame;
+  readonly judgeGame: (protocols: Protocols, text: string) => JudgedGame;
   readonly sha256: (text: string) => string;
 }
 
@@ -46,7 +46,7 @@ export function testHost(module: HostModule, clock: FakeClock, seed: string): Ho
     wallTime: () => 0,
     ids: { ...IDS, seed: () => seed, sha256: module.sha256 },
     chance: () => 0.5,
-    judge: (text) => Promise.resolve(module.judgeGame(text)),
+    judge: (text) => Promise.resolve(module.judgeGame(module.PROTOCOLS, text)),
     limits: { ...LIMITS, ...LOGS, ...DAYS },
     log: { error: nothing, warn: nothing },
     metrics: NO_METRICS,

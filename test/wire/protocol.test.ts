@@ -3,8 +3,11 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { BaseSchema, BaseIssue } from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { REQUESTS } from '../../shared/wire/schemas.ts';
 import { SHARES } from '../../shared/wire/shares.ts';
+import { requestSchemas } from '../../shared/wire/schemas.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 const root = path.join(import.meta.dirname, '../..');
 const lines = readFileSync(path.join(root, 'docs/protocol.md'), 'utf8').split('\n');

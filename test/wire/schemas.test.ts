@@ -10,11 +10,13 @@ import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
-import { FIRST_FAULT, REQUESTS, type RequestName } from '../../shared/wire/schemas.ts';
+import { FIRST_FAULT, requestSchemas, type RequestName } from '../../shared/wire/schemas.ts';
 import { ALIEN_KEYS, BARE, extended, WELL_FORMED, withEach } from '../support/hostile.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { paxos } from '../../shared/paxos/index.ts';
+
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 /** The wire's schema and then, for a move, the check that a room of Paxos makes. */
 function accepts(name: RequestName, request: unknown): boolean {

@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import { numberOrNone } from '../../game/schemas.ts';
 import type { Sheet } from '../../class/model/legacy.ts';
-import { outlineOf } from '../../protocols.ts';
+import type { Outlined } from '../../game/outline.ts';
+import { findProtocol } from '../../game/protocol-id.ts';
 
 const MOST_LESSONS = 60;
 const count = v.pipe(numberOrNone, v.maxValue(1_000_000));
@@ -23,12 +24,15 @@ const lesson = v.strictObject({
   done: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8.64e15))),
 });
 
-const sheet: v.GenericSchema<unknown, Sheet> = v.strictObject({
-  lessons: v.pipe(v.custom<object>(hasLessonIds), v.record(v.string(), lesson)),
-  mistakes: v.strictObject(Object.fromEntries(outlineOf({}).rules.map(({ id }) => [id, v.exactOptional(count)]))),
-});
-
-export const HAND_IN = v.strictObject({ type: v.literal('hand-in'), sheet: v.nullable(sheet), named: v.boolean() });
+export function handIn(protocols: Outlined) {
+  // Only Paxos had progress sheets.
+  const rules = findProtocol(protocols, {})?.outline.rules ?? [];
+  const sheet: v.GenericSchema<unknown, Sheet> = v.strictObject({
+    lessons: v.pipe(v.custom<object>(hasLessonIds), v.record(v.string(), lesson)),
+    mistakes: v.strictObject(Object.fromEntries(rules.map(({ id }) => [id, v.exactOptional(count)]))),
+  });
+  return v.strictObject({ type: v.literal('hand-in'), sheet: v.nullable(sheet), named: v.boolean() });
+}
 
 export const SHEET_COMMANDS = [
   v.strictObject({ type: v.literal('collect'), on: v.boolean() }),

@@ -4,7 +4,8 @@ import { judge, readRecord, type Judged } from '../../judge/judge.ts';
 import type { Violation, RuleId } from '../../game/verdict.ts';
 import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
 import type { Upset } from '../../class/part.ts';
-import { partOf, LOCATED } from '../../protocols.ts';
+import type { Protocols } from '../../full-protocol.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 /** The facts about a game that are requested for whole classes. */
 export interface GameSummary {
@@ -16,18 +17,19 @@ export interface GameSummary {
 
 export interface JudgedGame {
   readonly judged: Judged;
-  /** Null where the record cannot be judged, and on a host that has no classes. */
+  /** Null where the record cannot be judged, or its protocol can't be played in a class. */
   readonly summary: GameSummary | null;
 }
 
 /** Judges a record without blocking other requests. Resolves to null if judging failed. */
 export type JudgeGame = (text: string) => Promise<JudgedGame | null>;
 
-/** The record's protocol must have been loaded, with its `teaching` part. */
-export function judgeGame(text: string): JudgedGame {
-  const read = readRecord(LOCATED, text);
-  const judged = judge(LOCATED, read);
+export function judgeGame(protocols: Protocols, text: string): JudgedGame {
+  const read = readRecord(protocols, text);
+  const judged = judge(protocols, read);
   if (!read.ok || !judged.ok) return { judged, summary: null };
+  const { teaching } = protocolIn(protocols, read.record.header);
+  if (teaching === undefined) return { judged, summary: null };
   const violations = judged.verdict.violations as readonly Violation<RuleId>[];
   // A host judges only its own games, whose records have every field.
   const { header, events } = read.record as unknown as Pick<FinishedGame, 'header' | 'events'>;
@@ -36,7 +38,7 @@ export function judgeGame(text: string): JudgedGame {
     summary: {
       ruleBreaks: ruleBreaksOf(read.record, violations),
       activity: activityIn(read.record, violations),
-      upset: partOf(header, 'teaching').discussing.upsetIn(header, events, judged.verdict)?.kind ?? null,
+      upset: teaching.discussing.upsetIn(header, events, judged.verdict)?.kind ?? null,
     },
   };
 }

@@ -1,12 +1,15 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { REQUESTS } from '../../../shared/wire/schemas.ts';
 import { ALIEN_KEYS, BARE, extended, HOSTILE, WELL_FORMED, withEach } from '../../support/hostile.ts';
 import { allHeard } from '../../support/live-return.ts';
 import { RawSocket, type RawAnswer } from '../../support/raw-socket.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, type LiveTable } from '../../support/live-table.ts';
 import { shareOf } from '../../support/seeds.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
+
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 const SEED = 20_241_124;
 const NAMES = Object.keys(REQUESTS);

@@ -6,12 +6,15 @@ import { expect, onTestFinished, test } from 'vitest';
 import { HostileClient } from '../../../bench/support/hostile-client.ts';
 import { PlayingClass } from '../../../bench/support/playing-class.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
-import { REQUESTS } from '../../../shared/wire/schemas.ts';
 import { SHARES } from '../../../shared/wire/shares.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { isLong } from '../../support/seeds.ts';
 import { startProcess } from '../../support/server-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
+
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 const STUDENTS = 40;
 const MEGABYTE = 1024 * 1024;

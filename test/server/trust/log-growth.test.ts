@@ -10,11 +10,14 @@ import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts'
 import { MOVES } from '../../../shared/paxos/room/hosting.ts';
 import type { RoomCommand } from '../../../shared/room/commands.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
-import { ENGINE_COMMANDS, REQUESTS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
+import { ENGINE_COMMANDS, requestSchemas, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../../support/live-table.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
+
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 /** The i-th time that it is asked for; whatever makes it possible once more comes with it. */
 type Again = (i: number) => Promise<unknown>;

@@ -1,0 +1,169 @@
+/** Schemas for the commands of a class's instructor and students. */
+import * as v from 'valibot';
+import { number, numberOrNone, some, seat } from '../game/schemas.ts';
+import { customLessonIn } from '../lessons/built-in.ts';
+import type { Lesson } from '../lessons/lesson.ts';
+import { lessonId, LONGEST_TITLE } from '../lessons/schema.ts';
+import { allClassPuzzles } from '../puzzles/puzzles.ts';
+import { MOST_NAMES, tidyText } from '../room/names.ts';
+import { protocolId, roomSettings } from '../room/settings-schema.ts';
+import { allConcepts } from '../questions/concepts.ts';
+import { MOST_SET_QUESTIONS } from '../class/model/homework.ts';
+import { MOST_MOVES, KEEP_DAYS, type ClassCommand, type StudentCommand } from '../class/model/commands.ts';
+import { MARK_KINDS } from '../class/model/marks.ts';
+import { STAGES } from '../class/model/discussion.ts';
+import { planSteps } from '../class/steps/table.ts';
+import { roundsCommands } from '../compat/rounds/rounds.ts';
+import { WALL_SCENES, type Guess } from '../class/model/legacy.ts';
+import type { ClassSettings } from '../class/model/events.ts';
+import type { SeatPlace } from '../class/model/people.ts';
+import { SHEET_COMMANDS, handIn } from '../compat/sheets/schemas.ts';
+import { column, moment, record, student } from './student-schemas.ts';
+import type { Protocols } from '../full-protocol.ts';
+
+const guess: v.GenericSchema<unknown, Guess> = v.strictObject({
+  chosen: v.nullable(v.boolean()),
+  value: v.nullable(v.pipe(v.string('time'), v.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'time'))),
+  open: v.nullable(v.boolean()),
+  known: some(seat),
+  unopened: v.exactOptional(v.literal(true)),
+});
+
+const rawTitle = v.pipe(
+  v.string(),
+  v.maxLength(4 * LONGEST_TITLE),
+  v.transform((raw) => tidyText(raw, LONGEST_TITLE)),
+  v.string(),
+);
+
+/** A list of different items, with at least one. */
+const choiceOf = <Item extends string>(items: readonly Item[]) =>
+  v.pipe(
+    v.array(v.picklist(items)),
+    v.minLength(1),
+    v.check((chosen) => new Set(chosen).size === chosen.length),
+  );
+
+const assignmentTerms = {
+  title: v.nullable(rawTitle),
+  until: v.nullable(moment),
+  /** A class can have as many students off its roster as on it. */
+  records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MOST_NAMES))),
+  leftOut: v.exactOptional(v.boolean()),
+};
+
+const shortId = v.pipe(v.string(), v.maxLength(60));
+
+/** `code` validates the code of a room. */
+export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown, string>) {
+  const classSettings: v.GenericSchema<unknown, ClassSettings> = v.strictObject({
+    room: roomSettings(protocols),
+    leftovers: v.picklist(['bots', 'pairs', 'watch']),
+  });
+  const place: v.GenericSchema<unknown, SeatPlace> = v.strictObject({
+    room: code,
+    seat: v.nullable(seat),
+    role: v.picklist(['player', 'partner', 'watcher', 'red']),
+  });
+
+  /** Stops at a lesson's first fault. The page lists all faults before it sends the lesson. */
+  const soundLesson = v.custom<Lesson>((value) => customLessonIn(protocols, value) !== null);
+
+  const task = v.variant('kind', [
+    v.strictObject({
+      kind: v.literal('questions'),
+      concepts: choiceOf(allConcepts(protocols)),
+      count: v.pipe(number, v.maxValue(MOST_SET_QUESTIONS)),
+    }),
+    v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(allClassPuzzles(protocols)) }),
+  ]);
+
+  /** Commands for generated questions and puzzles, in a meeting or on a worksheet. */
+  const workCommands = [
+    v.strictObject({ type: v.literal('pose') }),
+    v.strictObject({ type: v.literal('pick'), question: shortId, option: shortId }),
+    v.strictObject({
+      type: v.literal('solve'),
+      puzzle: v.picklist(allClassPuzzles(protocols)),
+      moves: v.pipe(v.array(shortId), v.maxLength(MOST_MOVES), v.readonly()),
+    }),
+  ] as const;
+
+  const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
+    v.strictObject({ type: v.literal('settle'), settings: classSettings }),
+    v.strictObject({ type: v.literal('next-meeting'), from: number }),
+    v.strictObject({ type: v.literal('count-column'), column, on: v.boolean() }),
+    v.strictObject({ type: v.picklist(['lock', 'require-links', 'hold-nights']), on: v.boolean() }),
+    v.strictObject({ type: v.literal('end-rehearsal') }),
+    v.strictObject({ type: v.literal('keep'), days: v.nullable(v.picklist(KEEP_DAYS)) }),
+    v.strictObject({ type: v.literal('seat'), all: v.boolean() }),
+    v.strictObject({ type: v.literal('move'), student, place: v.nullable(place) }),
+    v.strictObject({ type: v.literal('swap'), students: v.strictTuple([student, student]) }),
+    v.strictObject({ type: v.picklist(['remove', 'dismiss']), student }),
+    v.strictObject({ type: v.literal('close'), room: code }),
+    v.strictObject({ type: v.literal('grade-by'), mark: v.picklist(MARK_KINDS) }),
+    v.strictObject({
+      type: v.literal('correct-key'),
+      meeting: number,
+      question: numberOrNone,
+      key: shortId,
+      keep: v.exactOptional(v.boolean()),
+    }),
+    v.strictObject({ type: v.literal('keep-lesson'), lesson: soundLesson }),
+    v.strictObject({ type: v.literal('drop-lesson'), lesson: lessonId }),
+    v.strictObject({
+      type: v.literal('assign'),
+      lesson: lessonId,
+      own: v.boolean(),
+      ...assignmentTerms,
+    }),
+    v.strictObject({ type: v.literal('assign'), task, ...assignmentTerms }),
+    v.strictObject({ type: v.literal('show-solution'), on: v.boolean() }),
+    v.strictObject({
+      type: v.literal('set-assignment'),
+      assignment: number,
+      open: v.boolean(),
+      until: v.nullable(moment),
+    }),
+    v.strictObject({ type: v.literal('drop-assignment'), assignment: number }),
+    v.strictObject({
+      type: v.literal('set-steps'),
+      steps: planSteps(protocols),
+      protocol: v.exactOptional(protocolId(protocols)),
+      replaces: v.exactOptional(v.pipe(v.string(), v.maxLength(16))),
+    }),
+    v.strictObject({ type: v.literal('go'), from: numberOrNone, to: numberOrNone }),
+    v.strictObject({
+      type: v.literal('slide'),
+      slide: numberOrNone,
+      beat: v.exactOptional(v.pipe(numberOrNone, v.maxValue(99))),
+    }),
+    v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(WALL_SCENES)) }),
+    v.strictObject({ type: v.literal('discuss'), after: numberOrNone }),
+    v.strictObject({
+      type: v.literal('advance-discussion'),
+      discussion: number,
+      stage: v.picklist(STAGES),
+      skip: v.exactOptional(v.literal(true)),
+    }),
+    v.strictObject({
+      type: v.literal('show-shortlist'),
+      after: numberOrNone,
+      moment: v.exactOptional(v.nullable(v.pipe(v.string(), v.maxLength(200)))),
+    }),
+    v.strictObject({ type: v.literal('open-moment') }),
+    v.strictObject({ type: v.literal('show-shot'), discussion: number, shot: v.nullable(numberOrNone) }),
+    ...roundsCommands(code, protocolId(protocols)),
+    ...SHEET_COMMANDS,
+  ]);
+
+  const studentCommand: v.GenericSchema<unknown, StudentCommand> = v.variant('type', [
+    v.strictObject({ type: v.literal('guess'), guess }),
+    v.strictObject({ type: v.literal('leave'), keep: v.exactOptional(v.literal(true)) }),
+    ...workCommands,
+    v.strictObject({ type: v.literal('vote'), discussion: number, option: v.pipe(v.string(), v.maxLength(200)) }),
+    handIn(protocols),
+  ]);
+
+  return { classSettings, classCommand, studentCommand, workCommands };
+}
