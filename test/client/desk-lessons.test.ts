@@ -121,7 +121,12 @@ const byTaps = (lesson: Lesson, game: SoloLesson) =>
     tap(...(lesson.protocol === undefined ? paxosTaps(move, game.view()) : commitTaps(move))),
   );
 
-test.each(seatsIn(ALL_LESSONS))('%s is finished as %s', async (id, seat, lesson) => {
+/** Each lesson is played in its first seat. The long run plays every seat. */
+const PLAYED = seatsIn(ALL_LESSONS).filter(
+  ([, seat, { seats }]) => isLong || seat === seats.find((one) => one !== 'red'),
+);
+
+test.each(PLAYED)('%s is finished as %s', async (id, seat, lesson) => {
   expect(await byTaps(lesson, await soloLesson(id, seat))).toEqual(toBreak(lesson));
 });
 

@@ -66,7 +66,7 @@ test.describe('by touch', () => {
 test.describe('by keyboard', () => {
   test.use({ viewport: PHONE, locale: 'en-US' });
 
-  test('a general answers a bot’s letters, and reads the verdict', async ({ page }) => {
+  test('a general answers a bot’s letters, and reads the verdict @long', async ({ page }) => {
     const keys = new Keys(page);
     await page.goto('/');
     await keys.press('Create room');

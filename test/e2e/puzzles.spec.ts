@@ -221,7 +221,7 @@ test('a reply travels back to its officer, and the focus moves to the next lette
   await expect(reply).toHaveCount(0);
 });
 
-test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {
+test('leaving after yes splits the armies, the repair blocks, and Practice asks about it @long', async ({ page }) => {
   await page.goto('/puzzles/leave-after-yes');
   await expect(page.getByText('fewest 10')).toBeVisible();
   await page.setViewportSize({ width: 360, height: 740 });

@@ -77,7 +77,9 @@ test('a rehearsal gets the lessons that its plan names, and closing it frees the
   await expect(wall).toHaveTitle(titleWith(instructor.code));
 });
 
-test('one press prepares a class on two-phase commit, and its rehearsal plays that protocol', async ({ page }) => {
+test('one press prepares a class on two-phase commit, and its rehearsal plays that protocol @long', async ({
+  page,
+}) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Start a class' }).click();
   await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();

@@ -26,7 +26,7 @@ async function inspectWritingFreely(person, state) {
   await drawer.getByRole('button', { name: 'Close' }).click();
 }
 
-test('four phones commit, one by keyboard: no typing, no scrolling, nothing through the fog', async ({
+test('four phones commit, one by keyboard: no typing, no scrolling, nothing through the fog @long', async ({
   browser,
   baseURL,
 }) => {

@@ -9,6 +9,7 @@ import { paxos } from '../../shared/paxos/index.ts';
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { isLong } from '../support/seeds.ts';
 
 const HABITS: Habits = { pace: [4000, 12_000], catches: 'majority' };
 
@@ -52,7 +53,7 @@ async function company(count: number, { mission = 1, seed = 'seed', protocol = '
 const codesOf = (friend: Friend) => friend.refusals.map(({ code }) => code);
 
 describe('a whole campaign', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
+  it.each(isLong ? [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : [1, 3, 4, 10])(
     'gives each of %i people a place and work in all five nights',
     async (count) => {
       const { world, friends, host, room, start, untilDawn, allReady } = await company(count);
@@ -171,7 +172,7 @@ describe('seats', () => {
   });
 });
 
-it.each(['a', 'b', 'c', 'd', 'e', 'f'])(
+it.each(isLong ? ['a', 'b', 'c', 'd', 'e', 'f'] : ['a', 'b'])(
   'whatever the friends do between nights, each night is fully seated (%s)',
   async (seed) => {
     const { world, friends, host, room, wait } = await company(9, { seed });

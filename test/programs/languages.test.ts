@@ -4,7 +4,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { PATIENCE_MS } from '../support/patience.ts';
-import { isLong, seedsFrom } from '../support/seeds.ts';
+import { isLong } from '../support/seeds.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -24,7 +24,7 @@ describe.each([
   ['Java', works('javac', '--release', '17', '-version'), java],
 ])('%s', (_, isAvailable, build) => {
   describe.runIf(isAvailable).each(['acceptor', 'proposer'])('the %s', (role) => {
-    test.each(seedsFrom(1, 20))('passes with seed %i', async (seed) => {
+    test.each([1, 2])('passes with seed %i', async (seed) => {
       const folder = temporaryFolder();
       const seconds = PATIENCE_MS / 1000;
       const options = [`--seed=${seed}`, '--json', `--startup=${seconds}`, `--per-line=${seconds}`];

@@ -196,7 +196,7 @@ test('it writes the starters, which fail only for making no progress, and passes
     const { status, stdout } = run('check', role, '--json', '--', process.execPath, file);
     return { status, ...JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? '') };
   };
-  for (const role of ['acceptor', 'proposer']) {
+  for (const role of isLong ? ['acceptor', 'proposer'] : ['acceptor']) {
     expect(check(role, `${role}.mjs`)).toMatchObject({ status: 1, passed: false, rules: [] });
   }
   cpSync(path.join(ROOT, 'test/support/programs/paxos.mjs'), path.join(cwd, 'paxos.mjs'));

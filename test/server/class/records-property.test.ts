@@ -5,7 +5,7 @@ import { gradeFile, itemTitle } from '../../../client/dashboard/gradebook/grade-
 import { newToken } from '../../../server/system/random-ids.ts';
 import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
 import { Dice } from '../../../shared/game/dice.ts';
-import { seedsFrom } from '../../support/seeds.ts';
+import { isLong, seedsFrom } from '../../support/seeds.ts';
 import { accepted, DAY, entry, TermClass, type Said } from '../../support/term-class.ts';
 
 const NAMES = ['王伟', '王伟', "Sean O'Dell", 'Sean O’Dell', 'Ann Wu', '=Bo Lee', 'Points Possible'];
@@ -225,7 +225,9 @@ function expectExportsToAgree(book: Gradebook): void {
 
 const COMMON = ['ticket', 'homework', 'merge', 'upload', 'ticket', 'homework'] as const;
 
-test.each(seedsFrom(1, 40))('a random term keeps every mark with its student: seed %i', async (seed) => {
+const SEEDS = isLong ? seedsFrom(1, 40) : [1, 2];
+
+test.each(SEEDS)('a random term keeps every mark with its student: seed %i', async (seed) => {
   vi.stubGlobal('navigator', { language: 'en' });
   const term = await TermClass.open();
   const dice = new Dice(`records ${seed}`);
