@@ -47,3 +47,17 @@ test('SECURITY.md has the defaults of how long data is kept', () => {
   const { unfinishedDays, finishedDays, longestDays, classDays, linkDays } = LIMITS;
   expect(Object.fromEntries(said)).toEqual({ unfinishedDays, finishedDays, longestDays, classDays, linkDays });
 });
+
+test('docs/configuration.md has every limit with its default', () => {
+  const page = readFileSync(path.join(root, 'docs/configuration.md'), 'utf8');
+  const units: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 * 1024 };
+  const said = [...page.matchAll(/^\| (`[a-z][^|]*) \| ([^|]*) \|/gm)].flatMap(([, keys = '', defaults = '']) => {
+    const values = defaults.split(', ').map((text) => {
+      const [digits = '', unit = ''] = text.split(' ');
+      return Number(digits.replaceAll(',', '')) * (units[unit] ?? 1);
+    });
+    return keys.split(', ').map((key, i) => [key.slice(1, -1), values[i]]);
+  });
+  // The disk budget has a section instead of a row.
+  expect({ ...Object.fromEntries(said), diskBytes: 0 }).toEqual(LIMITS);
+});

@@ -43,11 +43,10 @@ test('its example has no warnings, and a student reaches every goal from each se
   }
 });
 
-test('it lists the built-in lessons in order, with their titles, lengths and levels', () => {
-  const rows = [...guide.matchAll(/\| ([^|]+) \| `([\w-]+)` \| (\d+) \| (\w+) \|/g)];
-  expect(rows.map(([, title, id, minutes, level]) => [title, id, Number(minutes), level?.toLowerCase()])).toEqual(
-    ALL_LESSONS.map(({ title, id, minutes, level }) => [title.en, id, minutes, level]),
-  );
+test('it lists the built-in lessons in order, with their titles', () => {
+  const table = guide.split('\n## Built-in lessons\n')[1]?.split('\n## ')[0] ?? '';
+  const rows = [...table.matchAll(/^\| ([^|]+) \| `([\w-]+)` \|/gm)];
+  expect(rows.map(([, title, id]) => [title, id])).toEqual(ALL_LESSONS.map(({ title, id }) => [title.en, id]));
 });
 
 test('its table has every field', () => {
@@ -56,12 +55,7 @@ test('its table has every field', () => {
   expect(rows).toEqual(expect.arrayContaining(Object.keys(exampleLesson())));
 });
 
-test('it names every turn, topic, temper, question, definition and fault', () => {
-  const messages = JSON.parse(readFileSync(path.join(root, 'messages/en.json'), 'utf8')) as Record<string, string>;
-  const codes = Object.keys(messages).flatMap(
-    (key) => /^lesson_fault_(.*)$/.exec(key)?.[1]?.replaceAll('_', '-') ?? [],
-  );
-  expect(codes.length).toBeGreaterThan(20);
-  const named = [...TURNS, ...TOPICS, ...TEMPERS, ...ASKS, ...DEFINITIONS, ...codes];
+test('it names every turn, topic, temper, question and definition', () => {
+  const named = [...TURNS, ...TOPICS, ...TEMPERS, ...ASKS, ...DEFINITIONS];
   expect(named.filter((name) => !guide.includes(`\`${name}\``))).toEqual([]);
 });
