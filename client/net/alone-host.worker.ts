@@ -4,7 +4,6 @@ import { sha256 } from '../../shared/game/chance.ts';
 import { judgeText } from '../../shared/judge/judge.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
-import { createHost } from '../../shared/host/host.ts';
 import { hosted as paxos } from '../../shared/paxos/hosted.ts';
 import { hosted as twoPhaseCommit } from '../../shared/two-phase-commit/hosted.ts';
 import { newToken } from './new-token.ts';
@@ -13,12 +12,15 @@ import { browserStore } from './indexeddb-store.ts';
 import { newAloneCode } from './alone-room-code.ts';
 import type { WorkerConnect, WorkerUnsaved } from './alone-worker-messages.ts';
 import { AloneSession, type AloneDeps } from './alone-request-handlers.ts';
+import { createRoomHost, type RoomHost } from '../../shared/host/room-host.ts';
+import type { Store } from '../../shared/host/base/store.ts';
 
 const PROTOCOLS = [paxos, twoPhaseCommit];
 
 const SWEEP_MS = 60_000;
 /** Delays the deletion of old games, so that the page loads first. */
 const DELETE_OLD_MS = 30_000;
+const DAY_MS = 86_400_000;
 const MEGA = 1024 * 1024;
 
 const LIMITS = {
@@ -33,9 +35,16 @@ const tokenHash = (token: string): string => btoa(sha256(token));
 /** Tells the page that a stream exists only in this worker's memory. */
 const tellUnsaved = (stream: string): void => self.postMessage({ stream } satisfies WorkerUnsaved);
 
+/** A browser keeps every room and game for the same time. */
+async function deleteOld(store: Store, { rooms }: RoomHost): Promise<void> {
+  for (const stream of await store.idleSince(Date.now() - LIMITS.finishedDays * DAY_MS)) {
+    if (!rooms.streams().includes(stream)) await store.remove(stream);
+  }
+}
+
 async function start(): Promise<AloneDeps> {
   const store = await fallbackStore(browserStore(Date.now), Date.now, tellUnsaved);
-  const host = createHost({
+  const host = createRoomHost({
     protocols: PROTOCOLS,
     store,
     clock: {
@@ -55,15 +64,12 @@ async function start(): Promise<AloneDeps> {
     metrics: NO_METRICS,
     lan: () => [],
   });
-  setInterval(host.sweep, SWEEP_MS);
-  setTimeout(() => void host.deleteOld().catch(nothing), DELETE_OLD_MS);
+  setInterval(() => host.rooms.sweep(LIMITS.idleMinutes), SWEEP_MS);
+  setTimeout(() => void deleteOld(store, host).catch(nothing), DELETE_OLD_MS);
   return { host, tokenHash, keepName: (code, member, name) => store.setName(roomStream(code), member, name) };
 }
 
-// Safari runs a worker's first file again when a lazily loaded protocol imports from it. Only one host may start.
-if (self.onmessage === null) {
-  const started = start();
-  self.onmessage = ({ data }: MessageEvent<WorkerConnect>) => {
-    void started.then((deps) => new AloneSession(data.port, deps));
-  };
-}
+const started = start();
+self.onmessage = ({ data }: MessageEvent<WorkerConnect>) => {
+  void started.then((deps) => new AloneSession(data.port, deps));
+};

@@ -1,6 +1,5 @@
 /** Serves the page's requests for games that run in this browser. It is the counterpart of the server's session. */
 import { Json } from '../../shared/host/base/json-text.ts';
-import type { Host } from '../../shared/host/host.ts';
 import { joinRoom, type JoinDeps } from '../../shared/host/requests/join-room.ts';
 import { give, type Reply, type Result } from '../../shared/host/requests/result.ts';
 import { EnteredRooms } from '../../shared/host/requests/entered-rooms.ts';
@@ -13,9 +12,10 @@ import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { newToken } from './new-token.ts';
 import type { Fork } from '../../shared/host/room/fork.ts';
 import type { WorkerRequest, WorkerMessage } from './alone-worker-messages.ts';
+import type { RoomHost } from '../../shared/host/room-host.ts';
 
 export interface AloneDeps extends JoinDeps {
-  readonly host: Host;
+  readonly host: RoomHost;
 }
 
 type Payloads = Pick<Requests, keyof typeof ROOM | 'open'> & { readonly fork: Fork; readonly recordOf: string };
@@ -37,7 +37,7 @@ export class AloneSession implements RoomSession {
   readonly deps: RoomSession['deps'];
   readonly places = new EnteredRooms(this, 1);
   readonly #port: MessagePort;
-  readonly #host: Host;
+  readonly #host: RoomHost;
   readonly #join: JoinDeps;
   connected = true;
 

@@ -8,16 +8,10 @@ import type { HostDeps } from './base/deps.ts';
 import { handOver } from './hand-over.ts';
 import { deleteOld } from './retention.ts';
 import { evictFromMemory } from './evict-from-memory.ts';
-import { Forks } from './room/fork.ts';
-import { Rooms } from './room/rooms.ts';
-import { GroupCommit } from './base/group-commit.ts';
-import { VerdictCache } from './room/verdict-cache.ts';
+import { createRoomHost, type RoomHost } from './room-host.ts';
 
-export interface Host {
-  readonly rooms: Rooms;
+export interface Host extends RoomHost {
   readonly classes: Classes;
-  readonly forks: Forks;
-  readonly verdicts: VerdictCache;
   /** The store refuses to write at the moment: nobody can act. */
   readonly stalled: () => boolean;
   /** Evicts rooms and classes that have had no subscribers for a while. */
@@ -34,42 +28,22 @@ export interface Host {
   readonly stop: () => Promise<void>;
 }
 
-/** The maximum number of streams named in the error log for a failed commit. A commit may include every room. */
-const STREAMS_NAMED = 10;
-
 export function createHost(deps: HostDeps): Host {
-  const { store, clock, wallTime, metrics, limits, log, ids } = deps;
-  const commit = new GroupCommit({
-    store,
-    clock,
-    metrics,
-    onTrouble: (error, appends) => {
-      const stream = appends.slice(0, STREAMS_NAMED).map((append) => append.stream);
-      log.error({ error, stream: stream.join(' ') }, 'commit failed; writes that the store rejected will be retried');
-    },
-  });
-  const verdicts = new VerdictCache(store, deps.judge);
-  // Rooms and classes share one namespace of codes, and a room notifies its class of changes.
-  const freeCode = async (): Promise<string> => {
-    for (;;) {
-      const code = ids.code();
-      if ((await rooms.find(code)) === null && (await classes.find(code)) === null) return code;
-    }
-  };
-  const both = { ...deps, commit, verdicts, freeCode };
-  const rooms = new Rooms({
-    ...both,
+  const { store, clock, wallTime, limits, log } = deps;
+  const { rooms, forks, verdicts, roomDeps } = createRoomHost(deps, {
+    hasCode: async (code) => (await classes.find(code)) !== null,
     tellClass: (room) => {
       classes.follow(room).catch((error: unknown) => {
         log.error({ error, room: room.code }, 'failed to sync a class with its room');
       });
     },
   });
-  const classes = new Classes({ ...both, rooms });
+  const { commit } = roomDeps;
+  const classes: Classes = new Classes({ ...roomDeps, rooms });
   return {
     rooms,
     classes,
-    forks: new Forks(both),
+    forks,
     verdicts,
     stalled: () => commit.stalled,
     sweep: () => {
@@ -94,7 +68,7 @@ export function createHost(deps: HostDeps): Host {
         isOver: (session) => verdicts.isOver(session),
         inUse: () => new Set([...rooms.streams(), ...classes.streams()]),
         expire: (code, sessions) => classes.expire(code, sessions),
-        legacyGrades: (state) => legacyGradesOf(both, state),
+        legacyGrades: (state) => legacyGradesOf(roomDeps, state),
       }),
     handOver: (pause) => handOver(rooms, classes, pause),
     stop: async () => {
