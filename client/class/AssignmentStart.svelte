@@ -13,7 +13,6 @@
   import { beginAttempt, beginWorksheet } from '../net/join-requests.ts';
   import { classCredentials, isPersonalLink } from '../net/student-credentials.ts';
   import Icon from '../parts/Icon.svelte';
-  import Later from '../parts/Later.svelte';
   import { tabMemory } from '../browser/storage.ts';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';
@@ -22,6 +21,7 @@
   import { goToRoom } from '../browser/navigation.ts';
   import MeetingNotice from './MeetingNotice.svelte';
   import type { Identity } from './StudentIdentity.svelte';
+  import Worksheet from './Worksheet.svelte';
 
   /** Shows an assignment and the form that starts an attempt or opens a worksheet. */
   interface Props {
@@ -199,10 +199,7 @@
   {:else if token === null}
     <article class="task page-body stack-4">{@render heading()}{@render start()}</article>
   {:else}
-    {@const props = { code, assignment: card.assignment, token, title, task: card.task }}
-    <Later part={() => import('./Worksheet.svelte')}>
-      {#snippet children(Worksheet)}<Worksheet {...props} onleave={closeWorksheet} />{/snippet}
-    </Later>
+    <Worksheet {code} assignment={card.assignment} {token} {title} task={card.task} onleave={closeWorksheet} />
   {/if}
 </Page>
 

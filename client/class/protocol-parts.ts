@@ -6,7 +6,6 @@ import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Verdict, Violation, RuleId } from '../../shared/game/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
-import type { Named } from '../../shared/game/protocol-id.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
 import type { DebriefPlace } from '../../shared/wire/debrief.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
@@ -64,7 +63,7 @@ export type GoalState = 'reached' | 'missed' | 'open';
 export const STILL_MS = 60_000;
 
 /** What a player should do now, by their own view. */
-export interface Task extends Named {
+export interface Task {
   readonly seat: Seat;
   /** `letter`: answer a letter. `first`: open the game. `question`: answer the lesson's. A protocol adds its own. */
   readonly todo: string;

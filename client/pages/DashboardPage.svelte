@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
   import { codeFrom, type Credential } from '../net/credentials.ts';
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { goToDesk, route } from '../browser/navigation.ts';
   import { arriveAt, recallOwnClass, takeNext } from '../net/instructor-credentials.ts';
   import NoLink from '../dashboard/NoLink.svelte';
+  import InDashboard from './InDashboard.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));
 
@@ -46,12 +46,7 @@
 {:else if place === null}
   {#key code}<NoLink {code} onrecovered={(next: Credential) => void recovered(next)} />{/key}
 {:else}
-  {@const own = place}
-  {#key own}
-    <Later part={() => import('./InDashboard.svelte')}>
-      {#snippet children(InDashboard)}
-        <InDashboard place={own} onplace={(next: Credential) => void recovered(next)} onlost={lost} />
-      {/snippet}
-    </Later>
+  {#key place}
+    <InDashboard {place} onplace={(next: Credential) => void recovered(next)} onlost={lost} />
   {/key}
 {/if}

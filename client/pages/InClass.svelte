@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import OwnTerm from '../class/OwnTerm.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
@@ -74,9 +75,7 @@
     </Later>
     {#if showsMarks}
       <Dialog title={m.own_term()} close={m.lesson_close()} onclose={() => (showsMarks = false)} low>
-        <Later part={() => import('../class/OwnTerm.svelte')}>
-          {#snippet children(OwnTerm)}<OwnTerm {model} {view} />{/snippet}
-        </Later>
+        <OwnTerm {model} {view} />
       </Dialog>
     {/if}
   {/if}

@@ -4,6 +4,12 @@
   import { keepFocusNear } from '../browser/keep-focus.ts';
   import { ClassModel } from '../class/class-model.svelte.ts';
   import { provideClassReplays } from '../class/replays.ts';
+  import OwnLink from '../dashboard/OwnLink.svelte';
+  import PlanRail from '../dashboard/plan/PlanRail.svelte';
+  import TeachTab from '../dashboard/plan/TeachTab.svelte';
+  import RoomFull from '../dashboard/rooms/RoomFull.svelte';
+  import StudentsTab from '../dashboard/students/StudentsTab.svelte';
+  import MarksTab from '../dashboard/term/MarksTab.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
@@ -111,11 +117,7 @@
 
 {#snippet access()}
   {#if view !== null && rehearsalOf(view) === undefined}
-    <Later part={() => import('../dashboard/OwnLink.svelte')}>
-      {#snippet children(OwnLink)}
-        <OwnLink {place} {view} {model} {onplace} />
-      {/snippet}
-    </Later>
+    <OwnLink {place} {view} {model} {onplace} />
   {/if}
 {/snippet}
 
@@ -132,11 +134,7 @@
     {:else}
       <h1 class="hidden">{m.desk_title({ code: formatCode(place.code) })}</h1>
       <div class="desk">
-        <Later part={() => import('../dashboard/plan/PlanRail.svelte')}>
-          {#snippet children(PlanRail)}
-            <PlanRail {model} {view} {seenAt} onnext={() => where.showStep()} onresults={() => (where.tab = 'marks')} />
-          {/snippet}
-        </Later>
+        <PlanRail {model} {view} {seenAt} onnext={() => where.showStep()} onresults={() => (where.tab = 'marks')} />
         <div class="board">
           {#if rehearsalOf(view) !== undefined}
             <Later part={() => import('../dashboard/rehearsal/Rehearsal.svelte')}>
@@ -176,33 +174,19 @@
               aria-labelledby="{uid}-panel-{where.tab}"
             >
               {#if where.tab === 'teach' && where.room !== null && view.rooms.includes(where.room)}
-                <Later part={() => import('../dashboard/rooms/RoomFull.svelte')}>
-                  {#snippet children(RoomFull)}
-                    <RoomFull
-                      {model}
-                      {view}
-                      bind:opened={where.room}
-                      onlead={(session: string) => lead(session, where.room)}
-                    />
-                  {/snippet}
-                </Later>
+                <RoomFull
+                  {model}
+                  {view}
+                  bind:opened={where.room}
+                  onlead={(session: string) => lead(session, where.room)}
+                />
               {:else if where.tab === 'teach'}
-                <Later part={() => import('../dashboard/plan/TeachTab.svelte')}>
-                  {#snippet children(TeachTab)}
-                    <TeachTab {model} {view} onroom={(code: string) => (where.room = code)} {access} />
-                  {/snippet}
-                </Later>
+                <TeachTab {model} {view} onroom={(code: string) => (where.room = code)} {access} />
               {:else if where.tab === 'students'}
-                <Later part={() => import('../dashboard/students/StudentsTab.svelte')}>
-                  {#snippet children(StudentsTab)}<StudentsTab {model} {view} {seenAt} bind:filter />{/snippet}
-                </Later>
+                <StudentsTab {model} {view} {seenAt} bind:filter />
                 {@render access()}
               {:else}
-                <Later part={() => import('../dashboard/term/MarksTab.svelte')}>
-                  {#snippet children(MarksTab)}
-                    <MarksTab {model} {view} onlead={leadClass} onstarted={() => where.showStep()} />
-                  {/snippet}
-                </Later>
+                <MarksTab {model} {view} onlead={leadClass} onstarted={() => where.showStep()} />
               {/if}
             </div>
           {/if}

@@ -1,5 +1,8 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { classProtocols } from '../class/class-protocols.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import { titleOf, viewsOf } from '../steps/table.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
@@ -14,7 +17,7 @@
   import RoomNote from '../parts/RoomNote.svelte';
   import { Pace } from '../dashboard/plan/pace.svelte.ts';
   import { timeLeft } from '../class/step-times.ts';
-  import { roomWords } from '../dashboard/seats/seat-options.ts';
+  import { roomWords } from '../dashboard/rooms/seat-options.ts';
   import WallCode from '../dashboard/wall/WallCode.svelte';
   import RehearsalBadge from '../class/RehearsalBadge.svelte';
   import { rehearsalOf } from '../dashboard/rehearsal/rehearsal.ts';
@@ -25,6 +28,7 @@
   /** The projector view for the class. It shows no controls, but obeys a clicker. */
   let { place }: { place: Credential } = $props();
 
+  const protocols = classProtocols();
   // A different credential creates a new component.
   const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openDeskSocket(place.code)), place));
   onDestroy(() => model.close());
@@ -36,7 +40,8 @@
   provideCast(() => view?.settings.room ?? {});
   const cursor = $derived(model.debrief.cursor);
   const step = $derived(view?.agenda.steps[view.agenda.at]);
-  const pace = new Pace(model, () => view);
+  const meeting = $derived(view && { model, view, protocol: protocolIn(protocols, view.settings.room) });
+  const pace = new Pace(model, () => meeting);
 
   /** Clickers differ in the keys that they send. */
   const CLICKER = {
@@ -106,13 +111,13 @@
     {:else if view.agenda.held === 'seats'}
       <h1 class="hidden">{m.wall_find()}</h1>
       <WallSeats {view} />
-    {:else if step !== undefined}
-      {#key step.id}{@render viewsOf(step).projector({
-          model,
-          view,
-          step,
-          left: timeLeft(view.agenda, clock.now - seenAt),
-        })}{/key}
+    {:else if meeting !== null && step !== undefined}
+      {@const left = timeLeft(view.agenda, clock.now - seenAt)}
+      {#key step.id}
+        <WithProtocol of={view.settings.room} full>
+          {@render viewsOf(step).projector({ ...meeting, step, left })}
+        </WithProtocol>
+      {/key}
     {/if}
     <RehearsalBadge rehearsal={rehearsalOf(view)} />
     {#if foot !== null}<WallFoot {view} words={foot} />{/if}

@@ -3,8 +3,9 @@
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { viewsOf } from '../steps/table.ts';
+  import Phone from '../steps/Phone.svelte';
   import { formatCode } from '../net/credentials.ts';
+  import { stepName } from '../words/by-id.ts';
   import DebriefPages from './DebriefPages.svelte';
   import LineNotice from '../room/LineNotice.svelte';
   import Notice from '../room/Notice.svelte';
@@ -140,7 +141,7 @@
       {:else if isPaused}
         {@render notices()}
         <div class="wait stack-4">
-          <h1 class="heading-5">{viewsOf(view.activity).name()}</h1>
+          <h1 class="heading-5">{stepName(view.activity.kind)}</h1>
           <p class="muted large">{m.class_waiting_brief()}</p>
         </div>
       {:else if room.trouble !== null}
@@ -156,7 +157,7 @@
         {/key}
       {/if}
     {/snippet}
-    {@render viewsOf(view.activity).phone({ model, view, room: own, notices })}
+    <Phone {model} {view} room={own} {notices} />
   {/snippet}
 </DebriefPages>
 

@@ -1,8 +1,9 @@
 /** Which page each address shows. */
-import { loadPart, OUTLINES } from '../../shared/protocols.ts';
+import { loadPart } from '../../shared/protocols.ts';
 import { comes } from '../browser/late-page.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
 import { prefetchParts, pagePart } from '../protocols.ts';
+import { OFFERED } from '../registry.ts';
 
 /** On its way while a room is asked, or a class waits. Where it is shown, the page says what has not come. */
 function table(): void {
@@ -17,12 +18,12 @@ const along = <Page>(page: () => Promise<Page>, data: () => Promise<unknown>): P
 /** The editor rehearses a lesson with bots. */
 const forEditor = (): Promise<unknown> => Promise.all([loadPart({}, 'lessons'), loadPart({}, 'protocol')]);
 
-/** An instructor chooses among all lessons, custom ones included. */
-const allLessons = (): Promise<unknown> =>
-  Promise.all([loadPart({}, 'lessonFiles'), ...OUTLINES.map(({ id }) => loadPart({ protocol: id }, 'lessons'))]);
-
-/** A class's protocol is known only once it is entered. Most classes are on the default one. */
-const forInstructor = (): Promise<unknown> => Promise.all([allLessons(), pagePart({}, 'dashboard')]);
+/** A class can hold meetings and homework of every protocol. */
+const forInstructor = (): Promise<unknown> =>
+  Promise.all([
+    loadPart({}, 'lessonFiles'),
+    ...OFFERED.flatMap(({ outline, full }) => [full.load(), loadPart({ protocol: outline.id }, 'lessons')]),
+  ]);
 
 export const PAGES: Pages = {
   '/': () => comes(() => import('./HomePage.svelte')),

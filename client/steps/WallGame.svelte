@@ -1,34 +1,29 @@
 <script lang="ts">
-  import type { DeskView } from '../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../class/class-model.svelte.ts';
-  import { classPart } from '../class/load-parts.ts';
+  import { classProtocols } from '../class/class-protocols.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { titleIn } from '../dashboard/lessons/lesson-titles.ts';
+  import { titleIn } from '../dashboard/lessons/lesson-choices.ts';
   import { watchRooms } from '../dashboard/rooms/room-card-model.svelte.ts';
   import { missionProgress } from '../dashboard/rooms/mission-progress.ts';
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
+  import type { ProjectorProps } from './step-views.ts';
 
   /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
-    /** Milliseconds left in this step; null if the step is not timed. */
-    left: number | null;
-  }
-  let { model, view, left }: Props = $props();
+  let { model, view, protocol, left }: Omit<ProjectorProps<'play'>, 'step'> = $props();
 
   const { armies, lesson } = $derived(view.settings.room);
-  const part = $derived(classPart(view.settings.room, 'dashboard'));
   const { games } = $derived(view.agenda);
   const [heading = '', ...lines] = $derived(
     games === 'on'
-      ? (part?.lecture.task(armies) ?? [])
+      ? protocol.dashboard.lecture.task(armies)
       : [games === 'paused' ? m.wall_games_paused() : m.wall_games_idle()],
   );
-  const tally = $derived(part?.rooms.tally);
+  const { tally } = $derived(protocol.dashboard.rooms);
 
   // Reading every game is costly, and only a tally needs it.
-  const cardsNow = watchRooms(() => ({ model, view: tally === undefined ? { ...view, rooms: [] } : view }));
+  const cardsNow = watchRooms(classProtocols(), () => ({
+    model,
+    view: tally === undefined ? { ...view, rooms: [] } : view,
+  }));
   const running = $derived(
     cardsNow().flatMap(({ summary }) => (summary?.phase === 'playing' && summary.outcome !== null ? [summary] : [])),
   );
@@ -37,7 +32,7 @@
 <div class="game">
   <header>
     <p class="spread aside">
-      <span>{lesson === undefined ? '' : titleIn(lesson)}</span>
+      <span>{lesson === undefined ? '' : titleIn([protocol], lesson)}</span>
       <!-- In words, because "13:07" reads as a time to attack. -->
       {#if games === 'on' && left !== null && left > 0}<span role="timer">
           {m.wall_minutes_left({ minutes: Math.ceil(left / 60_000) })}

@@ -1,53 +1,171 @@
 <script lang="ts" module>
+  import type { ClassProtocol } from '../class/class-protocols.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
   import { SLIDES } from '../../shared/class/model/plan.ts';
-  import type { DeskView } from '../../shared/wire/class-view.ts';
-  import { placeBeside } from './brief/slide-order.ts';
-  import type { DashboardProps, PhoneProps, Press, ProjectorProps, StepViews } from './step-views.ts';
+  import SlideCanvas from '../parts/SlideCanvas.svelte';
 
-  export const brief: StepViews<'brief'> = {
-    name: m.plan_brief,
+  import type { DashboardProps, Press, ProjectorProps, StepInfo, AtStep } from './step-views.ts';
+
+  export const info: StepInfo<'brief'> = {
     about: m.plan_about_brief,
     summary: () => m.plan_brief_words(),
     blank: () => ({ kind: 'brief', minutes: 7 }),
     notes: ({ slides }, { agenda }) => slides[SLIDES[agenda.slide] ?? 'problem'].notes,
     start: m.plan_next_brief,
-    next: ({ view }) => slidePress(view, 1),
-    back: ({ view }) => slidePress(view, -1),
-    dashboard,
-    projector,
-    phone,
-    editor: null,
+    next: (at) => slidePress(at, 1),
+    back: (at) => slidePress(at, -1),
   };
 
-  function slidePress(view: DeskView, by: 1 | -1): Press | null {
-    const place = placeBeside(view, by);
+  /** A slide, and the number of its moves that have been played. */
+  interface Place {
+    readonly slide: number;
+    readonly beat: number;
+  }
+
+  /** Where one click leads. Undefined beyond either end of the briefing. */
+  function placeBeside({ view: { agenda }, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>, by: 1 | -1) {
+    const places = SLIDES.flatMap((name, slide) => {
+      const { story, title } = protocol.dashboard.lecture.slides[name];
+      const beats = story?.moves.length ?? 0;
+      return Array.from({ length: beats + 1 }, (_, beat) => ({ slide, beat, beats, title }));
+    });
+    return places[places.findLastIndex(({ slide, beat }) => slide === agenda.slide && beat <= agenda.beat) + by];
+  }
+
+  function slidePress(at: AtStep<'brief'>, by: 1 | -1): Press | null {
+    const place = placeBeside(at, by);
     if (place === undefined) return null;
     const { slide, beat, beats, title } = place;
-    const isMove = slide === view.agenda.slide && beat > 0;
+    const isMove = slide === at.view.agenda.slide && beat > 0;
     return {
       name: isMove
         ? m.plan_next_move({ number: beat, count: beats })
         : m.plan_next_slide({ number: slide + 1, count: SLIDES.length }),
-      hint: title,
+      hint: title(),
       command: { type: 'slide', slide, ...(beat > 0 && { beat }) },
     };
   }
+
+  export { projector };
 </script>
 
-{#snippet dashboard({ model, view }: DashboardProps<'brief'>)}
-  <Later part={() => import('./brief/BriefNow.svelte')}>
-    {#snippet children(BriefNow)}<BriefNow {model} {view} />{/snippet}
-  </Later>
+<script lang="ts">
+  let { model, view, protocol }: DashboardProps<'brief'> = $props();
+
+  const { slides } = $derived(protocol.dashboard.lecture);
+  const next = $derived(placeBeside({ view, protocol }, 1));
+</script>
+
+{#snippet preview(caption: string, place: Place)}
+  <figure class="stack-1">
+    <figcaption class="small muted">{caption}</figcaption>
+    <div inert>{@render canvas(protocol, place, true)}</div>
+  </figure>
 {/snippet}
 
-{#snippet projector({ view: { settings, agenda } }: ProjectorProps<'brief'>)}
-  <Later part={() => import('./brief/BriefSlide.svelte')}>
-    {#snippet children(BriefSlide)}<BriefSlide of={settings.room} slide={agenda.slide} beat={agenda.beat} />{/snippet}
-  </Later>
+<div class="previews">
+  {@render preview(m.plan_wall(), view.agenda)}
+  {#if next !== undefined}{@render preview(m.plan_slide_coming(), next)}{/if}
+</div>
+<div class="wrap-2" role="group" aria-label={m.plan_wall_brief()}>
+  {#each SLIDES as name, slide (name)}
+    <button
+      class="button square"
+      class:primary={slide === view.agenda.slide}
+      aria-pressed={slide === view.agenda.slide}
+      aria-label={m.plan_slide({ number: slide + 1, title: slides[name].title() })}
+      title={slides[name].title()}
+      onclick={() => void model.teach({ type: 'slide', slide })}
+    >
+      {slide + 1}
+    </button>
+  {/each}
+</div>
+
+{#snippet projector({ view, protocol }: ProjectorProps<'brief'>)}{@render canvas(
+    protocol,
+    view.agenda,
+    false,
+  )}{/snippet}
+
+{#snippet canvas(protocol: ClassProtocol, { slide: index, beat }: Place, preview: boolean)}
+  {@const slide = SLIDES[index] ?? SLIDES[0]}
+  {@const text = protocol.dashboard.lecture.slides[slide]}
+  <SlideCanvas {preview}>
+    <div class="slide">
+      <h1>{text.title()}</h1>
+      {#if text.terms === undefined}
+        {#if protocol.slide !== undefined}<protocol.slide {slide} {beat} />{/if}
+        {#if text.points !== undefined}
+          <ul>
+            {#each text.points as point (point)}<li>{point()}</li>{/each}
+          </ul>
+        {/if}
+      {:else}
+        <dl>
+          {#each text.terms as [story, textbook, meaning] (story)}
+            <div class="card">
+              <dt><b>{story()}</b> <i>{textbook()}</i></dt>
+              <dd>{meaning()}</dd>
+            </div>
+          {/each}
+        </dl>
+      {/if}
+    </div>
+  </SlideCanvas>
 {/snippet}
 
-{#snippet phone({ room }: PhoneProps)}
-  {@render room()}
-{/snippet}
+<style>
+  .previews {
+    display: grid;
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    align-items: start;
+    gap: var(--s-4);
+  }
+  figure {
+    margin: 0;
+  }
+  @media (max-width: 40rem) {
+    .previews {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+  .slide {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 6fr) minmax(0, 5fr);
+    gap: 24px 44px;
+    height: 100%;
+    padding: 32px 48px;
+    font-size: 32px;
+    line-height: 1.3;
+  }
+  h1 {
+    grid-column: 1 / -1;
+    font: 700 54px / 1.2 var(--font-display);
+  }
+  ul {
+    display: grid;
+    align-content: center;
+    gap: 32px;
+  }
+  dl {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template: 1fr 1fr / 1fr 1fr;
+    gap: 24px;
+  }
+  .card {
+    padding: 24px 28px;
+    font-size: 30px;
+  }
+  dt {
+    margin-bottom: 8px;
+    font: 700 38px / 1.2 var(--font-display);
+  }
+  i {
+    display: block;
+    color: var(--ink-2);
+    font-style: var(--slanted);
+    font-weight: 400;
+  }
+</style>

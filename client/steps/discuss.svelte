@@ -1,9 +1,12 @@
 <script lang="ts" module>
   import type { DeskDiscussion } from '../../shared/class/questions/discussion-views.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import type { AtStep, Press, StepViews } from './step-views.ts';
-  import { voting } from './voting.svelte';
+  import NightFilm from './discuss/NightFilm.svelte';
+  import Shortlist from './discuss/Shortlist.svelte';
+  import VoteNotes from './discuss/VoteNotes.svelte';
+  import VoteWall from './discuss/VoteWall.svelte';
+  import type { AtStep, Press, StepInfo, DashboardProps } from './step-views.ts';
+  import { voting } from './voting.ts';
 
   /** Null for a picture outside the film, which stands for the question or its answer. */
   function showing({ number, film }: DeskDiscussion, shot: number, name: string): Press {
@@ -33,8 +36,7 @@
     return shot === 0 ? showing(discussion, -1, m.discuss_the_answer()) : voting.back(at);
   }
 
-  export const discuss: StepViews<'discuss'> = {
-    name: m.plan_discuss,
+  export const info: StepInfo<'discuss'> = {
     about: m.plan_about_discuss,
     summary: () => m.plan_discuss_words(),
     blank: () => ({ kind: 'discuss', minutes: 5 }),
@@ -42,34 +44,26 @@
     start: m.plan_next_discuss,
     next,
     back,
-    dashboard,
-    projector,
-    phone: voting.phone,
-    editor: null,
   };
+
+  export { projector };
 </script>
 
-{#snippet dashboard({ model, view }: AtStep<'discuss'>)}
-  {#if view.discussion === null}
-    <Later part={() => import('./discuss/Shortlist.svelte')}>
-      {#snippet children(Shortlist)}<Shortlist {model} {view} />{/snippet}
-    </Later>
-  {:else}
-    {@render voting.dashboard({ model, view })}
-  {/if}
-{/snippet}
+<script lang="ts">
+  let { model, view, protocol }: DashboardProps<'discuss'> = $props();
+</script>
 
-{#snippet projector({ model, view }: AtStep<'discuss'>)}
+{#if view.discussion === null}
+  <Shortlist {model} {view} {protocol} />
+{:else}
+  <VoteNotes {model} {view} discussion={view.discussion} />
+{/if}
+
+{#snippet projector({ model, view, protocol }: AtStep<'discuss'>)}
   {@const film = view.discussion?.film ?? null}
   {#if film !== null && film.shot !== null}
-    {#key film.session}
-      <Later part={() => import('./discuss/NightFilm.svelte')}>
-        {#snippet children(NightFilm)}
-          <NightFilm {model} {film} origin={view.discussion?.outcome?.origin ?? null} />
-        {/snippet}
-      </Later>
-    {/key}
+    {#key film.session}<NightFilm {model} {protocol} {film} origin={view.discussion?.outcome?.origin ?? null} />{/key}
   {:else}
-    {@render voting.projector({ model, view })}
+    <VoteWall {view} />
   {/if}
 {/snippet}

@@ -1,16 +1,20 @@
 <script lang="ts" module>
+  import { isTaking } from '../../shared/class/state/assignments.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
-  import HomeworkList from '../class/HomeworkList.svelte';
+  import NextMeeting from '../dashboard/term/NextMeeting.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
-  import { ticket, ticketResults, ticketWall } from './ticket.svelte';
+  import Said from '../lessons/Said.svelte';
+  import { chosenHost, hostsFor, joinLink } from '../net/invite-address.ts';
+  import QrCode from '../parts/QrCode.svelte';
+  import { deadlineWords } from '../words/dates.ts';
+  import { homeworkTitle } from '../words/homework.ts';
+  import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
 
   /** The key points would give answers away, so they wait for those who have begun the ticket, or for Next. */
   const finishing = ({ agenda, ticket }: DeskView): number => (agenda.slide === 0 ? ticket.finishing : 0);
 
-  export const end: StepViews<'end'> = {
-    name: m.plan_end,
+  export const info: StepInfo<'end'> = {
     about: m.plan_about_end,
     summary: () => m.plan_end_words(),
     blank: () => ({ kind: 'end', minutes: 3 }),
@@ -24,47 +28,94 @@
     back: ({ view }) =>
       view.agenda.slide === 0 ? null : { name: m.end_more_time(), command: { type: 'slide', slide: 0 } },
     backWarning: ({ view: { agenda } }) => (agenda.steps[agenda.at - 1]?.kind === 'ticket' ? m.end_back() : ''),
-    dashboard,
-    projector,
-    phone,
-    editor: null,
   };
+
+  export { projector };
 </script>
 
-{#snippet dashboard({ model, view, access }: DashboardProps<'end'>)}
-  {#if finishing(view) > 0}<p class="bold" role="status">{m.end_finishing({ count: finishing(view) })}</p>{/if}
-  {@render ticketResults(model, view)}
-  <Later part={() => import('../dashboard/term/NextMeeting.svelte')}>
-    {#snippet children(NextMeeting)}<NextMeeting {model} {view} />{/snippet}
-  </Later>
-  {@render access()}
-{/snippet}
+<script lang="ts">
+  let { model, view, access }: DashboardProps<'end'> = $props();
+</script>
 
-{#snippet projector({ view }: ProjectorProps<'end'>)}
-  {#if finishing(view) > 0}{@render ticketWall(view, null)}{:else}
-    <Later part={() => import('./end/WallEnd.svelte')}>
-      {#snippet children(WallEnd)}<WallEnd {view} />{/snippet}
-    </Later>
+{#if finishing(view) > 0}<p class="bold" role="status">{m.end_finishing({ count: finishing(view) })}</p>{/if}
+{@render ticketResults(model, view)}
+<NextMeeting {model} {view} />
+{@render access()}
+
+{#snippet projector({ model, view, protocol }: ProjectorProps<'end'>)}
+  {#if finishing(view) > 0}
+    {@render ticketProjector({ model, view, protocol, left: null })}
+  {:else}
+    {@const { lecture } = protocol.dashboard}
+    {@const last = view.played.findLast(({ meeting }) => meeting === view.meeting)}
+    <!-- A meeting without missions gets the key points of its last lesson. -->
+    {@const hasMissions = view.agenda.steps.some(({ kind }) => kind === 'missions')}
+    {@const lesson = hasMissions ? undefined : protocol.lessons?.builtIn.find(({ id }) => id === last?.lesson)}
+    <!-- The newest two, because more QR codes would be too small to scan. -->
+    {@const homework = view.assignments.filter((one) => !one.records && isTaking(one, Date.now())).slice(-2)}
+    <div class="paper">
+      <div class="points">
+        <h1>{m.wall_remember()}</h1>
+        <ol class="points">
+          {#each lesson?.cards.slice(0, 3) ?? [] as { text }, i (i)}<li><Said {text} /></li>
+          {:else}
+            {#each lecture.takeaways as words, i (i)}<li>{words()}</li>{/each}
+          {/each}
+        </ol>
+        {#if last !== undefined}<p>{m.wall_thanks()}</p>{/if}
+      </div>
+      {#if homework.length === 0}{@render termsTable(lecture)}{:else}
+        <section class="points">
+          <h2>{m.homework_heading()}</h2>
+          <ul>
+            {#each homework as one (one.assignment)}
+              {@const link = `${joinLink(chosenHost(hostsFor(location, view.lan)), view.code)}/assignment/${one.assignment}`}
+              <li>
+                <QrCode text={link} label={m.desk_qr({ address: link })} />
+                <p class="bold breaks">{homeworkTitle(one)}</p>
+                {#if one.until !== null}<p>{m.assign_until_time({ time: deadlineWords(one.until) })}</p>{/if}
+              </li>
+            {/each}
+          </ul>
+          <p class="muted">{m.homework_on_phones()}</p>
+        </section>
+      {/if}
+    </div>
   {/if}
 {/snippet}
 
-{#snippet phone(props: PhoneProps)}
-  {@const { model, view, room, notices } = props}
-  {#if view.quiz?.purpose === 'ticket'}{@render ticket.phone(props)}{:else}
-    {@const hasMarks = view.marks.activities.offered > 0}
-    {@const isGame = view.place !== null && !model.rooms.get(view.place.room)?.view?.mission}
-    <!-- A ticket's results matter more than the game before it, and the last mission was probably cut short. -->
-    {@const showsRoom = !hasMarks || (isGame && !view.marks.graded?.answered)}
-    {#if !showsRoom}{@render notices()}
-      <h1 class="hidden">{m.plan_end()}</h1>{/if}
-    {#if view.homework.length > 0 && (!showsRoom || view.place)}<div class="page-body">
-        <HomeworkList {view} />
-      </div>{/if}
-    {#if hasMarks}
-      <Later part={() => import('../class/MeetingMarks.svelte')}>
-        {#snippet children(MeetingMarks)}<MeetingMarks {model} {view} />{/snippet}
-      </Later>
-    {/if}
-    {#if showsRoom}{@render room()}{/if}
-  {/if}
-{/snippet}
+<style>
+  .paper {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 4vw;
+    min-height: 0;
+    padding: 2vh 4vw;
+    font-size: min(3.2vh, 1.9vw);
+  }
+  .points {
+    display: grid;
+    gap: 3vh;
+  }
+  h1,
+  h2 {
+    font: 400 5vh / 1.2 var(--font-display);
+    color: var(--ink-2);
+  }
+  ol {
+    padding-left: 1.6em;
+    list-style: decimal;
+    font: 700 min(3.9vh, 2.2vw) / 1.25 var(--font-display);
+  }
+  section {
+    text-align: center;
+  }
+  ul {
+    display: grid;
+    grid-auto-columns: min(22vw, 40vh);
+    grid-auto-flow: column;
+    justify-content: center;
+    gap: 3vw;
+  }
+</style>

@@ -1,11 +1,14 @@
 <script lang="ts" module>
+  import { missionAdvice, missionProgress } from '../dashboard/rooms/mission-progress.ts';
+  import RoomsBoard from '../dashboard/rooms/RoomsBoard.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
+  import { Ticking } from '../parts/ticking.svelte.ts';
+  import { listed } from '../words/text.ts';
   import { backWarning, gamesUnderWay } from './game-warnings.ts';
-  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import WallGame from './WallGame.svelte';
 
-  export const missions: StepViews<'missions'> = {
-    name: m.plan_missions,
+  export const info: StepInfo<'missions'> = {
     about: m.plan_about_missions,
     summary: () => m.plan_missions_words(),
     blank: () => ({ kind: 'missions', minutes: 10 }),
@@ -14,25 +17,38 @@
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_stops() : ''),
     backWarning,
     returnWarning: m.plan_back_ended,
-    dashboard,
-    projector,
-    phone,
-    editor: null,
   };
+
+  export { projector };
 </script>
 
-{#snippet dashboard({ model, view, step, onroom }: DashboardProps<'missions'>)}
-  <Later part={() => import('./missions/MissionsNow.svelte')}>
-    {#snippet children(MissionsNow)}<MissionsNow {model} {view} minutes={step.minutes} {onroom} />{/snippet}
-  </Later>
-{/snippet}
+<script lang="ts">
+  let { model, view, protocol, step, onroom }: DashboardProps<'missions'> = $props();
 
-{#snippet projector({ model, view, left }: ProjectorProps<'missions'>)}
-  <Later part={() => import('./WallGame.svelte')}>
-    {#snippet children(WallGame)}<WallGame {model} {view} {left} />{/snippet}
-  </Later>
-{/snippet}
+  const own = $derived(protocol.dashboard.lecture.missions);
+  const words = $derived({ may: own.may, time: m.now_missions_time, done: m.now_missions_done });
 
-{#snippet phone({ room }: PhoneProps)}
-  {@render room()}
-{/snippet}
+  const clock = new Ticking(() => performance.now());
+  const began = $derived(performance.now() - (view.agenda.elapsed ?? 0));
+  const left = $derived(step.minutes === null ? null : began + step.minutes * 60_000 - clock.now);
+  const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
+  const advice = $derived(missionAdvice(protocol.outline, progress, left));
+</script>
+
+<RoomsBoard {model} {view} {onroom} {progress}>
+  {#if progress.length > 0}
+    <p class="large" class:bold={advice.kind === 'time' || advice.kind === 'done'} role="status">
+      {#if advice.kind !== 'wait'}{words[advice.kind]()}
+      {:else if advice.behind.length === progress.length}{own.wait()}
+      {:else if advice.behind.length > 5}{m.now_missions_many({ count: advice.behind.length })}
+      {:else}{m.now_missions_behind({ count: advice.behind.length, rooms: listed(advice.behind.map(String)) })}{/if}
+    </p>
+  {/if}
+</RoomsBoard>
+
+{#snippet projector({ model, view, protocol, left }: ProjectorProps<'missions'>)}<WallGame
+    {model}
+    {view}
+    {protocol}
+    {left}
+  />{/snippet}

@@ -1,20 +1,18 @@
 <script lang="ts" module>
+  import RoomsBoard from '../dashboard/rooms/RoomsBoard.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import { titleWith } from '../dashboard/lessons/lesson-titles.ts';
+  import { titleWith } from '../dashboard/lessons/lesson-choices.ts';
   import { backWarning, gamesUnderWay } from './game-warnings.ts';
-  import type { DashboardProps, EditorProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import PlayEditor from './PlayEditor.svelte';
+  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import WallGame from './WallGame.svelte';
 
-  export const play: StepViews<'play'> = {
-    name: m.plan_play,
+  export const info: StepInfo<'play'> = {
     about: m.plan_about_play,
-    summary: ({ lesson, settings }, { lessons }) => {
+    summary: ({ lesson, settings }, { lessons }, protocol) => {
       if (settings !== undefined) return m.plan_play_own();
-      return lesson === undefined
-        ? m.plan_play_free()
-        : lesson === null
-          ? m.plan_play_all()
-          : titleWith(lesson, lessons);
+      if (lesson === undefined) return m.plan_play_free();
+      return lesson === null ? m.plan_play_all() : titleWith([protocol], lesson, lessons);
     },
     blank: () => ({ kind: 'play', minutes: 10, lesson: null }),
     notes: ({ notes }) => notes.play,
@@ -22,31 +20,38 @@
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
     backWarning,
     returnWarning: m.plan_back_ended,
-    dashboard,
-    projector,
-    phone,
-    editor,
   };
+
+  export { projector, editor };
 </script>
 
-{#snippet dashboard({ model, view, onroom }: DashboardProps<'play'>)}
-  <Later part={() => import('./play/PlayNow.svelte')}>
-    {#snippet children(PlayNow)}<PlayNow {model} {view} {onroom} />{/snippet}
-  </Later>
-{/snippet}
+<script lang="ts">
+  let { model, view, onroom }: DashboardProps<'play'> = $props();
 
-{#snippet projector({ model, view, left }: ProjectorProps<'play'>)}
-  <Later part={() => import('./WallGame.svelte')}>
-    {#snippet children(WallGame)}<WallGame {model} {view} {left} />{/snippet}
-  </Later>
-{/snippet}
+  const phases = $derived(view.rooms.map((code) => model.rooms.get(code)?.view?.phase));
+  const playing = $derived(phases.filter((phase) => phase === 'playing').length);
+  const isOver = $derived(playing === 0 && phases.includes('over'));
+  const { at } = $derived(view.agenda);
+</script>
 
-{#snippet phone({ room }: PhoneProps)}
-  {@render room()}
-{/snippet}
+<RoomsBoard {model} {view} {onroom}>
+  <div class="line-2 spread">
+    <p class="large" role="status">
+      {#if isOver}{m.now_play_over()}{:else if playing > 0}{m.now_play_running({ count: playing })}{/if}
+    </p>
+    {#if isOver}
+      <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: at })}>
+        {m.now_play_again()}
+      </button>
+    {/if}
+  </div>
+</RoomsBoard>
 
-{#snippet editor(props: EditorProps<'play'>)}
-  <Later part={() => import('./play/PlayEditor.svelte')}>
-    {#snippet children(PlayEditor)}<PlayEditor {...props} />{/snippet}
-  </Later>
-{/snippet}
+{#snippet projector({ model, view, protocol, left }: ProjectorProps<'play'>)}<WallGame
+    {model}
+    {view}
+    {protocol}
+    {left}
+  />{/snippet}
+
+{#snippet editor(props: EditorProps<'play'>)}<PlayEditor {...props} />{/snippet}

@@ -1,18 +1,18 @@
-/**
- * What a kind of step supplies to the pages. Each function that returns text reads the current language. A step's module
- * can't have a `<style>`: the build drops it along with the module's unused component.
- */
-import type { Snippet } from 'svelte';
+/** What a kind of step supplies to the instructor's pages. Each function that returns text reads the current language. */
+import type { Snippet, Component } from 'svelte';
 import type { ClassCommand } from '../../shared/class/model/commands.ts';
 import type { StepKind, StepOf } from '../../shared/class/model/plan.ts';
-import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
+import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { ClassModel } from '../class/class-model.svelte.ts';
+import type { ClassProtocol } from '../class/class-protocols.ts';
 import type { Lecture, Notes } from '../class/protocol-parts.ts';
 
 /** The class at this step, as the dashboard and the projector know it. */
 export interface AtStep<Kind extends StepKind> {
   readonly model: ClassModel;
   readonly view: DeskView;
+  /** The meeting's. */
+  readonly protocol: ClassProtocol;
   readonly step: StepOf<Kind>;
 }
 
@@ -28,19 +28,7 @@ export interface ProjectorProps<Kind extends StepKind> extends AtStep<Kind> {
   readonly left: number | null;
 }
 
-export interface PhoneProps {
-  readonly model: ClassModel;
-  readonly view: StudentView;
-  /** The student's room with the notices, or the waiting room if they have none. */
-  readonly room: Snippet;
-  /** A view that doesn't show `room` begins with these. */
-  readonly notices: Snippet;
-}
-
-export interface EditorProps<Kind extends StepKind> {
-  readonly model: ClassModel;
-  readonly view: DeskView;
-  readonly step: StepOf<Kind>;
+export interface EditorProps<Kind extends StepKind> extends AtStep<Kind> {
   /** The instructor has tried to save, so the fields that are still empty are faults. */
   readonly checked: boolean;
   readonly onchange: (step: StepOf<Kind>) => void;
@@ -56,12 +44,11 @@ export interface Press {
   readonly command: ClassCommand | (() => void);
 }
 
-export interface StepViews<Kind extends StepKind> {
-  readonly name: () => string;
+export interface StepInfo<Kind extends StepKind> {
   /** What this kind of step is for, where the editor offers it. */
   readonly about: () => string;
   /** A line about this step, shown below its name. */
-  readonly summary: (step: StepOf<Kind>, view: DeskView) => string;
+  readonly summary: (step: StepOf<Kind>, view: DeskView, protocol: ClassProtocol) => string;
   /** The instructor's own material on the printed plan, a line for each slide or question. */
   readonly outline?: (step: StepOf<Kind>) => readonly string[];
   /** The step as the editor adds it. */
@@ -81,9 +68,14 @@ export interface StepViews<Kind extends StepKind> {
   readonly publicName?: () => string;
   /** The projector's view shows the class code itself, so it needs no footer for latecomers. */
   readonly showsCode?: true;
-  readonly dashboard: Snippet<[DashboardProps<Kind>]>;
+}
+
+/** The exports of a step's module. */
+export interface StepModule<Kind extends StepKind> {
+  readonly info: StepInfo<Kind>;
+  /** The module's own component is the step's view on the dashboard. */
+  readonly default: Component<DashboardProps<Kind>>;
   readonly projector: Snippet<[ProjectorProps<Kind>]>;
-  readonly phone: Snippet<[PhoneProps]>;
-  /** The step's own fields in the plan editor. Null if it has none. */
-  readonly editor: Snippet<[EditorProps<Kind>]> | null;
+  /** The step's own fields in the plan editor.  */
+  readonly editor?: Snippet<[EditorProps<Kind>]>;
 }

@@ -1,19 +1,19 @@
-/** The views of every kind of step. A kind or a view that is missing here is a compile error. */
+/** The instructor's views of every kind of step. A kind or a view that is missing here is a compile error. */
 import type { Step, StepKind } from '../../shared/class/model/plan.ts';
-import { arrive } from './arrive.svelte';
-import { brief } from './brief.svelte';
-import { discuss } from './discuss.svelte';
-import { end } from './end.svelte';
-import { missions } from './missions.svelte';
-import { play } from './play.svelte';
-import { slides } from './slides.svelte';
-import type { StepViews } from './step-views.ts';
-import { ticket } from './ticket.svelte';
-import { vote } from './vote.svelte';
-import { warmUp } from './warm-up.svelte';
+import { stepName } from '../words/by-id.ts';
+import * as arrive from './arrive.svelte';
+import * as brief from './brief.svelte';
+import * as discuss from './discuss.svelte';
+import * as end from './end.svelte';
+import * as missions from './missions.svelte';
+import * as play from './play.svelte';
+import * as slides from './slides.svelte';
+import type { StepModule } from './step-views.ts';
+import * as ticket from './ticket.svelte';
+import * as vote from './vote.svelte';
+import * as warmUp from './warm-up.svelte';
 
-/* oxlint-disable typescript/no-unsafe-assignment -- Only svelte-check can see what a Svelte module exports. */
-const STEP_VIEWS: { readonly [Kind in StepKind]: StepViews<Kind> } = {
+const MODULES: { readonly [Kind in StepKind]: StepModule<Kind> } = {
   slides,
   vote,
   arrive,
@@ -25,16 +25,16 @@ const STEP_VIEWS: { readonly [Kind in StepKind]: StepViews<Kind> } = {
   ticket,
   end,
 };
-/* oxlint-enable typescript/no-unsafe-assignment */
 
 /** In the order in which the plan editor offers them. */
-export const OFFERED_KINDS = Object.keys(STEP_VIEWS) as readonly StepKind[];
+export const OFFERED_KINDS = Object.keys(MODULES) as readonly StepKind[];
 
-export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }): StepViews<Kind> {
-  return STEP_VIEWS[kind];
+export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }) {
+  const { info, default: Dashboard, projector, editor }: StepModule<Kind> = MODULES[kind];
+  return { ...info, Dashboard, projector, editor };
 }
 
 /** The instructor's title for a step, or else the name of its kind. */
 export function titleOf(step: Step): string {
-  return step.title?.trim() || viewsOf(step).name();
+  return step.title?.trim() || stepName(step.kind);
 }

@@ -2,13 +2,16 @@
   import type { OwnQuestion } from '../../shared/class/model/questions.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import type { ClassModel } from '../class/class-model.svelte.ts';
+  import OwnResults from '../class/OwnResults.svelte';
+  import type { Lecture } from '../class/protocol-parts.ts';
+  import { formatMinutes } from '../class/step-times.ts';
+  import Diagnosis from '../dashboard/term/Diagnosis.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
+  import TicketQuestions from '../questions/TicketQuestions.svelte';
   import { firstLine } from '../words/first-line.ts';
-  import type { DashboardProps, EditorProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
 
-  export const ticket: StepViews<'ticket'> = {
-    name: m.plan_ticket,
+  export const info: StepInfo<'ticket'> = {
     about: m.plan_about_ticket,
     summary: ({ questions: { length } = [] }) =>
       length > 0 ? m.own_question_ticket_summary({ count: length }) : m.plan_ticket_words(),
@@ -19,52 +22,94 @@
     nextWarning: ({ view: { ticket } }) =>
       ticket.finished < ticket.students ? m.plan_next_unfinished({ count: ticket.students - ticket.finished }) : '',
     backWarning: ({ view: { ticket } }) => (ticket.finished + ticket.finishing > 0 ? m.ticket_back() : ''),
-    dashboard,
-    projector,
-    phone,
-    editor,
   };
 
-  export { ticketResults, ticketWall };
+  export { projector, editor, termsTable, ticketResults };
 </script>
 
+<script lang="ts">
+  let { model, view }: DashboardProps<'ticket'> = $props();
+</script>
+
+<p class="heading-5">{m.quiz_finished({ count: view.ticket.finished, all: view.ticket.students })}</p>
+{@render ticketResults(model, view)}
+
 {#snippet ticketResults(model: ClassModel, view: DeskView)}
-  <Later part={() => import('./ticket/TicketResults.svelte')}>
-    {#snippet children(TicketResults)}<TicketResults {model} {view} />{/snippet}
-  </Later>
+  <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
+  <OwnResults ticket={view.ticket} meeting={view.meeting} {model} />
 {/snippet}
 
-{#snippet ticketWall(view: DeskView, left: number | null)}
-  <Later part={() => import('./ticket/WallTicket.svelte')}>
-    {#snippet children(WallTicket)}<WallTicket of={view.settings.room} ticket={view.ticket} {left} />{/snippet}
-  </Later>
+{#snippet projector({ view: { ticket }, protocol, left }: Omit<ProjectorProps<'ticket'>, 'step'>)}
+  <div class="ticket">
+    <div class="task">
+      <h1>{m.plan_ticket()}</h1>
+      {#if left !== null && left > 0}<p class="clock" role="timer">{formatMinutes(left)}</p>{/if}
+      <p>{m.wall_ticket()}</p>
+      <p class="bold" role="status">{m.quiz_finished({ count: ticket.finished, all: ticket.students })}</p>
+    </div>
+    <div class="terms">{@render termsTable(protocol.dashboard.lecture)}</div>
+  </div>
 {/snippet}
 
-{#snippet dashboard({ model, view }: DashboardProps<'ticket'>)}
-  <p class="heading-5">{m.quiz_finished({ count: view.ticket.finished, all: view.ticket.students })}</p>
-  {@render ticketResults(model, view)}
-{/snippet}
-
-{#snippet projector({ view, left }: ProjectorProps<'ticket'>)}{@render ticketWall(view, left)}{/snippet}
-
-{#snippet phone({ model, view, room, notices }: PhoneProps)}
-  {#if view.quiz?.purpose === 'ticket'}{@const { quiz } = view}{@render notices()}<Later
-      part={() => import('./ticket/ExitTicket.svelte')}
-    >
-      {#snippet children(ExitTicket)}<ExitTicket {model} {view} {quiz} />{/snippet}
-    </Later>{:else}{@render room()}{/if}
+{#snippet termsTable({ terms }: Lecture)}
+  <table>
+    <thead><tr><th scope="col">{m.glossary_army()}</th><th scope="col">{terms.heading()}</th></tr></thead>
+    <tbody>
+      {#each terms.rows as [story, textbook] (story)}<tr><td>{story()}</td><td><b>{textbook()}</b></td></tr>{/each}
+    </tbody>
+  </table>
 {/snippet}
 
 {#snippet editor({ view, step, checked, onchange }: EditorProps<'ticket'>)}
-  <Later part={() => import('../questions/TicketQuestions.svelte')}>
-    {#snippet children(TicketQuestions)}
-      <TicketQuestions
-        questions={step.questions ?? []}
-        of={view.settings.room}
-        {checked}
-        fixed={view.ticket.fixed}
-        onchange={(questions: readonly OwnQuestion[]) => onchange({ ...step, questions })}
-      />
-    {/snippet}
-  </Later>
+  <TicketQuestions
+    questions={step.questions ?? []}
+    of={view.settings.room}
+    {checked}
+    fixed={view.ticket.fixed}
+    onchange={(questions: readonly OwnQuestion[]) => onchange({ ...step, questions })}
+  />
 {/snippet}
+
+<style>
+  .ticket {
+    display: grid;
+    grid-template-columns: minmax(0, 5fr) minmax(0, 7fr);
+    min-height: 0;
+  }
+  .task,
+  .terms {
+    display: grid;
+    align-content: center;
+    gap: 2vh;
+    padding: 2vh 4vw;
+  }
+  .task {
+    background: var(--valley);
+    color: var(--on-valley);
+    font-size: 4vh;
+    text-align: center;
+  }
+  h1 {
+    font: 700 7vh / 1.2 var(--font-display);
+  }
+  .clock {
+    color: var(--lantern);
+    font: 700 min(18vh, 11vw) / 1 var(--font-display);
+    font-variant-numeric: tabular-nums lining-nums;
+  }
+  table {
+    border-collapse: collapse;
+    font-size: min(3.5vh, 1.7vw);
+    line-height: 1.25;
+  }
+  th {
+    color: var(--ink-2);
+    font: var(--slanted) 400 1em / 1.25 var(--font-display);
+    text-align: start;
+  }
+  th,
+  td {
+    padding: 1.2vh 0.6em;
+    border-bottom: 1px solid var(--edge);
+  }
+</style>

@@ -1,14 +1,15 @@
 <script lang="ts" module>
   import type { OwnQuestion } from '../../shared/class/model/questions.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
   import { BLANK_QUESTION } from '../questions/question-draft.ts';
+  import QuestionForm from '../questions/QuestionForm.svelte';
   import { firstLine } from '../words/first-line.ts';
-  import type { EditorProps, StepViews } from './step-views.ts';
-  import { voting } from './voting.svelte';
+  import VoteNotes from './discuss/VoteNotes.svelte';
+  import VoteWall from './discuss/VoteWall.svelte';
+  import type { EditorProps, StepInfo, DashboardProps, ProjectorProps } from './step-views.ts';
+  import { voting } from './voting.ts';
 
-  export const vote: StepViews<'vote'> = {
-    name: m.plan_vote,
+  export const info: StepInfo<'vote'> = {
     about: m.plan_about_vote,
     summary: ({ question }) => firstLine(question.text),
     outline: ({ question }) => [firstLine(question.text)],
@@ -16,20 +17,25 @@
     notes: () => ({ goal: m.notes_vote_goal, say: m.notes_vote_say, tip: m.notes_discuss_tip }),
     start: m.plan_next_vote,
     ...voting,
-    editor,
   };
+
+  export { projector, editor };
 </script>
 
+<script lang="ts">
+  let { model, view }: DashboardProps<'vote'> = $props();
+</script>
+
+{#if view.discussion !== null}<VoteNotes {model} {view} discussion={view.discussion} />{/if}
+
+{#snippet projector({ view }: ProjectorProps<'vote'>)}<VoteWall {view} />{/snippet}
+
 {#snippet editor({ view, step, checked, onchange }: EditorProps<'vote'>)}
-  <Later part={() => import('../questions/QuestionForm.svelte')}>
-    {#snippet children(QuestionForm)}
-      <p class="muted small">{m.own_question_vote_hint()}</p>
-      <QuestionForm
-        question={step.question}
-        of={view.settings.room}
-        {checked}
-        onchange={(question: OwnQuestion) => onchange({ ...step, question })}
-      />
-    {/snippet}
-  </Later>
+  <p class="muted small">{m.own_question_vote_hint()}</p>
+  <QuestionForm
+    question={step.question}
+    of={view.settings.room}
+    {checked}
+    onchange={(question: OwnQuestion) => onchange({ ...step, question })}
+  />
 {/snippet}

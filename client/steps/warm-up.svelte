@@ -1,52 +1,117 @@
 <script lang="ts" module>
-  import { LOCATED } from '../../shared/protocols.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import Part from '../parts/Part.svelte';
-  import { protocolOfPuzzle } from '../../shared/puzzles/puzzles.ts';
-  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import FilmScreen from '../puzzles/FilmScreen.svelte';
+  import Note from '../puzzles/Note.svelte';
+  import { puzzleTitle } from '../words/by-id.ts';
+  import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
 
-  export const warmUp: StepViews<'warm-up'> = {
-    name: m.plan_warm_up,
+  export const info: StepInfo<'warm-up'> = {
     about: m.plan_about_warm_up,
     summary: () => m.plan_warm_up_words(),
     blank: () => ({ kind: 'warm-up', minutes: 5 }),
     notes: ({ notes }) => notes['warm-up'],
     start: m.plan_next_warm_up,
     backWarning: ({ view }) => (view.warmUp.solved > 0 ? m.plan_back_warm_up() : ''),
-    dashboard,
-    projector,
-    phone,
-    editor: null,
   };
+
+  export { projector };
 </script>
 
-{#snippet dashboard({ model, view }: DashboardProps<'warm-up'>)}
-  <Later part={() => import('./warm-up/WarmUpNow.svelte')}>
-    {#snippet children(WarmUpNow)}<WarmUpNow {model} {view} />{/snippet}
-  </Later>
+<script lang="ts">
+  let { model, view, protocol }: DashboardProps<'warm-up'> = $props();
+
+  const { warmUp } = $derived(view);
+</script>
+
+<section class="card stack-3 pad-4" aria-labelledby="warm-up-heading">
+  <h2 class="heading-5" id="warm-up-heading">{puzzleTitle(warmUp.puzzle)}</h2>
+  <p class="bold">{m.quiz_solved({ count: warmUp.solved, all: view.students.length })}</p>
+  <p class="readable muted">{protocol.puzzleKit?.puzzleWords(warmUp.puzzle).why}</p>
+  <p>
+    <button
+      class="button"
+      disabled={warmUp.solved === 0 && warmUp.shown === null}
+      onclick={() => void model.teach({ type: 'show-solution', on: warmUp.shown === null })}
+    >
+      {warmUp.shown === null ? m.quiz_show_solution() : m.quiz_hide_solution()}
+    </button>
+  </p>
+</section>
+
+<!-- How many have solved the warm-up. When the instructor asks for it, a student's solution plays instead. -->
+{#snippet projector({ view, protocol }: ProjectorProps<'warm-up'>)}
+  {@const kit = protocol.puzzleKit}
+  {#if kit !== undefined}
+    {@const id = view.warmUp.puzzle}
+    {@const puzzle = kit.model.puzzle(id)}
+    {@const { solved, shown } = view.warmUp}
+    {@const all = view.students.length}
+    <!-- A string, so that the film doesn't restart whenever the view changes. -->
+    {@const moves = shown?.moves.join(' ') ?? ''}
+    {#if shown === null}
+      <div class="alone">
+        <div class="count">
+          <h1>{m.plan_warm_up()}</h1>
+          <p role="status">{m.quiz_solved({ count: solved, all })}</p>
+          <div class="bar" aria-hidden="true"><div style:width="{(100 * solved) / Math.max(1, all)}%"></div></div>
+        </div>
+        <div class="brief">
+          <p>{kit.puzzleWords(id).brief}</p>
+          <p class="bold">{kit.goalWords(puzzle)}</p>
+        </div>
+      </div>
+    {:else}
+      <div class="film">
+        <h1 class="hidden">{m.plan_warm_up()}</h1>
+        <FilmScreen
+          {kit}
+          heading={m.quiz_solution_by({ name: shown.name ?? m.room_nameless() })}
+          setup={puzzle}
+          positions={kit.model.positionsOf(puzzle, kit.model.movesNamed(puzzle, moves.split(' ')))}
+          intro={kit.goalWords(puzzle)}
+        >
+          {#snippet verdict()}<Note tone="good">{kit.puzzleWords(id).why}</Note>{/snippet}
+          {#snippet onward()}{/snippet}
+        </FilmScreen>
+      </div>
+    {/if}
+  {/if}
 {/snippet}
 
-{#snippet projector({ view }: ProjectorProps<'warm-up'>)}
-  <Later part={() => import('./warm-up/WallWarmUp.svelte')}>
-    {#snippet children(WallWarmUp)}<WallWarmUp {view} />{/snippet}
-  </Later>
-{/snippet}
-
-{#snippet phone({ model, view, notices }: PhoneProps)}
-  {@render notices()}{#if view.warmUp !== null}{@const { puzzle, moves } = view.warmUp}
-    <Later part={() => import('../class/PuzzleTask.svelte')}>
-      {#snippet children(PuzzleTask)}
-        <Part of={{ protocol: protocolOfPuzzle(LOCATED, puzzle).outline.id }} name="puzzles">
-          {#snippet children(kit)}<PuzzleTask
-              {kit}
-              id={puzzle}
-              owner="{view.code}/{view.student}"
-              eyebrow={m.plan_warm_up()}
-              solved={moves !== null}
-              send={model.study}
-            />{/snippet}
-        </Part>
-      {/snippet}
-    </Later>{/if}
-{/snippet}
+<style>
+  .alone {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    align-items: center;
+    gap: 5vw;
+    min-height: 0;
+    padding: 3vh 5vw;
+  }
+  .count {
+    display: grid;
+    gap: 4vh;
+  }
+  h1 {
+    font: 700 min(8vh, 4.5vw) / 1.15 var(--font-display);
+  }
+  .count p {
+    font-size: min(5vh, 3vw);
+  }
+  .bar {
+    border: 2px solid var(--ink);
+  }
+  .bar div {
+    height: 4vh;
+    background: var(--ink);
+  }
+  .brief {
+    display: grid;
+    gap: 3vh;
+    font-size: min(4vh, 2.3vw);
+    line-height: 1.35;
+  }
+  .film {
+    min-height: 0;
+    overflow: auto;
+  }
+</style>

@@ -1,4 +1,4 @@
-/** The words for the ids in a protocol's outline. test/tooling/messages.test.ts checks that none is missing. */
+/** The words for the ids of rules, concepts, puzzles and steps. test/tooling/messages.test.ts checks that none is missing. */
 import type { RuleId } from '../../shared/game/verdict.ts';
 import { m } from '../i18n/generated/messages.js';
 
@@ -15,3 +15,5 @@ export function ruleWords(rule: RuleId, aspect: 'name' | 'done' | 'right' | 'why
 export const conceptWords = (concept: string): string => wordsFor(concept, `concept_${concept}`);
 
 export const puzzleTitle = (id: string): string => wordsFor(id, `puzzle_${id.replaceAll('-', '_')}_title`);
+
+export const stepName = (kind: string): string => wordsFor(kind, `plan_${kind.replaceAll('-', '_')}`);

@@ -1,8 +1,9 @@
+import { paxos } from './support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import ClassLessons from '../../client/dashboard/lessons/ClassLessons.svelte';
-import { titleWith } from '../../client/dashboard/lessons/lesson-titles.ts';
+import { titleWith } from '../../client/dashboard/lessons/lesson-choices.ts';
 import { writeJson } from '../../client/lessons/json-text.ts';
 import { ownLessons } from '../../client/lessons/own-lessons.svelte.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
@@ -48,7 +49,7 @@ describe('the lessons of a class', () => {
 });
 
 test('a game is called by its lesson’s title: of the class, of the game, else by the id', () => {
-  expect(titleWith(OWN.id, [OWN])).toBe('Our own');
-  expect(titleWith(crossing.id, [])).toBe('Two officers at the same time');
-  expect(titleWith('gone', [])).toBe('gone');
+  expect(titleWith([paxos], OWN.id, [OWN])).toBe('Our own');
+  expect(titleWith([paxos], crossing.id, [])).toBe('Two officers at the same time');
+  expect(titleWith([paxos], 'gone', [])).toBe('gone');
 });

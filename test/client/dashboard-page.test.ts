@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from './support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseHost, chosenHost, hostsFor, joinLink } from '../../client/net/invite-address.ts';
-import ArrivalCard from '../../client/steps/arrive/ArrivalCard.svelte';
+import Arrive from '../../client/steps/arrive.svelte';
 
 import DashboardTabs from '../../client/dashboard/DashboardTabs.svelte';
 import CodePlate from '../../client/room/CodePlate.svelte';
@@ -48,7 +48,7 @@ test('the address that was chosen counts, as long as there is one like it', () =
 });
 
 test('the address to type and the QR code lead to the same place', () => {
-  render(ArrivalCard, { view: deskView() });
+  render(Arrive, { view: deskView(), access: () => undefined });
   const link = joinLink(location.host, 'K7Q4MX');
   expect(link).toMatch(/\/class\/K7Q4MX$/);
   expect(screen.getByRole('img', { name: `QR code: ${link}` })).toBeTruthy();

@@ -1,7 +1,8 @@
 /** The Students tab: one list that is also the seating plan, and one dialog for each student. */
+import { paxos } from './support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import { movesFor, presenceWords } from '../../client/dashboard/seats/seat-options.ts';
+import { movesFor, presenceWords } from '../../client/dashboard/rooms/seat-options.ts';
 import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
 import type { RecordView } from '../../shared/class/students/records.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
@@ -41,7 +42,7 @@ const groups = () =>
 
 function movesOf(name: string, students = STUDENTS): readonly string[] {
   const one = students.find((other) => other.name === name) ?? expect.fail(name);
-  return movesFor(deskView({ students }), one)[0]?.options.map(({ label }) => label) ?? [];
+  return movesFor(paxos.cast, deskView({ students }), one)[0]?.options.map(({ label }) => label) ?? [];
 }
 
 test('a student can move to every place but their own, and a room has one red army', () => {

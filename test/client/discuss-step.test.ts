@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { discuss } from '../../client/steps/discuss.svelte';
+import { info as discuss } from '../../client/steps/discuss.svelte';
 import VoteNotes from '../../client/steps/discuss/VoteNotes.svelte';
 import { loadQuestions } from '../../client/questions/load.ts';
 import { generateQuestion } from '../../shared/questions/question.ts';

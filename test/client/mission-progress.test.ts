@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { missionAdvice, missionProgress } from '../../client/dashboard/rooms/mission-progress.ts';
+import { outline } from '../../shared/paxos/outline.ts';
 
 describe('missionProgress', () => {
   it('counts the games of this step in rooms that have begun', () => {
@@ -23,6 +24,6 @@ describe('missionAdvice', () => {
     [[1], 0, { kind: 'time' }],
   ])('with %j missions finished and %j ms left is %j', (counts, left, advice) => {
     const progress = counts.map((finished, i) => ({ room: i + 1, mission: finished + 1, finished }));
-    expect(missionAdvice(progress, left)).toEqual(advice);
+    expect(missionAdvice(outline, progress, left)).toEqual(advice);
   });
 });

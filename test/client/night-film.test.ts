@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { namedCast } from '../../client/words/named-cast.ts';
-import { pagePartOf } from '../../client/protocols.ts';
 import { openBody } from '../../client/replay/open-session.ts';
 import { partOfStory } from '../../client/steps/discuss/shots.ts';
 import {
@@ -11,10 +10,11 @@ import {
   mostInstructive,
   questionsOn,
 } from '../../shared/class/questions/instructive-moments.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { trailsOf } from '../../shared/replay/letter-trails.ts';
 import { loadPart, partOf, protocolOf } from '../../shared/protocols.ts';
 import { headerFor } from '../support/play.ts';
-import { castOf } from './support/render.ts';
+import { CLASS_PROTOCOLS } from './support/class-protocols.ts';
 
 const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
   readdirSync(`examples/${folder}`).flatMap((file) =>
@@ -27,10 +27,11 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   if (!opened.ok || opened.session.kind !== 'record') throw new Error(`${name} is no record`);
   const { record, index } = opened.session;
   const header = { ...headerFor('seed'), ...record.header };
+  const protocol = protocolIn(CLASS_PROTOCOLS, header);
   await Promise.all([loadPart(header, 'teaching'), loadPart(header, 'questions')]);
   const verdict = protocolOf(header).judge(record);
-  const cast = namedCast(castOf(header));
-  const story = pagePartOf(header, 'replay').story(verdict, index, { cast, seat: null, red: null });
+  const cast = namedCast(protocol.cast);
+  const story = protocol.replay.story(verdict, index, { cast, seat: null, red: null });
   const points = partOf(header, 'teaching').discussing.pointsIn(record, verdict);
   expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
 
@@ -40,7 +41,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   );
   for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
     const { before, after } = filmAround(origin, points);
-    const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast);
+    const lead = partOfStory(protocol.diagram, story, index, { ...origin, shots: before, shot: 0 }, null, cast);
     const later = trailsOf(index).flatMap(({ sent, letter }) => (sent > origin.seq ? letter.id : []));
     expect(lead).toMatchObject({ charge: null, beats: { length: before.length - 1 } });
     expect(lead.beats.flatMap(({ letters }) => letters).filter(({ id }) => later.includes(id))).toEqual([]);
@@ -48,7 +49,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
       /rule|chosen|know|proof|wait|warning/,
     );
 
-    const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast);
+    const rest = partOfStory(protocol.diagram, story, index, { ...origin, shots: after, shot: 0 }, origin, cast);
     expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
     expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));
   }

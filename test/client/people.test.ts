@@ -9,7 +9,7 @@ import type { StudentOfClass } from '../../shared/wire/class-view.ts';
 import type { SeatView } from '../../shared/wire/room-view.ts';
 import { hostedRoom } from './support/board.ts';
 import { STILL_MS } from '../../client/class/protocol-parts.ts';
-import { paxos } from '../../shared/paxos/index.ts';
+import { paxos } from './support/class-protocols.ts';
 
 const LATE = STILL_MS + 5000;
 
@@ -49,7 +49,7 @@ function roomWith(events: readonly GameEvent[], { now = LATE, stage, phase, seat
   const watched = newWatchedGame(paxos, { armies: 3, acceptRule: 'textbook', tent: 'separate' });
   for (const event of events) watchEvent(watched, event);
   const trace = newTrace(stage === undefined ? {} : { stage });
-  follow(trace, watched);
+  follow(paxos.dashboard.rooms, trace, watched);
   const people = Object.fromEntries(seatsOf(3).map((seat) => [seat, seats?.[seat] ?? {}]));
   const view = hostedRoom('ROOM01', { people, ...(phase === undefined ? {} : { phase }) });
   const summary = summaryOf(view, watched, trace, now);

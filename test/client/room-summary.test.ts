@@ -14,7 +14,7 @@ import { exampleText } from '../support/example-text.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { hostedRoom } from './support/board.ts';
 import { STILL_MS } from '../../client/class/protocol-parts.ts';
-import { paxos } from '../../shared/paxos/index.ts';
+import { paxos } from './support/class-protocols.ts';
 
 const SETTINGS = { armies: 3, acceptRule: 'textbook', tent: 'separate' } as const;
 const EVERYONE = Object.fromEntries(seatsOf(3).map((seat) => [seat, {}]));
@@ -25,7 +25,7 @@ function watched(events: readonly GameEvent[]): { readonly witnessed: WatchedGam
   const witnessed = newWatchedGame(paxos, SETTINGS);
   for (const event of events) watchEvent(witnessed, event);
   const trace = newTrace();
-  follow(trace, witnessed);
+  follow(paxos.dashboard.rooms, trace, witnessed);
   return { witnessed, trace };
 }
 
@@ -90,9 +90,9 @@ describe('what becomes of a game', () => {
 
   test('what was taken in once is not counted again', () => {
     const { witnessed, trace } = watched([prepare(0, 1)]);
-    follow(trace, witnessed);
+    follow(paxos.dashboard.rooms, trace, witnessed);
     watchEvent(witnessed, prepare(0, 2));
-    follow(trace, witnessed);
+    follow(paxos.dashboard.rooms, trace, witnessed);
     expect([trace.read, summaryOf(hostedRoom('ROOM01', {}), witnessed, trace, 0).numbers]).toEqual([2, 2]);
   });
 
@@ -219,7 +219,7 @@ test('in a campaign, an officer has no task before its turn, and is not late for
   const campaign = { ends: 300_000, backOff: { starts: [0, 30_000, 60_000], turn: 45_000, resend: 25_000 } };
   const game = newWatchedGame(paxos, { ...SETTINGS, campaign });
   const trace = newTrace();
-  follow(trace, game);
+  follow(paxos.dashboard.rooms, trace, game);
   const at = (now: number) => summaryOf(hostedRoom('ROOM01', { people: EVERYONE }), game, trace, now);
   expect(at(40_000).tasks.map(({ seat }) => seat)).toEqual(['P1', 'P2']);
   expect(at(STILL_MS + 10_000).idle.map(({ seat }) => seat)).toEqual(['P1']);

@@ -13,6 +13,7 @@ import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 import { act, newPlay, take, viewOf } from '../support/play.ts';
 import { hostedRoom } from './support/board.ts';
+import { paxos } from './support/class-protocols.ts';
 import { builtIn } from './support/lessons.ts';
 import { STILL_MS } from '../../client/class/protocol-parts.ts';
 import { paxos } from '../../shared/paxos/index.ts';
@@ -37,7 +38,7 @@ function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
       continue;
     }
     for (const event of events.slice(watched.seen.length)) watchEvent(watched, event);
-    follow(trace, watched);
+    follow(paxos.dashboard.rooms, trace, watched);
     const asked = people.filter((seat) => moveAsked(viewOf(play, seat)) !== null);
     const at = (ms: number) => summaryOf(room, watched, trace, state.at + ms);
     yield { asked, summary: at(STILL_MS), sooner: at(STILL_MS - 1) };

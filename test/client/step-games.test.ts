@@ -1,9 +1,10 @@
 /** The steps in which the rooms play: Missions and Everyone plays. */
+import { paxos } from './support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import MissionsNow from '../../client/steps/missions/MissionsNow.svelte';
-import PlayEditor from '../../client/steps/play/PlayEditor.svelte';
-import PlayNow from '../../client/steps/play/PlayNow.svelte';
+import Missions from '../../client/steps/missions.svelte';
+import PlayEditor from '../../client/steps/PlayEditor.svelte';
+import Play from '../../client/steps/play.svelte';
 import { viewsOf } from '../../client/steps/table.ts';
 import type { Games, PlayStep } from '../../shared/class/model/plan.ts';
 import { deskRoom, fakeClass, type DeskRoom } from './support/board.ts';
@@ -25,25 +26,25 @@ const button = (name: string) => screen.queryByRole('button', { name });
 async function classWith(games: Games, ...phases: readonly ('playing' | 'over')[]) {
   rooms = await Promise.all(phases.map((phase, i) => deskRoom(`ROOM0${i}`, { phase })));
   const { model, view, teach } = fakeClass(rooms, { agenda: agenda({ at: 3, elapsed: 0, games }) });
-  return { at: { model, view }, teach, onroom: vi.fn() };
+  return { at: { model, view, protocol: paxos }, teach, onroom: vi.fn() };
 }
 
 describe('the dashboard', () => {
   test('offers another game only once all are over', async () => {
     const running = await classWith('on', 'playing', 'over');
-    render(PlayNow, { ...running.at, onroom: running.onroom });
+    render(Play, { ...running.at, onroom: running.onroom });
     expect(screen.getByText('1 game is running.')).toBeTruthy();
     expect(button('Play again')).toBeNull();
     cleanup();
     const { at, teach, onroom } = await classWith('on', 'over', 'over');
-    render(PlayNow, { ...at, onroom });
+    render(Play, { ...at, onroom });
     await fireEvent.click(button('Play again'));
     expect(teach).toHaveBeenCalledExactlyOnceWith(AGAIN);
   });
 
   test('says that a finished step is idle, and plays on', async () => {
     const { at, teach, onroom } = await classWith('none', 'over');
-    render(MissionsNow, { ...at, minutes: 10, onroom });
+    render(Missions, { ...at, step: MISSIONS, onroom });
     expect(screen.getByText(/any game that was cut short can’t be resumed/)).toBeTruthy();
     await fireEvent.click(button('Play on'));
     expect(teach).toHaveBeenCalledExactlyOnceWith(AGAIN);
@@ -51,7 +52,7 @@ describe('the dashboard', () => {
 
   test('offers nothing that would end or resume the paused games of a later step', async () => {
     const { at, onroom } = await classWith('paused', 'playing');
-    render(PlayNow, { ...at, onroom });
+    render(Play, { ...at, onroom });
     expect(screen.getByText(/The games of a later step are paused/)).toBeTruthy();
     expect(['Play on', 'Play again', 'Pause', 'Resume', 'End now'].filter(button)).toEqual([]);
   });
@@ -70,7 +71,7 @@ describe('choosing what everyone plays', () => {
   async function edit(step: PlayStep) {
     const { model, view } = fakeClass([], { lessons: [{ id: 'our-own', title: { en: 'Our own' } }] });
     const onchange = vi.fn();
-    render(PlayEditor, { model, view, step, onchange });
+    render(PlayEditor, { model, view, protocol: paxos, step, onchange });
     await settled();
     return onchange;
   }

@@ -1,9 +1,11 @@
 /** What the projector shows while the rooms play. */
+import { projector } from '../../client/steps/end.svelte';
+import { paxos } from './support/class-protocols.ts';
 import { cleanup, render, screen, within } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import WallGame from '../../client/steps/WallGame.svelte';
 import { deskRoom, fakeClass, type DeskRoom } from './support/board.ts';
-import { student } from './support/dashboard.ts';
+import { deskView, student } from './support/dashboard.ts';
 import { PLAYING } from './support/plan.ts';
 
 let room: DeskRoom;
@@ -25,7 +27,7 @@ async function wall(count: number, left: number | null = null): Promise<HTMLElem
   const all = Array.from({ length: count }, (_, i) => ({ ...room, code: `ROOM${i}` }));
   const students = [student('s1', 'Ann', { room: 'ROOM0', seat: 'P1', role: 'player' }), student('s2', 'Eve')];
   const { model, view } = fakeClass(all, { students, agenda: PLAYING });
-  return render(WallGame, { model, view, left }).container;
+  return render(WallGame, { model, view, protocol: paxos, left }).container;
 }
 
 test('each room has its students and the stars of its finished nights, and nothing of the running game', async () => {
@@ -47,4 +49,10 @@ test('the time left cannot be taken for a time to attack', async () => {
   const { textContent } = await wall(1, 787_000);
   expect(screen.getByRole('timer').textContent).toBe('14 minutes left to play');
   expect(textContent).not.toMatch(/\d:\d\d/);
+});
+
+test('after a game without a lesson, the key points include the rule of the highest number', () => {
+  const played = [{ round: 1, room: 'ROOM01', session: 'a', at: null, lesson: null, gone: false }];
+  render((anchor) => projector(anchor, () => ({ view: deskView({ played }), protocol: paxos })));
+  expect(screen.getByText(/highest number/)).toBeTruthy();
 });

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
 import { SENTENCES } from '../../shared/paxos/play/hint.ts';
 import type { LessonFaultCode, LessonWant } from '../../shared/paxos/lessons/files/fault.ts';
@@ -275,6 +276,7 @@ const FAMILIES: readonly string[] = [
   ...[...SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
   ...OUTLINES.flatMap(({ syllabus }) => syllabus.concepts).map((concept) => `concept_${concept}`),
   ...OUTLINES.flatMap(({ puzzles }) => puzzles).map((id) => `puzzle_${underscored(id)}_title`),
+  ...STEP_KINDS.map((kind) => `plan_${underscored(kind)}`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
   ...Object.keys(REFUSALS).map((code) => `refusal_${underscored(code)}`),
   ...Object.keys(LESSON_FAULTS).map((code) => `lesson_fault_${underscored(code)}`),

@@ -10,12 +10,13 @@
   import { MARK_KINDS, type MarkKind } from '../../../shared/class/model/marks.ts';
   import { LONGEST_NOTE, type Adjustment } from '../../../shared/class/students/records.ts';
   import { protocolOfLesson } from '../../../shared/course/lesson-outlines.ts';
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import { plainText } from '../../../shared/room/typed-text.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import EvidenceList from '../../class/EvidenceList.svelte';
-  import { classPart } from '../../class/load-parts.ts';
   import { replaysHere } from '../../class/replays.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
@@ -61,6 +62,7 @@
     const number = assignment && 'lesson' in assignment ? assignment.assignment : null;
     return number === null ? null : withRetry(() => model.request('results', { assignment: number }));
   });
+  const protocols = classProtocols();
   const replays = replaysHere();
 
   const typed = $state({
@@ -152,7 +154,7 @@
   <section class="stack-2">
     <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
     {#if concept === undefined && attempts && assignment && 'lesson' in assignment}
-      {@const outcomes = classPart(protocolOfLesson(assignment.lesson.id), 'dashboard')?.outcomes}
+      {@const outcomes = protocolIn(protocols, protocolOfLesson(assignment.lesson.id)).dashboard.outcomes}
       {#await attempts then reply}
         <ol>
           {#each reply.ok ? reply.attempts.filter((one) => one.record === row.record) : [] as { room, number, begun, result, session } (room)}
@@ -162,7 +164,7 @@
                 <b>{m.assign_attempt({ number })}</b> <span class="small quiet">{dateWords(begun)}</span><br />
                 {#if result === null}{m.assign_unfinished()}{:else}
                   {m.assign_goals({ count: result.goals.filter(Boolean).length, all: result.goals.length })} ·
-                  {outcomes?.[result.outcome]?.()} · {m.keep_violations({ count: result.broken.length })}
+                  {outcomes[result.outcome]?.()} · {m.keep_violations({ count: result.broken.length })}
                 {/if}
               </p>
               {#if replay !== null}

@@ -1,16 +1,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { questionSet } from '../../../shared/class/state/assignments.ts';
   import type { Task } from '../../../shared/class/model/homework.ts';
-  import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
   import type { RecordId } from '../../../shared/class/model/people.ts';
-  import type { Named } from '../../../shared/game/protocol-id.ts';
+  import { questionSet } from '../../../shared/class/state/assignments.ts';
+  import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
+  import type { Outline } from '../../../shared/game/outline.ts';
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
-  import { LOCATED, outlineOf } from '../../../shared/protocols.ts';
   import { classPuzzlesOf, allClassPuzzles } from '../../../shared/puzzles/puzzles.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Said from '../../lessons/Said.svelte';
   import Choice from '../../parts/Choice.svelte';
@@ -38,31 +39,34 @@
   let { model, view, diagnosis, onclose }: Props = $props();
 
   const uid = $props.id();
+  /** Each kind of homework, with the part of a protocol that it needs. */
   const KINDS = [
-    ['lesson', m.assign_kind_lesson],
-    ['questions', m.assign_kind_questions],
-    ['puzzles', m.assign_kind_puzzles],
+    ['lesson', m.assign_kind_lesson, 'lessons'],
+    ['questions', m.assign_kind_questions, 'questions'],
+    ['puzzles', m.assign_kind_puzzles, 'puzzles'],
   ] as const;
-
   /** Answers may still be arriving, and the form must not change under the instructor's hands. */
   const practice = untrack(() => diagnosis);
-  const protocol = untrack(() => view.settings.room);
+  const protocols = classProtocols();
+  const protocol = untrack(() => protocolIn(protocols, view.settings.room));
 
-  let kind = $state<(typeof KINDS)[number][0]>(practice ? 'questions' : 'lesson');
-  let concepts = $state(practice?.map(({ concept }) => concept) ?? [...conceptsOf(outlineOf(protocol))]);
-  let puzzles = $state(classPuzzlesOf(outlineOf(protocol)).slice(0, 3));
-  let lesson = $state(untrack(() => choicesOf([], [], protocol)[0]?.value));
+  const kinds = KINDS.filter(([, , part]) => protocols.some((one) => one[part] !== undefined));
+
+  let kind = $state(practice ? 'questions' : (kinds[0]?.[0] ?? 'lesson'));
+  let concepts = $state(practice?.map(({ concept }) => concept) ?? [...conceptsOf(protocol.outline)]);
+  let puzzles = $state(classPuzzlesOf(protocol.outline).slice(0, 3));
+  let lesson = $state(choicesOf([protocol], [])[0]?.value);
   let title = $state(practice ? m.assign_practice_title() : '');
   let counts = $state(!practice);
   let deadline = $state<DeadlineField>();
   let stage = $state<'editing' | 'sending' | 'assigned'>('editing');
   let error = $state.raw<(() => string) | null>(null);
 
-  const choices = $derived(choicesOf(view.lessons, []));
+  const choices = $derived(choicesOf(protocols, view.lessons));
   const picked = $derived(choices.find(({ value }) => value === lesson));
   const task = $derived<Task>(
     kind === 'puzzles'
-      ? { kind, puzzles: allClassPuzzles(LOCATED).filter((id) => puzzles.includes(id)) }
+      ? { kind, puzzles: allClassPuzzles(protocols).filter((id) => puzzles.includes(id)) }
       : questionSet([...concepts]),
   );
   /** Undefined while nothing is chosen. */
@@ -111,7 +115,7 @@
   <form class="stack-3" onsubmit={(event) => void submit(event)} novalidate>
     {#if !practice}
       <div class="wrap-0-3" role="radiogroup" aria-label={m.assign_kind()}>
-        {#each KINDS as [value, words] (value)}
+        {#each kinds as [value, words] (value)}
           <label class="option">
             <input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}
           </label>
@@ -128,13 +132,13 @@
       {#if kind === 'puzzles'}
         <TaskChoice
           legend={m.assign_kind_puzzles()}
-          itemsOf={(of) => classPuzzlesOf(outlineOf(of))}
+          itemsOf={classPuzzlesOf}
           words={puzzleTitle}
           bind:chosen={puzzles}
         />
       {:else}
-        {@const itemsOf = (of: Named) =>
-          conceptsOf(outlineOf(of)).filter((one) => practice?.some(({ concept }) => concept === one) ?? true)}
+        {@const itemsOf = (outline: Outline) =>
+          conceptsOf(outline).filter((one) => practice?.some(({ concept }) => concept === one) ?? true)}
         <TaskChoice legend={m.assign_concepts()} {itemsOf} words={conceptWords} bind:chosen={concepts} />
       {/if}
       {@const words = kind === 'puzzles' ? m.assign_puzzles_words() : m.assign_questions_words()}

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { customLessonIn } from '../../../shared/lessons/built-in.ts';
   import type { Lesson } from '../../../shared/lessons/lesson.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { writeJson } from '../../lessons/json-text.ts';
   import { exportLesson, jsonIn, ownLessons } from '../../lessons/own-lessons.svelte.ts';
@@ -10,14 +10,15 @@
   import { refusalWords } from '../../words/refusals.ts';
   import SureButton from '../../parts/SureButton.svelte';
   import { goToOwnLesson } from '../../browser/navigation.ts';
-  import { choicesOf } from './lesson-choices.ts';
-  import { LOCATED } from '../../../shared/protocols.ts';
 
   /** The class's own lessons, and those in this browser that can be saved to it. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
+  const files = classProtocols().find(({ lessonFiles }) => lessonFiles !== undefined)?.lessonFiles;
   ownLessons.look();
-  const drafts = $derived(choicesOf([], ownLessons.all).filter(({ from }) => from === 'browser'));
+  /** Null if the text has a fault. */
+  const lessonIn = (text: string): Lesson | null => files?.lessonIn(jsonIn(text)) ?? null;
+  const drafts = $derived(ownLessons.all.flatMap(({ text }) => lessonIn(text) ?? []));
 
   let said = $state.raw<() => string>(() => '');
   let failed = $state.raw<(() => string) | null>(null);
@@ -36,12 +37,12 @@
   }
 
   function written(text: string): string | null {
-    const lesson = customLessonIn(LOCATED, jsonIn(text));
+    const lesson = lessonIn(text);
     return lesson === null ? null : JSON.stringify(lesson);
   }
 
-  async function save(lesson: Lesson | null): Promise<void> {
-    if (lesson === null || (await model.teach({ type: 'keep-lesson', lesson })) !== null) return;
+  async function save(lesson: Lesson): Promise<void> {
+    if ((await model.teach({ type: 'keep-lesson', lesson })) !== null) return;
     said = () => m.desk_lesson_saved({ title: localized(lesson.title) });
   }
 
@@ -73,7 +74,8 @@
         </SureButton>
       </li>
     {/each}
-    {#each drafts as { value, title, lesson } (value)}
+    {#each drafts as lesson, i (i)}
+      {@const title = localized(lesson.title)}
       <li class="line-2 ruled">
         <b class="breaks" style:flex="1 1 12rem">{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
         {@render action(m.desk_lesson_save(), title, () => save(lesson))}

@@ -1,15 +1,14 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
-  import type { Choice, Source } from './lesson-choices.ts';
+  import type { Choice } from './lesson-choices.ts';
 
   /** Lesson options for a select, grouped by source. */
   let { choices }: { choices: readonly Choice[] } = $props();
 
-  const GROUPS: readonly (readonly [Source, () => string])[] = [
+  const GROUPS = [
     ['ladder', m.desk_lesson_ladder],
     ['class', m.desk_lesson_class],
-    ['browser', m.desk_lesson_browser],
-  ];
+  ] as const;
 </script>
 
 {#each GROUPS as [from, words] (from)}

@@ -1,39 +1,48 @@
-/** The lessons that an instructor can choose from. */
-import { builtInLessons, customLessonIn } from '../../../shared/lessons/built-in.ts';
-import type { Lesson } from '../../../shared/lessons/lesson.ts';
+/** The lessons that an instructor can choose from, and their titles in the reader's language. */
+import { inCourseOrder } from '../../../shared/course/course.ts';
+import type { Lesson, Text } from '../../../shared/lessons/lesson.ts';
+import type { LessonNote } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
-import { jsonIn, type OwnLesson } from '../../lessons/own-lessons.svelte.ts';
+import type { ClassProtocols } from '../../class/class-protocols.ts';
 import { localized } from '../../words/lesson-texts.ts';
-import { protocolIdOf, type Named } from '../../../shared/game/protocol-id.ts';
-import { LOCATED } from '../../../shared/protocols.ts';
-
-export type Source = 'ladder' | 'class' | 'browser';
 
 export interface Choice {
-  /** The form value, such as `ladder/crossing`. A lesson stored in this browser uses its draft's key. */
+  /** The form value, such as `ladder/crossing`. */
   readonly value: string;
-  readonly from: Source;
+  readonly from: 'ladder' | 'class';
   readonly id: string;
   readonly title: string;
-  /** Null if the lesson must be fetched from the class. */
+  /** Null for the class's own, which must be fetched. */
   readonly lesson: Lesson | null;
 }
 
-/** All lessons except this browser's invalid drafts. With `of`, only that protocol's. */
-export function choicesOf(ofClass: DeskView['lessons'], drafts: readonly OwnLesson[], of?: Named): readonly Choice[] {
-  const all = [
-    ...builtInLessons(LOCATED).map((lesson) => choice('ladder', lesson.id, lesson)),
-    ...ofClass.map(({ id, title }): Choice => {
-      return { value: `class/${id}`, from: 'class', id, title: localized(title), lesson: null };
-    }),
-    ...drafts.flatMap(({ key, text }) => {
-      const lesson = customLessonIn(LOCATED, jsonIn(text));
-      return lesson === null ? [] : [choice('browser', key, lesson)];
-    }),
-  ];
-  return all.filter(({ lesson }) => of === undefined || protocolIdOf(lesson ?? {}) === protocolIdOf(of));
+const builtInLessons = (protocols: ClassProtocols) => protocols.flatMap(({ lessons }) => lessons?.builtIn ?? []);
+
+export function builtInLesson(protocols: ClassProtocols, id: string | null): Lesson | undefined {
+  return builtInLessons(protocols).find((lesson) => lesson.id === id);
 }
 
-function choice(from: Source, key: string, lesson: Lesson): Choice {
-  return { value: `${from}/${key}`, from, id: lesson.id, title: localized(lesson.title), lesson };
+/** The lessons of these protocols. The class's own are among them if one of the protocols has custom lessons. */
+export function choicesOf(protocols: ClassProtocols, ofClass: DeskView['lessons']): readonly Choice[] {
+  const own = protocols.some(({ lessonFiles }) => lessonFiles !== undefined) ? ofClass : [];
+  return [
+    ...inCourseOrder(builtInLessons(protocols)).map((lesson) => choice('ladder', lesson, lesson)),
+    ...own.map((one) => choice('class', one, null)),
+  ];
+}
+
+function choice(from: Choice['from'], { id, title }: Pick<Lesson, 'id' | 'title'>, lesson: Lesson | null): Choice {
+  return { value: `${from}/${id}`, from, id, title: localized(title), lesson };
+}
+
+/** The title of a played game's lesson. Falls back to the id if the class has dropped the lesson. */
+export function titleWith(protocols: ClassProtocols, id: string, ofClass: DeskView['lessons']): string {
+  const title = ofClass.find((one) => one.id === id)?.title ?? builtInLesson(protocols, id)?.title;
+  return title === undefined ? id : localized(title);
+}
+
+/** The title of the lesson in a room's settings. A lesson that is not built in carries its own texts. */
+export function titleIn(protocols: ClassProtocols, note: LessonNote): string {
+  const title = (note['title'] as Text | undefined) ?? builtInLesson(protocols, note.id)?.title;
+  return title === undefined ? note.id : localized(title);
 }

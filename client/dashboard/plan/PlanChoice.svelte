@@ -2,17 +2,17 @@
   import { digestOf } from '../../../shared/class/plan-edits.ts';
   import { PLANS, preparedLengths, type Step } from '../../../shared/class/model/plan.ts';
   import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
-  import { OUTLINES } from '../../../shared/protocols.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { newId } from '../../net/new-id.ts';
   import Dialog from '../../parts/Dialog.svelte';
-  import { castOf } from '../../protocols.ts';
 
   /** Chooses the meeting's protocol and a prepared plan, before the meeting begins. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
+  const protocols = classProtocols();
   const { steps, previous } = $derived(view.agenda);
   const protocol = $derived(protocolIdOf(view.settings.room));
   const lengths = $derived([...preparedLengths({ protocol }), 'free'] as const);
@@ -50,8 +50,8 @@
 {/snippet}
 
 <div class="wrap-0-3" role="group" aria-label={m.plan_protocol()}>
-  {#each OUTLINES as { id } (id)}
-    {@render option(castOf({ protocol: id }).title(), id === protocol, () => chooseProtocol(id))}
+  {#each protocols as { outline: { id }, cast } (id)}
+    {@render option(cast.title(), id === protocol, () => chooseProtocol(id))}
   {/each}
 </div>
 <div class="wrap-0-3" role="group" aria-label={m.plan_length()}>

@@ -2,17 +2,18 @@
   import { onMount, tick, untrack } from 'svelte';
   import { keyOf } from '../../../shared/class/plan-edits.ts';
   import { minutesOf, PLAN_LIMITS, type StepKind } from '../../../shared/class/model/plan.ts';
-  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
+  import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
   import { defaultSettings } from '../../../shared/room/settings.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { newId } from '../../net/new-id.ts';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import MoveButtons from '../../parts/MoveButtons.svelte';
-  import { castOf } from '../../protocols.ts';
   import { OFFERED_KINDS, titleOf, viewsOf } from '../../steps/table.ts';
+  import { stepName } from '../../words/by-id.ts';
   import { localized } from '../../words/lesson-texts.ts';
   import { planFaultWords } from '../../words/plan-faults.ts';
   import { refusalWords } from '../../words/refusals.ts';
@@ -21,20 +22,21 @@
   import { draftOf, loadSchemas } from './plan-draft.ts';
   import PlanFileButtons from './PlanFileButtons.svelte';
   import StepFields from './StepFields.svelte';
-  import { outlineOf } from '../../../shared/protocols.ts';
 
   let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
 
   const INVALID = '[aria-invalid=true]';
+  const protocols = classProtocols();
   const stored = untrack(() => storedEdits(view.code));
   const draft = $derived(draftOf(stored, view));
-  const { steps, protocol, lessons } = $derived(draft);
-  const isSwitched = $derived(protocol !== protocolIdOf(view.settings.room));
+  const { steps, lessons } = $derived(draft);
+  const protocol = $derived(protocolIn(protocols, draft));
+  const isSwitched = $derived(draft.protocol !== protocolIdOf(view.settings.room));
   /** The class as it will be once the draft is saved. */
   const planned = $derived({
     ...view,
     lessons,
-    settings: isSwitched ? { ...view.settings, room: defaultSettings(outlineOf({ protocol })) } : view.settings,
+    settings: isSwitched ? { ...view.settings, room: defaultSettings(protocol.outline) } : view.settings,
   });
   const now = $derived(view.agenda.steps.map(keyOf)[view.agenda.at]);
 
@@ -131,7 +133,7 @@
         </label>
         {#each OFFERED_KINDS as kind (kind)}
           <button class="button entry" type="button" onclick={({ detail }) => detail > 1 || add(kind)}>
-            {viewsOf({ kind }).name()} <small class="muted">{viewsOf({ kind }).about()}</small>
+            {stepName(kind)} <small class="muted">{viewsOf({ kind }).about()}</small>
           </button>
         {/each}
       </div>
@@ -149,7 +151,7 @@
         </button>
       </p>
     {/if}
-    {#if isSwitched}<p>{m.plan_file_protocol({ protocol: castOf({ protocol }).title() })}</p>{/if}
+    {#if isSwitched}<p>{m.plan_file_protocol({ protocol: protocol.cast.title() })}</p>{/if}
     {#each draft.brought as { id, title } (id)}
       {@const replaces = view.lessons.some((one) => one.id === id)}
       <p>{(replaces ? m.plan_file_replaces : m.plan_file_adds)({ title: localized(title) })}</p>
@@ -172,7 +174,7 @@
             <small class="muted">
               {[
                 step.minutes === null ? '' : m.plan_edit_length({ minutes: step.minutes }),
-                viewsOf(step).summary(step, planned),
+                viewsOf(step).summary(step, planned, protocol),
               ]
                 .filter((part) => part !== '')
                 .join(' · ')}
@@ -202,6 +204,7 @@
               <StepFields
                 {model}
                 view={planned}
+                {protocol}
                 checked={key === checked}
                 {step}
                 onchange={(changed) => splice(i, 1, { ...changed, id: step.id })}

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { playedIn, readPlan, writePlan, type PlanFile } from '../../../shared/class/plan-file.ts';
   import { sizeFault } from '../../../shared/files/text-file.ts';
-  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
+  import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { saveText } from '../../browser/save-file.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { castOf } from '../../protocols.ts';
   import { planFaultWords } from '../../words/plan-faults.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { loadSchemas, type draftOf } from './plan-draft.ts';
@@ -22,6 +22,7 @@
   }
   let { model, view, draft, check, onload, say }: Props = $props();
 
+  const protocols = classProtocols();
   let input = $state<HTMLInputElement>();
 
   async function save(): Promise<void> {
@@ -48,7 +49,7 @@
       const read = readPlan(new Uint8Array(await file.arrayBuffer()));
       if (!read.ok) return refuse(planFaultWords(read.fault));
       const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
-      if (isLate) return refuse(m.plan_file_begun({ protocol: castOf(read.plan).title() }));
+      if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.plan).cast.title() }));
       onload(read.plan);
     } catch {
       refuse(m.file_unread());

@@ -1,12 +1,13 @@
 <script lang="ts">
   import { HELD_SCENES, type Agenda } from '../../../shared/class/model/plan.ts';
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { formatMinutes, startTimes, timeLeft } from '../../class/step-times.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { language } from '../../i18n/language.svelte.ts';
   import Icon from '../../parts/Icon.svelte';
-  import Later from '../../parts/Later.svelte';
   import { Ticking } from '../../parts/ticking.svelte.ts';
   import { titleOf, viewsOf } from '../../steps/table.ts';
   import { pressTo } from './next-press.ts';
@@ -14,6 +15,7 @@
   import PaceButtons from './PaceButtons.svelte';
   import { storedEdits } from '../../class/unsaved-plan.ts';
   import PlanChoice from './PlanChoice.svelte';
+  import PlanEditor from './PlanEditor.svelte';
 
   /** The plan, with Back and Next. On a phone it folds into a strip at the top, and the buttons form a footer. */
   interface Props {
@@ -29,6 +31,8 @@
   const uid = $props.id();
   const SCENES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
 
+  const protocols = classProtocols();
+  const meeting = $derived({ model, view, protocol: protocolIn(protocols, view.settings.room) });
   const draft = $derived(storedEdits(view.code));
   let edits = $state(false);
   let unfolded = $state(false);
@@ -36,7 +40,7 @@
   let opened = $state<string | null>(null);
 
   // svelte-ignore state_referenced_locally (another class makes another page)
-  const pace = new Pace(model, () => view, showStep);
+  const pace = new Pace(model, () => meeting, showStep);
   const clock = new Ticking(() => performance.now());
   const since = $derived(Math.max(0, clock.now - seenAt));
   const { steps, at, finished, games } = $derived(view.agenda);
@@ -87,7 +91,7 @@
     </header>
     <ol class="folds">
       {#each steps as step, i (step.id)}
-        {@const jump = opened === step.id ? pressTo(model, view, i) : null}
+        {@const jump = opened === step.id ? pressTo(meeting, i) : null}
         <li class:past={i < at} aria-current={i === at ? 'step' : undefined} {@attach i === at && keepInView}>
           <button
             class="row bare-button"
@@ -105,7 +109,7 @@
           </button>
           {#if jump !== null}
             <div class="jump stack-2 small">
-              <p>{viewsOf(step).summary(step, view)}</p>
+              <p>{viewsOf(step).summary(step, view, meeting.protocol)}</p>
               {#if jump.warning}<p class="bold">{jump.warning}</p>{/if}
               <button
                 class="button"
@@ -143,11 +147,7 @@
     <PaceButtons {pace} {onresults} />
   </div>
 </section>
-{#if edits}<Later part={() => import('./PlanEditor.svelte')}>
-    {#snippet children(PlanEditor)}
-      <PlanEditor {model} {view} onclose={() => (edits = false)} />
-    {/snippet}
-  </Later>{/if}
+{#if edits}<PlanEditor {model} {view} onclose={() => (edits = false)} />{/if}
 
 <style>
   section {

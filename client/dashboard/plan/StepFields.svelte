@@ -1,19 +1,19 @@
 <script lang="ts">
   import { PLAN_LIMITS, type StepKind } from '../../../shared/class/model/plan.ts';
   import { plainText } from '../../../shared/room/typed-text.ts';
-  import { classPart } from '../../class/load-parts.ts';
   import { m } from '../../i18n/generated/messages.js';
   import LimitedField from '../../parts/LimitedField.svelte';
+  import WithProtocol from '../../parts/WithProtocol.svelte';
   import { notesOf, textOf } from '../../steps/step-notes.ts';
   import type { EditorProps } from '../../steps/step-views.ts';
   import { viewsOf } from '../../steps/table.ts';
+  import { stepName } from '../../words/by-id.ts';
   import NotesField from './NotesField.svelte';
 
   /** The fields of one step: those that every step has, and its kind's own. */
   let props: EditorProps<StepKind> = $props();
 
-  const { view, step, onchange } = $derived(props);
-  const lecture = $derived(classPart(view.settings.room, 'dashboard')?.lecture);
+  const { view, protocol, step, onchange } = $derived(props);
 
   /** Zero stands for anything that isn't a number of minutes. It can't be saved. */
   function minutesIn(text: string): number | null {
@@ -34,7 +34,7 @@
   <LimitedField
     label={m.plan_edit_title()}
     most={PLAN_LIMITS.title}
-    placeholder={viewsOf(step).name()}
+    placeholder={stepName(step.kind)}
     value={step.title ?? ''}
     oninput={setTitle}
   />
@@ -47,8 +47,8 @@
     oninput={(text) => onchange({ ...step, minutes: minutesIn((typed = text)) })}
   />
 </div>
-{@render viewsOf(step).editor?.(props)}
-{#each lecture === undefined ? [] : notesOf(step, lecture, view) as notes (notes.slide)}
+<WithProtocol of={view.settings.room} full>{@render viewsOf(step).editor?.(props)}</WithProtocol>
+{#each notesOf(step, protocol.dashboard.lecture, view) as notes (notes.slide)}
   <NotesField {notes} value={notes.own ?? textOf(notes.builtIn)} oninput={(text) => onchange(notes.with(text))} />
 {/each}
 

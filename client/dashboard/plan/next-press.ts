@@ -1,34 +1,37 @@
 /** What Next and Back do, and what they say, wherever the class is. */
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { StepKind } from '../../../shared/class/model/plan.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { Press } from '../../steps/step-views.ts';
+import type { Press, AtStep } from '../../steps/step-views.ts';
 import { titleOf, viewsOf } from '../../steps/table.ts';
 
+/** The class, whichever step it is at. */
+export type Meeting = Omit<AtStep<StepKind>, 'step'>;
+
 /** Null at the end of the plan. */
-export function nextPress(model: ClassModel, view: DeskView): Press | null {
-  const { steps, at } = view.agenda;
+export function nextPress(meeting: Meeting): Press | null {
+  const { steps, at } = meeting.view.agenda;
   const step = steps[at];
   if (step === undefined) return null;
-  const { debrief } = model;
+  const { debrief } = meeting.model;
   // A page that hasn't loaded the presented game doesn't know its turning points.
   if (debrief.goesOn && (debrief.leading || debrief.halts?.session === debrief.cursor?.session))
     return { name: m.plan_next_stop(), command: () => debrief.step(1) };
-  const press = viewsOf(step).next?.({ model, view, step }) ?? pressTo(model, view, at + 1);
-  if (press === null) return endDebrief(model);
+  const press = viewsOf(step).next?.({ ...meeting, step }) ?? pressTo(meeting, at + 1);
+  if (press === null) return endDebrief(meeting.model);
   return debrief.goesOn ? { ...press, hint: m.plan_next_skips() } : press;
 }
 
 /** Null at the very start. */
-export function backPress(model: ClassModel, view: DeskView): Press | null {
-  const { steps, at } = view.agenda;
+export function backPress(meeting: Meeting): Press | null {
+  const { steps, at } = meeting.view.agenda;
   const step = steps[at];
   if (step === undefined) return null;
-  const { debrief } = model;
+  const { debrief } = meeting.model;
   const { cursor, halts } = debrief;
   if (cursor !== null && halts?.session === cursor.session && halts.places.some(({ seq }) => seq < cursor.seq))
     return { name: m.plan_back_stop(), command: () => debrief.step(-1) };
-  return endDebrief(model) ?? viewsOf(step).back?.({ model, view, step }) ?? pressTo(model, view, at - 1);
+  return endDebrief(meeting.model) ?? viewsOf(step).back?.({ ...meeting, step }) ?? pressTo(meeting, at - 1);
 }
 
 function endDebrief({ debrief }: ClassModel): Press | null {
@@ -36,11 +39,12 @@ function endDebrief({ debrief }: ClassModel): Press | null {
 }
 
 /** Goes to another step of the plan. Null if there is no such step. */
-export function pressTo(model: ClassModel, view: DeskView, to: number): Press | null {
+export function pressTo(meeting: Meeting, to: number): Press | null {
+  const { model, view, protocol } = meeting;
   const { steps, at, gamesAt, finished } = view.agenda;
   const [step, target] = [steps[at], steps[to]];
   if (step === undefined || target === undefined || to === at) return null;
-  const [views, here] = [viewsOf(step), { model, view, step }];
+  const [views, here] = [viewsOf(step), { ...meeting, step }];
   const command = { type: 'go', from: at, to } as const;
   if (to < at) {
     const isOver = to !== gamesAt && finished.includes(target.id) && view.rooms.length > 0;
@@ -51,13 +55,13 @@ export function pressTo(model: ClassModel, view: DeskView, to: number): Press | 
   const isNew = to !== gamesAt && !finished.includes(target.id);
   return {
     name: resumes ? m.plan_next_resume() : isNew && !target.title ? viewsOf(target).start() : titleOf(target),
-    hint: isNew ? viewsOf(target).summary(target, view) : m.plan_next_again(),
-    warning: views.nextWarning?.(here) || (endsGames(model, view, command) ? m.plan_next_ends() : ''),
+    hint: isNew ? viewsOf(target).summary(target, view, protocol) : m.plan_next_again(),
+    warning: views.nextWarning?.(here) || (endsGames(meeting, command) ? m.plan_next_ends() : ''),
     command,
   };
 }
 
-export function endsGames(model: ClassModel, { agenda }: DeskView, command: Press['command']): boolean {
+export function endsGames({ model, view: { agenda } }: Meeting, command: Press['command']): boolean {
   const isPast = typeof command !== 'function' && command.type === 'go' && command.to > (agenda.gamesAt ?? Infinity);
   return isPast && isPlaying(model);
 }

@@ -1,10 +1,9 @@
 /** Carries out the presses of Next and Back for the dashboard and the projector, from a pointer or from a clicker. */
-import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { keyOf } from '../../browser/keyboard.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Press } from '../../steps/step-views.ts';
-import { backPress, endsGames, nextPress } from './next-press.ts';
+import { backPress, endsGames, nextPress, type Meeting } from './next-press.ts';
 
 /** Games that have ended can't be brought back, so a press that ends them can be undone for this long. */
 const HOLD_SECONDS = 5;
@@ -27,16 +26,17 @@ export class Pace {
   #accepts = $state<'none' | 'light' | 'all'>('all');
   #presses = 0;
   readonly #model: ClassModel;
-  readonly #view: () => DeskView | null;
+  readonly #meeting: () => Meeting | null;
   readonly #onmove: () => void;
 
   /** `onmove` is called when a press of this page has moved the class on or back. */
-  constructor(model: ClassModel, view: () => DeskView | null, onmove = (): void => undefined) {
+  constructor(model: ClassModel, meeting: () => Meeting | null, onmove = (): void => undefined) {
     this.#model = model;
-    this.#view = view;
+    this.#meeting = meeting;
     this.#onmove = onmove;
     // A held press no longer applies once another page has moved the class or rearranged the plan.
-    const position = $derived(JSON.stringify([view()?.agenda.at, view()?.agenda.steps.map(({ id }) => id)]));
+    const agenda = $derived(meeting()?.view.agenda);
+    const position = $derived(JSON.stringify([agenda?.at, agenda?.steps.map(({ id }) => id)]));
     $effect(() => {
       void position;
       this.held = null;
@@ -53,14 +53,14 @@ export class Pace {
   }
 
   get next(): Press | null {
-    const view = this.#view();
-    return view && nextPress(this.#model, view);
+    const meeting = this.#meeting();
+    return meeting && nextPress(meeting);
   }
 
   get back(): Press | null {
-    const view = this.#view();
+    const meeting = this.#meeting();
     if (this.held !== null) return { name: m.plan_undo(), command: () => (this.held = null) };
-    return view && backPress(this.#model, view);
+    return meeting && backPress(meeting);
   }
 
   get isSettled(): boolean {
@@ -75,9 +75,9 @@ export class Pace {
 
   /** `clicks` is a pointer's count of clicks in a row, which follows the user's own setting for a double click. */
   take(press: Press | null, clicks = 0): void {
-    const view = this.#view();
-    if (view === null || clicks === 2 || !this.accepts(press)) return;
-    if (endsGames(this.#model, view, press.command)) this.held = { press, seconds: HOLD_SECONDS };
+    const meeting = this.#meeting();
+    if (meeting === null || clicks === 2 || !this.accepts(press)) return;
+    if (endsGames(meeting, press.command)) this.held = { press, seconds: HOLD_SECONDS };
     else void this.#settle(press, this.#send(press));
   }
 

@@ -72,6 +72,7 @@
   {#if first.length > 0}
     <ul class="tiles" style:--tile="24rem">
       {#each first as one (one.student)}
+        {@const card = cardOf(one)}
         {@const name = one.name ?? m.room_nameless()}
         {@const where = { who: cast.label(one.seat), number: one.room.number }}
         <li class="card row-2">
@@ -81,14 +82,17 @@
               <span class="small muted">{m.board_room(where)}</span>
               <span class="small muted"><SeatName who={one.seat} /></span>
             </p>
-            <p class="small">{troubleWords(one.trouble)} <span class="muted">{formatGameTime(one.trouble.ms)}</span></p>
+            <p class="small">
+              {card && troubleWords(card.protocol, one.trouble)}
+              <span class="muted">{formatGameTime(one.trouble.ms)}</span>
+            </p>
           </div>
           {#if one.trouble.kind === 'away'}
             <button class="button" aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot(one, name)}>
               <Icon name="bot" />{m.board_bot_on()}
             </button>
           {:else if one.trouble.kind === 'task'}
-            {@const done = one.trouble.ms - (cardOf(one)?.reminded.get(one.trouble.key) ?? -Infinity) < AGAIN_MS}
+            {@const done = one.trouble.ms - (card?.reminded.get(one.trouble.key) ?? -Infinity) < AGAIN_MS}
             <button
               class="button"
               aria-disabled={done}

@@ -5,7 +5,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { castOf } from '../../protocols.ts';
   import { nightTitle } from '../../words/missions.ts';
-  import { outcomeWords, slipWords } from './card-words.ts';
+  import { listed } from '../../words/text.ts';
   import type { RoomProgress } from './mission-progress.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import RoomStars from './RoomStars.svelte';
@@ -41,9 +41,7 @@
     <h3 class="heading-4">
       <button
         class="bare-button"
-        aria-label={hidden
-          ? m.people_open_room({ number })
-          : m.board_open_room({ number, outcome: outcomeWords(summary) })}
+        aria-label={hidden ? m.people_open_room({ number }) : m.board_open_room({ number, outcome: card.outcomeWords })}
         onclick={onopen}
         use:takeFocusBack
       >
@@ -68,7 +66,8 @@
   {/if}
   {#if card.model.view !== null}<SeatChips view={card.model.view} />{/if}
   {#if !hidden && summary !== null && summary.slips.length > 0}
-    <p class="small fault-text">{m.board_slips({ rules: slipWords(summary.slips) })}</p>
+    {@const rules = summary.slips.map(({ rule, times }) => (times === 1 ? rule : m.board_slip_times({ rule, times })))}
+    <p class="small fault-text">{m.board_slips({ rules: listed(rules) })}</p>
   {/if}
 </li>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
-  import { lineWords, outcomeWords } from './card-words.ts';
+
   import GoalMark from './GoalMark.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
@@ -17,10 +17,10 @@
     {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
     {:else if kind === 'broken'}<Icon name="warn" />
     {:else if kind === 'stuck'}<Icon name="duel" />{/if}
-    {outcomeWords(summary)}
+    {card.outcomeWords}
   </b>
   <GoalMark goal={summary?.goal ?? null} />
-  {#if summary !== null && view !== null}<span class="small muted">
-      {lineWords(summary, view.armies, card.now)}
+  {#if summary?.outcome && view !== null}<span class="small muted">
+      {card.protocol.dashboard.rooms.lineWords(summary, view.armies, card.now)}
     </span>{/if}
 </p>

@@ -4,14 +4,15 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { tabMemory } from '../../browser/storage.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import PictureKey from '../../diagram/PictureKey.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import HelpFirst from './HelpFirst.svelte';
   import { isStuck, peopleOf } from './people.ts';
   import { watchRooms } from './room-card-model.svelte.ts';
-  import { nameWords, waitingIn } from '../seats/seat-options.ts';
-  import { outcomeWords } from './card-words.ts';
+  import { nameWords, waitingIn } from './seat-options.ts';
+
   import type { RoomProgress } from './mission-progress.ts';
   import RoomCard from './RoomCard.svelte';
   import RunControls from './RunControls.svelte';
@@ -29,7 +30,7 @@
   }
   let { model, view, progress, onroom, children }: Props = $props();
 
-  const cardsNow = watchRooms(() => ({ model, view }));
+  const cardsNow = watchRooms(classProtocols(), () => ({ model, view }));
 
   /** For when the class can see this screen. It lasts through an open room and a reload. */
   let hidden = $state(tabMemory.recall('outcomes') === 'hidden');
@@ -52,7 +53,7 @@
   $effect(() => {
     const all = cards
       .filter(({ summary }) => (summary?.outcome?.kind ?? 'undecided') !== 'undecided')
-      .map(({ number, summary }) => m.board_news({ number, outcome: outcomeWords(summary) }));
+      .map(({ number, outcomeWords }) => m.board_news({ number, outcome: outcomeWords }));
     const fresh = all.filter((one) => before?.includes(one) === false);
     before = all;
     if (fresh.length > 0 && !untrack(() => hidden)) news = fresh.join(m.list_comma());

@@ -1,13 +1,15 @@
 <script lang="ts">
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { RoomView, SeatView } from '../../../shared/wire/room-view.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { castOf } from '../../protocols.ts';
 
   /** Who sits where, army by army. */
   let { view }: { view: RoomView } = $props();
 
-  const cast = $derived(castOf(view));
+  const protocols = classProtocols();
+  const cast = $derived(protocolIn(protocols, view).cast);
   const byArmy = $derived(view.seats.toSorted((a, b) => cast.army(a.seat) - cast.army(b.seat)));
 
   function words({ seat, member, name: known, bot, program, here }: SeatView): string {

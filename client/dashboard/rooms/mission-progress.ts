@@ -1,5 +1,5 @@
 /** How far each room has come in the current step's missions, and whether it is time to move on. */
-import { outlineOf } from '../../../shared/protocols.ts';
+import type { Outline } from '../../../shared/game/outline.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 
@@ -40,10 +40,14 @@ export type MissionAdvice =
   { readonly kind: 'wait'; readonly behind: readonly number[] } | { readonly kind: 'may' | 'time' | 'done' };
 
 /** `left`: milliseconds left in the step, or null if it has no time limit. */
-export function missionAdvice(progress: readonly RoomProgress[], left: number | null): MissionAdvice {
+export function missionAdvice(
+  { nights = [] }: Outline,
+  progress: readonly RoomProgress[],
+  left: number | null,
+): MissionAdvice {
   if (left !== null && left <= 0) return { kind: 'time' };
   const behind = progress.filter(({ finished }) => finished < ENOUGH).map(({ room }) => room);
   if (behind.length > 0) return { kind: 'wait', behind };
-  const isDone = progress.every((room) => room.finished >= (outlineOf(room).nights?.length ?? 0));
+  const isDone = progress.every((room) => room.finished >= nights.length);
   return { kind: isDone ? 'done' : 'may' };
 }

@@ -1,8 +1,8 @@
 /** Texts for a student's activity or trouble. Each call reads the current language. */
+import type { ClassProtocol } from '../../class/class-protocols.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
 import type { Doing, Person, Trouble } from './people.ts';
-import { undoneWords } from './card-words.ts';
+
 import { ruleWords } from '../../words/by-id.ts';
 
 const DOES: Readonly<Record<Doing, () => string>> = {
@@ -15,25 +15,25 @@ const DOES: Readonly<Record<Doing, () => string>> = {
 };
 
 /** The text that follows a name: "has a letter, and has not answered it." */
-export function troubleWords(trouble: Trouble): string {
+export function troubleWords({ dashboard, cast }: ClassProtocol, trouble: Trouble): string {
   switch (trouble.kind) {
     case 'task':
-      return undoneWords(trouble)[1];
+      return dashboard.rooms.undone[trouble.todo]?.[1]() ?? '';
     case 'away':
       return trouble.missed ? m.people_stuck_missed() : m.people_stuck_away();
     case 'outbids':
-      return m.people_stuck_outbids({ who: seatLabel(trouble.over) });
+      return m.people_stuck_outbids({ who: cast.label(trouble.over) });
     case 'errs':
       return m.people_stuck_errs({ rule: ruleWords(trouble.rule) });
   }
 }
 
-export function doingWords({ doing, trouble }: Person): string {
+export function doingWords({ dashboard, cast }: ClassProtocol, { doing, trouble }: Person): string {
   switch (trouble?.kind) {
     case 'task':
-      return undoneWords(trouble)[0];
+      return dashboard.rooms.undone[trouble.todo]?.[0]() ?? '';
     case 'outbids':
-      return m.people_short_outbids({ who: seatLabel(trouble.over) });
+      return m.people_short_outbids({ who: cast.label(trouble.over) });
     case 'errs':
       return m.people_short_errs();
     case 'away':

@@ -1,5 +1,4 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
-import { protocolField, type Named } from '../../../shared/game/protocol-id.ts';
 import type { RuleId } from '../../../shared/game/verdict.ts';
 import { STILL_MS } from '../../class/protocol-parts.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
@@ -27,7 +26,7 @@ export type Trouble = {
   readonly ms: number;
   /** Stable while the trouble stays the same. */ readonly key: string;
 } & (
-  | ({ readonly kind: 'task'; readonly todo: string } & Named)
+  | { readonly kind: 'task'; readonly todo: string }
   /** `missed`: the others cannot go on without this seat. */
   | { readonly kind: 'away'; readonly missed: boolean }
   | { readonly kind: 'outbids'; readonly over: Seat }
@@ -92,7 +91,7 @@ function troubleAt(
   const task = idle.find((one) => one.seat === seat);
   if (task !== undefined) {
     const { todo, since } = task;
-    return { kind: 'task', ...protocolField(task), todo, ms: room.now - since, key: key(todo, since) };
+    return { kind: 'task', todo, ms: room.now - since, key: key(todo, since) };
   }
   if (outbidding?.seat !== seat) return null;
   const { over, since } = outbidding;

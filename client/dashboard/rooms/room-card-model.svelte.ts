@@ -7,11 +7,13 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
-import { playerAt } from '../seats/seat-options.ts';
+import type { ClassProtocols, ClassProtocol } from '../../class/class-protocols.ts';
+import { m } from '../../i18n/generated/messages.js';
+import { playerAt } from './seat-options.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
 import { summaryOf, follow, newTrace, type RoomSummary, type SummaryFold } from './room-summary.ts';
-import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
+import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
 
 const LOOK_MS = 500;
 const DRAW_MS = 1000;
@@ -45,15 +47,30 @@ export class RoomCardModel {
   readonly reminded = new SvelteMap<string, number>();
   /** The room was shown in full, so its card takes the focus back. */
   wasOpen = false;
+  readonly #protocols: ClassProtocols;
   #trace: SummaryFold = newTrace();
   #watched: WatchedGame | null = null;
   /** This time and those below come from performance.now(). */
   #drawAgain = 0;
   #gone: readonly (readonly [seat: Seat, since: number])[] = [];
 
-  constructor(code: string, model: RoomModel) {
+  constructor(protocols: ClassProtocols, code: string, model: RoomModel) {
+    this.#protocols = protocols;
     this.code = code;
     this.model = model;
+  }
+
+  /** The protocol of the room's game. */
+  get protocol(): ClassProtocol {
+    return protocolIn(this.#protocols, this.summary ?? this.#trace.settings);
+  }
+
+  /** A word or two for how the game stands. */
+  get outcomeWords(): string {
+    const { summary } = this;
+    if (summary === null) return m.board_entering();
+    if (summary.phase === 'lobby') return m.board_lobby();
+    return summary.outcome === null ? m.board_playing() : this.protocol.dashboard.rooms.outcomeWords(summary);
   }
 
   look(desk: DeskView): void {
@@ -68,7 +85,8 @@ export class RoomCardModel {
     if (watched !== this.#watched)
       this.#trace = newTrace({ ...view.settings, protocol: protocolIdOf(view.game?.header ?? view) });
     this.#watched = watched;
-    if (watched !== null) follow(this.#trace, watched);
+    if (watched !== null)
+      follow(protocolIn(this.#protocols, this.#trace.settings).dashboard.rooms, this.#trace, watched);
     this.now = this.model.now();
     this.drawn = this.#draw(watched, at);
     const summary = kept(this.summary, summaryOf(view, watched, this.#trace, this.now));
@@ -104,13 +122,16 @@ function kept<Value>(before: Value | null, now: Value): Value {
 const CARDS = new WeakMap<RoomModel, RoomCardModel>();
 
 /** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */
-export function watchRooms(of: () => { readonly model: Pick<ClassModel, 'rooms'>; readonly view: DeskView }) {
+export function watchRooms(
+  protocols: ClassProtocols,
+  of: () => { readonly model: Pick<ClassModel, 'rooms'>; readonly view: DeskView },
+) {
   let cards = $state.raw<readonly RoomCardModel[]>([]);
   $effect.pre(() => {
     const { model, view } = of();
     cards = view.rooms.flatMap((code) => {
       const room = model.rooms.get(code);
-      if (room !== undefined && !CARDS.has(room)) CARDS.set(room, new RoomCardModel(code, room));
+      if (room !== undefined && !CARDS.has(room)) CARDS.set(room, new RoomCardModel(protocols, code, room));
       return (room && CARDS.get(room)) ?? [];
     });
     function look(): void {

@@ -7,8 +7,14 @@ import { protocolField, type Named } from '../../../shared/game/protocol-id.ts';
 import type { RuleId } from '../../../shared/game/verdict.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import { classPart } from '../../class/load-parts.ts';
-import { STILL_MS, type GameReader, type Moment, type Reading, type Task } from '../../class/protocol-parts.ts';
+import {
+  STILL_MS,
+  type GameReader,
+  type Moment,
+  type Reading,
+  type Task,
+  type Rooms,
+} from '../../class/protocol-parts.ts';
 
 export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
 
@@ -42,7 +48,7 @@ export interface SummaryFold {
   /** Game time at which the players sat down, which is after the prologue. Null until then. */
   seatedAt: number | null;
   readonly settings: Partial<RoomSettings>;
-  /** Null until the protocol's part has loaded. */
+  /** Null until the game's log has arrived. */
   reader: GameReader | null;
 }
 
@@ -51,9 +57,8 @@ export function newTrace(settings: Partial<RoomSettings> = {}): SummaryFold {
 }
 
 /** Adds the watched game's new events to the trace. */
-export function follow(trace: SummaryFold, game: WatchedGame): void {
-  trace.reader ??= classPart(trace.settings, 'dashboard')?.rooms.newReader(game, trace.settings) ?? null;
-  if (trace.reader === null) return;
+export function follow(rooms: Rooms, trace: SummaryFold, game: WatchedGame): void {
+  trace.reader ??= rooms.newReader(game, trace.settings);
   for (const seen of game.seen.slice(trace.read)) {
     const { event, broken } = seen;
     trace.reader.follow(seen);

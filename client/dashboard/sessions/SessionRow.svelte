@@ -1,23 +1,22 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { lessonWith } from '../../../shared/lessons/built-in.ts';
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView, PlayedGame } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { replaysHere } from '../../class/replays.ts';
   import { m } from '../../i18n/generated/messages.js';
   import QuadrantChip from '../../parts/QuadrantChip.svelte';
   import SureButton from '../../parts/SureButton.svelte';
-  import { castOf } from '../../protocols.ts';
   import { dateWords } from '../../words/dates.ts';
   import { allStudents } from '../../words/identities.ts';
   import type { Students } from '../gradebook/students.ts';
-  import { titleWith } from '../lessons/lesson-titles.ts';
+  import { titleWith, builtInLesson } from '../lessons/lesson-choices.ts';
   import GoalMark from '../rooms/GoalMark.svelte';
   import { actsCsv, nameFor } from './exports.ts';
   import type { fetchGame } from './fetch-game.ts';
   import { gameWords } from './session-words.ts';
-  import { LOCATED } from '../../../shared/protocols.ts';
 
   /** A finished game that is still stored. */
   interface Props {
@@ -30,6 +29,7 @@
   }
   let { game, view, students, fetch, onlead, ondelete }: Props = $props();
 
+  const protocols = classProtocols();
   const replays = replaysHere();
   let coming = $state.raw(untrack(() => fetch(game)));
   let error = $state<string | null>(null);
@@ -45,7 +45,7 @@
 <li class="stack-1 ruled">
   <div class="line-2">
     <h3 class="heading-3">{name}</h3>
-    {#if game.lesson !== null}<span class="muted breaks">{titleWith(game.lesson, view.lessons)}</span>{/if}
+    {#if game.lesson !== null}<span class="muted breaks">{titleWith(protocols, game.lesson, view.lessons)}</span>{/if}
     {#if game.at !== null}<span class="small quiet">{dateWords(game.at)}</span>{/if}
   </div>
   <div class="line-1-2">
@@ -57,13 +57,14 @@
         {@render action(m.keep_again(), () => (coming = fetch(game)))}
       {:else}
         {@const { verdict } = found}
-        {@const review = found.review?.(lessonWith(LOCATED, game.lesson ?? '')?.goals ?? [])}
+        {@const review = found.review?.(builtInLesson(protocols, game.lesson)?.goals ?? [])}
         <p class="line-2" style:width="100%">
           <QuadrantChip of={verdict} quadrant={verdict.quadrant} />
           <GoalMark goal={review?.goal ?? null} />
           {review?.why(
             review.mistake
-              ? (nameOf(found.players[review.mistake.player ?? '']) ?? castOf(verdict).label(review.mistake.by))
+              ? (nameOf(found.players[review.mistake.player ?? '']) ??
+                  protocolIn(protocols, verdict).cast.label(review.mistake.by))
               : '',
           )}
         </p>

@@ -5,10 +5,11 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { Refusal } from '../../net/retry-when-busy.ts';
+  import { castHere } from '../../parts/cast.ts';
   import SureButton from '../../parts/SureButton.svelte';
   import TextField from '../../parts/TextField.svelte';
   import PickForm from './PickForm.svelte';
-  import { movesFor, nameWords, placeWords, swapsFor } from '../seats/seat-options.ts';
+  import { movesFor, nameWords, placeWords, swapsFor } from '../rooms/seat-options.ts';
 
   /** What the instructor can do with a student who has come to this meeting. */
   interface Props {
@@ -21,6 +22,7 @@
   let { model, view, one, run }: Props = $props();
 
   const uid = $props.id();
+  const cast = castHere();
 
   let name = $state(untrack(() => one.name ?? ''));
 
@@ -41,9 +43,9 @@
   }
 </script>
 
-<p class="bold capital">{placeWords(view, one.place)}</p>
-<PickForm label={m.desk_move_to()} button={m.desk_move()} groups={movesFor(view, one)} onpick={teach} />
-<PickForm label={m.desk_swap_places_with()} button={m.desk_swap()} groups={swapsFor(view, one)} onpick={teach} />
+<p class="bold capital">{placeWords(cast, view, one.place)}</p>
+<PickForm label={m.desk_move_to()} button={m.desk_move()} groups={movesFor(cast, view, one)} onpick={teach} />
+<PickForm label={m.desk_swap_places_with()} button={m.desk_swap()} groups={swapsFor(cast, view, one)} onpick={teach} />
 <form class="stack-2" onsubmit={rename}>
   <TextField id={uid} label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
   <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>

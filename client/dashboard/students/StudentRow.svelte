@@ -1,25 +1,26 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassProtocol } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Badge from '../../parts/Badge.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { formatGameTime } from '../../words/events.ts';
   import { doingWords } from '../rooms/people-words.ts';
-  import { presenceWords, roleWords } from '../seats/seat-options.ts';
+  import { presenceWords, roleWords } from '../rooms/seat-options.ts';
   import type { Row } from './student-list.ts';
   import { ruleWords } from '../../words/by-id.ts';
 
   /** `since`: seconds since this view of the class arrived. */
-  let { view, row, since, onopen }: { view: DeskView; row: Row; since: number; onopen: () => void } = $props();
+  let { protocol, row, since, onopen }: { protocol: ClassProtocol; row: Row; since: number; onopen: () => void } =
+    $props();
 
   const { present, stored } = $derived(row);
   const trouble = $derived(present?.trouble ?? null);
   const isAway = $derived(present !== undefined && present.is !== 'here');
   const details = $derived(
     [
-      present?.place && roleWords(view, present.place),
+      present?.place && roleWords(protocol.cast, present.place),
       present && presenceWords(present, since),
-      present && doingWords(present),
+      present && doingWords(protocol, present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
       ...[...new Set(present?.broken)].map((rule) => m.people_broken({ rule: ruleWords(rule) })),
       stored?.unlisted !== undefined && m.desk_unlisted(),

@@ -1,22 +1,22 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ClassSettings } from '../../../shared/class/model/events.ts';
-  import { isSeatedByCompany } from '../../../shared/class/state/seating.ts';
   import type { Leftovers } from '../../../shared/class/model/people.ts';
-  import { outlineOf } from '../../../shared/protocols.ts';
+  import { isSeatedByCompany } from '../../../shared/class/state/seating.ts';
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import Icon from '../../parts/Icon.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import { Ticking } from '../../parts/ticking.svelte.ts';
-  import { castOf } from '../../protocols.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { peopleOf } from '../rooms/people.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
   import RosterCard from '../RosterCard.svelte';
-  import { waitingIn } from '../seats/seat-options.ts';
+  import { waitingIn } from '../rooms/seat-options.ts';
   import PersonalLinks from './PersonalLinks.svelte';
   import { watchRecords } from './records.svelte.ts';
   import { FILTERS, fits, groupsOf, rowsOf, type Filter, type Row } from './student-list.ts';
@@ -40,13 +40,15 @@
   };
 
   const uid = $props.id();
+  const protocols = classProtocols();
   const records = untrack(() => watchRecords(model));
-  const cardsNow = watchRooms(() => ({ model, view }));
+  const cardsNow = watchRooms(protocols, () => ({ model, view }));
   const clock = new Ticking(() => Math.floor(performance.now() / 1000));
 
   let search = $state('');
   let opened = $state.raw<Row | null>(null);
 
+  const protocol = $derived(protocolIn(protocols, view.settings.room));
   const since = $derived(Math.max(0, clock.now - Math.ceil(seenAt / 1000)));
   const rows = $derived(rowsOf(view, peopleOf(view, cardsNow()), records.all ?? []));
   const isWhole = $derived(filter === 'all' && search.trim() === '');
@@ -79,7 +81,7 @@
       {m.desk_seat_all()}
     </SureButton>
   {/if}
-  {#if outlineOf(settings.room).seating === undefined}
+  {#if protocol.outline.seating === undefined}
     <select
       class="select"
       aria-label={m.desk_armies_legend()}
@@ -152,11 +154,11 @@
       </header>
       <ul class="tiles" style:gap="0">
         {#each members as row (row.id)}
-          <li><StudentRow {view} {row} {since} onopen={() => (opened = row)} /></li>
+          <li><StudentRow {protocol} {row} {since} onopen={() => (opened = row)} /></li>
         {/each}
       </ul>
       {#if isWhole && room !== undefined && room.free.length > 0}
-        {@const seats = room.free.map((seat) => castOf(view.settings.room).label(seat)).join(m.list_comma())}
+        {@const seats = room.free.map((seat) => protocol.cast.label(seat)).join(m.list_comma())}
         <p class="small quiet">{m.students_free_seats({ seats })}</p>
       {/if}
     </section>

@@ -9,7 +9,7 @@ import { plainKey } from '../../../shared/room/names.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { withIdentifier } from '../../words/identities.ts';
 import type { Person } from '../rooms/people.ts';
-import { nameWords, roomWords } from '../seats/seat-options.ts';
+import { nameWords, roomWords } from '../rooms/seat-options.ts';
 import { byName } from '../by-name.ts';
 import { fitsSearch } from './search.ts';
 

@@ -3,11 +3,11 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Later from '../../parts/Later.svelte';
   import { conceptWords } from '../../words/by-id.ts';
   import { misconceptionWords } from '../../questions/words.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { Fetched } from '../../net/fetched.svelte.ts';
+  import AssignDialog from '../lessons/AssignDialog.svelte';
 
   /** The concepts that the most students missed in a meeting or a homework, with practice for those students. */
   let { model, view, scope }: { model: ClassModel; view: DeskView; scope: Scope } = $props();
@@ -49,14 +49,5 @@
   {/if}
 </section>
 {#if isAssigning}
-  <Later part={() => import('../lessons/AssignDialog.svelte')}>
-    {#snippet children(AssignDialog)}
-      <AssignDialog
-        {model}
-        {view}
-        {diagnosis}
-        onclose={(done: boolean) => ([isAssigning, isAssigned] = [false, done])}
-      />
-    {/snippet}
-  </Later>
+  <AssignDialog {model} {view} {diagnosis} onclose={(done: boolean) => ([isAssigning, isAssigned] = [false, done])} />
 {/if}

@@ -13,7 +13,6 @@
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import Fold from '../../parts/Fold.svelte';
-  import Later from '../../parts/Later.svelte';
   import { homeworkTitle } from '../../words/homework.ts';
   import CsvButton from '../gradebook/CsvButton.svelte';
   import Gradebook from '../gradebook/Gradebook.svelte';
@@ -21,6 +20,7 @@
   import AssignmentCard from '../lessons/AssignmentCard.svelte';
   import ClassLessons from '../lessons/ClassLessons.svelte';
   import { sheetsCsv } from '../lessons/sheets-csv.ts';
+  import SessionsBoard from '../sessions/SessionsBoard.svelte';
   import Diagnosis from './Diagnosis.svelte';
   import NextMeeting from './NextMeeting.svelte';
 
@@ -96,9 +96,7 @@
   beside={String(view.played.filter(({ gone }) => !gone).length)}
   bind:open={areGamesOpen}
 >
-  <Later part={() => import('../sessions/SessionsBoard.svelte')}>
-    {#snippet children(SessionsBoard)}<SessionsBoard {model} {view} {onlead} />{/snippet}
-  </Later>
+  <SessionsBoard {model} {view} {onlead} />
 </Fold>
 <Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}>
   <ClassLessons {model} {view} />

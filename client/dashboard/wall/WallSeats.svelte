@@ -7,7 +7,7 @@
   import { STARS_A_NIGHT } from '../../room/campaign/score.ts';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
-  import { nameWords, waitingIn } from '../seats/seat-options.ts';
+  import { nameWords, waitingIn } from '../rooms/seat-options.ts';
   import WallName from './WallName.svelte';
   import { outlineOf } from '../../../shared/protocols.ts';
 

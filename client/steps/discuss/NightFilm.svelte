@@ -7,25 +7,25 @@
   import DawnFilm from '../../dawn/DawnFilm.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
-  import { castHere, provideCast } from '../../parts/cast.ts';
+  import { castHere } from '../../parts/cast.ts';
   import Later from '../../parts/Later.svelte';
-  import { pagePartOf } from '../../protocols.ts';
+  import type { PageProtocol } from '../../protocol.ts';
   import { openBody } from '../../replay/open-session.ts';
   import { partOfStory } from './shots.ts';
 
   /** The dawn of the night under discussion. It has seats and no names. A different game creates a new component. */
   interface Props {
     model: ClassModel;
+    protocol: PageProtocol;
     film: FilmView;
     /** Null while the answer is hidden. */
     origin: Pick<Origin, 'what' | 'rule'> | null;
   }
-  let { model, film, origin }: Props = $props();
+  let { model, protocol, film, origin }: Props = $props();
 
   /** The film is laid out at this height and then scaled up, so that it can be read from the back of the room. */
   const HEIGHT = 600;
 
-  provideCast(() => (model.view?.role === 'instructor' ? model.view.settings.room : {}));
   const cast = castHere();
   const size = $state({ width: 0, height: 0 });
   const scale = $derived(size.height / HEIGHT || 1);
@@ -48,13 +48,13 @@
   <h1 class="hidden">{m.discuss_played()}</h1>
   <Later part={open}>
     {#snippet children({ index, verdict }: { index: SessionIndex; verdict: Verdict })}
-      {@const whole = pagePartOf(verdict, 'replay').story(verdict, index, { cast, seat: null, red: null })}
+      {@const whole = protocol.replay.story(verdict, index, { cast, seat: null, red: null })}
       <div style:width="{size.width / scale}px" style:height="{HEIGHT}px" style:scale style:transform-origin="0 0">
         <DawnFilm
           setting={index.header}
           {verdict}
           {index}
-          story={partOfStory(whole, index, film, origin, cast)}
+          story={partOfStory(protocol.diagram, whole, index, film, origin, cast)}
           {held}
           secret={origin === null ? film.seat : null}
         />

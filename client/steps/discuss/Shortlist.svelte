@@ -6,19 +6,17 @@
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import type { Reply } from '../../net/response.ts';
-  import { castOf } from '../../protocols.ts';
   import { namedCast } from '../../words/named-cast.ts';
-  import Part from '../../parts/Part.svelte';
+  import type { ClassProtocol } from '../../class/class-protocols.ts';
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
   import { conceptWords } from '../../words/by-id.ts';
   import { explanationWords, questionWords } from '../../questions/words.ts';
-  import type { ReplayPart } from '../../replay/replay-part.ts';
   import { moverWords, optionLetter, originWords } from '../../words/discussion.ts';
   import { refusalWords } from '../../words/refusals.ts';
 
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view, protocol }: { model: ClassModel; view: DeskView; protocol: ClassProtocol } = $props();
 
   let reply = $state.raw<Reply<'shortlist'> | null>(null);
   let requests = 0;
@@ -103,16 +101,8 @@
     {@const { question, origin, game } = chosen}
     <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
       {#if game !== null}
-        <Part of={game.verdict} name="replay">
-          {#snippet children(replay: ReplayPart)}
-            {@const { headline } = replay.story(game.verdict, null, {
-              cast: namedCast(castOf(game.verdict)),
-              seat: null,
-              red: null,
-            })}
-            <p class="bold">{placeWords(chosen)} · {headline.words}</p>
-          {/snippet}
-        </Part>
+        {@const teller = { cast: namedCast(protocol.cast), seat: null, red: null }}
+        <p class="bold">{placeWords(chosen)} · {protocol.replay.story(game.verdict, null, teller).headline.words}</p>
       {/if}
       {#if origin !== null}<p class="small">{originWords(origin)} {moverWords(origin, view)}</p>{/if}
       <h3 class="heading-4">{questionWords(question)}</h3>

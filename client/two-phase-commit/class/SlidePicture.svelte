@@ -2,7 +2,6 @@
   import type { Slide } from '../../../shared/class/model/plan.ts';
   import { GAME, type Challenge } from '../../../shared/two-phase-commit/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { castOf } from '../../protocols.ts';
   import SlideBoard from '../../puzzles/SlideBoard.svelte';
   import { cast } from '../cast.ts';
   import { sceneOf } from '../puzzles/scene.ts';
@@ -40,7 +39,7 @@
   {/key}
 {:else}
   <table>
-    <thead><tr><td></td><th scope="col">{cast.title()}</th><th scope="col">{castOf({}).title()}</th></tr></thead>
+    <thead><tr><td></td><th scope="col">{cast.title()}</th><th scope="col">{m.protocol_paxos()}</th></tr></thead>
     <tbody>
       {#each COMPARISON as [what, commit, paxos] (what)}
         <tr><th scope="row">{what()}</th><td>{commit()}</td><td>{paxos()}</td></tr>

@@ -88,13 +88,7 @@ export function goalIn(goals: readonly Goal[], outcome: Outcome, isOver: boolean
 
 /** `isDirected`: a scene says whose turn it is. */
 function taskOf(view: PlayerView, isDirected: boolean, lastAct: number, now: number): Task | null {
-  const task = (todo: Todo, since: number): Task => ({
-    protocol: outline.id,
-    seat: view.seat,
-    todo,
-    since,
-    begins: false,
-  });
+  const task = (todo: Todo, since: number): Task => ({ seat: view.seat, todo, since, begins: false });
   const [letter] = unanswered(view);
   if (letter !== undefined) return task('letter', view.received.get(letter.id)?.firstAt ?? view.at);
   if (view.cue?.task === 'ask') return task('question', view.at);

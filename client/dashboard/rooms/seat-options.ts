@@ -5,7 +5,7 @@ import { seatsIn } from '../../../shared/class/state/seating.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { castOf } from '../../protocols.ts';
+import type { Cast } from '../../words/protocol-words.ts';
 
 interface OptionGroup {
   readonly label: string;
@@ -29,13 +29,13 @@ export function roomWords({ rooms }: DeskView, room: string): string {
   return m.desk_room({ number: rooms.indexOf(room) + 1 });
 }
 
-export function placeWords(view: DeskView, place: SeatPlace | null): string {
+export function placeWords(cast: Cast, view: DeskView, place: SeatPlace | null): string {
   if (place === null) return m.desk_waiting_room();
-  return m.desk_place({ room: roomWords(view, place.room), as: roleWords(view, place) });
+  return m.desk_place({ room: roomWords(view, place.room), as: roleWords(cast, place) });
 }
 
-export function roleWords(view: DeskView, { role, seat }: SeatPlace): string {
-  const who = seat === null ? '' : castOf(view.settings.room).label(seat);
+export function roleWords(cast: Cast, { role, seat }: SeatPlace): string {
+  const who = seat === null ? '' : cast.label(seat);
   switch (role) {
     case 'player':
       return who;
@@ -49,14 +49,14 @@ export function roleWords(view: DeskView, { role, seat }: SeatPlace): string {
 }
 
 /** Options by room: free seats, occupied seats (as a partner), and roles without a seat. */
-export function movesFor(view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
+export function movesFor(cast: Cast, view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
   return view.rooms.map((room) => {
     const inside = view.students.filter(({ place }) => place?.room === room);
     const holder = (seat: SeatPlace['seat'], role: SeatPlace['role']) =>
       inside.find(({ place }) => place?.seat === seat && place.role === role);
     const places = [
       ...seatsIn(view.settings.room, view.students, room).map((seat) => {
-        const [player, who] = [holder(seat, 'player'), castOf(view.settings.room).label(seat)];
+        const [player, who] = [holder(seat, 'player'), cast.label(seat)];
         if (player === undefined) return { seat, role: 'player', label: who } as const;
         return { seat, role: 'partner', label: m.desk_beside({ who, name: nameWords(player) }) } as const;
       }),
@@ -71,13 +71,13 @@ export function movesFor(view: DeskView, { student, place: own }: StudentOfClass
 }
 
 /** The other students by room. Two who wait have nothing to swap. */
-export function swapsFor(view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
+export function swapsFor(cast: Cast, view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
   return [...view.rooms, ...(own === null ? [] : [undefined])].map((room) => ({
     label: room === undefined ? m.desk_waiting_room() : roomWords(view, room),
     options: view.students
       .filter((other) => other.student !== student && other.place?.room === room)
       .map(({ place, ...other }) => ({
-        label: place ? m.desk_swap_with({ name: nameWords(other), place: roleWords(view, place) }) : nameWords(other),
+        label: place ? m.desk_swap_with({ name: nameWords(other), place: roleWords(cast, place) }) : nameWords(other),
         value: { type: 'swap', students: [student, other.student] },
       })),
   }));

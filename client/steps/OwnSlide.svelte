@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Markdown from '../../parts/Markdown.svelte';
-  import SlideCanvas from '../../parts/SlideCanvas.svelte';
+  import Markdown from '../parts/Markdown.svelte';
+  import SlideCanvas from '../parts/SlideCanvas.svelte';
 
   /** An instructor's slide, in the largest font at which all of it fits. */
   let {

@@ -1,29 +1,20 @@
 <script lang="ts">
-  import type { PlayStep } from '../../../shared/class/model/plan.ts';
-  import { defaultSettings } from '../../../shared/room/settings.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import ClassLessons from '../../dashboard/lessons/ClassLessons.svelte';
-  import { choicesOf } from '../../dashboard/lessons/lesson-choices.ts';
-  import { titleWith } from '../../dashboard/lessons/lesson-titles.ts';
-  import LessonOptions from '../../dashboard/lessons/LessonOptions.svelte';
-  import { m } from '../../i18n/generated/messages.js';
-  import Said from '../../lessons/Said.svelte';
-  import Fold from '../../parts/Fold.svelte';
-  import { SettingsEditor } from '../../room/settings-editor.svelte.ts';
-  import SettingsFields from '../../room/SettingsFields.svelte';
-  import { outlineOf } from '../../../shared/protocols.ts';
+  import type { PlayStep } from '../../shared/class/model/plan.ts';
+  import { defaultSettings } from '../../shared/room/settings.ts';
+  import ClassLessons from '../dashboard/lessons/ClassLessons.svelte';
+  import { choicesOf, titleWith } from '../dashboard/lessons/lesson-choices.ts';
+  import LessonOptions from '../dashboard/lessons/LessonOptions.svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import Said from '../lessons/Said.svelte';
+  import Fold from '../parts/Fold.svelte';
+  import { SettingsEditor } from '../room/settings-editor.svelte.ts';
+  import SettingsFields from '../room/SettingsFields.svelte';
+  import type { EditorProps } from './step-views.ts';
 
   /** Chooses what everyone plays: a guided game, a lesson, or a game with the instructor's settings. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
-    step: PlayStep;
-    onchange: (step: PlayStep) => void;
-  }
-  let { model, view, step, onchange }: Props = $props();
+  let { model, view, protocol, step, onchange }: Omit<EditorProps<'play'>, 'checked'> = $props();
 
-  const choices = $derived(choicesOf(view.lessons, [], view.settings.room));
+  const choices = $derived(choicesOf([protocol], view.lessons));
   /** The class's own lesson hides a built-in one with the same id. */
   const picked = $derived(choices.findLast(({ id }) => id === step.lesson));
   const value = $derived.by(() => {
@@ -45,7 +36,7 @@
   }
 
   function choose(chosen: string): void {
-    if (chosen === 'settings') play({ settings: defaultSettings(outlineOf(view.settings.room)) });
+    if (chosen === 'settings') play({ settings: defaultSettings(protocol.outline) });
     else play({ lesson: choices.find((one) => one.value === chosen)?.id ?? null });
   }
 </script>
@@ -55,7 +46,7 @@
     <b>{m.plan_play_what()}</b>
     <select class="select wide-select" {value} onchange={({ currentTarget }) => choose(currentTarget.value)}>
       {#if value === 'unchanged'}
-        <option {value}>{step.lesson ? titleWith(step.lesson, view.lessons) : m.plan_play_free()}</option>
+        <option {value}>{step.lesson ? titleWith([protocol], step.lesson, view.lessons) : m.plan_play_free()}</option>
       {/if}
       <option value="guided">{m.plan_play_all()}</option>
       <option value="settings">{m.plan_play_own()}</option>

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { SLIDE_LIMITS } from '../../../shared/class/model/plan.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
-  import LimitedField from '../../parts/LimitedField.svelte';
-  import MoveButtons from '../../parts/MoveButtons.svelte';
-  import SureButton from '../../parts/SureButton.svelte';
+  import { SLIDE_LIMITS } from '../../shared/class/model/plan.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Icon from '../parts/Icon.svelte';
+  import LimitedField from '../parts/LimitedField.svelte';
+  import MoveButtons from '../parts/MoveButtons.svelte';
+  import SureButton from '../parts/SureButton.svelte';
   import OwnSlide from './OwnSlide.svelte';
 
   let { slides, onchange }: { slides: readonly string[]; onchange: (slides: readonly string[]) => void } = $props();

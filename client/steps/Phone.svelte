@@ -1,0 +1,102 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { StudentView } from '../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../class/class-model.svelte.ts';
+  import HomeworkList from '../class/HomeworkList.svelte';
+  import MeetingMarks from '../class/MeetingMarks.svelte';
+  import PuzzleTask from '../class/PuzzleTask.svelte';
+  import Quiz from '../class/Quiz.svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import Later from '../parts/Later.svelte';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import VotePhone from './discuss/VotePhone.svelte';
+
+  /**
+   * What a student sees at each kind of step. A kind that isn't named here shows their room. It is apart from the steps'
+   * modules, so that a phone downloads nothing of the dashboard.
+   */
+  interface Props {
+    model: ClassModel;
+    view: StudentView;
+    /** The student's room with the notices, or the waiting room if they have none. */
+    room: Snippet;
+    /** A screen that doesn't show `room` begins with these. */
+    notices: Snippet;
+  }
+  let { model, view, room, notices }: Props = $props();
+
+  const { kind } = $derived(view.activity);
+</script>
+
+{#if kind === 'slides'}
+  {@render notices()}
+  <div class="page-body large">
+    <h1 class="hidden">{m.slides_heading()}</h1>
+    <div class="card pad-4 readable" aria-live="polite">
+      <Later part={() => import('../parts/Markdown.svelte')}>
+        {#snippet children(Markdown)}<Markdown text={view.activity.slide ?? ''} />{/snippet}
+      </Later>
+    </div>
+  </div>
+{:else if kind === 'vote' || kind === 'discuss'}
+  <!-- The student's room stays off the page, because its verdict could give the answer away. -->
+  {@render notices()}
+  {#if view.discussion === null || view.discussion.watching}
+    <h1 class="heading-5 waiting-note no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
+      {m.discuss_watch()}
+    </h1>
+  {:else}
+    {@const { discussion } = view}
+    <WithProtocol of={view} full><VotePhone {model} {discussion} /></WithProtocol>
+  {/if}
+{:else if kind === 'warm-up'}
+  {@render notices()}
+  {#if view.warmUp !== null}
+    {@const { puzzle, moves } = view.warmUp}
+    <WithProtocol of={view} full>
+      {#snippet children({ puzzleKit: kit })}
+        {#if kit !== undefined}
+          <PuzzleTask
+            {kit}
+            id={puzzle}
+            owner="{view.code}/{view.student}"
+            eyebrow={m.plan_warm_up()}
+            solved={moves !== null}
+            send={model.study}
+          />
+        {/if}
+      {/snippet}
+    </WithProtocol>
+  {/if}
+{:else if (kind === 'ticket' || kind === 'end') && view.quiz?.purpose === 'ticket'}
+  {@const { quiz } = view}
+  {@render notices()}
+  <div class="ticket page-body stack-3">
+    <h1 class="eyebrow">{m.plan_ticket()}</h1>
+    {#if kind === 'end'}<p role="status">{m.quiz_extra_time()}</p>{/if}
+    <WithProtocol of={view} full><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithProtocol>
+  </div>
+{:else if kind === 'end'}
+  {@const hasMarks = view.marks.activities.offered > 0}
+  {@const isGame = view.place !== null && !model.rooms.get(view.place.room)?.view?.mission}
+  <!-- A ticket's results matter more than the game before it, and the last mission was probably cut short. -->
+  {@const showsRoom = !hasMarks || (isGame && !view.marks.graded?.answered)}
+  {#if !showsRoom}
+    {@render notices()}
+    <h1 class="hidden">{m.plan_end()}</h1>
+  {/if}
+  {#if view.homework.length > 0 && (!showsRoom || view.place)}
+    <div class="page-body"><HomeworkList {view} /></div>
+  {/if}
+  {#if hasMarks}<WithProtocol of={view} full><MeetingMarks {model} {view} /></WithProtocol>{/if}
+  {#if showsRoom}{@render room()}{/if}
+{:else}
+  {@render room()}
+{/if}
+
+<style>
+  .ticket {
+    grid-template-columns: minmax(0, 1fr);
+    max-width: 36rem;
+  }
+</style>

@@ -1,0 +1,6 @@
+/** The protocols as the instructor's pages have them. */
+import { OFFERED } from '../../../client/registry.ts';
+import './render.ts';
+
+export const CLASS_PROTOCOLS = OFFERED.map(({ cast, full }) => ({ ...full.value, cast }));
+export const [paxos] = CLASS_PROTOCOLS;
