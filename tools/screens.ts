@@ -1,12 +1,12 @@
 /**
- * npm run screens: runs the visual tests, which save screenshots of every page in test-results/screens. Then
- * regenerates the pictures of README.md from them.
+ * npm run screens [-- NAME...]: runs the visual tests, or only the named ones. They save a screenshot of every page in
+ * test-results/screens, and `pictures` and `replay-look` retake those in docs/screens.
  */
 import { ensureChromium } from './chromium.ts';
 import { runPackage } from './command.ts';
-import { writeTablesPicture } from './tables-picture.ts';
 
-const LOOKING = [
+const VISUAL_TESTS = [
+  'pictures',
   'looks',
   'tables-look',
   'class-look',
@@ -20,7 +20,7 @@ const LOOKING = [
 
 const trouble = ensureChromium();
 if (trouble !== null) console.error(trouble);
-const files = LOOKING.map((name) => `e2e/${name}.spec`);
+const named = process.argv.slice(2);
+const files = (named.length > 0 ? named : VISUAL_TESTS).map((name) => `e2e/${name}.spec`);
 process.exitCode =
   trouble === null ? await runPackage('@playwright/test/cli.js', ['test', ...files], { SCREENS: '1' }) : 1;
-if (process.exitCode === 0) await writeTablesPicture();

@@ -38,7 +38,7 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
 test.describe('on a laptop', () => {
   test.use({ viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' });
 
-  test('the board and the diagram share the first screen, as README.md shows', async ({ page }) => {
+  test('the board and the diagram share the first screen', async ({ page }) => {
     await page.goto('/replay');
     await page.setInputFiles('input[type=file]', path.join(ROOT, 'examples/story-crossing.jsonl'));
     await page.getByRole('status').getByRole('link').first().click();
@@ -51,6 +51,6 @@ test.describe('on a laptop', () => {
         .getByText(/^chosen: 07:00/)
         .first(),
     ).toBeAttached();
-    if (process.env['SCREENS'] === '1') await page.screenshot({ path: path.join(ROOT, 'docs/screens/game.jpg') });
+    if (process.env['SCREENS'] === '1') await page.screenshot({ path: path.join(ROOT, 'docs/screens/replay.jpg') });
   });
 });
