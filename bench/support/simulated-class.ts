@@ -4,6 +4,8 @@ import type { AddressInfo } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { io, type Socket } from 'socket.io-client';
+import { isTeachable } from '../../shared/class/protocol.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { loadAllProtocols } from '../../shared/protocols.ts';
 import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
@@ -11,7 +13,7 @@ import { STAGES } from '../../shared/class/model/discussion.ts';
 import { PLANS } from '../../shared/class/model/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { Concept } from '../../shared/questions/concepts.ts';
+import { conceptsOf, type Concept } from '../../shared/questions/concepts.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
@@ -131,7 +133,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       name,
       habit,
       socket,
-      student: new SimulatedStudent(socket as StudentSocket, options),
+      student: new SimulatedStudent(PROTOCOLS.filter(isTeachable), socket as StudentSocket, options),
       idle: new Stretch(),
       moveless: new Stretch(),
     };
@@ -195,7 +197,7 @@ export async function teachClass(
     (await view()).students.map(({ student, name }) => [student, name]),
   );
 
-  await teach({ type: 'assign', task: questionSet(), title: null, until: null });
+  await teach({ type: 'assign', task: questionSet(conceptsOf(paxos.outline)), title: null, until: null });
   await pass(60);
   while (students.some(({ student, habit }) => habit !== 'leaves' && student.doing !== null)) await pass(60);
   const homework = await ask('marks', { scope: { assignment: 1 } });

@@ -1,5 +1,6 @@
 /** One class of simulated students, week after week: a 50-minute meeting, a homework, and a restart of the server. */
 import { createHash } from 'node:crypto';
+import { isTeachable } from '../../shared/class/protocol.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
 import { PLANS } from '../../shared/class/model/plan.ts';
@@ -7,10 +8,11 @@ import { Dice } from '../../shared/game/dice.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
-import { protocolOf } from '../../shared/protocols.ts';
+import { conceptsOf } from '../../shared/questions/concepts.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
@@ -112,7 +114,11 @@ export class SimulatedTerm {
     const assignment = this.desk.view.assignments.length + 1;
     const terms = { type: 'assign', title: `Week ${assignment}`, until: this.server.wallTime() + DAY_MS } as const;
     const isLesson = assignment % LESSON.every === 0;
-    await this.#teach(isLesson ? { ...terms, lesson: LESSON.id, own: false } : { ...terms, task: questionSet() });
+    await this.#teach(
+      isLesson
+        ? { ...terms, lesson: LESSON.id, own: false }
+        : { ...terms, task: questionSet(conceptsOf(paxos.outline)) },
+    );
     if (isLesson) this.#pages = this.#names.map((name) => this.#lessonPage(name, assignment));
     else this.#attend(`homework ${assignment}`, 60);
     const isDone = () => this.desk.view.assignments.at(-1)?.scored === this.#names.length;
@@ -165,7 +171,7 @@ export class SimulatedTerm {
     const dice = new Dice(`${this.#seed} ${occasion}`);
     this.#pages = this.#names.map((name, i) => {
       const from = this.server.clock.now() + dice.below(1000 * seconds);
-      const student = new SimulatedStudent(this.server.connect() as StudentSocket, {
+      const student = new SimulatedStudent(PROTOCOLS.filter(isTeachable), this.server.connect() as StudentSocket, {
         ...{ code: this.#code, name, token: this.#tokenOf(name), habit: HABITS[i % HABITS.length] ?? 'correct' },
         ...{ seed: `${this.#seed} ${occasion} ${name}`, pace: () => this.#rhythm.pace },
       });
@@ -182,7 +188,7 @@ export class SimulatedTerm {
     let view: PlayerView | null = null;
     let due = this.server.clock.now() + dice.below(60_000);
     const see = (frame: LogFrame | null): void => {
-      for (const event of frame?.events ?? []) if (view) protocolOf(view.header).viewEvent(view, event as PlayerEvent);
+      for (const event of frame?.events ?? []) if (view) paxos.viewEvent(view, event as PlayerEvent);
     };
     line.on('log', see);
     const begin = async (): Promise<void> => {
@@ -191,7 +197,7 @@ export class SimulatedTerm {
       line.emit('enter', { code: begun.code, token, session: null, have: 0 }, (answer) => {
         const header = answer.ok ? answer.room.game?.header : undefined;
         if (!answer.ok || header === undefined) return;
-        view = protocolOf(header).newView(header, LESSON.role) as PlayerView;
+        view = paxos.newView(header, LESSON.role) as PlayerView;
         see(answer.log);
       });
     };

@@ -33,7 +33,7 @@
   const isChecked = $derived(checked || isLeft);
 
   const { text, options, answer, explanation = '' } = $derived(question);
-  const asked = $derived(keyedOwn(question, of));
+  const asked = $derived(keyedOwn(outlineOf(of), question));
   const faults = $derived(faultsOf(question));
   const answerFault = $derived(isChecked ? faults.answer : null);
 

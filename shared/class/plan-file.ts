@@ -4,13 +4,16 @@ import { faultInJson } from '../files/json-fault.ts';
 import { decodeFile, sizeFault, type FileFault } from '../files/text-file.ts';
 import { customLessonIn, lessonWith } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import { protocolIdOf, type Named } from '../game/protocol-id.ts';
-import { isKnown, LOCATED } from '../protocols.ts';
+import type { FullProtocol } from '../full-protocol.ts';
+import { protocolIdOf, findProtocol, type Named } from '../game/protocol-id.ts';
 import { PLAN_LIMITS, type Step } from './model/plan.ts';
 import { planSteps, rulesOf } from './steps/table.ts';
 
 const FORMAT = 'three-armies-plan';
 const VERSION = 1;
+
+/** Protocols, for code that only checks plans. */
+export type PlanSources = readonly Pick<FullProtocol, 'outline' | 'settingsSchema' | 'lessons' | 'lessonFiles'>[];
 
 export interface PlanFile {
   readonly protocol: string;
@@ -70,8 +73,7 @@ export function writePlan({ protocol, steps, lessons }: PlanFile): string {
   return JSON.stringify({ format: FORMAT, version: VERSION, protocol, steps: bare, lessons }, null, 2);
 }
 
-/** Every protocol's `lessons` and `settingsSchema` must be loaded, and `lessonFiles`. */
-export function readPlan(bytes: Uint8Array): ReadPlan {
+export function readPlan(protocols: PlanSources, bytes: Uint8Array): ReadPlan {
   const tooLarge = sizeFault('plan', bytes.length);
   if (tooLarge !== null) return refuse(tooLarge);
   const decoded = decodeFile(bytes);
@@ -83,7 +85,7 @@ export function readPlan(bytes: Uint8Array): ReadPlan {
   } catch {
     return refuse(syntaxFault(decoded.text.trimEnd()));
   }
-  return isObject(value) && value['format'] === FORMAT ? planIn(value) : refuse(fault('not-plan'));
+  return isObject(value) && value['format'] === FORMAT ? planIn(protocols, value) : refuse(fault('not-plan'));
 }
 
 function syntaxFault(text: string): PlanFault {
@@ -95,19 +97,20 @@ function syntaxFault(text: string): PlanFault {
   return fault(isAtEnd ? 'cut-short' : 'not-json', line);
 }
 
-function planIn(file: Readonly<Record<string, unknown>>): ReadPlan {
+function planIn(protocols: PlanSources, file: Readonly<Record<string, unknown>>): ReadPlan {
   const { version, protocol = protocolIdOf({}), steps: given, lessons: included = [] } = file;
   if (typeof version === 'number' && version > VERSION) return refuse(fault('newer'));
   if (version !== VERSION) return refuse(fault(version === undefined ? 'missing' : 'invalid', 0, ['version']));
-  if (typeof protocol !== 'string' || !isKnown({ protocol })) return refuse(fault('unknown-protocol'));
+  if (typeof protocol !== 'string' || findProtocol(protocols, { protocol }) === undefined)
+    return refuse(fault('unknown-protocol'));
   if (!Array.isArray(given)) return refuse(fault('no-steps'));
   if (!Array.isArray(included)) return refuse(fault('invalid', 0, ['lessons']));
 
-  const own = included.map((value) => customLessonIn(LOCATED, value));
+  const own = included.map((value) => customLessonIn(protocols, value));
   if (own.includes(null)) return refuse(fault('bad-lesson', own.indexOf(null) + 1));
   const lessons = own.filter((lesson) => lesson !== null);
   const steps = given.map((step: unknown) => (isObject(step) ? { minutes: null, ...withoutId(step) } : step)) as Step[];
-  const found = faultInPlan(steps, protocol, lessons);
+  const found = faultInPlan(protocols, steps, protocol, lessons);
   return found === null ? { ok: true, plan: { protocol, steps, lessons: playedIn(steps, lessons) } } : refuse(found);
 }
 
@@ -121,19 +124,20 @@ export function playedIn<One extends Pick<Lesson, 'id'>>(steps: readonly Step[],
 
 /** The first reason why a class with these lessons of its own couldn't run the steps. */
 export function faultInPlan(
+  protocols: PlanSources,
   steps: readonly Step[],
   protocol: string,
   lessons: readonly (Named & Pick<Lesson, 'id'>)[],
 ): PlanFault | null {
   if (steps.length === 0) return fault('no-steps');
   if (steps.length > PLAN_LIMITS.steps) return fault('too-many-steps', PLAN_LIMITS.steps);
-  const [issue] = v.safeParse(planSteps(LOCATED), steps, { abortEarly: true }).issues ?? [];
+  const [issue] = v.safeParse(planSteps(protocols), steps, { abortEarly: true }).issues ?? [];
   if (issue !== undefined) return faultOf(issue);
   for (const [at, step] of steps.entries()) {
     const { lesson, settings } = playsOf(step);
     if (settings !== undefined && protocolIdOf(settings) !== protocol) return fault('other-protocol', 0, [at]);
     if (typeof lesson !== 'string') continue;
-    const played = lessons.find(({ id }) => id === lesson) ?? lessonWith(LOCATED, lesson);
+    const played = lessons.find(({ id }) => id === lesson) ?? lessonWith(protocols, lesson);
     if (played === null) return fault('unknown-lesson', 0, [at]);
     if (protocolIdOf(played) !== protocol) return fault('other-protocol', 0, [at]);
   }

@@ -2,6 +2,7 @@
  * Settled work leaves the state of a class for a shelf, one for each meeting and assignment. Only requests for its details
  * need it again. Unfinished homework stays in the state, because a deadline can always be extended.
  */
+import type { Outlined } from '../game/outline.ts';
 import { withCurrentKeys } from './state/answer-keys.ts';
 import { assignmentIn } from './state/assignments.ts';
 import { firstAttempts, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';
@@ -27,9 +28,10 @@ export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 
 }
 
 /** What is ready for a scope's shelf. The previous meeting stays, because the current one and its homework build on it. */
-export function settledIn(state: ClassState, scope: Scope): Shelf | null {
+export function settledIn(protocols: Outlined, state: ClassState, scope: Scope): Shelf | null {
   if ('meeting' in scope && scope.meeting >= state.meeting - 1) return null;
-  const isSettled = ([who, own]: readonly [string, Work]) => 'meeting' in scope || isFinal(state, scope, who, own);
+  const isSettled = ([who, own]: readonly [string, Work]) =>
+    'meeting' in scope || isFinal(protocols, state, scope, who, own);
   const work = new Map([...workIn(state.portfolio, scope)].filter(isSettled));
   if (work.size === 0) return null;
   const quizzes = [...state.quizzes].filter(([id]) => {
@@ -50,12 +52,23 @@ export function stocked({ deleted }: ClassState, shelf: Shelf, settled: Shelf): 
 }
 
 /** Removes what is now on the shelf, which was written when the log had `length` lines. Work that has changed since stays. */
-export function withoutShelved(state: ClassState, scope: Scope, settled: Shelf, length: number): ClassState {
+export function withoutShelved(
+  protocols: Outlined,
+  state: ClassState,
+  scope: Scope,
+  settled: Shelf,
+  length: number,
+): ClassState {
   const work = new Map(workIn(state.portfolio, scope));
   for (const [who, own] of work) {
     if (settled.work.get(who) !== own) continue;
     if ('meeting' in scope) work.delete(who);
-    else work.set(who, { evidence: [], activities: own.activities, shelved: summaryOf(state, scope, who, own) });
+    else
+      work.set(who, {
+        evidence: [],
+        activities: own.activities,
+        shelved: summaryOf(protocols, state, scope, who, own),
+      });
   }
   const key = scopeKey(scope);
   return {
@@ -90,21 +103,33 @@ export function withoutLeftovers(state: ClassState): ClassState {
 }
 
 /** No more evidence can follow: a lesson counts only the first attempt, and a worksheet ends with its last question. */
-function isFinal(state: ClassState, scope: { readonly assignment: number }, who: string, work: Work): boolean {
+function isFinal(
+  protocols: Outlined,
+  state: ClassState,
+  scope: { readonly assignment: number },
+  who: string,
+  work: Work,
+): boolean {
   if (work.evidence.length === 0) return false;
   const assignment = assignmentIn(state, scope.assignment);
   if (assignment === null || !('task' in assignment) || assignment.task.kind !== 'questions') return true;
-  return summaryOf(state, scope, who, work).answered >= assignment.task.count;
+  return summaryOf(protocols, state, scope, who, work).answered >= assignment.task.count;
 }
 
-function summaryOf(state: ClassState, scope: { readonly assignment: number }, who: string, work: Work) {
+function summaryOf(
+  protocols: Outlined,
+  state: ClassState,
+  scope: { readonly assignment: number },
+  who: string,
+  work: Work,
+) {
   const assignment = assignmentIn(state, scope.assignment);
   const sheet = state.worksheets.get(scope.assignment)?.get(who);
   if (assignment === null || !('task' in assignment) || sheet === undefined) {
     const right = work.evidence.filter((one) => one.right).length;
-    return { understanding: marksOf(work).understanding, answered: work.evidence.length, right };
+    return { understanding: marksOf(protocols, work).understanding, answered: work.evidence.length, right };
   }
-  const { grade, done, right } = worksheetScore(state, assignment.task, sheet);
+  const { grade, done, right } = worksheetScore(protocols, state, assignment.task, sheet);
   return { understanding: grade, answered: done, right };
 }
 

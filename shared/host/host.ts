@@ -2,6 +2,7 @@
  * The host runs rooms and classes: in a server behind sockets, in a browser for solo play, or in a test. The code is
  * the same everywhere. All differences between these environments are passed in as arguments.
  */
+import { isTeachable } from '../class/protocol.ts';
 import { Classes } from './class/classes.ts';
 import { legacyGradesOf } from './class/student-activity.ts';
 import type { HostDeps } from './base/deps.ts';
@@ -39,7 +40,7 @@ export function createHost(deps: HostDeps): Host {
     },
   });
   const { commit } = roomDeps;
-  const classes: Classes = new Classes({ ...roomDeps, rooms });
+  const classes: Classes = new Classes({ ...roomDeps, rooms, protocols: deps.protocols.filter(isTeachable) });
   return {
     rooms,
     classes,
@@ -61,6 +62,7 @@ export function createHost(deps: HostDeps): Host {
     },
     deleteOld: () =>
       deleteOld({
+        protocols: deps.protocols,
         store,
         clock,
         limits,

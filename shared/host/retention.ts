@@ -2,6 +2,7 @@
  * Retention: deletes abandoned games, finished games, and unused classes and rooms. Their stored names are deleted too.
  * An instructor may choose how long the games of a class are kept.
  */
+import type { Outlined } from '../game/outline.ts';
 import { classStream, roomStream, rosterStream, sessionStream } from './base/stream-names.ts';
 import { KEEP_DAYS } from '../class/model/commands.ts';
 import type { ClassEvent } from '../class/model/events.ts';
@@ -19,6 +20,7 @@ import { DAY_MS, retentionOf, type DayLimits } from './class/retention-policy.ts
 import type { Append, Store } from './base/store.ts';
 
 export interface RetentionOptions {
+  readonly protocols: Outlined;
   readonly store: Store;
   readonly clock: Pick<Clock, 'soon'>;
   readonly limits: DayLimits;
@@ -102,7 +104,7 @@ async function isDue(
 
 /** The readable classes, and whether all classes were readable. */
 async function classesIn(
-  { store, clock }: RetentionOptions,
+  { protocols, store, clock }: RetentionOptions,
   streams: ReadonlySet<string>,
 ): Promise<{ readonly classes: readonly Kept[]; readonly complete: boolean }> {
   const classes: Kept[] = [];
@@ -110,7 +112,7 @@ async function classesIn(
   for (const stream of streams) {
     if (!stream.startsWith('class/')) continue;
     try {
-      const stored = await readClass({ store, clock }, stream.slice('class/'.length));
+      const stored = await readClass({ protocols, store, clock }, stream.slice('class/'.length));
       if (stored === null) continue;
       const { state, length } = stored;
       const { code, keepDays, played } = state;
@@ -171,7 +173,7 @@ function ownersOf(classes: readonly Kept[]): ReadonlyMap<string, Kept> {
 async function tell(
   { code, played, length, isLegacy }: Kept,
   gone: ReadonlySet<string>,
-  { store, clock, expire, legacyGrades }: RetentionOptions,
+  { protocols, store, clock, expire, legacyGrades }: RetentionOptions,
 ): Promise<void> {
   const sessions: string[] = [];
   for (const { session, gone: told } of played) {
@@ -181,7 +183,7 @@ async function tell(
   }
   if (sessions.length === 0 || (await expire(code, sessions))) return;
   const events = sessions.map((session): ClassEvent => ({ type: 'erased', session, due: true }));
-  const legacy = isLegacy ? await readClass({ store, clock }, code) : null;
+  const legacy = isLegacy ? await readClass({ protocols, store, clock }, code) : null;
   if (legacy !== null) events.unshift({ type: 'legacy-graded', grades: await legacyGrades(legacy.state) });
   const lines = events.map((event) => JSON.stringify(event));
   const append: Append = { stream: classStream(code), after: length, lines, commands: [], quiet: true };

@@ -1,10 +1,10 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
 import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/model/questions.ts';
+import type { ClassProtocol, ClassProtocols } from '../class/protocol.ts';
 import type { Move } from '../game/commands.ts';
 import type { Dice } from '../game/dice.ts';
 import type { PlayerView } from '../game/view.ts';
-import { partOf, LOCATED } from '../protocols.ts';
-import { conceptOfRule, protocolOfTopic, type Concept } from '../questions/concepts.ts';
+import { protocolOfTopic, conceptOfRule, type Concept } from '../questions/concepts.ts';
 
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for
@@ -31,13 +31,11 @@ function errs(habit: Habit, concept: Concept, dice: Dice): boolean {
   return habit !== 'correct' && dice.below(100) < (habit === concept ? ERRS.misunderstood : ERRS.other);
 }
 
-export function optionFor(habit: Habit, question: PosedClassQuestion, dice: Dice): string {
+export function optionFor(protocols: ClassProtocols, habit: Habit, question: PosedClassQuestion, dice: Dice): string {
   if (isOwn(question)) return guessAt(question, habit, dice);
   const ids = question.options.map(({ id }) => id);
   if ((habit === 'cannot-tell' || habit === 'help-only') && ids.includes('unknown')) return 'unknown';
-  const right = partOf({ protocol: protocolOfTopic(LOCATED, question.concept).outline.id }, 'teaching').playing.solve(
-    question,
-  );
+  const right = protocolOfTopic(protocols, question.concept).teaching.playing.solve(question);
   if (right === undefined || isGuessing(habit) || habit === 'help-only') return dice.pick(ids);
   const isWrong = habit === 'slips' ? dice.below(100) < SLIPS.answers : errs(habit, question.concept, dice);
   return isWrong ? dice.pick(ids.filter((id) => id !== right)) : right;
@@ -52,8 +50,8 @@ function guessAt({ options }: PosedOwn, habit: Habit, dice: Dice): string {
 }
 
 /** The first attempt at a move whose correct form is `right`. */
-export function moveFor(habit: Habit, view: PlayerView, right: Move, dice: Dice): Move {
-  const { marking, playing } = partOf(view.header, 'teaching');
+export function moveFor(protocol: ClassProtocol, habit: Habit, view: PlayerView, right: Move, dice: Dice): Move {
+  const { marking, playing } = protocol.teaching;
   const concept = marking.testOf(view, right)?.concept;
   if (concept === undefined || asksForHelp(habit, view)) return right;
   const wrong = playing.variantsOf(view, right).filter((move) => playing.warningOn(view, move) !== null);
@@ -61,7 +59,7 @@ export function moveFor(habit: Habit, view: PlayerView, right: Move, dice: Dice)
   if (habit === 'slips') return wrong.length > 0 && dice.below(100) < SLIPS.moves ? dice.pick(wrong) : right;
   const typical = wrong.filter((move) => {
     const rule = playing.warningOn(view, move);
-    return rule !== null && conceptOfRule(LOCATED, rule) === concept;
+    return rule !== null && conceptOfRule([protocol], rule) === concept;
   });
   return typical.length > 0 && errs(habit, concept, dice) ? dice.pick(typical) : right;
 }

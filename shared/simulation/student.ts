@@ -2,15 +2,15 @@
  * A simulated student. It attends a class over the wire and sees only what a student's page is sent. Rehearsals and the
  * teaching benchmark use it. It has no timers: its owner calls `tick` about once a second.
  */
+import type { ClassProtocols } from '../class/protocol.ts';
 import { roundOf } from '../class/state/discussion.ts';
 import type { QuizCommand } from '../class/model/commands.ts';
 import type { QuizView } from '../class/questions/quiz.ts';
 import { answeredBy } from '../class/model/evidence.ts';
 import type { Move } from '../game/commands.ts';
+import { protocolIn } from '../game/protocol-id.ts';
 import type { PlayerEvent, RedEvent } from '../game/redact.ts';
 import type { PlayerView } from '../game/view.ts';
-import type { Named } from '../game/protocol-id.ts';
-import { loadPart, partOf, protocolOf, LOCATED } from '../protocols.ts';
 import { shortestSolution } from '../puzzles/puzzles.ts';
 import { MOST_HUNCHES } from '../room/campaign.ts';
 import { messengerKey } from '../game/state.ts';
@@ -62,12 +62,8 @@ interface Valley {
   catches: number;
 }
 
-/** Loads what simulated students need to attend a meeting on this protocol. */
-export async function loadForSimulation(named: Named): Promise<void> {
-  await Promise.all((['protocol', 'teaching', 'puzzles'] as const).map((name) => loadPart(named, name)));
-}
-
 export class SimulatedStudent {
+  readonly #protocols: ClassProtocols;
   readonly #socket: StudentSocket;
   readonly #options: StudentOptions;
   readonly #dice: Dice;
@@ -77,7 +73,7 @@ export class SimulatedStudent {
   #game: { readonly session: string; readonly view: PlayerView; events: number } | null = null;
   #valley: Valley | null = null;
   /** The student's time minus the game's. */
-  #behind = 0;
+  #clockOffset = 0;
   #now = 0;
   /** When the student last had a move to make, made a hunch, or saw a game's result. */
   #waitingSince = 0;
@@ -93,7 +89,9 @@ export class SimulatedStudent {
   #commands = 0;
   #isBusy = false;
 
-  constructor(socket: StudentSocket, options: StudentOptions) {
+  /** `protocols`: those of the meetings that the student attends. */
+  constructor(protocols: ClassProtocols, socket: StudentSocket, options: StudentOptions) {
+    this.#protocols = protocols;
     this.#socket = socket;
     this.#options = options;
     this.#dice = new Dice(options.seed);
@@ -146,7 +144,11 @@ export class SimulatedStudent {
       this.#seeRoom(answer.room);
       const { game, you } = answer.room;
       this.#game = game &&
-        you.seat && { session: game.session, view: protocolOf(game.header).newView(game.header, you.seat), events: 0 };
+        you.seat && {
+          session: game.session,
+          view: protocolIn(this.#protocols, game.header).newView(game.header, you.seat),
+          events: 0,
+        };
       this.#valley = game && you.role === 'red' ? { session: game.session, messengers: new Map(), catches: 0 } : null;
       if (answer.log !== null) this.#seeLog(answer.log);
     });
@@ -161,7 +163,7 @@ export class SimulatedStudent {
 
   #seeRoom(room: RoomView): void {
     this.#room = room;
-    this.#behind = this.#now - (room.game?.now ?? 0);
+    this.#clockOffset = this.#now - (room.game?.now ?? 0);
   }
 
   #seeLog({ session, from, events }: LogFrame): void {
@@ -169,7 +171,9 @@ export class SimulatedStudent {
     if (valley?.session === session) for (const event of events) seeInValley(valley, event as RedEvent);
     if (game?.session !== session) return;
     if (from !== game.events) this.#game = null;
-    else for (const event of events) protocolOf(game.view.header).viewEvent(game.view, event as PlayerEvent);
+    else
+      for (const event of events)
+        protocolIn(this.#protocols, game.view.header).viewEvent(game.view, event as PlayerEvent);
     game.events += events.length;
   }
 
@@ -182,7 +186,11 @@ export class SimulatedStudent {
       // After talking to a neighbour, half of the students get it right.
       const habit = round === 'second' && this.#dice.pick([true, false]) ? 'correct' : this.#options.habit;
       const run = () =>
-        this.#study({ type: 'vote', discussion: number, option: optionFor(habit, question, this.#dice) });
+        this.#study({
+          type: 'vote',
+          discussion: number,
+          option: optionFor(this.#protocols, habit, question, this.#dice),
+        });
       return { kind: 'other', key: `vote ${number} ${round}`, run };
     }
     if (warmUp?.moves === null) {
@@ -190,7 +198,7 @@ export class SimulatedStudent {
       return {
         kind: 'other',
         key: puzzle,
-        run: () => this.#study({ type: 'solve', puzzle, moves: shortestSolution(LOCATED, puzzle) }),
+        run: () => this.#study({ type: 'solve', puzzle, moves: shortestSolution(this.#protocols, puzzle) }),
       };
     }
     const move = this.#move() ?? this.#ambush();
@@ -209,7 +217,10 @@ export class SimulatedStudent {
     if (game === null || room?.game?.session !== game.session || room.phase !== 'playing') return null;
     const { view } = game;
     if (view.ended || !room.game.running || this.#class?.place?.role !== 'player') return null;
-    const right = partOf(view.header, 'teaching').playing.nextMove(view, this.#now - this.#behind);
+    const right = protocolIn(this.#protocols, view.header).teaching.playing.nextMove(
+      view,
+      this.#now - this.#clockOffset,
+    );
     if (right === null) return null;
     const key = `${game.session} ${right.type} ${answeredBy(right) ?? view.sent.length}`;
     return { kind: 'move', key, run: () => this.#attempt(view, right, key) };
@@ -260,8 +271,10 @@ export class SimulatedStudent {
     const { habit } = this.#options;
     const { level } = view.header;
     if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredBy(right) });
-    const command = this.#stopped === key ? right : moveFor(habit, view, right, this.#dice);
-    const isWrong = command !== right && partOf(view.header, 'teaching').playing.warningOn(view, command) !== null;
+    const command =
+      this.#stopped === key ? right : moveFor(protocolIn(this.#protocols, view.header), habit, view, right, this.#dice);
+    const isWrong =
+      command !== right && protocolIn(this.#protocols, view.header).teaching.playing.warningOn(view, command) !== null;
     if (isWrong && level !== 'exam') {
       this.#stopped = key;
       await this.#arrange({ type: 'stopped', command });
@@ -284,7 +297,11 @@ export class SimulatedStudent {
       return { kind: 'other', key: `${purpose} ${answered}`, run: () => send({ type: 'pose' }) };
     const { id, question } = current;
     const run = () =>
-      send({ type: 'pick', question: id, option: optionFor(this.#options.habit, question, this.#dice) });
+      send({
+        type: 'pick',
+        question: id,
+        option: optionFor(this.#protocols, this.#options.habit, question, this.#dice),
+      });
     return { kind: 'other', key: id, run };
   }
 

@@ -8,9 +8,8 @@ import type { Grade } from '../class/model/legacy.ts';
 import type { ClassState } from '../class/model/state.ts';
 import type { OwnResult } from '../class/questions/ticket-contents.ts';
 import { marksFor } from '../class/marks/scope-marks.ts';
-import { LOCATED } from '../protocols.ts';
 import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
-import { generateQuestion } from '../questions/question.ts';
+import { generateQuestion, type QuestionSources } from '../questions/question.ts';
 
 /** Everyone's marks in a meeting or an assignment. */
 export interface MarksView {
@@ -53,21 +52,26 @@ export interface WorkView {
   readonly evidence: readonly EvidenceView[];
 }
 
-export function workView(state: ClassState, scope: Scope, who: string): WorkView {
+export function workView(protocols: QuestionSources, state: ClassState, scope: Scope, who: string): WorkView {
   const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
-  const marks = marksFor(state, scope, who);
+  const marks = marksFor(protocols, state, scope, who);
   const isTicketOnly = 'meeting' in scope && marks.graded !== undefined;
   const evidence = work.evidence.map((one) => ({
     concept: one.concept,
     outcome: outcomeOf(one),
     graded: !isTicketOnly || one.ticket === true,
     misconception: one.misconception ?? null,
-    source: sourceView(one, state, scope),
+    source: sourceView(protocols, one, state, scope),
   }));
   return { marks, evidence };
 }
 
-function sourceView({ source }: Evidence, { discussions, term }: ClassState, scope: Scope): EvidenceView['source'] {
+function sourceView(
+  protocols: QuestionSources,
+  { source }: Evidence,
+  { discussions, term }: ClassState,
+  scope: Scope,
+): EvidenceView['source'] {
   if (source.kind === 'move') return source;
   const { option } = source;
   if (source.kind === 'vote') {
@@ -80,6 +84,6 @@ function sourceView({ source }: Evidence, { discussions, term }: ClassState, sco
     return { kind: 'question', answered, own: source.index };
   }
   const { topic, seed } = source;
-  if (option === null || isAboutOwnGame(LOCATED, topic)) return { kind: 'question', answered: null };
-  return { kind: 'question', answered: { question: generateQuestion(LOCATED, topic, seed), option } };
+  if (option === null || isAboutOwnGame(protocols, topic)) return { kind: 'question', answered: null };
+  return { kind: 'question', answered: { question: generateQuestion(protocols, topic, seed), option } };
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { activityIn, activityByStudent } from '../../shared/class/marks/activity-by-person.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 
 const { header, events } = playWithBots(newPlay(headerFor('deeds')), { until: 60_000 });
@@ -19,7 +20,7 @@ const broken = (seq: number | undefined, rule: Violation['rule'], rest: Partial<
   ...rest,
 });
 const activity = (seats: readonly object[], violations: readonly Violation[] = [], stage = {}) =>
-  activityIn({ header: { ...header, stage }, events: [...seats, ...events] as typeof events }, violations);
+  activityIn(paxos, { header: { ...header, stage }, events: [...seats, ...events] as typeof events }, violations);
 
 test('whoever sits there and sends something has acted; a bot in their place acts for nobody', () => {
   const { seats, lasted } = activity([seated('P1', 'm2'), seated('P2', 'm3', true), seated('P3', null, true)]);

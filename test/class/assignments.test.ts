@@ -6,15 +6,18 @@ import { decideClass } from '../../shared/class/decide/class.ts';
 import { decideClassInternal } from '../../shared/class/decide/internal.ts';
 import type { ClassDecision } from '../../shared/class/model/decision.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
-import { CLASS_DEFAULTS, NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
+import { NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
 import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
-const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(evolveClass, NO_CLASS);
+const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(withEvent, NO_CLASS);
 const NOBODY = { fresh: [], playing: new Set<string>(), truths: {}, moments: {}, now: 0 };
-const ruled = (state: ClassState, command: ClassCommand): ClassDecision => decideClass(state, command, NOBODY);
+const ruled = (state: ClassState, command: ClassCommand): ClassDecision =>
+  decideClass(PROTOCOLS, state, command, NOBODY);
 
 const ASSIGN = { type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null } as const;
 const assigned = (assignment: number, until: number | null = null): ClassEvent => ({
@@ -42,8 +45,8 @@ describe('handing out a lesson', () => {
     const mine = { ...oneOfficer, id: 'mine' };
     const kept = given({ type: 'lesson-kept', lesson: mine });
     const decided = ruled(kept, { ...ASSIGN, lesson: 'mine', own: true });
-    const state = (decided.ok ? decided.events : []).reduce(evolveClass, kept);
-    const after = evolveClass(state, { type: 'lesson-dropped', lesson: 'mine' });
+    const state = (decided.ok ? decided.events : []).reduce(withEvent, kept);
+    const after = evolveClass(PROTOCOLS, state, { type: 'lesson-dropped', lesson: 'mine' });
     expect(after.assignments[0]).toHaveProperty('lesson', mine);
   });
 
@@ -55,7 +58,7 @@ describe('handing out a lesson', () => {
   test('too-many-assignments: those that were taken away do not count', () => {
     const full = given(...Array.from({ length: MOST_ASSIGNMENTS }, (_, i) => assigned(i + 1)));
     expect(ruled(full, ASSIGN)).toEqual({ ok: false, code: 'too-many-assignments' });
-    const state = evolveClass(full, { type: 'assignment-dropped', assignment: 3 });
+    const state = evolveClass(PROTOCOLS, full, { type: 'assignment-dropped', assignment: 3 });
     expect(ruled(state, ASSIGN)).toMatchObject({ ok: true, events: [{ assignment: MOST_ASSIGNMENTS + 1 }] });
   });
 
@@ -74,15 +77,16 @@ describe('handing out a lesson', () => {
     const state = given(assigned(1), assigned(2), attempted('R1', 'p1'), attempted('R2', 'p2', 2));
     const dropped = ruled(state, { type: 'drop-assignment', assignment: 1 });
     expect(dropped).toEqual({ ok: true, events: [{ type: 'assignment-dropped', assignment: 1 }] });
-    const after = evolveClass(state, { type: 'assignment-dropped', assignment: 1 });
+    const after = evolveClass(PROTOCOLS, state, { type: 'assignment-dropped', assignment: 1 });
     expect(peopleIn(after)).toEqual(new Set(['p2']));
     expect(ruled(after, { type: 'drop-assignment', assignment: 1 })).toEqual({ ok: true, events: [] });
-    expect(decideClassInternal(after, attempt('R9'), 9)).toEqual({ ok: false, code: 'unknown-assignment' });
+    expect(decideClassInternal(PROTOCOLS, after, attempt('R9'), 9)).toEqual({ ok: false, code: 'unknown-assignment' });
   });
 });
 
 describe('an attempt', () => {
-  const decide = (state: ClassState, internal: ReturnType<typeof attempt>) => decideClassInternal(state, internal, 9);
+  const decide = (state: ClassState, internal: ReturnType<typeof attempt>) =>
+    decideClassInternal(PROTOCOLS, state, internal, 9);
 
   test('is counted for each person, and asked for again with the same token it is the same', () => {
     const state = given(assigned(1), attempted('R1'), attempted('R2', 'p2'), attempted('R3'));
@@ -130,22 +134,24 @@ describe('an attempt', () => {
     const result = { ...RESULT, acted: true };
     const score = { type: 'score', room: 'R1', result } as const;
     const scored: ClassEvent = { ...score, type: 'scored' };
-    expect(decideClassInternal(begun, score, 9)).toEqual({ ok: true, events: [scored] });
-    const after = evolveClass(begun, scored);
+    expect(decideClassInternal(PROTOCOLS, begun, score, 9)).toEqual({ ok: true, events: [scored] });
+    const after = evolveClass(PROTOCOLS, begun, scored);
     expect(after.attempts.get('R1')?.result).toEqual(result);
     const other = { ...score, result: { ...RESULT, goals: [true, true] } };
-    expect(decideClassInternal(after, other, 9)).toEqual({ ok: true, events: [] });
-    expect(decideClassInternal(after, { ...score, room: 'R2' }, 9)).toEqual({ ok: true, events: [] });
+    expect(decideClassInternal(PROTOCOLS, after, other, 9)).toEqual({ ok: true, events: [] });
+    expect(decideClassInternal(PROTOCOLS, after, { ...score, room: 'R2' }, 9)).toEqual({ ok: true, events: [] });
   });
 
   test('with a record that is deleted by hand it goes, with one that was too old its result stays', () => {
     const over = given(assigned(1), attempted('R1'), { type: 'played', room: 'R1', session: 'g1' }, attempted('R2'), {
       ...{ type: 'scored', room: 'R1', result: RESULT },
     });
-    expect(evolveClass(over, { type: 'erased', session: 'g1', due: true }).attempts.get('R1')?.result).toEqual(RESULT);
-    const by = evolveClass(over, { type: 'erased', session: 'g1' });
+    expect(
+      evolveClass(PROTOCOLS, over, { type: 'erased', session: 'g1', due: true }).attempts.get('R1')?.result,
+    ).toEqual(RESULT);
+    const by = evolveClass(PROTOCOLS, over, { type: 'erased', session: 'g1' });
     expect([...by.attempts.keys()]).toEqual(['R2']);
     // No number is used twice.
-    expect(evolveClass(by, attempted('R3')).attempts.get('R3')?.number).toBe(3);
+    expect(evolveClass(PROTOCOLS, by, attempted('R3')).attempts.get('R3')?.number).toBe(3);
   });
 });

@@ -4,18 +4,24 @@ import { decideClassInternal } from '../../shared/class/decide/internal.ts';
 import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
 import { placesIn } from '../../shared/class/state/seating.ts';
 import { quizAtStep } from '../../shared/class/questions/quiz.ts';
-import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
-import { evolveClass } from '../../shared/class/state/evolve.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
+import { NO_CLASS } from '../../shared/class/model/state.ts';
 
 const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 const STEPS = ['arrive', 'missions', 'look-back', 'missions', 'play'].map((kind) => ({ kind, minutes: null }));
 
 function taught(state, command) {
-  const fresh = Array.from({ length: newRoomsFor(state, command, IDLE) }, (_, i) => `M${state.meeting}R${i + 1}`);
-  return decideClass(state, command, { ...IDLE, fresh }).events.reduce(evolveClass, state);
+  const fresh = Array.from(
+    { length: newRoomsFor(PROTOCOLS, state, command, IDLE) },
+    (_, i) => `M${state.meeting}R${i + 1}`,
+  );
+  return decideClass(PROTOCOLS, state, command, { ...IDLE, fresh }).events.reduce(withEvent, state);
 }
 
-const internal = (state, command) => decideClassInternal(state, command, 100).events.reduce(evolveClass, state);
+const internal = (state, command) =>
+  decideClassInternal(PROTOCOLS, state, command, 100).events.reduce(withEvent, state);
 const stepped = (state, to, how = { campaign: true }) =>
   taught(state, { type: 'step', from: state.plan.at, to, ...how });
 
@@ -93,8 +99,8 @@ test('a second step goes on with the next night, and a new meeting starts at the
 test('an older client’s step has the ladder and predictions, and today’s next step starts at night 1 without them', () => {
   const ladder = played(stepped(opened(6), 1, {}), 5);
   expect(Object.keys(missionIn(ladder))).toEqual(['type', 'room', 'number', 'after']);
-  expect([withRole(ladder, 'red'), quizAtStep(ladder, 's1').purpose]).toEqual([[], 'prediction']);
+  expect([withRole(ladder, 'red'), quizAtStep(paxos.outline, ladder, 's1').purpose]).toEqual([[], 'prediction']);
   const campaign = played(stepped(stepped(ladder, 2, {}), 3), 1);
   expect(missionIn(campaign)).toMatchObject({ number: 1, campaign: true });
-  expect(quizAtStep(campaign, 's1')).toBeNull();
+  expect(quizAtStep(paxos.outline, campaign, 's1')).toBeNull();
 });

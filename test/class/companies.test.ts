@@ -4,8 +4,9 @@ import { decideClassInternal } from '../../shared/class/decide/internal.ts';
 import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
 import { placesIn, seatCompany, settingsIn } from '../../shared/class/state/seating.ts';
 import { PLANS } from '../../shared/class/model/plan.ts';
-import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
-import { evolveClass } from '../../shared/class/state/evolve.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
+import { NO_CLASS } from '../../shared/class/model/state.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 
@@ -13,11 +14,15 @@ const COMMIT = defaultSettings(twoPhaseCommit.outline);
 const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 
 function taught(state, command) {
-  const fresh = Array.from({ length: newRoomsFor(state, command, IDLE) }, (_, i) => `R${state.rooms.length + i + 1}`);
-  return decideClass(state, command, { ...IDLE, fresh }).events.reduce(evolveClass, state);
+  const fresh = Array.from(
+    { length: newRoomsFor(PROTOCOLS, state, command, IDLE) },
+    (_, i) => `R${state.rooms.length + i + 1}`,
+  );
+  return decideClass(PROTOCOLS, state, command, { ...IDLE, fresh }).events.reduce(withEvent, state);
 }
 
-const internal = (state, command) => decideClassInternal(state, command, 100).events.reduce(evolveClass, state);
+const internal = (state, command) =>
+  decideClassInternal(PROTOCOLS, state, command, 100).events.reduce(withEvent, state);
 const arrived = (state, count) =>
   Array.from({ length: count }).reduce((now) => internal(now, { type: 'arrive', token: `t${now.arrived}` }), state);
 const opened = (count) =>
@@ -35,7 +40,7 @@ test.each([
 ])('%i students play %s with %i armies', (count, roles, armies) => {
   const state = seated(count);
   expect(state.rooms.map((room) => rolesIn(state, room).join(' '))).toEqual([roles]);
-  expect(settingsIn(COMMIT, state.students.values(), 'R1').armies).toBe(armies);
+  expect(settingsIn(twoPhaseCommit.outline, COMMIT, state.students.values(), 'R1').armies).toBe(armies);
 });
 
 test('from 3 to 60 students, everybody has a role of their own in a room of three to six', () => {
@@ -50,7 +55,7 @@ test('from 3 to 60 students, everybody has a role of their own in a room of thre
 test.each([3, 4, 5, 6, 9])('in a company of %i, everybody is the officer once before anybody is again', (size) => {
   let company = new Map(Array.from({ length: size }, (_, i) => [`s${i}`, null]));
   const officers = Array.from({ length: size }, () => {
-    company = seatCompany(COMMIT, 'R1', company, true);
+    company = seatCompany(twoPhaseCommit.outline, 'R1', company, true);
     return [...company].find(([, { seat, role }]) => seat === 'P1' && role === 'player')[0];
   });
   expect(new Set(officers).size).toBe(size);
@@ -71,7 +76,7 @@ test('changing the protocol before a meeting begins closes its rooms, and is ref
   const state = taught(seated(4), back);
   expect([state.rooms, state.settings.room.protocol, state.students.get('s1').place]).toEqual([[], undefined, null]);
   const begun = taught(opened(4), { type: 'step', from: 0, to: 1 });
-  expect(decideClass(begun, back, IDLE)).toEqual({ ok: false, code: 'meeting-begun' });
+  expect(decideClass(PROTOCOLS, begun, back, IDLE)).toEqual({ ok: false, code: 'meeting-begun' });
 });
 
 test('a plan’s game steps keep the meeting’s protocol, even if they name a lesson of the other one', () => {

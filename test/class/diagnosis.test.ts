@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
 import { diagnosisOf } from '../../shared/class/marks/diagnosis.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 const answer = (concept: string | null, right: boolean, rest = {}) => ({
   ...{ concept, right, helped: false, source: { kind: 'question', topic: concept, seed: 's', option: 'a' } },
   ...rest,
 });
 const diagnose = (everyone: Record<string, object[]>) =>
-  diagnosisOf(Object.entries(everyone).map(([who, evidence]) => [who, { evidence, activities: {} }]));
+  diagnosisOf(
+    PROTOCOLS,
+    Object.entries(everyone).map(([who, evidence]) => [who, { evidence, activities: {} }]),
+  );
 
 test('it counts students, so one student’s many mistakes outweigh nobody', () => {
   const often = Array.from({ length: 5 }, () => answer('promising', false, { misconception: 'rare' }));

@@ -3,8 +3,10 @@ import { evolvePortfolio } from '../../shared/class/state/evolve.ts';
 import { workIn } from '../../shared/class/model/evidence.ts';
 import { evidenceIn } from '../../shared/class/marks/game-evidence.ts';
 import { marksOf } from '../../shared/class/marks/marks.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { accept, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';
 import type { Aid, Aided } from '../../shared/room/events.ts';
@@ -13,10 +15,10 @@ import { lessonHeader, sceneHeader, SceneTable } from '../support/scene-table.ts
 const scope = { meeting: 1 };
 
 function found({ play }: SceneTable, aids: readonly Aided[] = []) {
-  const people = evidenceIn(play, aids, []);
+  const people = evidenceIn(paxos, play, aids, []);
   const { evidence = [], leftEarly = false } = people.get('m1') ?? {};
   const work = workIn(evolvePortfolio(new Map(), { type: 'observed', scope, who: 's1', evidence }), scope).get('s1');
-  return { people: [...people.keys()], evidence: work?.evidence ?? [], marks: marksOf(work), leftEarly };
+  return { people: [...people.keys()], evidence: work?.evidence ?? [], marks: marksOf(PROTOCOLS, work), leftEarly };
 }
 
 const now = ({ play }: SceneTable, aid: Aid): Aided => ({ member: 'm1', aid, seq: play.state.seq });
@@ -40,7 +42,7 @@ test("the same moves earn nothing if a student's program makes them", () => {
   const table = new SceneTable(sceneHeader(scene, { level: 'coached' }), 'A2').follow();
   expect(found(table).evidence).not.toEqual([]);
   const events = table.play.events.map((event) => (event.type === 'seated' ? { ...event, program: true } : event));
-  expect(evidenceIn({ header: table.play.header, events }, [], []).size).toBe(0);
+  expect(evidenceIn(paxos, { header: table.play.header, events }, [], []).size).toBe(0);
 });
 
 describe('an officer who is told of an earlier vote', () => {

@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import { blueprint, coveringBlueprint } from '../../shared/class/questions/blueprint.ts';
 import { decideClassInternal } from '../../shared/class/decide/internal.ts';
@@ -6,11 +6,11 @@ import { decideClass, decideStudent } from '../../shared/class/decide/class.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
 import { meetingsOf, marksFor } from '../../shared/class/marks/scope-marks.ts';
 import { quizAtStep } from '../../shared/class/questions/quiz.ts';
-import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
-import { evolveClass } from '../../shared/class/state/evolve.ts';
+import { paxos } from '../../shared/paxos/index.ts';
+import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
+import { NO_CLASS } from '../../shared/class/model/state.ts';
 import { decideWorksheet } from '../../shared/class/questions/worksheets.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
-import { loadAllProtocols } from '../../shared/protocols.ts';
 import { conceptsOf, isCore, allConcepts, type Concept } from '../../shared/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../shared/questions/question.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
@@ -22,8 +22,6 @@ const STEPS = (['arrive', 'missions', 'ticket', 'end'] as const).map((kind) => (
 const OPENING = { code: 'K7Q4MX', link: 'link', passphrase: '', settings: CLASS_DEFAULTS };
 const scope = { meeting: 1 };
 
-beforeAll(loadAllProtocols);
-
 /** A class of three without a server. `earlier`: the log of an earlier release, instead of a new class. */
 class Course {
   state = NO_CLASS;
@@ -31,21 +29,21 @@ class Course {
 
   constructor(earlier?: readonly ClassEvent[]) {
     if (earlier) this.log({ type: 'opened', ...OPENING }, { type: 'planned', steps: STEPS }, ...earlier);
-    else this.#take(decideClassInternal(NO_CLASS, { type: 'open', ...OPENING, plan: STEPS }, 9));
+    else this.#take(decideClassInternal(PROTOCOLS, NO_CLASS, { type: 'open', ...OPENING, plan: STEPS }, 9));
     this.log(...['s1', 's2', 's3'].map((student) => ({ type: 'arrived', student, token: student }) as const));
   }
 
   get meeting() {
-    return meetingsOf(this.state).at(-1);
+    return meetingsOf(PROTOCOLS, this.state).at(-1);
   }
 
   log(...events: ClassEvent[]): void {
-    this.state = events.reduce(evolveClass, this.state);
+    this.state = events.reduce(withEvent, this.state);
   }
 
   teach(command): void {
     const context = { fresh: [], playing: new Set<string>(), truths: {}, moments: {}, now: this.now };
-    this.#take(decideClass(this.state, command, context));
+    this.#take(decideClass(PROTOCOLS, this.state, command, context));
   }
 
   step(kind: string): void {
@@ -63,8 +61,8 @@ class Course {
     if (isHomework) this.log({ type: 'worksheet-begun', ...sheet, token: who, at: 0 });
     const send = (command) =>
       isHomework
-        ? decideWorksheet(this.state, sheet, command, { student: null, now: this.now })
-        : decideStudent(this.state, command, who, this.now);
+        ? decideWorksheet(PROTOCOLS, this.state, sheet, command, { student: null, now: this.now })
+        : decideStudent(PROTOCOLS, this.state, command, who, this.now);
     return [...results].map((result) => {
       const [{ quiz, concept, seed }] = this.#take(send({ type: 'pose' }));
       const question = generateQuestion(PROTOCOLS, concept, seed);
@@ -106,11 +104,11 @@ describe('a meeting', () => {
     expect(course.meeting?.ticket).toBe('open');
     course.step('end');
     course.teach({ type: 'next-meeting', from: 1 });
-    expect(meetingsOf(course.state)[0]).toMatchObject({
+    expect(meetingsOf(PROTOCOLS, course.state)[0]).toMatchObject({
       ticket: 'closed',
       marks: { s1: { understanding: 100 }, s2: { understanding: 67 }, s3: { understanding: 0, incomplete: true } },
     });
-    const { marks, evidence } = workView(course.state, scope, 's1');
+    const { marks, evidence } = workView(PROTOCOLS, course.state, scope, 's1');
     expect(marks).toMatchObject({ understanding: 100, weakest: ['choosing'], graded: { size: 8, right: 8 } });
     expect(evidence.filter(({ graded }) => !graded)).toMatchObject([{ source: { kind: 'move' } }]);
   });
@@ -133,8 +131,8 @@ describe('a meeting', () => {
     course.step('end');
     course.answer('s1', 'rrrrrr');
     expect(course.meeting?.marks['s1']?.understanding).toBe(100);
-    expect(quizAtStep(course.state, 's3', course.now)).toBeNull();
-    expect(quizAtStep(course.state, 's2', course.now + 10 * 60_000)).toBeNull();
+    expect(quizAtStep(paxos.outline, course.state, 's3', course.now)).toBeNull();
+    expect(quizAtStep(paxos.outline, course.state, 's2', course.now + 10 * 60_000)).toBeNull();
   });
 
   test('has one ticket of one size, even if its step is changed and entered again', () => {
@@ -144,8 +142,8 @@ describe('a meeting', () => {
     course.step('end');
     course.teach({ type: 'plan', steps: STEPS.map((step) => ({ ...step, minutes: 1 })) });
     course.step('ticket');
-    expect(decideStudent(course.state, { type: 'pose' }, 's1', 0)).toEqual({ ok: true, events: [] });
-    expect(quizAtStep(course.state, 's2', 0)?.size).toBe(8);
+    expect(decideStudent(PROTOCOLS, course.state, { type: 'pose' }, 's1', 0)).toEqual({ ok: true, events: [] });
+    expect(quizAtStep(paxos.outline, course.state, 's2', 0)?.size).toBe(8);
     expect(course.meeting?.marks['s1']?.understanding).toBe(67);
   });
 });
@@ -161,8 +159,8 @@ describe('after an upgrade', () => {
     course.answer('s1', 'rr');
     expect(course.meeting?.marks).toEqual({ s1: { participation: 100, understanding: 56 } });
     course.teach({ type: 'next-meeting', from: 1 });
-    expect(meetingsOf(course.state).map(({ ticket }) => ticket)).toEqual([undefined, 'none']);
-    expect(marksFor(course.state, scope, 's1').understanding).toBe(56);
+    expect(meetingsOf(PROTOCOLS, course.state).map(({ ticket }) => ticket)).toEqual([undefined, 'none']);
+    expect(marksFor(PROTOCOLS, course.state, scope, 's1').understanding).toBe(56);
   });
 
   test('a meeting that has not begun has the new rule', () => {
@@ -181,7 +179,7 @@ describe('after an upgrade', () => {
     after.assign(task.concepts, task.count);
     const marks = [before, after].map((course) => {
       course.answer('p1', 'rr');
-      return marksFor(course.state, { assignment: 1 }, 'p1').understanding;
+      return marksFor(PROTOCOLS, course.state, { assignment: 1 }, 'p1').understanding;
     });
     expect(marks).toEqual([50, 33]);
   });
@@ -190,17 +188,17 @@ describe('after an upgrade', () => {
 describe('a graded set', () => {
   test.each([5, 6, 7, 8, 18, 25, 40])('of %i questions is mostly about the core concepts', (size) => {
     for (const concepts of [PAXOS, COMMIT]) {
-      const planned = blueprint(concepts, size, size);
+      const planned = blueprint(PROTOCOLS, concepts, size, size);
       expect(planned).toHaveLength(size);
       expect(planned.filter((concept) => isCore(PROTOCOLS, concept)).length).toBeGreaterThan(size / 2);
     }
   });
 
   test('covers every concept over three tickets, and in any homework that has room', () => {
-    expect(new Set([0, 1, 2].flatMap((turn) => blueprint(PAXOS, 5, turn)))).toEqual(new Set(PAXOS));
+    expect(new Set([0, 1, 2].flatMap((turn) => blueprint(PROTOCOLS, PAXOS, 5, turn)))).toEqual(new Set(PAXOS));
     for (const concepts of [PAXOS, COMMIT, PAXOS.slice(4), PAXOS.slice(5), PAXOS.slice(1, 3)]) {
       for (const size of [concepts.length, concepts.length + 2, questionSet(concepts).count]) {
-        expect(new Set(coveringBlueprint(concepts, size, 1))).toEqual(new Set(concepts));
+        expect(new Set(coveringBlueprint(PROTOCOLS, concepts, size, 1))).toEqual(new Set(concepts));
       }
     }
   });

@@ -8,6 +8,8 @@ import {
   questionsOn,
   type FinishedGame,
 } from '../../shared/class/questions/instructive-moments.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { fold } from '../../shared/paxos/play/game.ts';
@@ -19,7 +21,6 @@ import { questionBefore } from '../../shared/paxos/questions/from-game.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { partOf, protocolOf } from '../../shared/protocols.ts';
 import { conceptOfRule } from '../../shared/questions/concepts.ts';
 import { momentId } from '../../shared/class/state/discussion.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
@@ -84,12 +85,9 @@ function stoppedAt(seat: Seat, command: PlayerCommand, rule: RuleId): FinishedGa
 
 const listOf = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => {
   const seedFor = () => `seed ${earlier.length}`;
-  return mostInstructive(
-    [...questionsOn(games.flatMap(candidatesIn), earlier, seedFor)],
-    earlier,
-    seedFor,
-    games[0]?.header,
-  );
+  const protocol = protocolIn(PROTOCOLS, games[0]?.header ?? {});
+  const candidates = games.flatMap((game) => candidatesIn(protocol, game));
+  return mostInstructive(protocol, [...questionsOn(protocol, candidates, earlier, seedFor)], earlier, seedFor);
 };
 const pick = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => listOf(games, earlier)[0];
 
@@ -97,7 +95,7 @@ const pick = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) 
 function example(name: string): FinishedGame {
   const read = readRecord(PROTOCOLS, readFileSync(`examples/${name}`, 'utf8'));
   if (!read.ok) throw new Error(`${name} is no record`);
-  const verdict = protocolOf(read.record.header).judge(read.record);
+  const verdict = protocolIn(PROTOCOLS, read.record.header).judge(read.record);
   const header = { ...headerFor('seed'), ...read.record.header };
   return { ...read.record, header, session: name, room: name, verdict, students: new Map(), stopped: [] };
 }
@@ -156,7 +154,7 @@ const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
 test.each(EXAMPLES)('%s gives three to six different moments, led by what broke agreement', (name) => {
   const game = example(name);
   const { header, events, verdict } = game;
-  const { discussing } = partOf(header, 'teaching');
+  const { discussing } = protocolIn(PROTOCOLS, header).teaching;
   const list = listOf([game]);
   expect(list.length).toBeGreaterThanOrEqual(3);
   expect(list.length).toBeLessThanOrEqual(6);
@@ -243,7 +241,7 @@ test('every decision of a random game gives a well-formed question or none', () 
   for (let seed = 0; seed < 40; seed += 1) {
     const { header, events } = randomGame(seed, { armies: 3, slips: 0.15, length: 60 });
     const game = gameOf('random', events, { header: { ...headerFor('seed'), ...header } });
-    for (const candidate of candidatesIn(game)) {
+    for (const candidate of candidatesIn(paxos, game)) {
       const before = game.events.slice(0, candidate.seq);
       const question = questionBefore(game.header, before, candidate, 'seed');
       if (question === null) continue;

@@ -6,6 +6,7 @@ import { NO_CLASS } from '../../shared/class/model/state.ts';
 import { marksOf } from '../../shared/class/marks/marks.ts';
 import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { workView } from '../../shared/wire/marks-view.ts';
 
 const scope = { meeting: 1 };
@@ -14,15 +15,16 @@ const many = (concept: Concept, count: number, right: boolean, helped = false): 
     ...{ concept, right, helped },
     source: { kind: 'question', topic: concept, seed: `${right} ${i}`, option: 'a' },
   }));
-const marksFor = (...evidence: (readonly Evidence[])[]) => marksOf({ evidence: evidence.flat(), activities: {} });
+const marksFor = (...evidence: (readonly Evidence[])[]) =>
+  marksOf(PROTOCOLS, { evidence: evidence.flat(), activities: {} });
 const viewAfter = (...events: EvidenceEvent[]) =>
-  workView({ ...NO_CLASS, portfolio: events.reduce(evolvePortfolio, new Map()) }, scope, 's1');
+  workView(PROTOCOLS, { ...NO_CLASS, portfolio: events.reduce(evolvePortfolio, new Map()) }, scope, 's1');
 const stored = (...events: EvidenceEvent[]) => workIn(events.reduce(evolvePortfolio, new Map()), scope).get('s1');
 
 describe('understanding', () => {
   test('counts only what was asked, and is 0 for a student who did nothing', () => {
     expect(marksFor(many('choosing', 1, true))).toMatchObject({ understanding: 100, weakest: [] });
-    expect(marksOf()).toMatchObject({ understanding: 0, participation: 0, byConcept: {} });
+    expect(marksOf(PROTOCOLS)).toMatchObject({ understanding: 0, participation: 0, byConcept: {} });
   });
 
   test('help earns nothing, and a wrong attempt costs a third', () => {
@@ -79,5 +81,5 @@ test('participation is the share of offered activities, and taking part is never
     { ...event, activity: 'ticket', done: false },
     { ...event, activity: 'vote 1', done: false },
   );
-  expect(marksOf(work)).toMatchObject({ participation: 50, activities: { done: 1, offered: 2 } });
+  expect(marksOf(PROTOCOLS, work)).toMatchObject({ participation: 50, activities: { done: 1, offered: 2 } });
 });

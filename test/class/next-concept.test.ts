@@ -4,6 +4,7 @@ import { marksOf } from '../../shared/class/marks/marks.ts';
 import { nextConcept } from '../../shared/class/questions/blueprint.ts';
 import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
 import { Dice } from '../../shared/game/dice.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 
 /** Asks a student who errs on 80% of the questions about one concept, and on 5% of the others. */
 function quizzed(weak: Concept, count: number, student: string): readonly Evidence[] {
@@ -26,7 +27,7 @@ test('every concept is asked once before any is repeated', () => {
 test('a ticket and one homework find the misunderstood concept for nine students in ten', () => {
   const students = CONCEPTS.flatMap((weak) => Array.from({ length: 20 }, (_, i) => [weak, `${weak} ${i}`] as const));
   const found = students.filter(([weak, student]) => {
-    const { weakest } = marksOf({ evidence: quizzed(weak, 8 + 18, student), activities: {} });
+    const { weakest } = marksOf(PROTOCOLS, { evidence: quizzed(weak, 8 + 18, student), activities: {} });
     return weakest.join() === weak;
   });
   expect(found.length / students.length).toBeGreaterThanOrEqual(0.9);

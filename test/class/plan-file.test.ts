@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readPlan, writePlan, type PlanFile } from '../../shared/class/plan-file.ts';
 import { PLANS, type Step } from '../../shared/class/model/plan.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
-import { partOf } from '../../shared/protocols.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
@@ -21,10 +21,11 @@ const PLAN: PlanFile = {
   ],
   lessons: [lesson],
 };
-const [commitLesson] = partOf({ protocol: 'two-phase-commit' }, 'lessons').builtIn;
+const [commitLesson] = twoPhaseCommit.lessons.builtIn;
 const TEXT = writePlan(PLAN);
 
-const read = (content: string | Uint8Array) => readPlan(typeof content === 'string' ? Buffer.from(content) : content);
+const read = (content: string | Uint8Array) =>
+  readPlan(PROTOCOLS, typeof content === 'string' ? Buffer.from(content) : content);
 const changed = (fields: object): string => JSON.stringify({ ...(JSON.parse(TEXT) as object), ...fields }, null, 2);
 
 test.each([

@@ -7,13 +7,14 @@ import type { DecisionContext } from '../../shared/class/model/decision.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
 import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../shared/class/model/plan.ts';
 import { sceneOf } from '../../shared/compat/wire/views.ts';
-import { CLASS_DEFAULTS, NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
-import { evolveClass } from '../../shared/class/state/evolve.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
+import { NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
 
 const OPENED = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS } as const;
 const TRUTH = { chosen: [], open: true, known: [] };
 const HERE = [1, 2, 3].map((n): ClassEvent => ({ type: 'arrived', student: `s${n}`, token: `t${n}` }));
-const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(evolveClass, NO_CLASS);
+const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(withEvent, NO_CLASS);
 
 const around = (fresh: readonly string[] = [], ...running: readonly string[]): DecisionContext => ({
   fresh,
@@ -24,10 +25,10 @@ const around = (fresh: readonly string[] = [], ...running: readonly string[]): D
 });
 
 function taken(state: ClassState, command: ClassCommand, there = around()): readonly ClassEvent[] {
-  const decision = decideClass(state, command, there);
+  const decision = decideClass(PROTOCOLS, state, command, there);
   return decision.ok ? decision.events : expect.fail(decision.code);
 }
-const after = (state: ClassState, events: readonly ClassEvent[]): ClassState => events.reduce(evolveClass, state);
+const after = (state: ClassState, events: readonly ClassEvent[]): ClassState => events.reduce(withEvent, state);
 const types = (events: readonly ClassEvent[]): readonly string[] => events.map(({ type }) => type);
 const go = (from: number, to = from + 1): ClassCommand => ({ type: 'step', from, to });
 
@@ -45,7 +46,7 @@ describe('the plans', () => {
 
   test('a class opens with the plan that it asks for, and otherwise with the one that stored logs refer to', () => {
     const opened = (plan?: typeof PLANS.free) => {
-      const decision = decideClassInternal(NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
+      const decision = decideClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
       return after(NO_CLASS, decision.ok ? decision.events : []).plan.steps;
     };
     expect(opened(PLANS.free)).toEqual(PLANS.free);
@@ -70,8 +71,8 @@ describe('the briefing', () => {
 
   test('refuses a slide that does not exist, and any slide at another step', () => {
     const refusal = { ok: false, code: 'unknown-step' };
-    expect(decideClass(briefing, slide(SLIDES.length), around())).toEqual(refusal);
-    expect(decideClass(arriving, slide(1), around())).toEqual(refusal);
+    expect(decideClass(PROTOCOLS, briefing, slide(SLIDES.length), around())).toEqual(refusal);
+    expect(decideClass(PROTOCOLS, arriving, slide(1), around())).toEqual(refusal);
   });
 
   test('is at its last slide when the class comes back to it', () => {
@@ -83,7 +84,7 @@ describe('the briefing', () => {
 describe('a step', () => {
   test('seats everybody, in rooms for the next lesson', () => {
     const state = given(...HERE);
-    expect(newRoomsFor(state, go(0), around())).toBe(1);
+    expect(newRoomsFor(PROTOCOLS, state, go(0), around())).toBe(1);
     const events = taken(state, go(0), around(['R1']));
     expect(types(events)).toEqual(['tickets-graded', 'settled', 'roomed', 'placed', 'placed', 'placed', 'stepped']);
     expect(after(state, events).settings.room).toMatchObject({ level: 'guided' });
@@ -103,12 +104,12 @@ describe('a step', () => {
     const full = [1, 2, 3, 4, 5, 6, 7].map((n): ClassEvent => ({ type: 'arrived', student: `s${n}`, token: `t${n}` }));
     const seated = after(given(...full.slice(0, 6)), taken(given(...full.slice(0, 6)), go(0), around(['R1'])));
     const late = after(seated, full.slice(6));
-    expect(newRoomsFor(late, go(1), around())).toBe(1);
+    expect(newRoomsFor(PROTOCOLS, late, go(1), around())).toBe(1);
     const events = taken(late, go(1), around(['R2']));
     expect(after(late, events).students.get('s7')?.place).toEqual({ room: 'R2', seat: 'P1', role: 'player' });
     // The class is there already: nobody opens a room for nothing.
-    expect(newRoomsFor(after(late, events), go(1), around())).toBe(0);
-    expect(newRoomsFor(late, go(0), around())).toBe(0);
+    expect(newRoomsFor(PROTOCOLS, after(late, events), go(1), around())).toBe(0);
+    expect(newRoomsFor(PROTOCOLS, late, go(0), around())).toBe(0);
   });
 
   test('to the next game turns the seats, once a game was played', () => {
@@ -154,9 +155,9 @@ describe('a step', () => {
 
   test('unknown-step: beyond the end, and a plan that ends before the class does', () => {
     const state = after(given(), [{ type: 'stepped', step: 8, at: 1 }]);
-    expect(decideClass(state, go(8), around())).toEqual({ ok: false, code: 'unknown-step' });
+    expect(decideClass(PROTOCOLS, state, go(8), around())).toEqual({ ok: false, code: 'unknown-step' });
     const short: ClassCommand = { type: 'plan', steps: PLANS[20] };
-    expect(decideClass(state, short, around())).toEqual({ ok: false, code: 'unknown-step' });
+    expect(decideClass(PROTOCOLS, state, short, around())).toEqual({ ok: false, code: 'unknown-step' });
   });
 });
 

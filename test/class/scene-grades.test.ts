@@ -26,8 +26,8 @@ function marksOf(lesson: Pick<Lesson, 'goals' | 'decisions'>, { play, view }: Sc
     verdict,
     result,
     homework: assignmentGrade(1, result, answers.length, 0).grade,
-    seats: activityIn(play, verdict.violations).seats,
-    ruleBreaks: ruleBreaksOf(play, verdict.violations),
+    seats: activityIn(paxos, play, verdict.violations).seats,
+    ruleBreaks: ruleBreaksOf(paxos.outline, play, verdict.violations),
     rows: actRows(play, verdict.violations),
   };
 }

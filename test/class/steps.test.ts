@@ -5,7 +5,10 @@ import { gamesOf } from '../../shared/class/decide/plan.ts';
 import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
 import { digestOf } from '../../shared/class/plan-edits.ts';
 import { PLANS, FIRST_STEPS } from '../../shared/class/model/plan.ts';
-import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
+import { isTeachable } from '../../shared/class/protocol.ts';
+import { conceptsOf } from '../../shared/questions/concepts.ts';
+import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
+import { NO_CLASS } from '../../shared/class/model/state.ts';
 import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { planSteps, STEP_KINDS } from '../../shared/class/steps/table.ts';
 import { upgrade, upgradedPlan } from '../../shared/compat/rounds/stored-plans.ts';
@@ -23,18 +26,21 @@ const planOf = (kinds) => kinds.split(' ').map((kind) => step(kind));
 function given(steps, students = 6) {
   const arrivals = Array.from({ length: students }, (_, i) => ({ type: 'arrived', student: `s${i}`, token: `t${i}` }));
   const opened = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
-  return [opened, { type: 'planned', steps }, ...arrivals].reduce(evolveClass, NO_CLASS);
+  return [opened, { type: 'planned', steps }, ...arrivals].reduce(withEvent, NO_CLASS);
 }
 
 function decided(state, command, playing = []) {
   const context = { fresh: [], playing: new Set(playing), truths: {}, moments: {}, now: 5000 };
-  const fresh = Array.from({ length: newRoomsFor(state, command, context) }, (_, i) => `R${state.rooms.length + i}`);
-  return decideClass(state, command, { ...context, fresh });
+  const fresh = Array.from(
+    { length: newRoomsFor(PROTOCOLS, state, command, context) },
+    (_, i) => `R${state.rooms.length + i}`,
+  );
+  return decideClass(PROTOCOLS, state, command, { ...context, fresh });
 }
 
 function after(state, command) {
   const decision = decided(state, command);
-  return decision.ok ? decision.events.reduce(evolveClass, state) : expect.fail(decision.code);
+  return decision.ok ? decision.events.reduce(withEvent, state) : expect.fail(decision.code);
 }
 
 const walk = (state, ...path) => path.reduce((now, to) => after(now, { type: 'go', from: now.plan.at, to }), state);
@@ -62,18 +68,22 @@ describe('going forwards and back', () => {
 
   test('looking through the plan before anybody has come finishes no step', () => {
     const previewed = walk(given(start.plan.steps, 0), 1, 2, 3, 2, 1, 0);
-    const begun = evolveClass(previewed, { type: 'arrived', student: 's1', token: 't' });
+    const begun = evolveClass(PROTOCOLS, previewed, { type: 'arrived', student: 's1', token: 't' });
     expect(walk(begun, 1, 2)).toMatchObject({ rooms: ['R0'], plan: { at: 2 } });
   });
 
   test('students who come after the instructor has gone back from empty games are seated', () => {
-    const begun = evolveClass(walk(given(start.plan.steps, 0), 2, 1), { type: 'arrived', student: 's1', token: 't' });
+    const begun = evolveClass(PROTOCOLS, walk(given(start.plan.steps, 0), 2, 1), {
+      type: 'arrived',
+      student: 's1',
+      token: 't',
+    });
     expect(walk(begun, 2).rooms).toEqual(['R0']);
   });
 
   test('a room opens for those who came while the games were paused', () => {
     const late = ['a', 'b', 'c', 'd', 'e'].map((student) => ({ type: 'arrived', student, token: student }));
-    const resumed = walk(late.reduce(evolveClass, walk(start, 4, 3)), 4);
+    const resumed = walk(late.reduce(withEvent, walk(start, 4, 3)), 4);
     expect([...resumed.students.values()].filter(({ place }) => place === null)).toEqual([]);
   });
 
@@ -86,7 +96,7 @@ describe('going forwards and back', () => {
     const change = { type: 'set-steps', steps: PLANS[50], protocol: 'two-phase-commit' };
     expect(decided(previewed, change).ok).toBe(true);
 
-    const voted = walk(evolveClass(voting, { type: 'discussion-voted', student: 's1', option: 'a' }), 0);
+    const voted = walk(evolveClass(PROTOCOLS, voting, { type: 'discussion-voted', student: 's1', option: 'a' }), 0);
     expect(voted.discussions[0].first.size).toBe(1);
     expect(decided(voted, change)).toEqual({ ok: false, code: 'meeting-begun' });
   });
@@ -125,7 +135,7 @@ describe('a step in which everyone plays', () => {
   test('seats the class for its own settings, and rotates the roles for a second game', () => {
     const first = walk(given([step('arrive'), step('play', { settings })], 8), 1);
     expect(first).toMatchObject({ rooms: ['R0', 'R1'], settings: { room: { armies: 2 } } });
-    const second = walk(evolveClass(first, { type: 'played', room: 'R0', session: 'x' }), 1);
+    const second = walk(evolveClass(PROTOCOLS, first, { type: 'played', room: 'R0', session: 'x' }), 1);
     expect(second.students.get('s0').place.seat).not.toBe(first.students.get('s0').place.seat);
   });
 
@@ -202,12 +212,12 @@ test("the next meeting keeps the instructor's notes, but not questions whose ans
 });
 
 describe('a stored plan of rounds', () => {
-  const at = (steps, index) => evolveClass(given(steps), { type: 'stepped', step: index, at: 1 });
+  const at = (steps, index) => evolveClass(PROTOCOLS, given(steps), { type: 'stepped', step: index, at: 1 });
 
   test('is upgraded at any of its steps to what the pages were already shown', () => {
     const upgraded = FIRST_STEPS.map((_, index) => {
       const state = at(FIRST_STEPS, index);
-      const { plan } = upgrade(state).reduce(evolveClass, state);
+      const { plan } = upgrade(state).reduce(withEvent, state);
       expect(plan).toEqual(upgradedPlan(state.plan));
       return plan.at;
     });
@@ -224,4 +234,18 @@ describe('a stored plan of rounds', () => {
   test("leaves today's plans alone", () => {
     expect(Object.values(PLANS).flatMap((steps) => upgrade(given(steps)))).toEqual([]);
   });
+});
+
+test('a class refuses a meeting or homework on a protocol without teaching', () => {
+  const protocols = [paxos, { ...twoPhaseCommit, teaching: undefined }].filter(isTeachable);
+  const state = { ...NO_CLASS, settings: CLASS_DEFAULTS };
+  const context = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 0 };
+  for (const command of [
+    { type: 'set-steps', steps: PLANS[50], protocol: 'two-phase-commit' },
+    { type: 'settle', settings: { ...CLASS_DEFAULTS, room: defaultSettings(twoPhaseCommit.outline) } },
+    { type: 'assign', task: { kind: 'questions', concepts: conceptsOf(twoPhaseCommit.outline), count: 6 } },
+  ]) {
+    expect(decideClass(protocols, state, command, context)).toEqual({ ok: false, code: 'not-offered' });
+    expect(decideClass(PROTOCOLS, state, command, context).ok).toBe(true);
+  }
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { ruleBreaksOf } from '../../shared/class/marks/activity-by-person.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 
 const { header, events } = playWithBots(newPlay(headerFor('breaches')), { until: 60_000 });
@@ -14,6 +15,7 @@ const broken = (seq: number | undefined, rule: Violation['rule'], root = true): 
 /** Seats are taken before the first event; where events are counted from there is the same. */
 const ruleBreaks = (seats: readonly object[], violations: readonly Violation[]) =>
   ruleBreaksOf(
+    paxos.outline,
     { header, events: [...seats.map((one) => ({ ...one, seq: 0 })), ...events] as typeof events },
     violations,
   );

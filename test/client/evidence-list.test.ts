@@ -1,3 +1,4 @@
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import EvidenceList from '../../client/class/EvidenceList.svelte';
@@ -49,6 +50,6 @@ test.each([
   [0, /this meeting hasn’t had one/],
   [8, /^Incomplete/],
 ])('a student without answers in a ticket of %i questions is told why they have no mark', (size, words) => {
-  render(OwnMarks, { work: { marks: ticketMarks(NO_WORK, size), evidence: [] } });
+  render(OwnMarks, { work: { marks: ticketMarks(PROTOCOLS, NO_WORK, size), evidence: [] } });
   expect(screen.getByText(words)).toBeTruthy();
 });

@@ -9,6 +9,7 @@ import { gradeFile, type FileOptions } from '../../client/dashboard/gradebook/gr
 import type { Gradebook, GradebookRow } from '../../shared/class/marks/gradebook.ts';
 import { marksOf } from '../../shared/class/marks/marks.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { deskView } from './support/dashboard.ts';
 import { bookOf, homework, meeting, row, TERM } from './support/gradebook.ts';
@@ -126,7 +127,9 @@ describe('as a spreadsheet', () => {
 
   test('one meeting has the gradebook’s marks, the concepts, and how the earlier rule counts its games', async () => {
     const byConcept = { choosing: { asked: 4, right: 3, wrong: 1, helped: 0 } };
-    const marks = { s1: { ...marksOf(), activities: { done: 1, offered: 1 }, byConcept, weakest: ['choosing'] } };
+    const marks = {
+      s1: { ...marksOf(PROTOCOLS), activities: { done: 1, offered: 1 }, byConcept, weakest: ['choosing'] },
+    };
     const answers = {
       marks: { marks, counted: { 'r-Ann': 's1' }, sessions: ['a', 'unreadable'] },
       deeds: { games: { a: [{ student: 's1', acted: true, broken: 1, lasted: 90_000 }], unreadable: null } },

@@ -1,9 +1,11 @@
+import { paxos } from '../../shared/paxos/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { PAXOS_QUESTIONS } from '../support/class-state.ts';
 import { fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import MarksTab from '../../client/dashboard/term/MarksTab.svelte';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { conceptWords } from '../../client/words/by-id.ts';
-import { questionSet } from '../../shared/class/state/assignments.ts';
 import { keyedOwn } from '../../shared/class/model/questions.ts';
 import type { Evidence } from '../../shared/class/model/evidence.ts';
 import { marksOf, outcomeOf } from '../../shared/class/marks/marks.ts';
@@ -34,7 +36,7 @@ async function open(gradebook = TERM, rest = {}) {
   const answers: Record<string, object> = {
     gradebook: { gradebook },
     marks: {
-      marks: { s1: marksOf(ANN) },
+      marks: { s1: marksOf(PROTOCOLS, ANN) },
       counted: { 'r-Ann': 's1' },
       diagnosis: DIAGNOSIS,
       legacy: false,
@@ -42,7 +44,7 @@ async function open(gradebook = TERM, rest = {}) {
     },
     records: { records: gradebook.rows },
     evidence: {
-      marks: marksOf(ANN),
+      marks: marksOf(PROTOCOLS, ANN),
       evidence: ANN.evidence.map((one) => ({ ...one, outcome: outcomeOf(one), misconception: null })),
     },
   };
@@ -118,7 +120,7 @@ test('a heading opens its column by concept, with the evidence and the choice to
 
 test('a meeting’s column shows the instructor’s own questions, whose keys can be corrected', async () => {
   const { answers, taught } = await open();
-  const question = keyedOwn({ text: 'How many?', options: ['one', 'two'], answer: 0 }, {});
+  const question = keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
   answers['marks'] = { ...answers['marks'], own: [{ question, tally: { a: 1, b: 3 } }] };
   await press('Meeting 2');
   await screen.findByText('1 of 4 right');
@@ -186,7 +188,7 @@ describe('assigning', () => {
 
 test('a homework is closed, given a deadline and opened as a column from its card', async () => {
   const assignment = { assignment: 1, title: 'Week 3', until: null, open: true, attempts: 2, scored: 1, done: 9 };
-  const { taught } = await open(TERM, { assignments: [{ ...assignment, task: questionSet(), records: ['r-Ann'] }] });
+  const { taught } = await open(TERM, { assignments: [{ ...assignment, task: PAXOS_QUESTIONS, records: ['r-Ann'] }] });
   screen.getByText('open · for 1 student · 2 started · 1 finished');
   await fireEvent.click(screen.getByText('Homework 1: Week 3'));
   await fireEvent.click(await screen.findByRole('button', { name: 'Close' }));

@@ -36,9 +36,12 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
 
   const game = { session: name, room: name, header, events: index.events, verdict, students: new Map(), stopped: [] };
-  const origins = mostInstructive([...questionsOn(candidatesIn(game), [], String)], [], String, header).flatMap(
-    ({ origin }) => origin ?? [],
-  );
+  const origins = mostInstructive(
+    protocol,
+    [...questionsOn(protocol, candidatesIn(protocol, game), [], String)],
+    [],
+    String,
+  ).flatMap(({ origin }) => origin ?? []);
   for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
     const { before, after } = filmAround(origin, points);
     const lead = partOfStory(protocol.diagram, story, index, { ...origin, shots: before, shot: 0 }, null, cast);

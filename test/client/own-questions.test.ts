@@ -1,3 +1,5 @@
+import { paxos } from '../../shared/paxos/index.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import * as v from 'valibot';
 import { afterEach, expect, test } from 'vitest';
@@ -43,11 +45,15 @@ test('a new question shows its faults once the form is left, and the schema acce
   await type('Option B', 'n'.repeat(201));
   expect(faults()[0]).toContain('200');
   await type('Option B', 'No');
-  expect(v.is(ownQuestion, draft.question)).toBe(false);
+  expect(v.is(ownQuestion(PROTOCOLS), draft.question)).toBe(false);
   await press('B is the right answer');
   for (const value of ['majorities', '']) await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
   expect(faults()).toEqual([]);
-  expect(v.parse(ownQuestion, draft.question)).toEqual({ text: 'Is it safe?', options: ['Yes', 'No'], answer: 1 });
+  expect(v.parse(ownQuestion(PROTOCOLS), draft.question)).toEqual({
+    text: 'Is it safe?',
+    options: ['Yes', 'No'],
+    answer: 1,
+  });
 });
 
 test('removing an option keeps the right answer, and removing that one marks no other', async () => {
@@ -72,7 +78,12 @@ test.each([
 
 test('evidence shows what was asked and answered, with markup as text', async () => {
   const markup = '<img src=x>';
-  const question = keyedOwn({ text: `${markup} \`n\``, options: [markup, 'no'], answer: 1, explanation: markup }, {});
+  const question = keyedOwn(paxos.outline, {
+    text: `${markup} \`n\``,
+    options: [markup, 'no'],
+    answer: 1,
+    explanation: markup,
+  });
   const source = { kind: 'question', answered: { question, option: 'a' } };
   const evidence = [{ concept: null, outcome: 'wrong', graded: true, misconception: null, source }];
   const { container } = render(EvidenceList, { evidence });
@@ -86,7 +97,10 @@ test('a student’s graded questions add up to their mark, apart from games and 
   const one = (concept: string | null, outcome: string, graded: boolean) => ({ concept, outcome, graded, source: {} });
   const rows = (evidence: readonly object[], answered: number) => {
     cleanup();
-    const marks = { ...ticketMarks(NO_WORK, 4), graded: { size: 4, answered, right: Math.min(answered, 2) } };
+    const marks = {
+      ...ticketMarks(PROTOCOLS, NO_WORK, 4),
+      graded: { size: 4, answered, right: Math.min(answered, 2) },
+    };
     const { container } = render(OwnMarks, { work: { marks, evidence } });
     return [...container.querySelectorAll('h2, summary')].slice(1).map(({ textContent }) => textContent.trim());
   };
@@ -102,7 +116,7 @@ test('a student’s graded questions add up to their mark, apart from games and 
 });
 
 test('the results count the right answers to each question', () => {
-  const own = [{ question: keyedOwn(QUESTION, {}), tally: { a: 1, c: 3 } }];
+  const own = [{ question: keyedOwn(paxos.outline, QUESTION), tally: { a: 1, c: 3 } }];
   render(OwnResults, { ticket: { students: 5, finished: 4, fixed: true, own, revisit: [] } });
   expect(screen.getByText('3 of 4 right')).toBeTruthy();
 });

@@ -1,3 +1,4 @@
+import { paxos } from '../../shared/paxos/index.ts';
 import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import OwnTerm from '../../client/class/OwnTerm.svelte';
@@ -64,7 +65,10 @@ test('explanations stay hidden while the class is being asked a question', async
 test('a corrected key is announced, and refreshes the marks and the answers that are open', async () => {
   const { request, view, rerender } = await show();
   expect(screen.queryByText(/corrected/)).toBeNull();
-  const question = { ...keyedOwn({ text: 'How many?', options: ['one', 'two'], answer: 1 }, {}), corrections: 1 };
+  const question = {
+    ...keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 1 }),
+    corrections: 1,
+  };
   const source = { kind: 'question', answered: { question, option: 'b' }, own: 0 };
   request.mockResolvedValue({
     ok: true,

@@ -1,9 +1,9 @@
 /** A student's own work on a phone: the warm-up, the exit ticket and generated homework. */
 import type { Page } from '@playwright/test';
-import { questionSet } from '../../shared/class/state/assignments.ts';
 import type { StepKind } from '../../shared/class/model/plan.ts';
 import { moveId } from '../../shared/paxos/puzzles/position.ts';
 import { PUZZLES } from '../../shared/paxos/puzzles/puzzles.ts';
+import { PAXOS_QUESTIONS } from '../support/class-state.ts';
 import { shortestWin } from '../support/puzzles.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt } from './table/class.ts';
@@ -73,7 +73,7 @@ test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) =
   await look(page, 'assign-puzzles', 'laptop');
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
   await expect(page.getByRole('article', { name: '3 puzzles' })).toBeVisible();
-  await besideDesk(page, (desk) => desk.rule({ type: 'assign', task: questionSet(), title: null, until: null }));
+  await besideDesk(page, (desk) => desk.rule({ type: 'assign', task: PAXOS_QUESTIONS, title: null, until: null }));
   await goTo('end');
   await expect(wall.getByRole('img', { name: /assignment\/2$/ })).toBeVisible();
   await look(wall, 'homework', 'projector');

@@ -8,7 +8,6 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
-import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { NO_CLASS } from '../../shared/class/model/state.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
@@ -22,6 +21,7 @@ import { evolveRoom, NO_ROOM } from '../../shared/room/state.ts';
 import { SETTINGS } from '../../shared/paxos/room/settings-schema.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
+import { withEvent } from '../support/class-state.ts';
 
 const fileOf = (name: string): string => path.join(import.meta.dirname, name);
 const textOf = (name: string): string => readFileSync(fileOf(`${name}.jsonl`), 'utf8');
@@ -41,7 +41,7 @@ test.each(['room', 'attempt', 'campaign'])('the log of a room still loads: %s', 
 });
 
 test.each(['class', 'term'])('the log of a class still loads: %s', async (name) => {
-  const state = eventsOf<ClassEvent>(name).reduce(evolveClass, NO_CLASS);
+  const state = eventsOf<ClassEvent>(name).reduce(withEvent, NO_CLASS);
   await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 

@@ -6,7 +6,8 @@ import { deleteOld, type RetentionOptions } from '../../shared/host/retention.ts
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
-import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { CLASS_DEFAULTS } from '../support/class-state.ts';
 
 const DAY = 86_400_000;
 
@@ -35,14 +36,15 @@ async function teach(...events: readonly ClassEvent[]): Promise<void> {
 const played = (session: string): ClassEvent => ({ type: 'played', room: 'R', session, at: 0 });
 const classNow = async () =>
   classIn(
+    { protocols: PROTOCOLS, clock: systemClock },
     (await store.read('class/C')).flatMap(({ lines }) => lines),
-    systemClock,
   );
 
 /** Games whose name begins with "over" are. */
 async function deletedOn(day: number, rest: Partial<RetentionOptions> = {}): Promise<readonly string[]> {
   now = day * DAY + 1;
   const deleted = await deleteOld({
+    protocols: PROTOCOLS,
     store,
     clock: { soon: setImmediate },
     limits: LIMITS,

@@ -5,7 +5,7 @@ import { openLink } from '../../server/http/replay-links.ts';
 import { linkFor } from '../../server/http/signed-link.ts';
 import { randomIds } from '../../server/system/random-ids.ts';
 import { systemClock } from '../../server/system/system-clock.ts';
-import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { GroupCommit } from '../../shared/host/base/group-commit.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
@@ -56,7 +56,9 @@ test.each([
 ])('%s', async (_, lengths) => {
   const logs = lengths.map(logOf);
   expect(logs.flat().join('').length).toBeGreaterThan(5 * MOST);
-  const longest = await longestStep(() => Promise.all(logs.map((log) => classIn(log, systemClock))));
+  const longest = await longestStep(() =>
+    Promise.all(logs.map((log) => classIn({ protocols: PROTOCOLS, clock: systemClock }, log))),
+  );
   expect(longest).toBeGreaterThan(0);
   expect(longest).toBeLessThan(MOST);
 });

@@ -1,8 +1,8 @@
 /** The search for a discussion's shortlist, among the games of a very large class. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { CLASS_DEFAULTS, NO_CLASS } from '../../shared/class/model/state.ts';
-import { evolveClass } from '../../shared/class/state/evolve.ts';
+import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
+import { NO_CLASS } from '../../shared/class/model/state.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { chosenSubject, shortlistOf } from '../../shared/host/class/discussion-subject.ts';
@@ -41,7 +41,7 @@ test('the oldest game leads if it broke agreement, and the games are searched on
     { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS },
     { type: 'planned', steps: [{ kind: 'discuss', minutes: 5 }] },
     ...games.map((_, i) => ({ type: 'played', room: `R${i}`, session: `${i}`, scope: { meeting: 1 } })),
-  ].reduce(evolveClass, NO_CLASS);
+  ].reduce(withEvent, NO_CLASS);
 
   const list = await shortlistOf(deps, state);
   expect(list[0]).toMatchObject({ upset: 'split', origin: { session: '0' }, game: { room: 'R0' } });

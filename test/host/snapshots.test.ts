@@ -7,7 +7,6 @@ import { conceptsToRevisit } from '../../shared/class/marks/diagnosis.ts';
 import { meetingsOf, marksIn, worksheetScore } from '../../shared/class/marks/scope-marks.ts';
 import { isMap } from '../../shared/class/collections.ts';
 import { scopesOf } from '../../shared/class/shelves.ts';
-import { evolveClass } from '../../shared/class/state/evolve.ts';
 import { NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import { GroupCommit } from '../../shared/host/base/group-commit.ts';
@@ -23,6 +22,8 @@ import { NO_LOG, readClass } from '../../shared/host/class/snapshots.ts';
 import { deleteOld } from '../../shared/host/retention.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { systemClock } from '../../server/system/system-clock.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { withEvent } from '../support/class-state.ts';
 import { syntheticTerm, type TermShape } from '../support/synthetic-term.ts';
 
 const SHAPE: TermShape = {
@@ -35,7 +36,7 @@ const textOf = (value: unknown): string =>
 
 /** The limit is so small that a snapshot is due every few commands. */
 async function opened(store: Store): Promise<ClassLog> {
-  const both = { store, clock: systemClock, metrics: NO_METRICS };
+  const both = { protocols: PROTOCOLS, store, clock: systemClock, metrics: NO_METRICS };
   const commit = new GroupCommit({ ...both, onTrouble: () => undefined });
   const log = { warn: () => undefined, error: () => undefined };
   const deps = { ...both, commit, log, limits: { ...LIMITS, classLog: 80_000 } } as unknown as ClassDeps;
@@ -52,7 +53,7 @@ async function taught(store: Store, shape = SHAPE): Promise<{ log: ClassLog; who
   const log = await opened(store);
   await append(log, batches.flat());
   await log.archive.settled();
-  return { log, whole: batches.flat().reduce(evolveClass, NO_CLASS) };
+  return { log, whole: batches.flat().reduce(withEvent, NO_CLASS) };
 }
 
 /** What the gradebook and the views read without waiting. */
@@ -60,14 +61,22 @@ function atHand(state: ClassState): string {
   const homework = state.assignments.map((_, i) => {
     const assignment = assignmentIn(state, i + 1);
     if (assignment === null) return null;
-    const marks = Object.entries(marksIn(state, { assignment: i + 1 }));
+    const marks = Object.entries(marksIn(PROTOCOLS, state, { assignment: i + 1 }));
     return [
       marks.map(([who, { participation, understanding }]) => [who, participation, understanding]),
-      worksheetsAt(state, i + 1).map((sheet) => 'task' in assignment && worksheetScore(state, assignment.task, sheet)),
+      worksheetsAt(state, i + 1).map(
+        (sheet) => 'task' in assignment && worksheetScore(PROTOCOLS, state, assignment.task, sheet),
+      ),
     ];
   });
   const rest = { ...state, portfolio: null, quizzes: null, shelves: null };
-  return textOf([rest, homework, meetingsOf(state), assignmentViews(state), conceptsToRevisit(state)]);
+  return textOf([
+    rest,
+    homework,
+    meetingsOf(PROTOCOLS, state),
+    assignmentViews(PROTOCOLS, state),
+    conceptsToRevisit(PROTOCOLS, state),
+  ]);
 }
 
 async function expectSame(log: ClassLog, whole: ClassState): Promise<void> {
@@ -77,7 +86,11 @@ async function expectSame(log: ClassLog, whole: ClassState): Promise<void> {
     const details = (state: ClassState): string => {
       const isKept = (id: string) => posed.test(id) && !state.deleted.has(id.split('-')[2] ?? '');
       const quizzes = [...state.quizzes].filter(([id]) => isKept(id)).sort(([a], [b]) => a.localeCompare(b));
-      return textOf([workIn(state.portfolio, scope), marksIn(state, scope, (who) => `s${who.slice(1)}`), quizzes]);
+      return textOf([
+        workIn(state.portfolio, scope),
+        marksIn(PROTOCOLS, state, scope, (who) => `s${who.slice(1)}`),
+        quizzes,
+      ]);
     };
     expect(details(await log.archive.recall(scope)), scopeKey(scope)).toBe(details(whole));
   }
@@ -102,7 +115,7 @@ test.each(['a', 'b', 'c', 'd'])('with crashes, failed writes and damaged caches:
   let [log, whole] = [await start(), NO_CLASS];
   for (const batch of syntheticTerm(seed, SHAPE)) {
     await append(log, batch);
-    whole = batch.reduce(evolveClass, whole);
+    whole = batch.reduce(withEvent, whole);
     const [stream, names] = written[dice.below(written.length || 1)] ?? ['', new Map<string, string>()];
     const mishap = dice.below(80);
     if (mishap === 0) await store.remove(stream);
@@ -151,9 +164,7 @@ describe('a snapshot', () => {
     const lines = [...kept, ...Array.from({ length: more }, () => '{"type":"visited"}')];
     await repaired.commit([{ stream: classStream('C'), after: 0, lines, commands: [] }]);
     const { state } = await opened({ ...repaired, names: store.names });
-    expect(textOf(state)).toBe(
-      textOf(lines.map((line) => JSON.parse(line) as ClassEvent).reduce(evolveClass, NO_CLASS)),
-    );
+    expect(textOf(state)).toBe(textOf(lines.map((line) => JSON.parse(line) as ClassEvent).reduce(withEvent, NO_CLASS)));
   });
 
   test('remembers each sender’s last commands, however many others have followed', async () => {
@@ -176,6 +187,7 @@ describe('a snapshot', () => {
     const stored = () => Promise.all(caches.map(async (stream) => (await store.names(stream)).size > 0));
     expect(new Set(await stored())).toEqual(new Set([true]));
     await deleteOld({
+      protocols: PROTOCOLS,
       ...{ store, clock: systemClock, limits: LIMITS, now: 1e12, inUse: () => new Set() },
       isOver: () => Promise.resolve(true),
       expire: () => Promise.resolve(false),

@@ -8,7 +8,7 @@ import { play } from '../../server/commands/play.ts';
 import { LivePlay } from '../../server/programs/live-play.ts';
 import { Program } from '../../server/programs/program.ts';
 import { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
-import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';

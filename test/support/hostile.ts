@@ -1,5 +1,5 @@
 /** Requests as they should be, and what a hostile program puts in the place of each of their fields, as JSON text. */
-import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from './class-state.ts';
 import type { RequestName } from '../../shared/wire/schemas.ts';
 import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 

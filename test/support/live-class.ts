@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { newToken } from '../../server/system/random-ids.ts';
 import type { ClassCommand } from '../../shared/class/model/commands.ts';
 import type { ClassSettings } from '../../shared/class/model/events.ts';
-import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from './class-state.ts';
 import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
 import { LivePlayer, type LineOptions } from './live-player.ts';

@@ -1,9 +1,8 @@
 /** The log of a term, written directly and so much faster than a class could play it. Each batch is one command's events. */
-import { questionSet } from '../../shared/class/state/assignments.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
 import type { Evidence, Scope } from '../../shared/class/model/evidence.ts';
 import { PLANS } from '../../shared/class/model/plan.ts';
-import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS, PAXOS_QUESTIONS } from './class-state.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
@@ -84,7 +83,7 @@ export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] 
   }
 
   function setQuestions(assignment: number): void {
-    const task = { ...questionSet(), count: questions };
+    const task = { ...PAXOS_QUESTIONS, count: questions };
     batches.push([
       { type: 'assigned', assignment, task, ...(!sometimes() && { uniform: true }), title: null, until: null },
     ]);

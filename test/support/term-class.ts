@@ -6,8 +6,9 @@ import { cellOf } from '../../shared/class/marks/gradebook.ts';
 import type { QuizView } from '../../shared/class/questions/quiz.ts';
 import type { RecordCommand } from '../../shared/class/students/records.ts';
 import type { RosterEntry } from '../../shared/class/students/roster.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { partOf } from '../../shared/protocols.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from './live-class.ts';
 import { startServer, type LiveServer } from './live-server.ts';
@@ -182,7 +183,7 @@ export class TermClass {
 function pick(quiz: QuizView | null, isRight: boolean) {
   if (quiz?.current?.answer !== null) return null;
   const { id, question } = quiz.current;
-  const key = partOf({}, 'teaching').playing.solve(question);
+  const key = protocolIn(PROTOCOLS, {}).teaching.playing.solve(question);
   const option = question.options.find((one) => (one.id === key) === isRight)?.id ?? '';
   return { type: 'pick', question: id, option } as const;
 }

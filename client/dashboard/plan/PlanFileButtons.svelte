@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { LOCATED } from '../../../shared/protocols.ts';
   import { playedIn, readPlan, writePlan, type PlanFile } from '../../../shared/class/plan-file.ts';
   import { sizeFault } from '../../../shared/files/text-file.ts';
   import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
@@ -46,7 +47,7 @@
       const tooLarge = sizeFault('plan', file.size);
       if (tooLarge !== null) return refuse(planFaultWords(tooLarge));
       await loadSchemas();
-      const read = readPlan(new Uint8Array(await file.arrayBuffer()));
+      const read = readPlan(LOCATED, new Uint8Array(await file.arrayBuffer()));
       if (!read.ok) return refuse(planFaultWords(read.fault));
       const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
       if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.plan).cast.title() }));

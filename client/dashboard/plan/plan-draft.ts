@@ -3,7 +3,7 @@ import { digestOf, isSame, keyOf, mergeSteps, withCurrent, withIds } from '../..
 import { faultInPlan, playedIn, type PlanFault, type PlanFile } from '../../../shared/class/plan-file.ts';
 import type { Agenda } from '../../../shared/class/model/plan.ts';
 import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
-import { loadPart, OUTLINES } from '../../../shared/protocols.ts';
+import { loadPart, OUTLINES, LOCATED } from '../../../shared/protocols.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { StoredDraft } from '../../browser/stored-draft.svelte.ts';
@@ -44,7 +44,7 @@ export function draftOf(stored: StoredDraft<Edits>, view: DeskView) {
     },
     load: ({ steps: loaded, ...rest }: PlanFile) =>
       (stored.value = { base: agenda.steps, steps: withIds(loaded, agenda, newId), file: rest }),
-    fault: (): PlanFault | null => faultInPlan(distinct(steps, agenda), protocol, lessons),
+    fault: (): PlanFault | null => faultInPlan(LOCATED, distinct(steps, agenda), protocol, lessons),
     async save(model: ClassModel): Promise<Refused | null> {
       const sent = stored.value;
       for (const lesson of brought) {

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
-  import { outlineOf } from '../../../shared/protocols.ts';
+  import type { ClassProtocols } from '../../../shared/class/protocol.ts';
+  import { loadPart, LOCATED, outlineOf } from '../../../shared/protocols.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { Habit } from '../../../shared/simulation/habits.ts';
-  import { loadForSimulation, SimulatedStudent } from '../../../shared/simulation/student.ts';
+  import { SimulatedStudent } from '../../../shared/simulation/student.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { goHome, goToDesk } from '../../browser/navigation.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -52,7 +53,9 @@
       typeof one === 'number' ? (concepts[one % concepts.length] ?? 'correct') : one,
     );
     let isLoaded = false;
-    void loadForSimulation(named).then(() => (isLoaded = true));
+    void Promise.all((['protocol', 'teaching', 'puzzles'] as const).map((part) => loadPart(named, part))).then(
+      () => (isLoaded = true),
+    );
     const sockets: ClientSocket[] = [];
     const students: SimulatedStudent[] = [];
 
@@ -63,7 +66,7 @@
       const token = `rehearsal-${code}-${number}`.padEnd(32, '-');
       sockets.push(socket);
       students.push(
-        new SimulatedStudent(socket, {
+        new SimulatedStudent(LOCATED as ClassProtocols, socket, {
           code,
           token,
           name: m.rehearsal_student({ number }),

@@ -4,6 +4,7 @@
   import type { Leftovers } from '../../../shared/class/model/people.ts';
   import { isSeatedByCompany } from '../../../shared/class/state/seating.ts';
   import { protocolIn } from '../../../shared/game/protocol-id.ts';
+  import { outlineOf } from '../../../shared/protocols.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { classProtocols } from '../../class/class-protocols.ts';
@@ -107,7 +108,7 @@
   </button>
   <p class="small muted" role="status">{view.locked ? m.desk_locked_hint() : ''}</p>
 </div>
-{#if isSeatedByCompany(settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
+{#if isSeatedByCompany(outlineOf(settings.room), settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
 <div class="line-2">
   <input
     class="select"

@@ -24,7 +24,7 @@ export const ASSIGNMENT = {
     const now = classroom.now();
     const script = scriptAt(version, assignment);
     const shown = script ? { ...assignment, lesson: script } : assignment;
-    const card = assignmentCard(classroom.state, number, shown, now, extensionOf(holder?.record ?? null, number));
+    const card = assignmentCard(state, number, shown, now, extensionOf(holder?.record ?? null, number));
     const isExtended = (one: StudentRecord): boolean => now < (extensionOf(one, number) ?? 0);
     return {
       ok: true,
@@ -88,13 +88,13 @@ export const ASSIGNMENT = {
       if (refusal !== null) return refusal;
     }
     const state = await classroom.archive.recall({ assignment: number }, sheet.person);
-    return { ok: true, worksheet: worksheetView(state, assignment.task, find() ?? sheet) };
+    return { ok: true, worksheet: worksheetView(classroom.protocols, state, assignment.task, find() ?? sheet) };
   }),
 
   results: asInstructor(async (classroom, { assignment }) => {
     await classroom.attempts.completeOldResults(assignment);
     const attempts = attemptViews(classroom, assignment);
-    const worksheets = worksheetResults(classroom, assignment);
+    const worksheets = worksheetResults(classroom.protocols, classroom, assignment);
     return attempts === null
       ? refused('unknown-assignment')
       : { ok: true, attempts, ...(worksheets && { worksheets }) };

@@ -20,18 +20,22 @@ import { asInstructor, withClassCode } from './preconditions.ts';
 
 export const MARKS = {
   marks: asInstructor(async (classroom, { scope }) => {
+    const { protocols } = classroom;
     const sessions = sessionsIn(classroom.state, scope);
     await classroom.marker.catchUp(({ session }) => sessions.includes(session));
     const state = await classroom.archive.recall(scope);
     const legacy = hasLegacyGrades(state, scope);
     const grades = legacy && 'meeting' in scope && { grades: await classroom.term.legacyGrades() };
-    const marks = marksIn(state, scope, (person) => classroom.names.studentOf(person));
+    const marks = marksIn(protocols, state, scope, (person) => classroom.names.studentOf(person));
     const counted = recordsIn(classroom.names.register).flatMap((record) => {
-      const who = countedIn(state, scope, marks, record);
+      const who = countedIn(protocols, state, scope, marks, record);
       return who === null ? [] : [[record.id, who] as const];
     });
     const work = workIn(state.portfolio, scope);
-    const diagnosis = diagnosisOf(counted.map(([record, who]) => [record, work.get(who) ?? NO_WORK]));
+    const diagnosis = diagnosisOf(
+      protocols,
+      counted.map(([record, who]) => [record, work.get(who) ?? NO_WORK]),
+    );
     const questions = 'meeting' in scope ? state.term.ticketQuestions[scope.meeting] : undefined;
     const evidence = counted.flatMap(([, who]) => work.get(who)?.evidence ?? []);
     const own = questions && { own: ownResults(questions, evidence) };
@@ -64,13 +68,16 @@ export const MARKS = {
   evidence: async ({ class: place, version }, { scope, who: handle }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
-    const record = classroom.names.recordOf(handle);
+    const { protocols, names } = classroom;
+    const record = names.recordOf(handle);
     const isOwn = record?.pseudonyms.includes(subscriber.who) === true && classroom.enrolment.isTrusted(subscriber.who);
     if (subscriber.who !== INSTRUCTOR && subscriber.who !== handle && !isOwn) return refused('not-instructor');
     const state = await classroom.archive.recall(scope);
     const who =
-      record && handle.startsWith('r') ? (countedIn(state, scope, marksIn(state, scope), record) ?? '') : handle;
-    return { ok: true, ...workForVersion(workView(state, scope, who), version) };
+      record && handle.startsWith('r')
+        ? (countedIn(protocols, state, scope, marksIn(protocols, state, scope), record) ?? '')
+        : handle;
+    return { ok: true, ...workForVersion(workView(protocols, state, scope, who), version) };
   },
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {
@@ -84,7 +91,7 @@ export const MARKS = {
     const isOwn = work.evidence.every(({ source }) =>
       source.kind === 'move' ? source.session === session : 'seed' in source && source.seed.startsWith(`${session} `),
     );
-    return { ok: true, work: isOwn ? workView(state, { assignment }, person) : null };
+    return { ok: true, work: isOwn ? workView(classroom.protocols, state, { assignment }, person) : null };
   }),
 } satisfies Partial<Handlers>;
 
@@ -93,5 +100,5 @@ async function gradebookIn(classroom: Classroom, only?: RecordId): Promise<Grade
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);
   const legacy = await term.legacyGrades();
-  return gradebookOf(classroom.state, legacy, names, classroom.now(), only);
+  return gradebookOf(classroom.protocols, classroom.state, legacy, names, classroom.now(), only);
 }

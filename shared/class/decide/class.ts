@@ -2,8 +2,11 @@
 import { decideGuess } from '../../compat/poll/poll.ts';
 import { decideRounds, oldChangeFor } from '../../compat/rounds/rounds.ts';
 import { upgradedSteps, withoutRounds } from '../../compat/rounds/stored-plans.ts';
-import { protocolIdOf } from '../../game/protocol-id.ts';
+import type { Outlined } from '../../game/outline.ts';
+import { protocolIdOf, findProtocol } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
+import { allClassPuzzles } from '../../puzzles/puzzles.ts';
+import { allConcepts } from '../../questions/concepts.ts';
 import { defaultSettings } from '../../room/settings.ts';
 import { homeworkColumn } from '../marks/gradebook.ts';
 import type { ClassCommand, StudentCommand } from '../model/commands.ts';
@@ -14,9 +17,10 @@ import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
 import { decideHandIn, decideSheets, sheetKey } from '../../compat/sheets/sheets.ts';
+import { meetingProtocol, type ClassProtocol, type ClassProtocols } from '../protocol.ts';
 import { decideQuiz, quizAtStep } from '../questions/quiz.ts';
 import { assignmentIn } from '../state/assignments.ts';
-import { evolveClass } from '../state/evolve.ts';
+import { afterEvents } from '../state/evolve.ts';
 import { sessionsIn } from '../state/games.ts';
 import { isStudent } from '../state/students.ts';
 import { decideShowSolution, decideWarmUp } from '../steps/warm-up.ts';
@@ -33,28 +37,37 @@ import {
   type StepChange,
 } from './plan.ts';
 import { deleting, leaving, move, roomsToSeat, seat, swap } from './seats.ts';
-import { outlineOf, LOCATED } from '../../protocols.ts';
 
 /** Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
 
 /** The number of new rooms that a command needs. The caller must supply that many room codes. */
-export function newRoomsFor(state: ClassState, command: ClassCommand, context: DecisionContext): number {
+export function newRoomsFor(
+  protocols: ClassProtocols,
+  state: ClassState,
+  command: ClassCommand,
+  context: DecisionContext,
+): number {
   if (command.type === 'go' || command.type === 'step') {
-    const change = stepChange(state, command, context);
-    const prepared = change && beforeSeating(state, change);
-    return prepared === null ? 0 : roomsToSeat(prepared, false);
+    const change = stepChange(meetingProtocol(protocols, state), state, command, context);
+    const prepared = change && beforeSeating(meetingProtocol(protocols, state), state, change);
+    return prepared === null ? 0 : roomsToSeat(meetingProtocol(protocols, state).outline, prepared, false);
   }
-  return command.type === 'seat' ? roomsToSeat(state, command.all) : 0;
+  return command.type === 'seat' ? roomsToSeat(meetingProtocol(protocols, state).outline, state, command.all) : 0;
 }
 
-export function decideClass(state: ClassState, command: ClassCommand, context: DecisionContext): ClassDecision {
+export function decideClass(
+  protocols: ClassProtocols,
+  state: ClassState,
+  command: ClassCommand,
+  context: DecisionContext,
+): ClassDecision {
   const { playing } = context;
   switch (command.type) {
     case 'settle':
-      return settle(state, command.settings, context);
+      return settle(protocols, state, command.settings, context);
     case 'next-meeting':
-      return nextMeeting(state, command.from);
+      return nextMeeting(protocols, state, command.from);
     case 'lock':
       return done(...(state.locked === command.on ? [] : [{ type: 'locked', on: command.on } as const]));
     case 'end-rehearsal':
@@ -62,9 +75,9 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'keep':
       return done(...(state.keepDays === command.days ? [] : [{ type: 'kept', days: command.days } as const]));
     case 'seat':
-      return seat(state, command.all, context);
+      return seat(meetingProtocol(protocols, state).outline, state, command.all, context);
     case 'move':
-      return move(state, command.student, command.place);
+      return move(meetingProtocol(protocols, state).outline, state, command.student, command.place);
     case 'swap':
       return swap(state, command.students);
     case 'dismiss':
@@ -81,7 +94,7 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'count-column':
       return done(...decideMarking(state.marking, command));
     case 'correct-key':
-      return correctKey(state, command, context.recalled);
+      return correctKey(protocols, state, command, context.recalled);
     case 'keep-lesson': {
       const { lesson } = command;
       const full = state.lessons.size >= MOST_LESSONS && !state.lessons.has(lesson.id);
@@ -92,7 +105,7 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
         ...(state.lessons.has(command.lesson) ? [{ type: 'lesson-dropped', lesson: command.lesson } as const] : []),
       );
     case 'assign':
-      return assign(state, command);
+      return assign(protocols, state, command);
     case 'set-assignment': {
       const { assignment: number, open, until } = command;
       const assignment = assignmentIn(state, number);
@@ -121,18 +134,32 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'freeze':
     case 'show':
     case 'thaw':
-      return decideRounds(state, command, context);
+      return decideRounds(meetingProtocol(protocols, state), state, command, context);
     case 'plan':
-      return withProtocol(state, command.protocol, decideRounds(state, command, context), context);
+      return withProtocol(
+        protocols,
+        state,
+        command.protocol,
+        decideRounds(meetingProtocol(protocols, state), state, command, context),
+        context,
+      );
     case 'set-steps':
       if (command.replaces !== undefined && command.replaces !== digestOf(upgradedSteps(state.plan.steps)))
         return refuse('unknown-step');
-      return withProtocol(state, command.protocol, setSteps(state, command.steps), context);
+      return withProtocol(
+        protocols,
+        state,
+        command.protocol,
+        setSteps(meetingProtocol(protocols, state), state, command.steps),
+        context,
+      );
     case 'go':
     case 'step': {
       if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
-      const change = stepChange(state, command, context);
-      return change === null ? done() : done(...takeStep(state, change, context), ...opening(context.subject));
+      const change = stepChange(meetingProtocol(protocols, state), state, command, context);
+      return change === null
+        ? done()
+        : done(...takeStep(meetingProtocol(protocols, state), state, change, context), ...opening(context.subject));
     }
     case 'slide':
       return showSlide(state, command);
@@ -145,6 +172,7 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
 
 /** `now`: milliseconds since 1970. `aliases`: all pseudonyms of this student. */
 export function decideStudent(
+  protocols: ClassProtocols,
   state: ClassState,
   command: StudentCommand,
   by: Student,
@@ -155,12 +183,17 @@ export function decideStudent(
   if (!enrolled) return refuse('unknown-student');
   if (command.type === 'leave') return done(...leaving(state, by, command.keep !== true));
   if (command.type === 'pose' || command.type === 'pick')
-    return decideQuiz(state, quizAtStep(state, by, now, aliases), command);
-  if (command.type === 'solve') return decideWarmUp(state, command, by);
+    return decideQuiz(
+      protocols,
+      state,
+      quizAtStep(meetingProtocol(protocols, state).outline, state, by, now, aliases),
+      command,
+    );
+  if (command.type === 'solve') return decideWarmUp(meetingProtocol(protocols, state), state, command, by);
   if (command.type === 'vote') return decideVote(state, command, by);
   if (command.type === 'hand-in')
     return done(...decideHandIn(state.sheets, command, by, sheetKey(state.code, enrolled.token)));
-  return decideGuess(state, command.guess, by);
+  return decideGuess(meetingProtocol(protocols, state), state, command.guess, by);
 }
 
 function putOut(
@@ -179,7 +212,13 @@ function requireLinks({ linksOnly }: ClassState, on: boolean): ClassDecision {
 }
 
 /** A meeting is about one protocol, so that can change only before it begins. The rooms then close, because seats differ. */
-function settle(state: ClassState, settings: ClassSettings, { playing }: DecisionContext): ClassDecision {
+function settle(
+  protocols: Outlined,
+  state: ClassState,
+  settings: ClassSettings,
+  { playing }: DecisionContext,
+): ClassDecision {
+  if (findProtocol(protocols, settings.room) === undefined) return refuse('not-offered');
   if (playing.size > 0) return refuse('game-on');
   const settled: ClassEvent = { type: 'settled', settings };
   if (protocolIdOf(settings.room) === protocolIdOf(state.settings.room)) return done(settled);
@@ -190,35 +229,50 @@ function settle(state: ClassState, settings: ClassSettings, { playing }: Decisio
 
 /** Changes the meeting's protocol together with its plan. */
 function withProtocol(
+  protocols: Outlined,
   state: ClassState,
   protocol: string | undefined,
   planned: ClassDecision,
   context: DecisionContext,
 ): ClassDecision {
   if (!planned.ok || protocol === undefined || protocol === protocolIdOf(state.settings.room)) return planned;
-  const settled = settle(state, { ...state.settings, room: defaultSettings(outlineOf({ protocol })) }, context);
+  const next = findProtocol(protocols, { protocol });
+  if (next === undefined) return refuse('not-offered');
+  const settled = settle(protocols, state, { ...state.settings, room: defaultSettings(next.outline) }, context);
   return settled.ok ? done(...settled.events, ...planned.events) : settled;
 }
 
 function stepChange(
+  protocol: ClassProtocol,
   state: ClassState,
   command: Extract<ClassCommand, { type: 'go' | 'step' }>,
   context: DecisionContext,
 ): StepChange | null {
-  return command.type === 'go' ? changeFor(state, command, context) : oldChangeFor(state, command, context);
+  return command.type === 'go'
+    ? changeFor(protocol, state, command, context)
+    : oldChangeFor(protocol, state, command, context);
 }
 
-function nextMeeting(state: ClassState, from: number): ClassDecision {
+function nextMeeting(protocols: ClassProtocols, state: ClassState, from: number): ClassDecision {
   if (from !== state.meeting) return done();
   const steps = repeatedPlan(withoutRounds(state.plan.steps));
-  const closing = leaveStep(state);
-  return done(...closing, ...adoptTickets(state, from + 1), endMeeting(closing.reduce(evolveClass, state), steps));
+  const closing = leaveStep(meetingProtocol(protocols, state).outline, state);
+  return done(
+    ...closing,
+    ...adoptTickets(state, from + 1),
+    endMeeting(protocols, afterEvents(meetingProtocol(protocols, state), state, closing), steps),
+  );
 }
 
-function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assign' }>): ClassDecision {
+function assign(
+  protocols: ClassProtocols,
+  state: ClassState,
+  command: Extract<ClassCommand, { type: 'assign' }>,
+): ClassDecision {
   const homework =
-    'task' in command ? ({ task: command.task, uniform: true } as const) : lessonToAssign(state, command);
+    'task' in command ? ({ task: command.task, uniform: true } as const) : lessonToAssign(protocols, state, command);
   if (homework === null) return refuse('unknown-lesson');
+  if (!isOffered(protocols, homework)) return refuse('not-offered');
   const assignment = state.assignments.length + 1;
   const kept = state.assignments.filter(({ gone }) => !gone).length;
   if (kept >= MOST_ASSIGNMENTS) return refuse('too-many-assignments');
@@ -229,10 +283,20 @@ function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assig
   );
 }
 
+/** A request may name the concepts, puzzles or lesson of a protocol that only rooms can play. */
+function isOffered(protocols: Outlined, homework: Homework): boolean {
+  if ('lesson' in homework) return findProtocol(protocols, homework.lesson) !== undefined;
+  const { task } = homework;
+  return task.kind === 'questions'
+    ? task.concepts.every((concept) => allConcepts(protocols).includes(concept))
+    : task.puzzles.every((puzzle) => allClassPuzzles(protocols).includes(puzzle));
+}
+
 function lessonToAssign(
+  protocols: ClassProtocols,
   { lessons }: ClassState,
   { lesson: id, own, script }: Extract<ClassCommand, { own: boolean }>,
 ): Homework | null {
-  const lesson = (own ? lessons.get(id) : (script ?? lessonWith(LOCATED, id))) ?? null;
+  const lesson = (own ? lessons.get(id) : (script ?? lessonWith(protocols, id))) ?? null;
   return lesson && { lesson, own };
 }

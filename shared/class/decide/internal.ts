@@ -1,10 +1,12 @@
 /** Decides the commands that the server issues itself. */
 import { upgrade } from '../../compat/rounds/stored-plans.ts';
+import type { Outline } from '../../game/outline.ts';
 import type { InternalClassCommand } from '../model/commands.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
+import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { decideBeginWorksheet } from '../questions/worksheets.ts';
 import { againstAttempt, attemptWith } from '../state/assignments.ts';
 import { findGame, scopeOfRoom } from '../state/games.ts';
@@ -15,6 +17,7 @@ import { arrive, deleting } from './seats.ts';
 
 /** `mostStudents` is a limit of the server. */
 export function decideClassInternal(
+  protocols: ClassProtocols,
   state: ClassState,
   command: InternalClassCommand,
   mostStudents: number,
@@ -30,12 +33,14 @@ export function decideClassInternal(
     case 'relink':
       return done({ type: 'relinked', link: command.link });
     case 'arrive':
-      return admit(state, command, mostStudents);
+      return admit(meetingProtocol(protocols, state).outline, state, command, mostStudents);
     case 'deleted':
       return done(...deleting(state, command.who));
     case 'return': {
       const token = state.absent.get(command.student);
-      return token === undefined ? done() : arrive(state, token, command.student);
+      return token === undefined
+        ? done()
+        : arrive(meetingProtocol(protocols, state).outline, state, token, command.student);
     }
     case 'went-home':
     case 'legacy-graded':
@@ -62,7 +67,7 @@ export function decideClassInternal(
       return done({ type: 'enrolled', room: command.room, members: Object.fromEntries(news) });
     }
     case 'next-mission':
-      return done(...decideNextMission(state, command));
+      return done(...decideNextMission(meetingProtocol(protocols, state).outline, state, command));
     case 'play':
       if (state.expired.has(command.session)) return done();
       if (state.played.findLast(({ session }) => session === command.session)) return done();
@@ -100,6 +105,7 @@ export function decideClassInternal(
 
 /** Students who have left free their places, but their records remain, so those are limited too. */
 function admit(
+  outline: Outline,
   state: ClassState,
   { token, student, isInvited }: Extract<InternalClassCommand, { type: 'arrive' }>,
   most: number,
@@ -111,7 +117,7 @@ function admit(
   // A link may be opened just for homework, so its student is absent until they enter the class.
   return isInvited
     ? done({ type: 'arrived', student: who, token }, { type: 'went-home', students: [who] })
-    : arrive(state, token, who);
+    : arrive(outline, state, token, who);
 }
 
 /** Replaces a student's token. Refuses a token that already belongs to another student or to the instructor. */

@@ -1,4 +1,5 @@
 /** Decides what changes the marks: a marked game, a corrected key, the end of a meeting, and the choices in the gradebook. */
+import type { Outlined } from '../../game/outline.ts';
 import { currentMarks, meetingMarks } from '../marks/scope-marks.ts';
 import type { CorrectKey, CountColumn, GradeBy, MarkGame } from '../model/commands.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
@@ -24,7 +25,12 @@ export function decideMarking(
 }
 
 /** `recalled`: the class with that meeting's answers, if they have been shelved. */
-export function correctKey(state: ClassState, command: CorrectKey, recalled = state): ClassDecision {
+export function correctKey(
+  protocols: Outlined,
+  state: ClassState,
+  command: CorrectKey,
+  recalled = state,
+): ClassDecision {
   const { meeting, question: index, key } = command;
   const question = state.term.ticketQuestions[meeting]?.[index];
   if (question?.options.some(({ id }) => id === key) !== true) return refuse('not-offered');
@@ -34,7 +40,7 @@ export function correctKey(state: ClassState, command: CorrectKey, recalled = st
   const { portfolio } = state.shelves.has(scopeKey({ meeting })) ? recalled : state;
   const corrected = evolveKeys({ ...state, portfolio }, event);
   const marks = [...workIn(corrected.portfolio, { meeting })].map(
-    ([who, work]) => [who, meetingMarks(corrected, meeting, work).understanding] as const,
+    ([who, work]) => [who, meetingMarks(protocols, corrected, meeting, work).understanding] as const,
   );
   return done({ ...event, understanding: Object.fromEntries(marks) });
 }
@@ -49,6 +55,6 @@ export function adoptTickets(state: ClassState, from = state.meeting): readonly 
   return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
 }
 
-export function endMeeting(state: ClassState, steps: readonly StoredStep[]): MeetingEvent {
-  return { type: 'meeting-ended', meeting: state.meeting, marks: currentMarks(state), steps };
+export function endMeeting(protocols: Outlined, state: ClassState, steps: readonly StoredStep[]): MeetingEvent {
+  return { type: 'meeting-ended', meeting: state.meeting, marks: currentMarks(protocols, state), steps };
 }

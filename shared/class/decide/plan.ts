@@ -1,4 +1,5 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
+import type { Outline } from '../../game/outline.ts';
 import type { Go, ShowSlide } from '../model/commands.ts';
 import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
@@ -15,9 +16,10 @@ import {
   type StoredStep,
 } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
+import type { ClassProtocol } from '../protocol.ts';
 import { hasSeenTicket } from '../questions/quiz.ts';
 import { discussionsOfMeeting } from '../state/discussion.ts';
-import { evolveClass, inTurn } from '../state/evolve.ts';
+import { inTurn, afterEvents } from '../state/evolve.ts';
 import { sessionsIn } from '../state/games.ts';
 import { rulesOf } from '../steps/table.ts';
 import { adoptTickets } from './marks.ts';
@@ -58,7 +60,12 @@ export function effectOf(plan: Plan, { from, to }: Go, isPlaying: boolean) {
 }
 
 /** Null if the move does nothing. */
-export function changeFor(state: ClassState, go: Go, { playing }: DecisionContext): StepChange | null {
+export function changeFor(
+  protocol: ClassProtocol,
+  state: ClassState,
+  go: Go,
+  { playing }: DecisionContext,
+): StepChange | null {
   const { plan, rooms } = state;
   const effect = effectOf(plan, go, playing.size > 0);
   const step = plan.steps[go.to];
@@ -70,59 +77,71 @@ export function changeFor(state: ClassState, go: Go, { playing }: DecisionContex
     prepare: (before) =>
       games
         ? inTurn(
+            protocol,
             before,
-            (now) => games.prepare(now, step),
-            (now) => newRound(now, false),
+            (now) => games.prepare(protocol, now, step),
+            (now) => newRound(protocol.outline, now, false),
           )
         : [],
     // Students may have come, or lost their seats, while the games were paused.
-    seats: (now) => (effect === 'start' || effect === 'resume') && rulesOf(step).games?.seats(now) === true,
+    seats: (now) =>
+      (effect === 'start' || effect === 'resume') && rulesOf(step).games?.seats(protocol.outline, now) === true,
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
       campaign: true,
       ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
       ...(hasGames(step) && (effect === 'pause' || effect === 'end') && { idle: true }),
-      ...(isAtStart && !pauses && isUntouched(state) && { afresh: true }),
+      ...(isAtStart && !pauses && isUntouched(protocol.outline, state) && { afresh: true }),
     },
   };
 }
 
 /** Whether no student has played, solved, voted or seen a question of the ticket in this meeting. */
-function isUntouched(state: ClassState): boolean {
+function isUntouched(outline: Outline, state: ClassState): boolean {
   const scope = { meeting: state.meeting };
   return (
     sessionsIn(state, scope).length + workIn(state.portfolio, scope).size === 0 &&
     discussionsOfMeeting(state).every(({ first, second }) => first.size + second.size === 0) &&
-    [...state.students.keys()].every((student) => !hasSeenTicket(state, student))
+    [...state.students.keys()].every((student) => !hasSeenTicket(outline, state, student))
   );
 }
 
 /** The class as it will be when the waiting students are seated. Null if the change seats nobody. */
-export function beforeSeating(state: ClassState, { prepare, seats }: StepChange): ClassState | null {
-  const prepared = prepare(state).reduce(evolveClass, state);
+export function beforeSeating(
+  protocol: ClassProtocol,
+  state: ClassState,
+  { prepare, seats }: StepChange,
+): ClassState | null {
+  const prepared = afterEvents(protocol, state, prepare(state));
   return seats(prepared) ? prepared : null;
 }
 
-export function takeStep(state: ClassState, change: StepChange, context: DecisionContext): readonly ClassEvent[] {
+export function takeStep(
+  protocol: ClassProtocol,
+  state: ClassState,
+  change: StepChange,
+  context: DecisionContext,
+): readonly ClassEvent[] {
   return inTurn(
+    protocol,
     state,
     adoptTickets,
-    leaveStep,
+    (now) => leaveStep(protocol.outline, now),
     change.prepare,
-    (now) => (change.seats(now) ? eventsOf(seat(now, false, context)) : []),
+    (now) => (change.seats(now) ? eventsOf(seat(protocol.outline, now, false, context)) : []),
     () => [{ type: 'stepped', ...change.stepped, at: context.now }],
-    enterStep,
+    (now) => enterStep(protocol.outline, now),
   );
 }
 
-export function leaveStep(state: ClassState): readonly ClassEvent[] {
-  return rulesOf(state.plan.steps[state.plan.at]).leave?.(state) ?? [];
+export function leaveStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
+  return rulesOf(state.plan.steps[state.plan.at]).leave?.(outline, state) ?? [];
 }
 
-function enterStep(state: ClassState): readonly ClassEvent[] {
+function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
   const step = state.plan.steps[state.plan.at];
-  return (step && rulesOf(step).enter?.(state, step)) ?? [];
+  return (step && rulesOf(step).enter?.(outline, state, step)) ?? [];
 }
 
 export function showSlide({ plan }: ClassState, { slide, beat = 0 }: ShowSlide): ClassDecision {
@@ -132,7 +151,7 @@ export function showSlide({ plan }: ClassState, { slide, beat = 0 }: ShowSlide):
 }
 
 /** The class stays at its step, wherever that now is. Only the first step can be replaced under it. */
-export function setSteps(state: ClassState, steps: readonly Step[]): ClassDecision {
+export function setSteps(protocol: ClassProtocol, state: ClassState, steps: readonly Step[]): ClassDecision {
   const { plan } = state;
   const found = steps.findIndex(
     ({ kind }, at) => stepId({ steps, at }) === stepId(plan) && kind === plan.steps[plan.at]?.kind,
@@ -141,7 +160,14 @@ export function setSteps(state: ClassState, steps: readonly Step[]): ClassDecisi
   const step = Math.max(0, found);
   const slide = Math.max(0, Math.min(plan.slide, slidesOf(steps[step]) - 1));
   const idle = found === -1 && hasGames(steps[step]);
-  return done(...inTurn(state, () => [{ type: 'planned', steps, step, slide, ...(idle && { idle }) }], enterStep));
+  return done(
+    ...inTurn(
+      protocol,
+      state,
+      () => [{ type: 'planned', steps, step, slide, ...(idle && { idle }) }],
+      (now) => enterStep(protocol.outline, now),
+    ),
+  );
 }
 
 /** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first missions. */

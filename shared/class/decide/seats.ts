@@ -1,7 +1,7 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
 import { askThatIsOn } from '../../compat/poll/poll.ts';
+import type { Outline } from '../../game/outline.ts';
 import type { Seat } from '../../game/seats.ts';
-import { outlineOf } from '../../protocols.ts';
 import { placeAfter } from '../../room/seating.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from '../model/decision.ts';
@@ -24,28 +24,33 @@ import {
 import { FEWEST_IN_NEW_ROOM, isOnMissions, latecomerPlace } from '../steps/missions.ts';
 
 /** A student who arrives during a play step takes a bot's seat. Only the instructor opens another room. */
-export function arrive(state: ClassState, token: string, student = `s${state.arrived + 1}`): ClassDecision {
+export function arrive(
+  outline: Outline,
+  state: ClassState,
+  token: string,
+  student = `s${state.arrived + 1}`,
+): ClassDecision {
   const arrived: ClassEvent = { type: 'arrived', student, token };
-  const beside = isOnMissions(state) ? latecomerPlace(state) : null;
+  const beside = isOnMissions(state) ? latecomerPlace(outline, state) : null;
   if (beside !== null) return done(arrived, { type: 'placed', student, place: beside });
   if (state.plan.steps[gamesAt(state.plan)]?.kind !== 'play' || askThatIsOn(state) !== null) return done(arrived);
-  const boards = boardsOf(state, false).filter(({ free }) => free.length > 0);
-  const place = boards.length === 0 ? undefined : spread([student], boards, seatingRules(state)).get(student);
+  const boards = boardsOf(outline, state, false).filter(({ free }) => free.length > 0);
+  const place = boards.length === 0 ? undefined : spread([student], boards, seatingRules(outline, state)).get(student);
   return place === undefined ? done(arrived) : done(arrived, { type: 'placed', student, place });
 }
 
 /** How many new rooms it takes to seat the waiting students, or `all` of them. */
-export function roomsToSeat(state: ClassState, all: boolean): number {
-  const [waiting, boards] = [toSeat(state, all).length, boardsOf(state, all)];
-  if (!isSeatedByCompany(state.settings.room)) return newRooms(waiting, boards, seatingRules(state));
+export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): number {
+  const [waiting, boards] = [toSeat(state, all).length, boardsOf(outline, state, all)];
+  if (!isSeatedByCompany(outline, state.settings.room)) return newRooms(waiting, boards, seatingRules(outline, state));
   if (waiting < FEWEST_IN_NEW_ROOM && boards.length > 0) return 0;
   return Math.max(Math.floor(waiting / COMPANY.usual), Math.ceil(waiting / COMPANY.most));
 }
 
-function seatingRules({ settings: { room, leftovers } }: ClassState): SeatingRules {
-  const { seats, armies } = outlineOf(room);
+function seatingRules(outline: Outline, { settings: { room, leftovers } }: ClassState): SeatingRules {
+  const { seats, armies } = outline;
   // A latecomer joins a player until the next game, on one of the seats that every company has.
-  return isSeatedByCompany(room)
+  return isSeatedByCompany(outline, room)
     ? { seats: seats(armies.least), leftovers: 'pairs' }
     : { seats: seats(room.armies), leftovers };
 }
@@ -55,27 +60,34 @@ function toSeat({ students }: ClassState, all: boolean): readonly Student[] {
 }
 
 /** The existing rooms with their free seats. Empty if all students are seated again. */
-function boardsOf({ rooms, students, settings }: ClassState, all: boolean): readonly Board[] {
+function boardsOf(outline: Outline, { rooms, students, settings }: ClassState, all: boolean): readonly Board[] {
   if (all) return [];
   const taken = [...students.values()].flatMap(({ place }) => (place?.role === 'player' ? [place] : []));
   return rooms.map((room) => ({
     room,
-    free: seatsIn(settings.room, students.values(), room).filter(
+    free: seatsIn(outline, settings.room, students.values(), room).filter(
       (seat) => !taken.some((place) => place.room === room && place.seat === seat),
     ),
   }));
 }
 
-export function seat(state: ClassState, all: boolean, { fresh, playing }: DecisionContext): ClassDecision {
+export function seat(
+  outline: Outline,
+  state: ClassState,
+  all: boolean,
+  { fresh, playing }: DecisionContext,
+): ClassDecision {
   if (askThatIsOn(state)) return refuse('frozen');
   if (all && playing.size > 0) return refuse('game-on');
   const students = toSeat(state, all);
   if (students.length === 0) return refuse('nobody-waits');
-  const { seats } = seatingRules(state);
-  const boards = [...boardsOf(state, all), ...fresh.map((room): Board => ({ room, free: seats }))];
+  const { seats } = seatingRules(outline, state);
+  const boards = [...boardsOf(outline, state, all), ...fresh.map((room): Board => ({ room, free: seats }))];
   if (boards.length === 0) return done();
-  const isByCompany = isSeatedByCompany(state.settings.room) && fresh.length > 0;
-  const places = isByCompany ? companies(state, students, fresh) : spread(students, boards, seatingRules(state));
+  const isByCompany = isSeatedByCompany(outline, state.settings.room) && fresh.length > 0;
+  const places = isByCompany
+    ? companies(outline, students, fresh)
+    : spread(students, boards, seatingRules(outline, state));
   return done(
     ...(all ? state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })) : []),
     ...fresh.map((room): ClassEvent => ({ type: 'roomed', room })),
@@ -85,23 +97,28 @@ export function seat(state: ClassState, all: boolean, { fresh, playing }: Decisi
 
 /** Deals the students out over these new rooms. */
 function companies(
-  { settings }: ClassState,
+  outline: Outline,
   students: readonly Student[],
   rooms: readonly string[],
 ): ReadonlyMap<Student, SeatPlace> {
   return new Map(
     rooms.flatMap((room, i) => {
       const company = students.filter((_, k) => k % rooms.length === i).map((student) => [student, null] as const);
-      return [...seatCompany(settings.room, room, new Map(company), false)];
+      return [...seatCompany(outline, room, new Map(company), false)];
     }),
   );
 }
 
 /** The reason why the student cannot be moved there, or null. */
-function against({ rooms, students, settings }: ClassState, student: Student, place: SeatPlace): ClassRefusal | null {
+function against(
+  outline: Outline,
+  { rooms, students, settings }: ClassState,
+  student: Student,
+  place: SeatPlace,
+): ClassRefusal | null {
   if (!rooms.includes(place.room)) return 'not-in-class';
   if (place.seat === null) return againstSeatless(students, student, place);
-  const seats = seatsIn(settings.room, students.values(), place.room);
+  const seats = seatsIn(outline, settings.room, students.values(), place.room);
   if (place.role === 'watcher' || place.role === 'red' || !seats.includes(place.seat)) return 'no-such-seat';
   const others = [...students].filter(([other, { place: theirs }]) => other !== student && isSameSeat(theirs, place));
   const first = others.some(([, { place: theirs }]) => theirs?.role === 'player');
@@ -126,9 +143,9 @@ function isSameSeat(a: SeatPlace | null, b: SeatPlace | null): boolean {
   return a !== null && b !== null && a.room === b.room && a.seat === b.seat && a.seat !== null;
 }
 
-export function move(state: ClassState, student: Student, place: SeatPlace | null): ClassDecision {
+export function move(outline: Outline, state: ClassState, student: Student, place: SeatPlace | null): ClassDecision {
   if (!state.students.has(student)) return refuse('unknown-student');
-  const reason = place === null ? null : against(state, student, place);
+  const reason = place === null ? null : against(outline, state, student, place);
   if (reason !== null) return refuse(reason);
   return done(...promoted(state, student, place), { type: 'placed', student, place });
 }
@@ -158,17 +175,17 @@ function promoted({ students }: ClassState, student: Student, to: SeatPlace | nu
 }
 
 /** A round is the log's name for the games of one step. This begins the next, if the current one has been played. */
-export function newRound(state: ClassState, rotate: boolean): readonly ClassEvent[] {
+export function newRound(outline: Outline, state: ClassState, rotate: boolean): readonly ClassEvent[] {
   const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
-  return isPlayed ? nextRound(state, rotate) : [];
+  return isPlayed ? nextRound(outline, state, rotate) : [];
 }
 
-export function nextRound(state: ClassState, rotate: boolean): readonly ClassEvent[] {
+export function nextRound(outline: Outline, state: ClassState, rotate: boolean): readonly ClassEvent[] {
   const { room: settings } = state.settings;
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);
-    if (isSeatedByCompany(settings)) return [...seatCompany(settings, room, places, rotate)];
-    return rotate ? rotated(settings, places) : [];
+    if (isSeatedByCompany(outline, settings)) return [...seatCompany(outline, room, places, rotate)];
+    return rotate ? rotated(outline, settings, places) : [];
   });
   return [
     { type: 'round', round: state.round + 1 },
@@ -176,8 +193,12 @@ export function nextRound(state: ClassState, rotate: boolean): readonly ClassEve
   ];
 }
 
-function rotated(settings: RoomSettings, places: ReadonlyMap<Student, SeatPlace>): readonly [Student, SeatPlace][] {
-  const { seats, seating } = outlineOf(settings);
+function rotated(
+  outline: Outline,
+  settings: RoomSettings,
+  places: ReadonlyMap<Student, SeatPlace>,
+): readonly [Student, SeatPlace][] {
+  const { seats, seating } = outline;
   const taken = [...places.values()].flatMap(({ role, seat }) => (role === 'player' ? (seat ?? []) : []));
   const swapped = seating === undefined ? nextSeats(taken, settings.armies) : null;
   const next = (seat: Seat): Seat =>

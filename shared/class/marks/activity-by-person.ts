@@ -1,15 +1,15 @@
 /** What each person did in a game, and which rules they broke. These summaries are small enough to keep. */
 import type { GameHeader } from '../../game/header.ts';
+import type { Outline } from '../../game/outline.ts';
 import type { SessionRecord } from '../../game/record.ts';
 import type { Seat } from '../../game/seats.ts';
 import type { RuleId, Violation } from '../../game/verdict.ts';
 import { hasActed } from '../../lessons/decisions.ts';
-import { outlineOf, partOf, LOCATED } from '../../protocols.ts';
 import type { Member } from '../../room/events.ts';
 import type { Sight } from '../../room/state.ts';
 import type { Student } from '../model/people.ts';
+import type { ClassProtocol } from '../protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
 
 export interface Activity {
   /** The person acted at least once. The acts of a substitute bot do not count. */
@@ -27,7 +27,11 @@ export interface GameActivity {
 }
 
 /** `violations`: the judge's findings for this record. */
-export function activityIn(record: SessionRecord, violations: readonly Violation<RuleId>[]): GameActivity {
+export function activityIn(
+  protocol: ClassProtocol,
+  record: SessionRecord,
+  violations: readonly Violation<RuleId>[],
+): GameActivity {
   const { header, events } = record;
   const people = new Map<string, { seat: Seat; player: Member; acted: boolean; rules: Set<RuleId> }>();
   for (const event of events) {
@@ -37,7 +41,7 @@ export function activityIn(record: SessionRecord, violations: readonly Violation
   }
   const unsafe = violations.filter(({ severity, root }) => root && severity === 'unsafe');
   // Skip violations that the lesson asks of a saboteur, and those that the player could not know about.
-  const { isStaged, isUnknowable, hadTask } = partOf(header, 'teaching').marking;
+  const { isStaged, isUnknowable, hadTask } = protocol.teaching.marking;
   for (const { seat, player, bot, broken } of actRows(record, unsafe)) {
     const person = people.get(`${seat} ${player}`);
     if (bot || person === undefined) continue;
@@ -51,7 +55,7 @@ export function activityIn(record: SessionRecord, violations: readonly Violation
   return {
     lasted: events.at(-1)?.at ?? 0,
     seats: graded.map(({ rules, ...person }) => ({ ...person, broken: rules.size })),
-    red: { acted: hasActed(protocolIn(LOCATED, record.header), 'red', record), broken: 0 },
+    red: { acted: hasActed(protocol, 'red', record), broken: 0 },
   };
 }
 
@@ -93,7 +97,11 @@ export interface RuleBreak {
 }
 
 /** `violations`: the judge's findings for this record. The result is in rule order and omits unbroken rules. */
-export function ruleBreaksOf(record: SessionRecord, violations: readonly Violation<RuleId>[]): readonly RuleBreak[] {
+export function ruleBreaksOf(
+  outline: Outline,
+  record: SessionRecord,
+  violations: readonly Violation<RuleId>[],
+): readonly RuleBreak[] {
   const byRule = new Map<RuleId, Map<string, string | null>>();
   for (const { seat, player, bot, broken } of actRows(record, violations)) {
     if (bot) continue;
@@ -102,7 +110,7 @@ export function ruleBreaksOf(record: SessionRecord, violations: readonly Violati
       byRule.set(rule, people.set(player ?? `seat ${seat}`, player));
     }
   }
-  return outlineOf(record.header).rules.flatMap((rule) => {
+  return outline.rules.flatMap((rule) => {
     const id = rule.id as RuleId;
     const people = byRule.get(id);
     return people === undefined ? [] : [{ rule: id, by: [...people.values()] }];

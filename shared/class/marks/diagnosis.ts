@@ -1,5 +1,5 @@
 /** What a class found hardest in a meeting or a homework, and who needs to practise it. */
-import { LOCATED } from '../../protocols.ts';
+import type { Outlined } from '../../game/outline.ts';
 import { allConcepts, type Concept, type Misconception } from '../../questions/concepts.ts';
 import { grouped } from '../collections.ts';
 import { workIn, type Work } from '../model/evidence.ts';
@@ -20,11 +20,14 @@ export interface Difficulty {
 }
 
 /** The concepts that the most students missed, worst first. `everyone`: each student's work, by the id to report. */
-export function diagnosisOf(everyone: Iterable<readonly [who: string, work: Work]>): readonly Difficulty[] {
+export function diagnosisOf(
+  protocols: Outlined,
+  everyone: Iterable<readonly [who: string, work: Work]>,
+): readonly Difficulty[] {
   const attempts = [...everyone].flatMap(([who, { evidence }]) => evidence.map((one) => ({ who, one })));
   const byConcept = grouped(attempts, ({ one }) => [one.concept]);
   const whose = (some: readonly { who: string }[]): readonly string[] => [...new Set(some.map(({ who }) => who))];
-  const difficulties = allConcepts(LOCATED).map((concept): Difficulty => {
+  const difficulties = allConcepts(protocols).map((concept): Difficulty => {
     const all = byConcept.get(concept) ?? [];
     const missed = all.filter(({ one }) => ['wrong', 'helped'].includes(outcomeOf(one)));
     const beliefs = [...grouped(missed, ({ one }) => (one.misconception ? [one.misconception] : []))];
@@ -38,8 +41,8 @@ export function diagnosisOf(everyone: Iterable<readonly [who: string, work: Work
 }
 
 /** The concepts of the previous meeting's diagnosis that at least a quarter of the students missed. */
-export function conceptsToRevisit({ portfolio, meeting }: ClassState): readonly Concept[] {
-  return diagnosisOf(workIn(portfolio, { meeting: meeting - 1 }))
+export function conceptsToRevisit(protocols: Outlined, { portfolio, meeting }: ClassState): readonly Concept[] {
+  return diagnosisOf(protocols, workIn(portfolio, { meeting: meeting - 1 }))
     .filter(({ missedBy, students }) => missedBy.length >= students / 4)
     .map(({ concept }) => concept);
 }

@@ -8,12 +8,12 @@ import type { PlayerEvent } from '../../game/redact.ts';
 import type { Seat } from '../../game/seats.ts';
 import type { PlayerView } from '../../game/view.ts';
 import { seedAt } from '../../lessons/scene-questions.ts';
-import { partOf, protocolOf, LOCATED } from '../../protocols.ts';
-import { conceptOfRule, allTopics, type Topic } from '../../questions/concepts.ts';
-import { generateQuestion, type Question } from '../../questions/question.ts';
+import { conceptOfRule, type Topic } from '../../questions/concepts.ts';
+import type { Question } from '../../questions/question.ts';
 import type { Aided, Member } from '../../room/events.ts';
 import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
 import type { Decisions, Marking } from '../part.ts';
+import type { ClassProtocol } from '../protocol.ts';
 
 export interface PersonInGame {
   readonly evidence: readonly Evidence[];
@@ -26,15 +26,18 @@ const MOST_HELD = { grounds: 10, others: 4 };
 
 /** Bots' moves count for nobody. */
 export function evidenceIn(
+  protocol: ClassProtocol,
   record: SessionRecord,
   aids: readonly Aided[],
   decisions: Decisions,
 ): ReadonlyMap<Member, PersonInGame> {
   const header = record.header as GameHeader;
-  const protocol = protocolOf(header);
+
   const state = newGame(protocol, header);
   const seenBy = newRedactor(protocol, state.referee);
-  const seats = protocol.outline.seats(header.armies).map((seat) => new SeatAttempts(header, seat, decisions));
+  const seats = protocol.outline
+    .seats(header.armies)
+    .map((seat) => new SeatAttempts(protocol, header, seat, decisions));
   for (const event of record.events as readonly GameEvent[]) {
     const reported = aids.filter(({ seq }) => seq === event.seq);
     for (const seat of seats) {
@@ -51,6 +54,7 @@ export function evidenceIn(
 /** Follows one seat through a game. */
 class SeatAttempts {
   readonly view: PlayerView;
+  readonly #protocol: ClassProtocol;
   readonly #header: GameHeader;
   readonly #marking: Marking;
   readonly #decisions: Decisions;
@@ -65,9 +69,10 @@ class SeatAttempts {
   /** The scene's open question. It is generated when it is asked, because its key may depend on the letters so far. */
   #asked: { readonly topic: Topic; readonly question: Question } | null = null;
 
-  constructor(header: GameHeader, seat: Seat, decisions: Decisions) {
-    const { newView, playerHeader } = protocolOf(header);
-    this.#marking = partOf(header, 'teaching').marking;
+  constructor(protocol: ClassProtocol, header: GameHeader, seat: Seat, decisions: Decisions) {
+    const { newView, playerHeader } = protocol;
+    this.#protocol = protocol;
+    this.#marking = protocol.teaching.marking;
     this.view = newView(playerHeader(header, seat), seat);
     this.#header = header;
     this.#decisions = decisions;
@@ -86,8 +91,10 @@ class SeatAttempts {
 
   after(event: GameEvent, aids: readonly Aided[]): void {
     if (event.type === 'cued' && event.seat === this.view.seat) {
-      const topic = allTopics(LOCATED).find((one) => one === event.cue.topic);
-      this.#asked = topic ? { topic, question: generateQuestion(LOCATED, topic, seedAt(this.view), this.view) } : null;
+      const topic = this.#protocol.outline.syllabus?.topics.find((one) => one === event.cue.topic);
+      this.#asked = topic
+        ? { topic, question: this.#protocol.questions.generate(topic, seedAt(this.view), this.view) }
+        : null;
       this.#answer(null);
     }
     for (const { member, aid, seq } of aids) {
@@ -128,7 +135,8 @@ class SeatAttempts {
         ? isPrompted(this.#header, view, command, this.#decisions)
         : isStaged?.(this.#header, view.seat, rule);
     if (isGiven === true) return;
-    const test = rule === null ? testOf(view, command) : { concept: conceptOfRule(LOCATED, rule), routine: false };
+    const test =
+      rule === null ? testOf(view, command) : { concept: conceptOfRule([this.#protocol], rule), routine: false };
     if (test === null) return;
     this.#tried.add(decision);
     const routine = `${this.#player} ${test.concept}`;

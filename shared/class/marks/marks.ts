@@ -1,5 +1,5 @@
 /** A student's two marks, computed from their stored work. docs/grades.md explains the rule to instructors. */
-import { LOCATED } from '../../protocols.ts';
+import type { Outlined } from '../../game/outline.ts';
 import { allConcepts, type Concept } from '../../questions/concepts.ts';
 import { memo } from '../collections.ts';
 import { NO_WORK, isUnanswered, type Evidence, type Work } from '../model/evidence.ts';
@@ -20,8 +20,8 @@ export function outcomeOf(evidence: Evidence): AttemptOutcome {
 }
 
 /** The marks for a meeting whose exit ticket has `size` questions. Everything else only informs the diagnosis. */
-export function ticketMarks(work: Work, size: number): Marks {
-  const marks = gradedMarks(work, size, ({ ticket }) => ticket === true);
+export function ticketMarks(protocols: Outlined, work: Work, size: number): Marks {
+  const marks = gradedMarks(protocols, work, size, ({ ticket }) => ticket === true);
   return size > 0 && marks.graded.answered < FEWEST_ANSWERS ? { ...marks, understanding: 0, incomplete: true } : marks;
 }
 
@@ -30,6 +30,7 @@ export function ticketMarks(work: Work, size: number): Marks {
  * otherwise it could pay to stop after a lucky start.
  */
 export function gradedMarks(
+  protocols: Outlined,
   work: Work,
   size: number,
   isGraded: (evidence: Evidence) => boolean = () => true,
@@ -37,21 +38,21 @@ export function gradedMarks(
   const answers = work.evidence.filter((one) => isGraded(one) && !isUnanswered(one));
   const right = answers.filter((one) => one.right).length;
   const understanding = percent(right - PENALTY * (size - right), size);
-  return { ...marksOf(work), understanding, graded: { size, answered: answers.length, right } };
+  return { ...marksOf(protocols, work), understanding, graded: { size, answered: answers.length, right } };
 }
 
 /**
  * The marks where every attempt counts. Every concept weighs the same, so that many routine moves on one concept cannot
  * outweigh the others.
  */
-export function marksOf(work: Work = NO_WORK): Marks {
-  return MARKS([work], () => countMarks(work));
+export function marksOf(protocols: Outlined, work: Work = NO_WORK): Marks {
+  return MARKS([work, protocols], () => countMarks(protocols, work));
 }
 
 const MARKS = memo<Marks>();
 
-function countMarks({ evidence, activities, shelved }: Work): Marks {
-  const counts = allConcepts(LOCATED)
+function countMarks(protocols: Outlined, { evidence, activities, shelved }: Work): Marks {
+  const counts = allConcepts(protocols)
     .map((concept) => [concept, countOf(evidence, concept)] as const)
     .filter(([, { asked }]) => asked > 0);
   // An instructor's questions without a concept weigh as much as one more.

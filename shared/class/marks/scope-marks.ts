@@ -1,4 +1,5 @@
 /** Everyone's marks in one meeting or one assignment, under the rule that applies there. */
+import type { Outlined } from '../../game/outline.ts';
 import { NO_WORK, workIn, type Scope, type Work } from '../model/evidence.ts';
 import type { Task, Worksheet } from '../model/homework.ts';
 import type { Marks, Meeting } from '../model/marks.ts';
@@ -10,56 +11,60 @@ import { gradedMarks, marksOf, ticketMarks } from './marks.ts';
 
 /** Everyone's marks in a scope. */
 export function marksIn(
+  protocols: Outlined,
   state: ClassState,
   scope: Scope,
   studentOf: (person: Person) => Student | null = () => null,
 ): Readonly<Record<string, Marks>> {
   const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];
   const everyone = new Set([...sheets.map(({ person }) => person), ...workIn(state.portfolio, scope).keys()]);
-  return Object.fromEntries([...everyone].map((who) => [who, marksFor(state, scope, who, studentOf)]));
+  return Object.fromEntries([...everyone].map((who) => [who, marksFor(protocols, state, scope, who, studentOf)]));
 }
 
 /** One student's or person's marks, under the scope's rule. On a worksheet, the understanding mark is its grade. */
 export function marksFor(
+  protocols: Outlined,
   state: ClassState,
   scope: Scope,
   who: string,
   studentOf: (person: Person) => Student | null = () => null,
 ): Marks {
   const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
-  if ('meeting' in scope) return meetingMarks(state, scope.meeting, work);
+  if ('meeting' in scope) return meetingMarks(protocols, state, scope.meeting, work);
   const assignment = assignmentIn(state, scope.assignment);
   const sheet = state.worksheets.get(scope.assignment)?.get(who);
-  if (assignment === null || !('task' in assignment) || !sheet) return marksOf(work);
+  if (assignment === null || !('task' in assignment) || !sheet) return marksOf(protocols, work);
   const { task, uniform } = assignment;
-  const { size, done: answered, right, grade } = worksheetScore(state, task, sheet);
+  const { size, done: answered, right, grade } = worksheetScore(protocols, state, task, sheet);
   return {
-    ...marksOf(work),
+    ...marksOf(protocols, work),
     understanding: grade,
     ...(uniform && task.kind === 'questions' && { graded: { size, answered, right } }),
-    weakest: weakestSince(state, task, work, studentOf(who)),
+    weakest: weakestSince(protocols, state, task, work, studentOf(who)),
   };
 }
 
 /** One student's marks in a meeting, under that meeting's rule. */
-export function meetingMarks(state: ClassState, meeting: number, work: Work = NO_WORK): Marks {
-  return isGradedByTicket(state, meeting) ? ticketMarks(work, state.term.ticketSizes[meeting] ?? 0) : marksOf(work);
+export function meetingMarks(protocols: Outlined, state: ClassState, meeting: number, work: Work = NO_WORK): Marks {
+  return isGradedByTicket(state, meeting)
+    ? ticketMarks(protocols, work, state.term.ticketSizes[meeting] ?? 0)
+    : marksOf(protocols, work);
 }
 
-export function currentMarks(state: ClassState): Meeting['marks'] {
+export function currentMarks(protocols: Outlined, state: ClassState): Meeting['marks'] {
   const { portfolio, meeting } = state;
   return Object.fromEntries(
     [...workIn(portfolio, { meeting })].map(([student, work]) => {
-      const { participation, understanding, incomplete } = meetingMarks(state, meeting, work);
+      const { participation, understanding, incomplete } = meetingMarks(protocols, state, meeting, work);
       return [student, { participation, understanding, ...(incomplete && { incomplete }) }];
     }),
   );
 }
 
 /** The ended meetings and the current one, in order. */
-export function meetingsOf(state: ClassState): readonly Meeting[] {
+export function meetingsOf(protocols: Outlined, state: ClassState): readonly Meeting[] {
   const { term, plan } = state;
-  return [...term.ended, { began: term.began, marks: currentMarks(state) }].map((meeting, i): Meeting => {
+  return [...term.ended, { began: term.began, marks: currentMarks(protocols, state) }].map((meeting, i): Meeting => {
     if (!isGradedByTicket(state, i + 1)) return meeting;
     if (term.ticketSizes[i + 1] === undefined) return { ...meeting, ticket: 'none' };
     const isOpen = i + 1 === state.meeting && plan.steps[plan.at]?.kind === 'ticket';
@@ -76,7 +81,7 @@ export interface WorksheetScore {
   readonly grade: number;
 }
 
-export function worksheetScore(state: ClassState, task: Task, sheet: Worksheet): WorksheetScore {
+export function worksheetScore(protocols: Outlined, state: ClassState, task: Task, sheet: Worksheet): WorksheetScore {
   if (task.kind === 'puzzles') {
     const [size, done] = [task.puzzles.length, sheet.solved.length];
     return { size, done, right: done, grade: Math.round((100 * done) / size) };
@@ -86,17 +91,18 @@ export function worksheetScore(state: ClassState, task: Task, sheet: Worksheet):
     const { answered: done, right, understanding: grade } = work.shelved;
     return { size: task.count, done, right, grade };
   }
-  const { understanding, graded } = gradedMarks(work, task.count);
+  const { understanding, graded } = gradedMarks(protocols, work, task.count);
   const { size, answered: done, right } = graded;
   // Earlier releases took the mean of the concepts, times the share of the set that was answered.
   const grade = isUniform(state, sheet.assignment)
     ? understanding
-    : Math.round((marksOf(work).understanding * done) / size);
+    : Math.round((marksOf(protocols, work).understanding * done) / size);
   return { size, done, right, grade };
 }
 
 /** Homework has few questions on each concept, so its diagnosis also rests on the last two meetings. */
 function weakestSince(
+  protocols: Outlined,
   { portfolio, meeting }: ClassState,
   task: Task,
   homework: Work,
@@ -105,5 +111,5 @@ function weakestSince(
   const earlier = [meeting - 1, meeting]
     .flatMap((number) => workIn(portfolio, { meeting: number }).get(student ?? '')?.evidence ?? [])
     .filter(({ concept }) => concept !== null && task.kind === 'questions' && task.concepts.includes(concept));
-  return marksOf({ ...homework, evidence: [...earlier, ...homework.evidence] }).weakest;
+  return marksOf(protocols, { ...homework, evidence: [...earlier, ...homework.evidence] }).weakest;
 }

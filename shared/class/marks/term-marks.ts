@@ -1,4 +1,5 @@
 /** Fills the gradebook from the log and the register. */
+import type { Outlined } from '../../game/outline.ts';
 import { isBetter, type Result } from '../../lessons/result.ts';
 import { memo } from '../collections.ts';
 import { scopeKey, type Scope } from '../model/evidence.ts';
@@ -36,6 +37,7 @@ interface Names {
 
 /** With `only`, it has just that student's row, and leaves out the homework that they weren't given. */
 export function gradebookOf(
+  protocols: Outlined,
   state: ClassState,
   legacy: LegacyGrades,
   names: Names,
@@ -44,7 +46,7 @@ export function gradebookOf(
 ): Gradebook {
   const records = recordsIn(names.register);
   const own = records.find(({ id }) => id === only);
-  const columns = [...meetingColumns(state, legacy), ...homeworkColumns(state, now)].filter(
+  const columns = [...meetingColumns(protocols, state, legacy), ...homeworkColumns(protocols, state, now)].filter(
     ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
   );
   const rows = recordViews(names.register, names.of, askingIn(state)).flatMap((view, i) => {
@@ -105,6 +107,7 @@ function overridden(computed: MarkPair | null, { understanding, participation }:
  * It is never simply the best, so a second name is not a second try.
  */
 export function countedIn(
+  protocols: Outlined,
   state: ClassState,
   scope: Scope,
   marks: Meeting['marks'],
@@ -114,17 +117,19 @@ export function countedIn(
     const own = marks[who];
     return own === undefined
       ? -1
-      : (progressOf(state, scope, who) ?? ('incomplete' in own ? 0 : 1000) + own.participation);
+      : (progressOf(protocols, state, scope, who) ?? ('incomplete' in own ? 0 : 1000) + own.participation);
   };
   return pseudonyms.filter((who) => who in marks).sort((a, b) => rank(b) - rank(a))[0] ?? null;
 }
 
 /** The questions answered or the puzzles solved. Null if there is no such worksheet. */
-function progressOf(state: ClassState, scope: Scope, who: string): number | null {
+function progressOf(protocols: Outlined, state: ClassState, scope: Scope, who: string): number | null {
   if ('meeting' in scope) return null;
   const assignment = assignmentIn(state, scope.assignment);
   const sheet = state.worksheets.get(scope.assignment)?.get(who);
-  return sheet && assignment && 'task' in assignment ? worksheetScore(state, assignment.task, sheet).done : null;
+  return sheet && assignment && 'task' in assignment
+    ? worksheetScore(protocols, state, assignment.task, sheet).done
+    : null;
 }
 
 /** The deadline that the instructor has given this student alone. */
@@ -133,11 +138,12 @@ export function extensionOf(record: StudentRecord | null, assignment: number): n
 }
 
 /** A meeting in which nobody was marked has no column. */
-function meetingColumns(state: ClassState, legacy: LegacyGrades): readonly Column[] {
+function meetingColumns(protocols: Outlined, state: ClassState, legacy: LegacyGrades): readonly Column[] {
   const given = Object.fromEntries(Object.entries(legacy).map(([student, { grade }]) => [student, both(grade)]));
-  return meetingsOf(state).flatMap(({ began, marks, ticket }, i) => {
+  return meetingsOf(protocols, state).flatMap(({ began, marks, ticket }, i) => {
     const column = (heading: GradebookColumn, all: Meeting['marks']): readonly Column[] => {
-      const marksOf = (record: StudentRecord) => all[countedIn(state, { meeting: i + 1 }, all, record) ?? ''] ?? null;
+      const marksOf = (record: StudentRecord) =>
+        all[countedIn(protocols, state, { meeting: i + 1 }, all, record) ?? ''] ?? null;
       const isPending: Column['isPending'] = (_, own) => ticket === 'open' && (own === null || 'incomplete' in own);
       return Object.keys(all).length === 0 ? [] : [{ heading, marksOf, isPending }];
     };
@@ -151,7 +157,7 @@ function meetingColumns(state: ClassState, legacy: LegacyGrades): readonly Colum
   });
 }
 
-function homeworkColumns(state: ClassState, now: number): readonly Column[] {
+function homeworkColumns(protocols: Outlined, state: ClassState, now: number): readonly Column[] {
   return state.assignments.flatMap((assignment, i): Column[] => {
     if (assignment.gone) return [];
     const { title, until } = assignment;
@@ -167,7 +173,7 @@ function homeworkColumns(state: ClassState, now: number): readonly Column[] {
     };
     const heading = { id: homeworkColumn(i + 1), assignment: i + 1, title, what, until, ...open };
     const isAssigned = (record: StudentRecord): boolean => isAssignedTo(state, i + 1, record);
-    return [{ heading, marksOf: homeworkMarks(state, assignment, i + 1, isLegacy), isPending, isAssigned }];
+    return [{ heading, marksOf: homeworkMarks(protocols, state, assignment, i + 1, isLegacy), isPending, isAssigned }];
   });
 }
 
@@ -175,6 +181,7 @@ function homeworkColumns(state: ClassState, now: number): readonly Column[] {
 const HOMEWORK = memo<Meeting['marks']>();
 
 function homeworkMarks(
+  protocols: Outlined,
   state: ClassState,
   assignment: Assignment,
   number: number,
@@ -183,9 +190,9 @@ function homeworkMarks(
   const scope = { assignment: number };
   if ('task' in assignment || !isLegacy) {
     const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
-    const all = HOMEWORK(inputs, () => marksIn(state, scope));
+    const all = HOMEWORK(inputs, () => marksIn(protocols, state, scope));
     return (record) => {
-      const own = all[countedIn(state, scope, all, record) ?? ''];
+      const own = all[countedIn(protocols, state, scope, all, record) ?? ''];
       return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
     };
   }

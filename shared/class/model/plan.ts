@@ -1,6 +1,5 @@
 /** A meeting is a list of steps. This is the list, and the class's position in it. `steps/` has the rules of each kind of step. */
-import { protocolIdOf, type Named } from '../../game/protocol-id.ts';
-import { OUTLINES } from '../../protocols.ts';
+import type { Outline } from '../../game/outline.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import type { WallScene } from './legacy.ts';
 import type { OwnQuestion } from './questions.ts';
@@ -160,8 +159,8 @@ export const FIRST_STEPS: readonly StoredStep[] = [
 ];
 
 /** The lengths of the plans that are prepared for this protocol, shortest first. */
-export function preparedLengths(named: Named): readonly Exclude<keyof typeof PLANS, 'free'>[] {
-  return OUTLINES.find(({ id }) => id === protocolIdOf(named))?.classLengths ?? [];
+export function preparedLengths({ classLengths = [] }: Outline): readonly Exclude<keyof typeof PLANS, 'free'>[] {
+  return ([20, 50, 90] as const).filter((minutes) => classLengths.includes(minutes));
 }
 
 export function minutesOf(steps: readonly Pick<Step, 'minutes'>[]): number {

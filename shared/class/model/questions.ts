@@ -1,6 +1,5 @@
 /** A question as a class meets it, in a vote or an exit ticket. It is either generated, or written by the instructor. */
-import type { Named } from '../../game/protocol-id.ts';
-import { outlineOf } from '../../protocols.ts';
+import type { Outline } from '../../game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../questions/question.ts';
 
@@ -27,10 +26,13 @@ export type PosedClassQuestion = PosedQuestion | PosedOwn;
 export type ClassQuestion = Question | KeyedOwn;
 
 /** A question of the plan, as it is asked in a meeting on this protocol. Another protocol's concept is dropped. */
-export function keyedOwn({ text, options, answer, explanation = '', concept }: OwnQuestion, named: Named): KeyedOwn {
+export function keyedOwn(
+  outline: Outline,
+  { text, options, answer, explanation = '', concept }: OwnQuestion,
+): KeyedOwn {
   const idOf = (index: number): string => 'abcdef'.charAt(index);
   return {
-    concept: conceptsOf(outlineOf(named)).find((one) => one === concept) ?? null,
+    concept: conceptsOf(outline).find((one) => one === concept) ?? null,
     text,
     options: options.map((option, i) => ({ id: idOf(i), text: option })),
     key: idOf(answer),

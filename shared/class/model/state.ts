@@ -1,7 +1,7 @@
 /** The state of a class. `state/evolve.ts` computes it from the log. */
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { Member } from '../../room/events.ts';
-import { defaultSettings } from '../../room/settings.ts';
+import { COMMON_DEFAULTS } from '../../room/settings.ts';
 import type { Discussion } from './discussion.ts';
 import type { ClassSettings, MissionSet, RehearsalStatus } from './events.ts';
 import type { Portfolio } from './evidence.ts';
@@ -11,9 +11,6 @@ import { NO_MARKING, NO_TERM, type Marking, type Term } from './marks.ts';
 import type { Person, SeatPlace, Student } from './people.ts';
 import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
 import type { Quizzes } from './questions.ts';
-import { outlineOf } from '../../protocols.ts';
-
-export const CLASS_DEFAULTS: ClassSettings = { room: defaultSettings(outlineOf({})), leftovers: 'bots' };
 
 export interface Enrolled {
   /** The hash of the student's token. */
@@ -113,11 +110,12 @@ export interface ClassState {
   readonly sheets: Sheets;
 }
 
+/** The state before the first event, which replaces these settings. */
 export const NO_CLASS: ClassState = {
   code: '',
   link: '',
   passphrase: '',
-  settings: CLASS_DEFAULTS,
+  settings: { room: { armies: 0, ...COMMON_DEFAULTS }, leftovers: 'bots' },
   locked: false,
   rehearsal: null,
   listedOnly: false,

@@ -1,6 +1,6 @@
 /** Which concepts a set of questions asks about. Everybody who takes a graded set gets the same ones, in the same order. */
 import { Dice } from '../../game/dice.ts';
-import { LOCATED } from '../../protocols.ts';
+import type { Outlined } from '../../game/outline.ts';
 import { isCore, type Concept } from '../../questions/concepts.ts';
 import { isUnanswered, type Evidence } from '../model/evidence.ts';
 
@@ -11,9 +11,14 @@ const CORE_WEIGHT = 3;
  * Each round has every core concept and then the next third of the others. `turn` counts from 0 and shifts those others,
  * so that short sets cover them all over a term.
  */
-export function blueprint(concepts: readonly Concept[], size: number, turn: number): readonly Concept[] {
-  const core = concepts.filter((concept) => isCore(LOCATED, concept));
-  const others = concepts.filter((concept) => !isCore(LOCATED, concept));
+export function blueprint(
+  protocols: Outlined,
+  concepts: readonly Concept[],
+  size: number,
+  turn: number,
+): readonly Concept[] {
+  const core = concepts.filter((concept) => isCore(protocols, concept));
+  const others = concepts.filter((concept) => !isCore(protocols, concept));
   const othersBefore = (round: number): number => Math.round((round * others.length) / CORE_WEIGHT);
   const rounds = Array.from(
     { length: core.length > 0 ? Math.ceil(size / core.length) : size * CORE_WEIGHT },
@@ -26,8 +31,13 @@ export function blueprint(concepts: readonly Concept[], size: number, turn: numb
 }
 
 /** The same, except that the last repeats give way to concepts that would be missing, if the set has room for all. */
-export function coveringBlueprint(concepts: readonly Concept[], size: number, turn: number): readonly Concept[] {
-  const planned = blueprint(concepts, size, turn);
+export function coveringBlueprint(
+  protocols: Outlined,
+  concepts: readonly Concept[],
+  size: number,
+  turn: number,
+): readonly Concept[] {
+  const planned = blueprint(protocols, concepts, size, turn);
   const missing = [...new Set(concepts)].filter((concept) => !planned.includes(concept));
   const repeats = [...planned.keys()].filter((i) => planned.findIndex((one) => one === planned[i]) < i);
   if (missing.length === 0 || repeats.length < missing.length) return planned;

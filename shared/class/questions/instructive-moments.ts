@@ -1,11 +1,9 @@
 /** Finds the moments of a class's games that are most worth discussing, and turns each into a question. */
 import { personSeated, type GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
-import type { Named } from '../../game/protocol-id.ts';
 import type { Verdict } from '../../game/verdict.ts';
-import { partOf, LOCATED } from '../../protocols.ts';
 import { conceptOfRule, type Concept } from '../../questions/concepts.ts';
-import { generateQuestion, type Question } from '../../questions/question.ts';
+import type { Question } from '../../questions/question.ts';
 import type { Member } from '../../room/events.ts';
 import { memo } from '../collections.ts';
 import type { Film, Origin, Subject } from '../model/discussion.ts';
@@ -13,6 +11,7 @@ import type { MoveSource } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { isOwn } from '../model/questions.ts';
 import type { Turn, Upset } from '../part.ts';
+import type { ClassProtocol } from '../protocol.ts';
 
 export interface FinishedGame {
   readonly session: string;
@@ -43,9 +42,9 @@ export interface RankedSubject extends Subject {
 }
 
 /** Every decision in the game. */
-export function candidatesIn(game: FinishedGame): readonly Candidate[] {
+export function candidatesIn(protocol: ClassProtocol, game: FinishedGame): readonly Candidate[] {
   const { header, events, verdict, students } = game;
-  const { marking, discussing } = partOf(header, 'teaching');
+  const { marking, discussing } = protocol.teaching;
   const seatings = events.filter((event) => event.type === 'seated');
   const played = withUpset(discussing.turnsIn(header, events), discussing.upsetIn(header, events, verdict)).map(
     (turn): Candidate => {
@@ -107,10 +106,11 @@ export interface Found extends RankedSubject {
  * then students' mistakes, mistakes made on purpose, correct moves and generated positions.
  */
 export function mostInstructive(
+  protocol: ClassProtocol,
   tried: readonly Found[],
   earlier: readonly Subject[],
   seedFor: Seeds,
-  named: Named = {},
+
   fewest = FEWEST_MOMENTS,
 ): readonly [RankedSubject, ...RankedSubject[]] {
   const discussed = new Set(earlier.map(({ question }) => question.concept));
@@ -161,10 +161,10 @@ export function mostInstructive(
     .map(({ question, origin, upset, erring }) => ({ question, origin, upset, erring }));
   const used = [...earlier, ...moments].map(({ question }) => question.concept);
   const uses = (concept: Concept): number => used.filter((one) => one === concept).length;
-  const generated = partOf(named, 'teaching')
-    .discussing.fallbacks.toSorted((a, b) => uses(a) - uses(b))
+  const generated = protocol.teaching.discussing.fallbacks
+    .toSorted((a, b) => uses(a) - uses(b))
     .slice(0, Math.max(0, fewest - moments.length))
-    .map((concept) => generateQuestion(LOCATED, concept, seedFor(concept)));
+    .map((concept) => protocol.questions.generate(concept, seedFor(concept)));
   const all = [...moments, ...generated.map((question) => ({ question, origin: null, upset: null, erring: 0 }))];
   // A protocol has at least one fallback.
   return all as [RankedSubject, ...RankedSubject[]];
@@ -177,6 +177,7 @@ function descending(a: readonly number[], b: readonly number[]): number {
 
 /** Tries a few moves of every kind, from as many rooms as possible. It is lazy, so the caller can pause between tries. */
 export function* questionsOn(
+  protocol: ClassProtocol,
   candidates: readonly Candidate[],
   earlier: readonly Subject[],
   seedFor: Seeds,
@@ -184,10 +185,8 @@ export function* questionsOn(
   const erring = new Map<Concept, Set<Student>>();
   for (const { rule, student, what } of candidates) {
     if (rule === null || student === null || what === 'staged') continue;
-    erring.set(
-      conceptOfRule(LOCATED, rule),
-      (erring.get(conceptOfRule(LOCATED, rule)) ?? new Set<Student>()).add(student),
-    );
+    const concept = conceptOfRule([protocol], rule);
+    erring.set(concept, (erring.get(concept) ?? new Set<Student>()).add(student));
   }
   const isFresh = ({ game, seq, seat }: Candidate): boolean =>
     earlier.every(({ origin }) => origin?.session !== game.session || origin.seq !== seq || origin.seat !== seat);
@@ -207,23 +206,26 @@ export function* questionsOn(
     .filter(({ candidate }) => count(kindOf(candidate)) <= TRIES);
   for (const { candidate } of toTry) {
     const { rule, upset = null, game } = candidate;
-    const subject = subjectOf(candidate, seedFor, () => candidates.filter((one) => one.game === game && isFresh(one)));
-    const students = rule === null ? 0 : (erring.get(conceptOfRule(LOCATED, rule))?.size ?? 0);
+    const subject = subjectOf(protocol, candidate, seedFor, () =>
+      candidates.filter((one) => one.game === game && isFresh(one)),
+    );
+    const students = rule === null ? 0 : (erring.get(conceptOfRule([protocol], rule))?.size ?? 0);
     if (subject !== null) yield { ...subject, candidate, upset, erring: students };
   }
 }
 
 /** A mistake or an upset whose own position makes no fair question gets the nearest one that is fair. */
 function subjectOf(
+  protocol: ClassProtocol,
   candidate: Candidate,
   seedFor: Seeds,
   sameGame: () => readonly Candidate[],
 ): Pick<Found, 'question' | 'origin'> | null {
   const { game, rule, seq, upset } = candidate;
-  const { questionBefore, fallbacks } = partOf(game.header, 'teaching').discussing;
-  const concept = rule === null ? null : conceptOfRule(LOCATED, rule);
+  const { questionBefore, fallbacks } = protocol.teaching.discussing;
+  const concept = rule === null ? null : conceptOfRule([protocol], rule);
   const nearby = (upset === undefined ? [] : sameGame())
-    .filter((one) => concept === null || (one.rule !== null && conceptOfRule(LOCATED, one.rule) === concept))
+    .filter((one) => concept === null || (one.rule !== null && conceptOfRule([protocol], one.rule) === concept))
     .sort((a, b) => Math.abs(a.seq - seq) - Math.abs(b.seq - seq))
     .filter((one) => one.seq !== seq || one.seat !== candidate.seat);
   for (const turn of [candidate, ...nearby.slice(0, TRIES)]) {
@@ -233,7 +235,7 @@ function subjectOf(
   }
   if (upset === undefined && (concept === null || tierOf(candidate) < TIERS.broken)) return null;
   return {
-    question: generateQuestion(LOCATED, concept ?? fallbacks[0], seedFor(`${seq}`)),
+    question: protocol.questions.generate(concept ?? fallbacks[0], seedFor(`${seq}`)),
     origin: originOf(candidate, true),
   };
 }

@@ -4,9 +4,9 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { LOCATED, outlineOf } from '../../protocols.ts';
+import type { Outline, Outlined } from '../../game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
-import { generateQuestion, type Question } from '../../questions/question.ts';
+import { generateQuestion, type Question, type QuestionSources } from '../../questions/question.ts';
 import { memo } from '../collections.ts';
 import type { QuizCommand } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
@@ -50,7 +50,7 @@ export interface Quiz {
    */
   readonly own: readonly KeyedOwn[];
   /** The concept of each generated question. Null: it is chosen by what is least certain about the student. */
-  readonly blueprint: (() => readonly Concept[]) | null;
+  readonly blueprint: ((protocols: Outlined) => readonly Concept[]) | null;
 }
 
 export interface QuizView {
@@ -89,6 +89,7 @@ export interface TicketView {
  * pseudonyms, which share one exit ticket.
  */
 export function quizAtStep(
+  outline: Outline,
   state: ClassState,
   student: Student,
   now: number,
@@ -96,40 +97,58 @@ export function quizAtStep(
 ): Quiz | null {
   const kind = state.plan.steps[state.plan.at]?.kind;
   if (kind === 'missions' && !state.plan.campaign)
-    return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS, own: [], blueprint: null };
-  const ticket = ticketOf(state, ticketHolder(state, student, aliases));
+    return {
+      ...ticketOf(outline, state, student),
+      purpose: 'prediction',
+      size: MOST_PREDICTIONS,
+      own: [],
+      blueprint: null,
+    };
+  const ticket = ticketOf(outline, state, ticketHolder(outline, state, student, aliases));
   if (kind === 'ticket') return ticket;
   const isExtraTime = kind === 'end' && state.plan.slide === 0 && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
   if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
-  return isFinishing(state, ticket) ? ticket : null;
+  return isFinishing(outline, state, ticket) ? ticket : null;
 }
 
 /** Whether the student has been shown a question and has more to answer. A ticket that nobody answered was skipped. */
-function isFinishing(state: ClassState, ticket: Quiz): boolean {
+function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean {
   return (
-    ticketContents(state).fixed && posedIn(state, ticket).length > 0 && answersTo(state, ticket).length < ticket.size
+    ticketContents(outline, state).fixed &&
+    posedIn(state, ticket).length > 0 &&
+    answersTo(state, ticket).length < ticket.size
   );
 }
 
 /** The pseudonym under which a student has got furthest in this meeting's ticket. */
-export function ticketHolder(state: ClassState, student: Student, aliases: readonly string[]): Student {
+export function ticketHolder(
+  outline: Outline,
+  state: ClassState,
+  student: Student,
+  aliases: readonly string[],
+): Student {
   const others = aliases.filter((who) => who !== student && who.startsWith('s'));
-  const answered = (who: Student): number => answersTo(state, ticketOf(state, who)).length;
+  const answered = (who: Student): number => answersTo(state, ticketOf(outline, state, who)).length;
   return others.reduce((best, who) => (answered(who) > answered(best) ? who : best), student);
 }
 
-export function hasSeenTicket(state: ClassState, student: Student): boolean {
-  return posedIn(state, ticketOf(state, student)).length > 0;
+export function hasSeenTicket(outline: Outline, state: ClassState, student: Student): boolean {
+  return posedIn(state, ticketOf(outline, state, student)).length > 0;
 }
 
-export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCommand): ClassDecision {
+export function decideQuiz(
+  protocols: QuestionSources,
+  state: ClassState,
+  quiz: Quiz | null,
+  command: QuizCommand,
+): ClassDecision {
   if (quiz === null) return { ok: false, code: 'not-offered' };
   const posed = posedIn(state, quiz);
   const isWaiting = answersTo(state, quiz).length < posed.length;
   if (command.type === 'pose') {
     if (isWaiting || posed.length >= quiz.size) return { ok: true, events: [] };
     const own = posed.length - (quiz.size - quiz.own.length);
-    const next = own < 0 ? draw(state, quiz, generatedIn(posed)) : { own };
+    const next = own < 0 ? draw(protocols, state, quiz, generatedIn(posed)) : { own };
     // The answers so far may date from a release that didn't fix tickets.
     return {
       ok: true,
@@ -140,7 +159,7 @@ export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCo
   const asked = posed[index];
   if (asked === undefined) return { ok: false, code: 'not-offered' };
   if (!isWaiting || index < posed.length - 1) return { ok: true, events: [] };
-  const answer = evidenceFor(quiz, asked, command.option);
+  const answer = evidenceFor(protocols, quiz, asked, command.option);
   if (answer === null) return { ok: false, code: 'not-offered' };
   const { purpose, scope, who } = quiz;
   const isTicket = purpose === 'ticket';
@@ -157,10 +176,10 @@ function fixing({ term, meeting }: ClassState, { size, own }: Quiz): readonly Cl
 }
 
 /** Null if the question has no such option. */
-function evidenceFor(quiz: Quiz, asked: Posed, option: string): Evidence | null {
-  const question = questionIn(quiz, asked);
+function evidenceFor(protocols: QuestionSources, quiz: Quiz, asked: Posed, option: string): Evidence | null {
+  const question = questionIn(protocols, quiz, asked);
   if (question?.options.some(({ id }) => id === option) !== true) return null;
-  if ('seed' in asked) return answerEvidence(questionOf(asked), asked.concept, asked.seed, option);
+  if ('seed' in asked) return answerEvidence(questionOf(protocols, asked), asked.concept, asked.seed, option);
   const source = { kind: 'own', index: asked.own, option } as const;
   return { concept: question.concept, right: rightOptions(question).includes(option), helped: false, source };
 }
@@ -169,9 +188,9 @@ function evidenceFor(quiz: Quiz, asked: Posed, option: string): Evidence | null 
  * When the class leaves the ticket step, a student who answered nothing has missed the question that they were shown.
  * A ticket that nobody answered was skipped, and does not count.
  */
-export function closeTicket(state: ClassState): readonly ClassEvent[] {
+export function closeTicket(outline: Outline, state: ClassState): readonly ClassEvent[] {
   if (state.plan.steps[state.plan.at]?.kind !== 'ticket') return [];
-  const tickets = [...state.students.keys()].map((student) => ticketOf(state, student));
+  const tickets = [...state.students.keys()].map((student) => ticketOf(outline, state, student));
   if (tickets.every((quiz) => answersTo(state, quiz).length === 0)) return [];
   const scope = { meeting: state.meeting };
   const unanswered = tickets.flatMap((quiz): ClassEvent[] => {
@@ -195,13 +214,13 @@ export function closeTicket(state: ClassState): readonly ClassEvent[] {
 
 const LATEST = memo<ClassQuestion | undefined>();
 
-export function quizView(state: ClassState, quiz: Quiz): QuizView {
+export function quizView(protocols: QuestionSources, state: ClassState, quiz: Quiz): QuizView {
   const posed = posedIn(state, quiz);
   const answers = answersTo(state, quiz);
   const { purpose, size } = quiz;
   const counts = { purpose, size, answered: answers.length, right: answers.filter(({ right }) => right).length };
   const last = posed.at(-1);
-  const question = last && LATEST('own' in last ? [posed, quiz.own] : [posed], () => questionIn(quiz, last));
+  const question = last && LATEST('own' in last ? [posed, quiz.own] : [posed], () => questionIn(protocols, quiz, last));
   if (question === undefined) return { ...counts, current: null };
   const id = questionId(quiz, posed.length - 1);
   const source = answers[posed.length - 1]?.source;
@@ -212,37 +231,40 @@ export function quizView(state: ClassState, quiz: Quiz): QuizView {
 
 const TICKETS = memo<TicketView>();
 
-export function ticketView(state: ClassState): TicketView {
+export function ticketView(outline: Outline, state: ClassState): TicketView {
   const { students, portfolio, meeting, settings } = state;
-  return TICKETS([students, workIn(portfolio, { meeting }), settings, ticketContents(state), state.quizzes], () =>
-    countTickets(state),
+  return TICKETS(
+    [students, workIn(portfolio, { meeting }), settings, ticketContents(outline, state), state.quizzes],
+    () => countTickets(outline, state),
   );
 }
 
-function countTickets(state: ClassState): TicketView {
-  const byStudent = [...state.students.keys()].map((student) => answersTo(state, ticketOf(state, student)));
+function countTickets(outline: Outline, state: ClassState): TicketView {
+  const byStudent = [...state.students.keys()].map((student) => answersTo(state, ticketOf(outline, state, student)));
   const all = byStudent.flat();
-  const revisit = conceptsOf(outlineOf(state.settings.room)).map((concept) => {
+  const revisit = conceptsOf(outline).map((concept) => {
     const answers = all.filter((one) => one.concept === concept);
     const beliefs = answers.flatMap(({ misconception }) => misconception ?? []);
     const count = (belief: Misconception): number => beliefs.filter((one) => one === belief).length;
     const [misconception = null] = [...new Set(beliefs)].sort((a, b) => count(b) - count(a));
     return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
   });
-  const { size, own, fixed } = ticketContents(state);
+  const { size, own, fixed } = ticketContents(outline, state);
   return {
     students: byStudent.length,
     finished: byStudent.filter(({ length }) => length >= size).length,
-    finishing: [...state.students.keys()].filter((student) => isFinishing(state, ticketOf(state, student))).length,
+    finishing: [...state.students.keys()].filter((student) =>
+      isFinishing(outline, state, ticketOf(outline, state, student)),
+    ).length,
     fixed,
     own: ownResults(own, all),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),
   };
 }
 
-function ticketOf(state: ClassState, student: Student): Quiz {
+function ticketOf(outline: Outline, state: ClassState, student: Student): Quiz {
   const { meeting } = state;
-  const [concepts, { size, own }] = [conceptsOf(outlineOf(state.settings.room)), ticketContents(state)];
+  const [concepts, { size, own }] = [conceptsOf(outline), ticketContents(outline, state)];
   return {
     purpose: 'ticket',
     scope: { meeting },
@@ -251,7 +273,9 @@ function ticketOf(state: ClassState, student: Student): Quiz {
     concepts,
     size,
     own,
-    blueprint: isGradedByTicket(state, meeting) ? () => blueprint(concepts, size - own.length, meeting - 1) : null,
+    blueprint: isGradedByTicket(state, meeting)
+      ? (protocols) => blueprint(protocols, concepts, size - own.length, meeting - 1)
+      : null,
   };
 }
 
@@ -271,8 +295,8 @@ function generatedIn(posed: readonly Posed[]): readonly Generated[] {
   return posed.filter((one) => 'seed' in one);
 }
 
-function questionIn({ own }: Quiz, posed: Posed): ClassQuestion | undefined {
-  return 'own' in posed ? own[posed.own] : questionOf(posed);
+function questionIn(protocols: QuestionSources, { own }: Quiz, posed: Posed): ClassQuestion | undefined {
+  return 'own' in posed ? own[posed.own] : questionOf(protocols, posed);
 }
 
 function evidenceIn({ portfolio }: ClassState, scope: Scope, who: string | null): readonly Evidence[] {
@@ -299,13 +323,13 @@ function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
 const ANSWERS = memo<readonly Evidence[]>();
 
 /** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
-function draw(state: ClassState, quiz: Quiz, posed: readonly Generated[]): Generated {
+function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: readonly Generated[]): Generated {
   const seed = hashOf(`${state.link} ${questionId(quiz, posed.length)}`);
-  const concept = quiz.blueprint?.()[posed.length] ?? conceptInDoubt(state, quiz, posed.at(-1)?.concept, seed);
-  const seen = new Set(posed.flatMap((one) => Object.values(likenessOf(one))));
+  const concept = quiz.blueprint?.(protocols)[posed.length] ?? conceptInDoubt(state, quiz, posed.at(-1)?.concept, seed);
+  const seen = new Set(posed.flatMap((one) => Object.values(likenessOf(protocols, one))));
   for (let tries = 0; ; tries += 1) {
     const next = { concept, seed: tries === 0 ? seed : `${seed}-${tries}` };
-    const { situation, question } = likenessOf(next);
+    const { situation, question } = likenessOf(protocols, next);
     const isRepeat = seen.has(question) || (tries < TRIES.situation && seen.has(situation));
     if (!isRepeat || tries >= TRIES.question) return next;
   }
@@ -315,9 +339,9 @@ function draw(state: ClassState, quiz: Quiz, posed: readonly Generated[]): Gener
 const RECENT = new Map<string, Question>();
 const MOST_RECENT = 1000;
 
-function questionOf({ concept, seed }: Generated): Question {
+function questionOf(protocols: QuestionSources, { concept, seed }: Generated): Question {
   const key = `${concept} ${seed}`;
-  const question = RECENT.get(key) ?? generateQuestion(LOCATED, concept, seed);
+  const question = RECENT.get(key) ?? generateQuestion(protocols, concept, seed);
   const [oldest = ''] = RECENT.set(key, question).keys();
   if (RECENT.size > MOST_RECENT) RECENT.delete(oldest);
   return question;
@@ -329,10 +353,10 @@ type Likeness = Readonly<Record<keyof typeof TRIES, string>>;
 /** Each new question is compared with all before it, which would otherwise be generated again and again. */
 const LIKENESSES = new WeakMap<Generated, Likeness>();
 
-function likenessOf(posed: Generated): Likeness {
+function likenessOf(protocols: QuestionSources, posed: Generated): Likeness {
   const known = LIKENESSES.get(posed);
   if (known !== undefined) return known;
-  const { prompt, position, key, explanation } = questionOf(posed);
+  const { prompt, position, key, explanation } = questionOf(protocols, posed);
   const likeness = {
     situation: hashOf(`${prompt.form} ${explanation.reason.code} ${key}`),
     question: hashOf(JSON.stringify([prompt, position])),

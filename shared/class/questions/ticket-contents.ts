@@ -1,5 +1,5 @@
 /** What a meeting's exit ticket asks. It follows the plan until the first answer, and is fixed from then on. */
-import type { Named } from '../../game/protocol-id.ts';
+import type { Outline } from '../../game/outline.ts';
 import { memo } from '../collections.ts';
 import type { Evidence } from '../model/evidence.ts';
 import type { StoredStep } from '../model/plan.ts';
@@ -18,10 +18,10 @@ interface TicketContents {
 
 const CONTENTS = memo<TicketContents>();
 
-export function ticketContents({ plan: { steps }, term, meeting, settings }: ClassState): TicketContents {
-  return CONTENTS([steps, term, meeting, settings], () => {
+export function ticketContents(outline: Outline, { plan: { steps }, term, meeting }: ClassState): TicketContents {
+  return CONTENTS([steps, term, meeting, outline], () => {
     const size = term.ticketSizes[meeting];
-    if (size === undefined) return plannedTicket(steps, settings.room);
+    if (size === undefined) return plannedTicket(outline, steps);
     return { size, own: term.ticketQuestions[meeting] ?? [], fixed: true };
   });
 }
@@ -47,9 +47,9 @@ export function pickedAmong(tally: OwnResult['tally'], options: readonly string[
 }
 
 /** A meeting has one ticket, however many steps open it. It asks the questions of them all, each once. */
-function plannedTicket(steps: readonly StoredStep[], named: Named): TicketContents {
+function plannedTicket(outline: Outline, steps: readonly StoredStep[]): TicketContents {
   const tickets = steps.filter((step) => step.kind === 'ticket');
-  const all = tickets.flatMap(({ questions = [] }) => questions.map((question) => keyedOwn(question, named)));
+  const all = tickets.flatMap(({ questions = [] }) => questions.map((question) => keyedOwn(outline, question)));
   const own = [...new Map(all.map((one) => [JSON.stringify([one.text, one.options]), one])).values()];
   const generated = Math.min(GENERATED.most, Math.max(GENERATED.least, (tickets[0]?.minutes ?? Infinity) + 2));
   return { size: generated + own.length, own, fixed: false };

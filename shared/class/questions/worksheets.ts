@@ -2,8 +2,8 @@
  * Worksheets: a person's work on an assignment of generated questions or puzzles. Unlike a lesson, it needs no room, and
  * each person has only one, which they can continue until the assignment closes.
  */
-import { LOCATED } from '../../protocols.ts';
-import { solves, type PuzzleId } from '../../puzzles/puzzles.ts';
+import { solves, type PuzzleId, type PuzzleSources } from '../../puzzles/puzzles.ts';
+import type { QuestionSources } from '../../questions/question.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
 import type { BeginWorksheet, Solve, WorksheetCommand } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
@@ -12,6 +12,7 @@ import { workIn } from '../model/evidence.ts';
 import { MOST_ATTEMPTS, type Task, type Worksheet } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
+import type { ClassProtocols } from '../protocol.ts';
 import { assignmentIn, isTaking, isUniform, worksheetWith, worksheetsAt } from '../state/assignments.ts';
 import { coveringBlueprint } from './blueprint.ts';
 import { decideQuiz, quizView, type Quiz, type QuizView } from './quiz.ts';
@@ -36,6 +37,7 @@ export function decideBeginWorksheet(state: ClassState, command: BeginWorksheet)
 
 /** `student`: the student of the class who is this person, if there is one. `now`: milliseconds since 1970. */
 export function decideWorksheet(
+  protocols: ClassProtocols,
   state: ClassState,
   { assignment: number, person }: Worksheet,
   command: WorksheetCommand,
@@ -54,11 +56,11 @@ export function decideWorksheet(
   if (workIn(state.portfolio, { assignment: number }).get(person)?.shelved) return { ok: true, events: [] };
   const decision =
     command.type === 'solve'
-      ? decideSolve(task, sheet, command)
-      : decideQuiz(state, quizOf(state, task, sheet, student), command);
+      ? decideSolve(protocols, task, sheet, command)
+      : decideQuiz(protocols, state, quizOf(state, task, sheet, student), command);
   if (!decision.ok || decision.events.length === 0 || command.type === 'pose') return decision;
   // As with a lesson, starting and finishing each earn half of the participation mark.
-  const { done, size } = worksheetScore(state, task, sheet);
+  const { done, size } = worksheetScore(protocols, state, task, sheet);
   const part = { type: 'participated', scope: { assignment: number }, who: [person] } as const;
   const isLast = done + 1 === size;
   const participation: readonly ClassEvent[] = [
@@ -68,15 +70,25 @@ export function decideWorksheet(
   return done === 0 || isLast ? { ok: true, events: [...decision.events, ...participation] } : decision;
 }
 
-function decideSolve(task: Task, { assignment, person, solved }: Worksheet, { puzzle, moves }: Solve): ClassDecision {
+function decideSolve(
+  protocols: PuzzleSources,
+  task: Task,
+  { assignment, person, solved }: Worksheet,
+  { puzzle, moves }: Solve,
+): ClassDecision {
   if (task.kind !== 'puzzles' || !task.puzzles.includes(puzzle)) return { ok: false, code: 'not-offered' };
-  if (!solves(LOCATED, puzzle, moves)) return { ok: false, code: 'not-solved' };
+  if (!solves(protocols, puzzle, moves)) return { ok: false, code: 'not-solved' };
   return { ok: true, events: solved.includes(puzzle) ? [] : [{ type: 'solved', assignment, person, puzzle }] };
 }
 
-export function worksheetView(state: ClassState, task: Task, sheet: Worksheet): WorksheetView {
+export function worksheetView(
+  protocols: QuestionSources,
+  state: ClassState,
+  task: Task,
+  sheet: Worksheet,
+): WorksheetView {
   const quiz = quizOf(state, task, sheet, null);
-  return { quiz: quiz && quizView(state, quiz), solved: sheet.solved };
+  return { quiz: quiz && quizView(protocols, state, quiz), solved: sheet.solved };
 }
 
 function quizOf(
@@ -94,6 +106,8 @@ function quizOf(
     concepts: task.concepts,
     size: task.count,
     own: [],
-    blueprint: isUniform(state, assignment) ? () => coveringBlueprint(task.concepts, task.count, assignment) : null,
+    blueprint: isUniform(state, assignment)
+      ? (protocols) => coveringBlueprint(protocols, task.concepts, task.count, assignment)
+      : null,
   };
 }

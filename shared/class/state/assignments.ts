@@ -1,8 +1,7 @@
 /** A class's assignments, with the attempts at their lessons and the worksheets of their questions and puzzles. */
 import type { Lesson } from '../../lessons/lesson.ts';
 import { askingSteps } from '../../lessons/scene-questions.ts';
-import { outlineOf } from '../../protocols.ts';
-import { conceptsOf, type Concept } from '../../questions/concepts.ts';
+import type { Concept } from '../../questions/concepts.ts';
 import { memo, withEntry } from '../collections.ts';
 import type { ClassEvent, WorksheetEvent } from '../model/events.ts';
 import { workIn } from '../model/evidence.ts';
@@ -20,7 +19,7 @@ import type { ClassState } from '../model/state.ts';
 import type { StudentRecord } from '../students/records.ts';
 
 /** A generated set that is long enough to tell a misconception from a slip: about two questions on each lesser concept. */
-export function questionSet(concepts: readonly Concept[] = conceptsOf(outlineOf({}))): Task {
+export function questionSet(concepts: readonly Concept[]): Task {
   return { kind: 'questions', concepts, count: Math.min(25, Math.max(6, 3 * concepts.length)) };
 }
 

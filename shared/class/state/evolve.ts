@@ -1,5 +1,7 @@
 /** The fold of a class's log into its state. */
 import { evolvePolls } from '../../compat/poll/poll.ts';
+import type { Outlined } from '../../game/outline.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { withEntry, withoutEntry } from '../collections.ts';
@@ -9,6 +11,7 @@ import type { AssignmentTerms } from '../model/homework.ts';
 import type { Quizzes } from '../model/questions.ts';
 import type { ClassState, WarmUp } from '../model/state.ts';
 import { evolveSheets } from '../../compat/sheets/sheets.ts';
+import type { ClassProtocol } from '../protocol.ts';
 import { evolveKeys } from './answer-keys.ts';
 import { evolveAttempts, evolveWorksheets } from './assignments.ts';
 import { evolveDiscussions, withoutDiscussions } from './discussion.ts';
@@ -17,7 +20,7 @@ import { evolveMeetings, evolvePlan } from './meetings.ts';
 import { seatsIn } from './seating.ts';
 import { evolveDepartures } from './students.ts';
 
-export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
+export function evolveClass(protocols: Outlined, state: ClassState, event: ClassEvent): ClassState {
   switch (event.type) {
     case 'opened': {
       const { code, link, passphrase, settings } = event;
@@ -26,7 +29,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'relinked':
       return { ...state, link: event.link };
     case 'settled':
-      return { ...state, settings: event.settings, students: seatedIn(state.students, event.settings.room) };
+      return { ...state, settings: event.settings, students: seatedIn(protocols, state.students, event.settings.room) };
     case 'locked':
       return { ...state, locked: event.on };
     case 'rehearsal-set':
@@ -168,26 +171,35 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
   }
 }
 
+/** The class after these events, none of which changes the meeting's protocol. */
+export function afterEvents(protocol: ClassProtocol, state: ClassState, events: readonly ClassEvent[]): ClassState {
+  return events.reduce((now, event) => evolveClass([protocol], now, event), state);
+}
+
 /** The events of several decisions, each of which sees the class as the one before has left it. */
 export function inTurn(
+  protocol: ClassProtocol,
   state: ClassState,
   ...decisions: readonly ((state: ClassState) => readonly ClassEvent[])[]
 ): readonly ClassEvent[] {
   let now = state;
   return decisions.flatMap((decide) => {
     const events = decide(now);
-    now = events.reduce(evolveClass, now);
+    now = afterEvents(protocol, now, events);
     return events;
   });
 }
 
 /** Students on the seats of removed armies go back to waiting. */
-function seatedIn(students: ClassState['students'], room: RoomSettings): ClassState['students'] {
+function seatedIn(protocols: Outlined, students: ClassState['students'], room: RoomSettings): ClassState['students'] {
+  const { outline } = protocolIn(protocols, room);
   return new Map(
     [...students].map(([student, enrolled]) => {
       const { place } = enrolled;
       const gone =
-        place !== null && place.seat !== null && !seatsIn(room, students.values(), place.room).includes(place.seat);
+        place !== null &&
+        place.seat !== null &&
+        !seatsIn(outline, room, students.values(), place.room).includes(place.seat);
       return [student, gone ? { ...enrolled, place: null } : enrolled];
     }),
   );

@@ -1,6 +1,6 @@
 /** How students are spread over rooms, and how they change roles between rounds. */
+import type { Outline } from '../../game/outline.ts';
 import { acceptorOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
-import { outlineOf } from '../../protocols.ts';
 import { seatingFor } from '../../room/seating.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { memo } from '../collections.ts';
@@ -84,8 +84,8 @@ export function nextSeats(seats: readonly Seat[], armies: number): ReadonlyMap<S
 }
 
 /** Whether each room's game grows with its company. Otherwise, and in a lesson, all rooms have the same seats. */
-export function isSeatedByCompany(settings: RoomSettings): boolean {
-  return settings.lesson === undefined && outlineOf(settings).seating !== undefined;
+export function isSeatedByCompany(outline: Outline, settings: RoomSettings): boolean {
+  return settings.lesson === undefined && outline.seating !== undefined;
 }
 
 /** A company of this size has no red army, so everybody plays. It grows to `most` to take in those who are left over. */
@@ -95,15 +95,15 @@ export const COMPANY = { usual: 4, most: 6 };
 type Placed = Iterable<{ readonly place: SeatPlace | null }>;
 
 /** The settings of one of a class's rooms. `students` are those of the whole class. */
-export function settingsIn(settings: RoomSettings, students: Placed, room: string): RoomSettings {
-  if (!isSeatedByCompany(settings)) return settings;
+export function settingsIn(outline: Outline, settings: RoomSettings, students: Placed, room: string): RoomSettings {
+  if (!isSeatedByCompany(outline, settings)) return settings;
   const places = [...students].flatMap(({ place }) => (place?.room === room ? [place] : []));
   const seated = places.map(({ seat }) => (seat === null ? 0 : armyOf(seat)));
-  return { ...settings, armies: Math.max(seatingFor(outlineOf(settings), places.length)?.armies ?? 0, ...seated) };
+  return { ...settings, armies: Math.max(seatingFor(outline, places.length)?.armies ?? 0, ...seated) };
 }
 
-export function seatsIn(settings: RoomSettings, students: Placed, room: string): readonly Seat[] {
-  return outlineOf(settings).seats(settingsIn(settings, students, room).armies);
+export function seatsIn(outline: Outline, settings: RoomSettings, students: Placed, room: string): readonly Seat[] {
+  return outline.seats(settingsIn(outline, settings, students, room).armies);
 }
 
 /**
@@ -111,12 +111,12 @@ export function seatsIn(settings: RoomSettings, students: Placed, room: string):
  * `rotate` move on to the next one. If there are too many people, the last places are beside a player.
  */
 export function seatCompany(
-  settings: RoomSettings,
+  outline: Outline,
   room: string,
   company: ReadonlyMap<Student, SeatPlace | null>,
   rotate: boolean,
 ): ReadonlyMap<Student, SeatPlace> {
-  const sights = seatingFor(outlineOf(settings), company.size)?.places ?? [];
+  const sights = seatingFor(outline, company.size)?.places ?? [];
   const seats = sights.filter((sight) => sight !== 'red');
   const slots = Array.from({ length: Math.max(sights.length, company.size) }, (_, i): SeatPlace => {
     const sight = sights[i];

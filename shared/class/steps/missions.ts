@@ -1,6 +1,6 @@
 /** The missions: each room plays a campaign at its own pace. This decides which night a room is seated for, and how seats change. */
+import type { Outline } from '../../game/outline.ts';
 import { isProposer, type Seat } from '../../game/seats.ts';
-import { outlineOf } from '../../protocols.ts';
 import { FEWEST_WITH_RED, nightOf } from '../../room/campaign.ts';
 import { placeAfter, rotatedSeat } from '../../room/seating.ts';
 import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
@@ -9,6 +9,7 @@ import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import { gamesAt, isPaused, type StepBase } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
+import type { ClassProtocol } from '../protocol.ts';
 import { COMPANY, isSeatedByCompany, placesIn, seatCompany } from '../state/seating.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 
@@ -19,9 +20,9 @@ export const missions: StepRules<StepBase<'missions'>> = {
 };
 
 /** An earlier step's lesson may have had another number of armies. */
-function withoutLesson({ settings }: ClassState): readonly ClassEvent[] {
+function withoutLesson({ outline }: ClassProtocol, { settings }: ClassState): readonly ClassEvent[] {
   if (settings.room.lesson === undefined) return [];
-  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(outlineOf(settings.room)) } }];
+  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(outline) } }];
 }
 
 /** Fewer latecomers than this join the existing rooms rather than a room of bots. */
@@ -38,29 +39,33 @@ export function startsNights(state: ClassState): boolean {
 }
 
 /** Whether the students who wait for a seat at the start of missions get rooms of their own. */
-function needsRooms(state: ClassState): boolean {
-  return state.rooms.length === 0 || waitingIn(state).length - freeSeatCount(state) >= FEWEST_IN_NEW_ROOM;
+function needsRooms(outline: Outline, state: ClassState): boolean {
+  return state.rooms.length === 0 || waitingIn(state).length - freeSeatCount(outline, state) >= FEWEST_IN_NEW_ROOM;
 }
 
 /** A latecomer looks over a player's shoulder until that room's next mission, preferably in a room that has a bot. */
-export function latecomerPlace(state: ClassState): SeatPlace | null {
+export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace | null {
   const [place] = state.rooms
     .map((room) => placesIn(state, room))
-    .filter(({ size }) => size < usualSize(state) + MOST_EXTRA)
+    .filter(({ size }) => size < usualSize(outline, state) + MOST_EXTRA)
     .toSorted((a, b) => a.size - b.size)
     .flatMap((places) => leastShared(places) ?? []);
   return place ?? null;
 }
 
-export function decideNextMission(state: ClassState, { room, after, present }: NextMission): readonly ClassEvent[] {
+export function decideNextMission(
+  outline: Outline,
+  state: ClassState,
+  { room, after, present }: NextMission,
+): readonly ClassEvent[] {
   const last = state.missions.get(room);
   if (!startsNights(state) || !state.rooms.includes(room) || last?.after === after) return [];
   const { campaign } = state.plan;
   // A room that changes between the ladder and the campaign starts from the first mission.
   const number = last !== undefined && last.campaign === campaign ? last.number + 1 : 1;
-  const next = new Map(nextPlaces(state, room, present, after !== null));
+  const next = new Map(nextPlaces(outline, state, room, present, after !== null));
   if (next.size === 0) return [];
-  const isRedNight = campaign === true && nightOf(outlineOf(state.settings.room), number).id === 'red-army';
+  const isRedNight = campaign === true && nightOf(outline, number).id === 'red-army';
   const drafted = isRedNight ? commanderAmong(next, present) : undefined;
   if (drafted !== undefined) next.set(drafted, { room, seat: null, role: 'red' });
   return [
@@ -91,40 +96,50 @@ function commanderAmong(places: Places, present: readonly Student[]): Student | 
 }
 
 /** The room's drafted commander, with the place to which they return: a free seat, or else beside a player. */
-export function returnOfDrafted(state: ClassState, room: string): { student: Student; place: SeatPlace } | null {
+export function returnOfDrafted(
+  outline: Outline,
+  state: ClassState,
+  room: string,
+): { student: Student; place: SeatPlace } | null {
   const places = placesIn(state, room);
   const student = state.missions.get(room)?.drafted;
   if (student === undefined || places.get(student)?.role !== 'red') return null;
-  const [seat] = freeSeats(state, places);
+  const [seat] = freeSeats(outline, state, places);
   const place = seat === undefined ? leastShared(places) : ({ room, seat, role: 'player' } as const);
   return place && { student, place };
 }
 
 type Places = ReadonlyMap<Student, SeatPlace>;
 
-function nextPlaces(state: ClassState, room: string, present: readonly Student[], rotate: boolean): Places {
+function nextPlaces(
+  outline: Outline,
+  state: ClassState,
+  room: string,
+  present: readonly Student[],
+  rotate: boolean,
+): Places {
   const { room: settings } = state.settings;
-  if (!isSeatedByCompany(settings)) {
-    const places = withLatecomers(state, room, present);
-    return rotate ? rotated(places, settings) : places;
+  if (!isSeatedByCompany(outline, settings)) {
+    const places = withLatecomers(outline, state, room, present);
+    return rotate ? rotated(outline, places, settings) : places;
   }
   const company = new Map<Student, SeatPlace | null>(placesIn(state, room));
   for (const student of waitingIn(state)) {
     if (company.size < COMPANY.most && present.includes(student)) company.set(student, null);
   }
-  return seatCompany(settings, room, company, rotate);
+  return seatCompany(outline, room, company, rotate);
 }
 
 /** Gives the free seats to those in the room who have none, and then to waiting students. */
-function withLatecomers(state: ClassState, room: string, present: readonly Student[]): Places {
+function withLatecomers(outline: Outline, state: ClassState, room: string, present: readonly Student[]): Places {
   const places = placesIn(state, room);
-  const back = returnOfDrafted(state, room);
+  const back = returnOfDrafted(outline, state, room);
   if (back !== null) places.set(back.student, back.place);
-  const free = freeSeats(state, places);
+  const free = freeSeats(outline, state, places);
   const seatless = [...places].filter(([, { role }]) => role === 'partner' || role === 'watcher');
   const waiting = waitingIn(state).filter((student) => present.includes(student));
   // A waiting student for whom no room has a seat shares one, at most one in each room.
-  const isCrowded = waiting.length > freeSeatCount(state);
+  const isCrowded = waiting.length > freeSeatCount(outline, state);
   for (const student of [...seatless.map(([one]) => one), ...waiting]) {
     const seat = free.shift();
     if (seat !== undefined) places.set(student, { room, seat, role: 'player' });
@@ -137,15 +152,13 @@ function withLatecomers(state: ClassState, room: string, present: readonly Stude
   return places;
 }
 
-function freeSeats({ settings: { room } }: ClassState, places: Places): Seat[] {
-  return outlineOf(room)
-    .seats(room.armies)
-    .filter((seat) => holders(places, seat, 'player').length === 0);
+function freeSeats(outline: Outline, { settings: { room } }: ClassState, places: Places): Seat[] {
+  return outline.seats(room.armies).filter((seat) => holders(places, seat, 'player').length === 0);
 }
 
 /** Where two share a seat, the partner moves on and the player stays behind as a partner, so all take turns. */
-function rotated(places: Places, settings: RoomSettings): Places {
-  const { seating, seats } = outlineOf(settings);
+function rotated(outline: Outline, places: Places, settings: RoomSettings): Places {
+  const { seating, seats } = outline;
   const after = (seat: Seat): Seat =>
     seating === undefined ? rotatedSeat(seat, settings.armies) : placeAfter(seat, seats(settings.armies));
   const next = new Map(places);
@@ -175,11 +188,11 @@ function waitingIn({ students }: ClassState): readonly Student[] {
   return [...students].filter(([, { place }]) => place === null).map(([student]) => student);
 }
 
-function freeSeatCount(state: ClassState): number {
-  const seats = usualSize(state);
+function freeSeatCount(outline: Outline, state: ClassState): number {
+  const seats = usualSize(outline, state);
   return state.rooms.reduce((sum, room) => sum + Math.max(0, seats - placesIn(state, room).size), 0);
 }
 
-function usualSize({ settings: { room } }: ClassState): number {
-  return isSeatedByCompany(room) ? COMPANY.usual : outlineOf(room).seats(room.armies).length;
+function usualSize(outline: Outline, { settings: { room } }: ClassState): number {
+  return isSeatedByCompany(outline, room) ? COMPANY.usual : outline.seats(room.armies).length;
 }

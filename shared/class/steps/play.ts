@@ -1,61 +1,69 @@
 /** Everyone plays one game: a lesson, or a free game with the given settings. */
 import * as v from 'valibot';
-import { protocolIdOf, protocolIn } from '../../game/protocol-id.ts';
+import type { Outline } from '../../game/outline.ts';
+import { protocolIdOf } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { lessonId } from '../../lessons/schema.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
+import { roomSettings } from '../../room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
 import { move, newRound } from '../decide/seats.ts';
 import { eventsOf } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { PlayStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
+import type { ClassProtocol } from '../protocol.ts';
 import { inTurn } from '../state/evolve.ts';
 import { returnOfDrafted } from './missions.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { outlineOf, LOCATED } from '../../protocols.ts';
 
 export const play: StepRules<PlayStep> = {
-  schema: (settings) =>
+  schema: (protocols) =>
     stepSchema('play', {
       lesson: v.exactOptional(v.nullable(lessonId)),
-      settings: v.exactOptional(settings),
+      settings: v.exactOptional(roomSettings(protocols)),
     }),
   plays: (step) => step,
   games: {
-    prepare: (state, step) =>
+    prepare: (protocol, state, step) =>
       inTurn(
+        protocol,
         state,
-        undraft,
-        (now) => newRound(now, true),
-        (now) => settleFor(now, step),
+        (now) => undraft(protocol.outline, now),
+        (now) => newRound(protocol.outline, now, true),
+        (now) => settleFor(protocol, now, step),
       ),
     seats: () => true,
   },
 };
 
 /** Gives a place back to the students who still command the red army because the missions ended on its night. */
-export function undraft(state: ClassState): readonly ClassEvent[] {
+export function undraft(outline: Outline, state: ClassState): readonly ClassEvent[] {
   return state.rooms.flatMap((room) => {
-    const back = returnOfDrafted(state, room);
-    return back === null ? [] : eventsOf(move(state, back.student, back.place));
+    const back = returnOfDrafted(outline, state, room);
+    return back === null ? [] : eventsOf(move(outline, state, back.student, back.place));
   });
 }
 
 /** Gives the rooms the step's settings, unless they have them already or those belong to another protocol. */
-export function settleFor(state: ClassState, step: PlayStep): readonly ClassEvent[] {
-  const room = step.settings ?? lessonSettings(state, step.lesson);
+export function settleFor(protocol: ClassProtocol, state: ClassState, step: PlayStep): readonly ClassEvent[] {
+  const room = step.settings ?? lessonSettings(protocol, state, step.lesson);
   const fits = room !== null && protocolIdOf(room) === protocolIdOf(state.settings.room);
   return fits ? [{ type: 'settled', settings: { ...state.settings, room } }] : [];
 }
 
-function lessonSettings({ lessons, settings: { room } }: ClassState, id: PlayStep['lesson']): RoomSettings | null {
+function lessonSettings(
+  protocol: ClassProtocol,
+  { lessons, settings: { room } }: ClassState,
+  id: PlayStep['lesson'],
+): RoomSettings | null {
   if (id === null) {
     const isGuided = room.lesson === undefined && room.level === 'guided';
-    return isGuided ? null : { ...defaultSettings(outlineOf(room)), armies: room.armies, level: 'guided' };
+    return isGuided ? null : { ...defaultSettings(protocol.outline), armies: room.armies, level: 'guided' };
   }
   if (id === undefined || room.lesson?.id === id) return null;
   const own = lessons.get(id);
-  const lesson = own ?? lessonWith(LOCATED, id);
-  return lesson && settingsOf(protocolIn(LOCATED, lesson), lesson, own !== undefined);
+  const lesson = own ?? lessonWith([protocol], id);
+  const fits = lesson !== null && protocolIdOf(lesson) === protocol.outline.id;
+  return fits ? settingsOf(protocol, lesson, own !== undefined) : null;
 }

@@ -1,18 +1,18 @@
 /** What a kind of step tells the class about itself, and the schemas that several kinds share. */
 import * as v from 'valibot';
+import type { Outline, Outlined } from '../../game/outline.ts';
 import type { Named } from '../../game/protocol-id.ts';
 import { number, numberOrNone } from '../../game/schemas.ts';
-import { LOCATED } from '../../protocols.ts';
 import { allConcepts } from '../../questions/concepts.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { PLAN_LIMITS } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
-import type { SettingsSchema } from '../../room/settings-schema.ts';
+import type { SettingsSources } from '../../room/settings-schema.ts';
+import type { ClassProtocol } from '../protocol.ts';
 
 export interface StepRules<Step> {
-  /** `settings` validates the settings of a room. */
-  readonly schema: (settings: SettingsSchema) => v.GenericSchema<unknown, Step>;
+  readonly schema: (protocols: SettingsSources) => v.GenericSchema<unknown, Step>;
   /** How many slides the step has. */
   slides?(step: Step): number;
   /** The instructor's own slide that students see. */
@@ -22,14 +22,14 @@ export interface StepRules<Step> {
   /** Present if the rooms play during the step. */
   readonly games?: {
     /** Gets the rooms ready. No game is running. */
-    prepare(state: ClassState, step: Step): readonly ClassEvent[];
+    prepare(protocol: ClassProtocol, state: ClassState, step: Step): readonly ClassEvent[];
     /** Whether the waiting students are then seated. */
-    seats(state: ClassState): boolean;
+    seats(outline: Outline, state: ClassState): boolean;
   };
   /** The class is at the step: it has arrived, or come back, or the step has been edited. */
-  enter?(state: ClassState, step: Step): readonly ClassEvent[];
+  enter?(outline: Outline, state: ClassState, step: Step): readonly ClassEvent[];
   /** The class is about to leave the step, in either direction. */
-  leave?(state: ClassState): readonly ClassEvent[];
+  leave?(outline: Outline, state: ClassState): readonly ClassEvent[];
   /** The step in the next meeting's plan, or null to leave it out. By default it is repeated. */
   repeat?(step: Step): Step | null;
 }
@@ -53,21 +53,22 @@ export function stepSchema<const Kind extends string, const Fields extends v.Obj
 
 const filled = (most: number) => v.pipe(v.string(), v.maxLength(most), v.regex(/\S/, 'blank'));
 
-export const ownQuestion: v.GenericSchema<unknown, OwnQuestion> = v.pipe(
-  v.strictObject({
-    text: filled(QUESTION_LIMITS.text),
-    options: v.pipe(
-      v.array(filled(QUESTION_LIMITS.option)),
-      v.minLength(2),
-      v.maxLength(QUESTION_LIMITS.options),
-      v.check((options) => new Set(options.map((option) => option.trim())).size === options.length, 'repeated'),
+export const ownQuestion = (protocols: Outlined): v.GenericSchema<unknown, OwnQuestion> =>
+  v.pipe(
+    v.strictObject({
+      text: filled(QUESTION_LIMITS.text),
+      options: v.pipe(
+        v.array(filled(QUESTION_LIMITS.option)),
+        v.minLength(2),
+        v.maxLength(QUESTION_LIMITS.options),
+        v.check((options) => new Set(options.map((option) => option.trim())).size === options.length, 'repeated'),
+      ),
+      answer: numberOrNone,
+      explanation: v.exactOptional(v.pipe(v.string(), v.maxLength(QUESTION_LIMITS.explanation))),
+      concept: v.exactOptional(v.picklist(allConcepts(protocols))),
+    }),
+    v.forward(
+      v.check(({ options, answer }) => answer < options.length, 'answer'),
+      ['answer'],
     ),
-    answer: numberOrNone,
-    explanation: v.exactOptional(v.pipe(v.string(), v.maxLength(QUESTION_LIMITS.explanation))),
-    concept: v.exactOptional(v.picklist(allConcepts(LOCATED))),
-  }),
-  v.forward(
-    v.check(({ options, answer }) => answer < options.length, 'answer'),
-    ['answer'],
-  ),
-);
+  );

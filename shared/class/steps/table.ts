@@ -17,7 +17,7 @@ import { stepSchema, type StepRules } from './step-rules.ts';
 import { ticket } from './ticket.ts';
 import { vote } from './vote.ts';
 import { warmUp } from './warm-up.ts';
-import { roomSettings, type SettingsSources } from '../../room/settings-schema.ts';
+import type { SettingsSources } from '../../room/settings-schema.ts';
 
 /** A kind that has no fields of its own, and does nothing when the class enters or leaves it. */
 const plain = <Kind extends string>(kind: Kind): StepRules<StepBase<Kind>> => ({
@@ -51,9 +51,8 @@ const knownKind = v.looseObject({ kind: v.picklist(STEP_KINDS) });
 
 /** A whole plan, in a request or in a file. */
 export function planSteps(protocols: SettingsSources) {
-  const settings = roomSettings(protocols);
   const schemas = new Map<unknown, v.GenericSchema>(
-    STEP_KINDS.map((kind) => [kind, STEP_RULES[kind].schema(settings)]),
+    STEP_KINDS.map((kind) => [kind, STEP_RULES[kind].schema(protocols)]),
   );
   const step = v.lazy((input) => schemas.get((input as Partial<Step> | null | undefined)?.kind) ?? knownKind);
   return v.pipe(

@@ -6,9 +6,9 @@ import { closeTicket } from '../questions/quiz.ts';
 import { ownQuestion, stepSchema, type StepRules } from './step-rules.ts';
 
 export const ticket: StepRules<TicketStep> = {
-  schema: () =>
+  schema: (protocols) =>
     stepSchema('ticket', {
-      questions: v.exactOptional(v.pipe(v.array(ownQuestion), v.maxLength(QUESTION_LIMITS.inTicket))),
+      questions: v.exactOptional(v.pipe(v.array(ownQuestion(protocols)), v.maxLength(QUESTION_LIMITS.inTicket))),
     }),
   leave: closeTicket,
   // The students have seen the answers.

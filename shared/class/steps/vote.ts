@@ -5,10 +5,10 @@ import { currentDiscussion } from '../state/discussion.ts';
 import { ownQuestion, stepSchema, type StepRules } from './step-rules.ts';
 
 export const vote: StepRules<VoteStep> = {
-  schema: () => stepSchema('vote', { question: ownQuestion }),
+  schema: (protocols) => stepSchema('vote', { question: ownQuestion(protocols) }),
   // Votes belong to the wording that students saw. After the first, an edit can only correct the key, until it is revealed.
-  enter: (state, step) => {
-    const question = keyedOwn(step.question, state.settings.room);
+  enter: (outline, state, step) => {
+    const question = keyedOwn(outline, step.question);
     const open = currentDiscussion(state);
     if (JSON.stringify(open?.question) === JSON.stringify(question)) return [];
     if (open === null || open.first.size + open.second.size === 0)

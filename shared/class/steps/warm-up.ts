@@ -1,6 +1,6 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
+import type { Outline } from '../../game/outline.ts';
 import { protocolIdOf } from '../../game/protocol-id.ts';
-import { LOCATED, outlineOf } from '../../protocols.ts';
 import { classPuzzlesOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
 import type { ShowSolution, Solve } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
@@ -8,9 +8,13 @@ import type { ClassEvent } from '../model/events.ts';
 import type { Student } from '../model/people.ts';
 import { stepId, type StepBase } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
+import type { ClassProtocol } from '../protocol.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 
-export const warmUp: StepRules<StepBase<'warm-up'>> = { schema: () => stepSchema('warm-up', {}), leave: closeWarmUp };
+export const warmUp: StepRules<StepBase<'warm-up'>> = {
+  schema: () => stepSchema('warm-up', {}),
+  leave: (_outline, state) => closeWarmUp(state),
+};
 
 export interface WarmUpView {
   readonly puzzle: PuzzleId;
@@ -25,9 +29,14 @@ export interface OwnWarmUp {
   readonly moves: readonly string[] | null;
 }
 
-export function decideWarmUp(state: ClassState, { puzzle, moves }: Solve, student: Student): ClassDecision {
-  if (!isOn(state) || puzzle !== puzzleOf(state)) return { ok: false, code: 'not-offered' };
-  if (!solves(LOCATED, puzzle, moves)) return { ok: false, code: 'not-solved' };
+export function decideWarmUp(
+  protocol: ClassProtocol,
+  state: ClassState,
+  { puzzle, moves }: Solve,
+  student: Student,
+): ClassDecision {
+  if (!isOn(state) || puzzle !== puzzleOf(protocol.outline, state)) return { ok: false, code: 'not-offered' };
+  if (!solves([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
   const best = state.warmUp.solutions.get(student);
   if (best !== undefined && best.length <= moves.length) return { ok: true, events: [] };
   return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, [student], true)] };
@@ -49,18 +58,22 @@ function closeWarmUp(state: ClassState): readonly ClassEvent[] {
   return counts ? [participation(state, [...state.students.keys()], false)] : [];
 }
 
-export function warmUpView(state: ClassState, nameOf: (student: Student) => string | null): WarmUpView {
+export function warmUpView(
+  outline: Outline,
+  state: ClassState,
+  nameOf: (student: Student) => string | null,
+): WarmUpView {
   const { solutions, shown } = state.warmUp;
   return {
-    puzzle: puzzleOf(state),
+    puzzle: puzzleOf(outline, state),
     solved: [...solutions.keys()].filter((student) => state.students.has(student)).length,
     shown: shown && { name: nameOf(shown.student), moves: shown.moves },
   };
 }
 
 /** Null outside the warm-up step. */
-export function ownWarmUp(state: ClassState, student: Student): OwnWarmUp | null {
-  return isOn(state) ? { puzzle: puzzleOf(state), moves: state.warmUp.solutions.get(student) ?? null } : null;
+export function ownWarmUp(outline: Outline, state: ClassState, student: Student): OwnWarmUp | null {
+  return isOn(state) ? { puzzle: puzzleOf(outline, state), moves: state.warmUp.solutions.get(student) ?? null } : null;
 }
 
 function isOn({ plan }: ClassState): boolean {
@@ -68,11 +81,11 @@ function isOn({ plan }: ClassState): boolean {
 }
 
 /** Each meeting on a protocol has that protocol's next puzzle. */
-function puzzleOf({ settings: { room }, term }: ClassState): PuzzleId {
-  const puzzles = classPuzzlesOf(outlineOf(room));
-  const earlier = term.ended.filter((meeting) => protocolIdOf(meeting) === protocolIdOf(room)).length;
+function puzzleOf(outline: Outline, { term }: ClassState): PuzzleId {
+  const puzzles = classPuzzlesOf(outline);
+  const earlier = term.ended.filter((meeting) => protocolIdOf(meeting) === outline.id).length;
   const puzzle = puzzles[earlier % puzzles.length];
-  if (puzzle === undefined) throw new RangeError(`${protocolIdOf(room)} has no puzzle for a warm-up`);
+  if (puzzle === undefined) throw new RangeError(`${outline.id} has no puzzle for a warm-up`);
   return puzzle;
 }
 

@@ -1,11 +1,11 @@
 /** The poll of older clients: the games stop, every student guesses what has been chosen, and the class then sees the truth. */
 import { withEntry } from '../../class/collections.ts';
+import type { ClassProtocol } from '../../class/protocol.ts';
 import { legacyGrades } from './legacy-grades.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from '../../class/model/decision.ts';
 import type { Ask, Guess, PollEvent } from '../../class/model/legacy.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import { partOf } from '../../protocols.ts';
 
 /** The active question with its number, or null. */
 export function askThatIsOn({ asks }: ClassState): (Ask & { readonly number: number }) | null {
@@ -40,12 +40,13 @@ export function thaw(state: ClassState, { now }: DecisionContext): ClassDecision
 }
 
 export function freeze(
+  protocol: ClassProtocol,
   state: ClassState,
   rooms: readonly string[],
   { truths, moments }: DecisionContext,
 ): ClassDecision {
   if (askThatIsOn(state)) return refuse('frozen');
-  if (partOf(state.settings.room, 'teaching').pause === undefined) return refuse('not-offered');
+  if (protocol.teaching.pause === undefined) return refuse('not-offered');
   if (rooms.some((room) => !state.rooms.includes(room))) return refuse('not-in-class');
   const asked = [...new Set(rooms)].flatMap((room) => {
     const truth = truths[room]?.();
@@ -66,13 +67,13 @@ export function freeze(
   });
 }
 
-export function decideGuess(state: ClassState, guess: Guess, by: Student): ClassDecision {
+export function decideGuess(protocol: ClassProtocol, state: ClassState, guess: Guess, by: Student): ClassDecision {
   const ask = askThatIsOn(state);
   // Once time goes on, more can be known than was asked for.
   if (ask === null || ask.closed) return refuse('not-frozen');
   const place = state.students.get(by)?.place ?? null;
   const truth = ask.truths[place?.room ?? ''];
-  const { pause } = partOf(state.settings.room, 'teaching');
+  const { pause } = protocol.teaching;
   if (place === null || truth === undefined || pause === undefined) return refuse('not-asked');
   if (JSON.stringify(ask.guesses.get(by)?.guess) === JSON.stringify(guess)) return done();
   return done({

@@ -7,6 +7,7 @@ import type { ClassEvent } from '../../class/model/events.ts';
 import { OLD_KINDS, type OldGo, type OldStep, type RoundsCommand } from '../../class/model/legacy.ts';
 import { PLAN_LIMITS, gamesAt, isPaused, type Plan, type StoredStep } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
+import type { ClassProtocol } from '../../class/protocol.ts';
 import { inTurn } from '../../class/state/evolve.ts';
 import { settleFor, undraft } from '../../class/steps/play.ts';
 import { rulesOf } from '../../class/steps/table.ts';
@@ -34,6 +35,7 @@ export function roundsCommands(code: v.GenericSchema<unknown, string>, protocol:
 }
 
 export function decideRounds(
+  protocol: ClassProtocol,
   state: ClassState,
   command: Exclude<RoundsCommand, OldGo>,
   context: DecisionContext,
@@ -43,9 +45,9 @@ export function decideRounds(
       return state.plan.at in command.steps ? done({ type: 'planned', steps: command.steps }) : refuse('unknown-step');
     case 'next-round':
       if (context.playing.size > 0) return refuse('game-on');
-      return askThatIsOn(state) ? refuse('frozen') : done(...nextRound(state, command.rotate));
+      return askThatIsOn(state) ? refuse('frozen') : done(...nextRound(protocol.outline, state, command.rotate));
     case 'freeze':
-      return freeze(state, command.rooms, context);
+      return freeze(protocol, state, command.rooms, context);
     case 'show':
       return show(state, context);
     case 'thaw':
@@ -54,30 +56,40 @@ export function decideRounds(
 }
 
 /** Unlike `go`, this starts a step's games whenever the class enters it, and leaves running games alone. */
-export function oldChangeFor(state: ClassState, command: OldGo, context: DecisionContext): StepChange | null {
+export function oldChangeFor(
+  protocol: ClassProtocol,
+  state: ClassState,
+  command: OldGo,
+  context: DecisionContext,
+): StepChange | null {
   const { steps, at } = state.plan;
   const { from, to, campaign } = command;
   const step = steps[to];
   if (from !== at || step === undefined) return null;
   const endPoll = (now: ClassState) => eventsOf(thaw(now, context)).filter(({ type }) => type !== 'stepped');
-  const events = inTurn(state, endPoll, (now) => {
-    if (step.kind === 'ask') return eventsOf(freeze(now, now.rooms, context));
-    return context.playing.size > 0 ? [] : prepare(now, step, to);
+  const events = inTurn(protocol, state, endPoll, (now) => {
+    if (step.kind === 'ask') return eventsOf(freeze(protocol, now, now.rooms, context));
+    return context.playing.size > 0 ? [] : prepare(protocol, now, step, to);
   });
   // If all games are over, nobody can be asked. The class skips to the step after the poll.
   const isSkipped = step.kind === 'ask' && to + 1 in steps && !events.some(({ type }) => type === 'frozen');
   return {
     prepare: () => events,
-    seats: (now) => step.kind === 'sit' || (rulesOf(step).games?.seats(now) ?? false),
+    seats: (now) => step.kind === 'sit' || (rulesOf(step).games?.seats(protocol.outline, now) ?? false),
     stepped: { step: isSkipped ? to + 1 : to, ...(campaign && { campaign }) },
   };
 }
 
-function prepare(state: ClassState, step: StoredStep, at: number): readonly ClassEvent[] {
-  if (step.kind === 'missions') return newRound(state, false);
-  if (step.kind !== 'sit') return rulesOf(step).games?.prepare(state, step) ?? [];
+function prepare(protocol: ClassProtocol, state: ClassState, step: StoredStep, at: number): readonly ClassEvent[] {
+  if (step.kind === 'missions') return newRound(protocol.outline, state, false);
+  if (step.kind !== 'sit') return rulesOf(step).games?.prepare(protocol, state, step) ?? [];
   const game = state.plan.steps.slice(at).find((one) => one.kind === 'play');
-  return inTurn(state, undraft, (now) => (game === undefined ? [] : settleFor(now, game)));
+  return inTurn(
+    protocol,
+    state,
+    (now) => undraft(protocol.outline, now),
+    (now) => (game === undefined ? [] : settleFor(protocol, now, game)),
+  );
 }
 
 /** Whether this step calls last orders in the games that are still running. */

@@ -1,11 +1,12 @@
 /** Judges the record of a game for a host. The host does not depend on where this runs. */
 import { ruleBreaksOf, activityIn, type RuleBreak, type GameActivity } from '../../class/marks/activity-by-person.ts';
+import { isTeachable } from '../../class/protocol.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 import { judge, readRecord, type Judged } from '../../judge/judge.ts';
 import type { Violation, RuleId } from '../../game/verdict.ts';
 import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
 import type { Upset } from '../../class/part.ts';
 import type { Protocols } from '../../full-protocol.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
 
 /** The facts about a game that are requested for whole classes. */
 export interface GameSummary {
@@ -28,17 +29,17 @@ export function judgeGame(protocols: Protocols, text: string): JudgedGame {
   const read = readRecord(protocols, text);
   const judged = judge(protocols, read);
   if (!read.ok || !judged.ok) return { judged, summary: null };
-  const { teaching } = protocolIn(protocols, read.record.header);
-  if (teaching === undefined) return { judged, summary: null };
+  const protocol = protocolIn(protocols, read.record.header);
+  if (!isTeachable(protocol)) return { judged, summary: null };
   const violations = judged.verdict.violations as readonly Violation<RuleId>[];
   // A host judges only its own games, whose records have every field.
   const { header, events } = read.record as unknown as Pick<FinishedGame, 'header' | 'events'>;
   return {
     judged,
     summary: {
-      ruleBreaks: ruleBreaksOf(read.record, violations),
-      activity: activityIn(read.record, violations),
-      upset: teaching.discussing.upsetIn(header, events, judged.verdict)?.kind ?? null,
+      ruleBreaks: ruleBreaksOf(protocol.outline, read.record, violations),
+      activity: activityIn(protocol, read.record, violations),
+      upset: protocol.teaching.discussing.upsetIn(header, events, judged.verdict)?.kind ?? null,
     },
   };
 }

@@ -16,6 +16,7 @@ import type { StudentRecord } from '../../class/students/records.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import { findGame } from '../../class/state/games.ts';
 import type { ClassState } from '../../class/model/state.ts';
+import type { Outlined } from '../../game/outline.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import { forPlayers } from '../../lessons/for-players.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
@@ -37,23 +38,32 @@ interface NamedClass {
 const VIEWS = memo<AssignmentView>();
 
 /** `known`: the views of this very state, from its snapshot. They spare a class from reading all its homework to count it. */
-export function assignmentViews(state: ClassState, known: readonly AssignmentView[] = []): readonly AssignmentView[] {
+export function assignmentViews(
+  protocols: Outlined,
+  state: ClassState,
+  known: readonly AssignmentView[] = [],
+): readonly AssignmentView[] {
   return state.assignments.flatMap((assignment, i) => {
     if (assignment.gone) return [];
     const work = 'task' in assignment ? state.portfolio.get(scopeKey({ assignment: i + 1 })) : state.attempts;
     return VIEWS(
       [assignment, i, state.worksheets.get(i + 1), work],
-      () => known.find((one) => one.assignment === i + 1) ?? assignmentView(state, assignment, i + 1),
+      () => known.find((one) => one.assignment === i + 1) ?? assignmentView(protocols, state, assignment, i + 1),
     );
   });
 }
 
-function assignmentView(state: ClassState, assignment: Assignment, number: number): AssignmentView {
+function assignmentView(
+  protocols: Outlined,
+  state: ClassState,
+  assignment: Assignment,
+  number: number,
+): AssignmentView {
   const { title, until, open, records } = assignment;
   const terms = { assignment: number, title, until, open, ...(records && { records }) };
   if ('task' in assignment) {
     const { task } = assignment;
-    const scores = worksheetsAt(state, number).map((sheet) => worksheetScore(state, task, sheet));
+    const scores = worksheetsAt(state, number).map((sheet) => worksheetScore(protocols, state, task, sheet));
     const scored = scores.filter(({ done, size }) => done === size).length;
     return { ...terms, task, attempts: scores.length, scored, done: scores.reduce((sum, { done }) => sum + done, 0) };
   }
@@ -135,14 +145,18 @@ export function openHomework(state: ClassState, now: number, record: StudentReco
 }
 
 /** The worksheets in the order they started. Null unless the assignment has questions or puzzles. */
-export function worksheetResults({ state, names }: NamedClass, number: number): readonly WorksheetResult[] | null {
+export function worksheetResults(
+  protocols: Outlined,
+  { state, names }: NamedClass,
+  number: number,
+): readonly WorksheetResult[] | null {
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment)) return null;
   return worksheetsAt(state, number).map((sheet) => ({
     person: sheet.person,
     ...names.participant(sheet.person),
     begun: sheet.at,
-    ...worksheetScore(state, assignment.task, sheet),
+    ...worksheetScore(protocols, state, assignment.task, sheet),
   }));
 }
 

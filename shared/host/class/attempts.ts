@@ -36,7 +36,6 @@ import type { Lesson } from '../../lessons/lesson.ts';
 import { resultOf } from '../../lessons/result.ts';
 import { markScene } from '../../lessons/scene-questions.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
-import { partOf, LOCATED } from '../../protocols.ts';
 import { isNamesake } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import { protocolIn } from '../../game/protocol-id.ts';
@@ -94,8 +93,9 @@ export class Attempts {
         return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
       const lesson = script ?? assignment.lesson;
+      const protocol = protocolIn(this.#deps.protocols, lesson);
       const settings = settingsOf(
-        protocolIn(LOCATED, lesson),
+        protocol,
         examOf(withoutScript(lesson, role)),
         assignment.own || (knowsScenes && lesson.scene === undefined),
       );
@@ -158,7 +158,8 @@ export class Attempts {
     const [first = null] = people;
     if (people.length < 2) return first;
     const scope = { assignment };
-    return countedIn(decided, scope, marksIn(decided, scope), { pseudonyms: people }) ?? first;
+    const { protocols } = this.#deps;
+    return countedIn(protocols, decided, scope, marksIn(protocols, decided, scope), { pseudonyms: people }) ?? first;
   }
 
   /** Somebody whose name was deleted begins again. */
@@ -275,21 +276,21 @@ export class Attempts {
   }
 
   async score(room: Room): Promise<void> {
-    const { verdicts, wallTime } = this.#deps;
+    const { protocols, verdicts, wallTime } = this.#deps;
     const attempt = this.#log.state.attempts.get(room.code);
     const { session, phase, replies } = room.state;
     if (attempt?.result !== null || session === null || phase !== 'over') return;
     const lesson = lessonOf(this.#log.state, attempt);
     const judged = await verdicts.on(session);
-    const read = readRecord(LOCATED, await verdicts.record(session));
+    const read = readRecord(protocols, await verdicts.record(session));
     if (lesson === null || judged === null || !read.ok) return;
+    const protocol = protocolIn(this.#deps.protocols, lesson);
     const answers =
       'scene' in lesson
-        ? markScene(protocolIn(LOCATED, lesson), read.record, attempt.role)
-        : (partOf(read.record.header, 'teaching').gradeReplies?.(read.record, attempt.role, lesson, replies).marks ??
-          []);
+        ? markScene(protocol, read.record, attempt.role)
+        : (protocol.teaching.gradeReplies?.(read.record, attempt.role, lesson, replies).marks ?? []);
     const result = {
-      ...resultOf(protocolIn(LOCATED, lesson), lesson, attempt.role, judged.verdict, read.record, answers),
+      ...resultOf(protocol, lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),
     };
     this.#log.runInternal({ type: 'score', room: room.code, result });
@@ -300,13 +301,14 @@ export class Attempts {
    * fact from the record, if it is still stored. The marks stay as they were given.
    */
   async completeOldResults(assignment: number): Promise<void> {
+    const { protocols, verdicts } = this.#deps;
     for (const { room, role, session, result } of attemptsAt(this.#log.state, assignment)) {
       if (result === null || result.acted !== undefined || session === null) continue;
       if (findGame(this.#log.state, session) === null) continue;
       // A damaged record must not hide the results of everyone else.
-      const read = readRecord(LOCATED, await this.#deps.verdicts.record(session).catch(() => ''));
+      const read = readRecord(protocols, await verdicts.record(session).catch(() => ''));
       if (!read.ok) continue;
-      const completed = { ...result, acted: hasActed(protocolIn(LOCATED, read.record.header), role, read.record) };
+      const completed = { ...result, acted: hasActed(protocolIn(protocols, read.record.header), role, read.record) };
       await this.#log.record({ type: 'score', room, result: completed });
     }
   }

@@ -47,7 +47,7 @@ interface ArchivedLog {
 
 export class ClassArchive {
   readonly #log: ArchivedLog;
-  readonly #deps: Pick<ClassDeps, 'store' | 'clock' | 'limits' | 'log'>;
+  readonly #deps: Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'limits' | 'log'>;
   /** The end of the durable log. */
   #end: Omit<Snapshot, 'state' | 'commands'>;
   #commands: string[];
@@ -131,18 +131,18 @@ export class ClassArchive {
 
   /** Shelves are written first. After a crash, the old snapshot still holds their work, and shelves it again. */
   async #save(): Promise<void> {
-    const { store } = this.#deps;
+    const { protocols, store } = this.#deps;
     const { code } = this.#log;
     this.#tried = this.#end;
     for (const scope of scopesOf(this.#log.state)) {
       const { state } = this.#log;
       const { length } = this.#end;
-      const settled = settledIn(state, scope);
+      const settled = settledIn(protocols, state, scope);
       if (settled === null) continue;
       const before: Shelf = state.shelves.has(scopeKey(scope)) ? await this.#shelf(scope) : EMPTY_SHELF;
       await writeShelf(store, code, scope, { ...stocked(state, before, settled), length });
       this.#shelves.delete(scopeKey(scope));
-      this.#log.trim((now) => withoutShelved(now, scope, settled, length));
+      this.#log.trim((now) => withoutShelved(protocols, now, scope, settled, length));
     }
     this.#log.trim(withoutLeftovers);
     const end = this.#end;
@@ -150,7 +150,7 @@ export class ClassArchive {
     const kept = new Set(commands);
     const forgotten = this.#commands.filter((id) => !kept.has(id));
     this.#commands = [...commands];
-    const bulk = await writeSnapshot(store, code, { ...end, state: this.#log.state, commands });
+    const bulk = await writeSnapshot(protocols, store, code, { ...end, state: this.#log.state, commands });
     this.#covered = { length: end.length, size: end.size, bulk };
     this.#log.shrunk(forgotten);
   }
@@ -170,13 +170,13 @@ export class ClassArchive {
   }
 
   async #rebuild(scope: Scope): Promise<StoredShelf> {
-    const { store, log } = this.#deps;
+    const { protocols, store, log } = this.#deps;
     const { code } = this.#log;
     const whole = await replayClass(this.#deps, code);
     if (whole === null || whole.length < (this.#log.state.shelves.get(scopeKey(scope)) ?? 0))
       throw new Error(`the log of class ${code} has been deleted or cut short`);
     const { state, length } = whole;
-    const shelf = { ...stocked(state, EMPTY_SHELF, settledIn(state, scope) ?? EMPTY_SHELF), length };
+    const shelf = { ...stocked(state, EMPTY_SHELF, settledIn(protocols, state, scope) ?? EMPTY_SHELF), length };
     await writeShelf(store, code, scope, shelf).catch((error: unknown) => {
       log.warn({ error, class: code }, 'failed to store a shelf of a class');
     });

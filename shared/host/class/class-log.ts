@@ -79,7 +79,7 @@ export class ClassLog implements StreamOwner {
   readonly archive: ClassArchive;
   readonly outdated: () => void;
   readonly #changed: Listeners['changed'];
-  readonly #mostStudents: number;
+  readonly #deps: Pick<ClassDeps, 'protocols' | 'limits'>;
   readonly #stream: EventStream<ClassState, ClassEvent>;
   readonly #budget: LogBudget;
   #committing: readonly Append[] = [];
@@ -91,8 +91,9 @@ export class ClassLog implements StreamOwner {
     this.code = code;
     this.outdated = listeners.outdated;
     this.#changed = listeners.changed;
-    this.#mostStudents = places;
-    this.#stream = new EventStream({ name: classStream(code), state, length, evolve: evolveClass, show: (now) => now });
+    this.#deps = deps;
+    const evolve = (now: ClassState, event: ClassEvent): ClassState => evolveClass(deps.protocols, now, event);
+    this.#stream = new EventStream({ name: classStream(code), state, length, evolve, show: (now) => now });
     this.archive = new ClassArchive(this, deps, stored);
     this.#budget = new LogBudget(deps, { most, size: this.archive.size, people, places, kept: KEPT_FOR_TEACHING });
     this.writer = new StreamWriter(this, deps, this.#budget, commands);
@@ -148,7 +149,12 @@ export class ClassLog implements StreamOwner {
   runInternal(command: InternalClassCommand, answer: Answer = () => undefined): void {
     // Many people cause these commands, and some are not in the class yet. All commands of one type share a budget.
     const payer = payerOf(command, { who: command.type });
-    this.run(null, payer, () => decideClassInternal(this.decided, command, this.#mostStudents), answer);
+    this.run(
+      null,
+      payer,
+      () => decideClassInternal(this.#deps.protocols, this.decided, command, this.#deps.limits.students),
+      answer,
+    );
   }
 
   /** Resolves once the command is durable or refused. */

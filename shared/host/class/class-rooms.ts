@@ -1,5 +1,6 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
 import { decideClassInternal } from '../../class/decide/internal.ts';
+import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
 import { decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
@@ -7,6 +8,7 @@ import { isPaused } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { isStill } from '../../compat/poll/poll.ts';
 import { isAfterPlay } from '../../compat/rounds/rounds.ts';
+import type { Outline } from '../../game/outline.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -24,8 +26,8 @@ const NOBODY = '';
 /** Milliseconds for the last orders, if a game is still running when the class moves on. */
 const LAST_ORDERS = 30_000;
 
-export function settingsFor(state: ClassState, room: string): RoomSettings {
-  return settingsIn(state.settings.room, placesOf(state).byRoom.get(room) ?? [], room);
+export function settingsFor(outline: Outline, state: ClassState, room: string): RoomSettings {
+  return settingsIn(outline, state.settings.room, placesOf(state).byRoom.get(room) ?? [], room);
 }
 
 /** Whether a replay could give away the answer to a discussion's vote or to a pause's question. */
@@ -115,7 +117,7 @@ export class ClassRooms {
       return member === null ? [] : [[member, student] as const];
     });
     const command = { type: 'enrol', room: room.code, members: Object.fromEntries(members) } as const;
-    const decision = decideClassInternal(this.#log.decided, command, this.#deps.limits.students);
+    const decision = decideClassInternal(this.#deps.protocols, this.#log.decided, command, this.#deps.limits.students);
     if (decision.ok && decision.events.length > 0) this.#log.runInternal(command);
   }
 
@@ -145,11 +147,14 @@ export class ClassRooms {
     }
     room.classControl.rekeyHost(state.link);
     // A room that started a game just before the settings changed gets them when that game is over.
-    const settings = settingsFor(state, code);
+    const { outline } = meetingProtocol(this.#deps.protocols, state);
+    const settings = settingsFor(outline, state, code);
     const { armies, protocol } = room.state.settings;
     if (armies !== settings.armies || protocol !== settings.protocol) {
       // A company that has grown or shrunk keeps its mission, and whatever else was set for its room.
-      const isResized = isSeatedByCompany(settings) && isSeatedByCompany(room.state.settings);
+      const isResized =
+        protocol === settings.protocol &&
+        [settings, room.state.settings].every((one) => isSeatedByCompany(outline, one));
       room.classControl.settle(isResized ? { ...room.state.settings, armies: settings.armies } : settings);
     }
     const seated = placesOf(state).byRoom.get(code) ?? [];
@@ -185,10 +190,11 @@ export class ClassRooms {
   async #followMissions(room: Room, state: ClassState): Promise<void> {
     const { code, classControl } = room;
     const { decided } = this.#log;
+    const { outline } = meetingProtocol(this.#deps.protocols, decided);
     if (!isOnMissions(decided)) {
       if (!classControl.hasMission || decided.settings.room.mission !== undefined) return;
       classControl.end();
-      classControl.settle(settingsFor(decided, code));
+      classControl.settle(settingsFor(outline, decided, code));
       return;
     }
     if (!startsNights(state) || !startsNights(decided) || !room.missions.isReady) return;
@@ -200,7 +206,7 @@ export class ClassRooms {
     }
     const present = [...decided.students.keys()].filter((student) => this.#presence.whereabouts(student).is === 'here');
     const command = { type: 'next-mission', room: code, after, present } as const;
-    if (decideNextMission(decided, command).length > 0) this.#log.runInternal(command);
+    if (decideNextMission(outline, decided, command).length > 0) this.#log.runInternal(command);
   }
 
   /** Ends each game that the question is about before the true answer is revealed. */

@@ -1,4 +1,5 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
+import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { correctionsIn } from '../../class/state/answer-keys.ts';
 import { NO_WORK, workIn } from '../../class/model/evidence.ts';
 import { highlightedMoment } from '../../class/state/discussion.ts';
@@ -29,6 +30,7 @@ import { protocolField } from '../../game/protocol-id.ts';
 
 /** What the views are built from. */
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
+  readonly protocols: ClassProtocols;
   readonly state: ClassState;
   readonly names: ClassNames;
   readonly presence: ClassPresence;
@@ -44,7 +46,8 @@ const CORRECTIONS = memo<StudentView['corrections']>();
 const OWN_MARKS = memo<StudentView['marks']>();
 
 export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
-  const { code, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
+  const { code, protocols, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
+  const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, classroom.now() - state.plan.since);
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
   return {
@@ -54,7 +57,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     absent: [...state.absent.keys()].map((student) => ({ student, ...names.participant(student) })),
     revisit:
       state.plan.since === null
-        ? REVISIT([workIn(state.portfolio, { meeting: state.meeting - 1 })], () => conceptsToRevisit(state))
+        ? REVISIT([workIn(state.portfolio, { meeting: state.meeting - 1 })], () => conceptsToRevisit(protocols, state))
         : [],
     locked: state.locked,
     ...(state.rehearsal && { rehearsal: state.rehearsal }),
@@ -73,9 +76,9 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     played: PLAYED([state.played, state.unscored], () => playedGames(state)),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
-    assignments: assignmentViews(state),
-    warmUp: warmUpView(state, (student) => names.of(student)),
-    ticket: ticketView(state),
+    assignments: assignmentViews(protocols, state),
+    warmUp: warmUpView(outline, state, (student) => names.of(student)),
+    ticket: ticketView(outline, state),
     sheets: { collecting: state.sheets.collecting, count: state.sheets.byKey.size, changes: state.sheets.changes },
     marking: { gradeBy: state.marking.gradeBy, changes: state.marking.changes },
     keeping,
@@ -125,7 +128,8 @@ function playedGames({ played, unscored, marking }: ClassState): DeskView['playe
 
 /** Null if the student is no longer in the class. */
 export function studentView(classroom: ViewedClass, student: Student): StudentView | null {
-  const { code, state, names, stalled } = classroom;
+  const { code, protocols, state, names, stalled } = classroom;
+  const { outline } = meetingProtocol(protocols, state);
   // An absent student who opens the class waits while their return is being stored.
   const token = state.absent.get(student);
   const enrolled = token === undefined ? state.students.get(student) : { token, place: null };
@@ -138,8 +142,8 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   );
   const aliases = names.recordOf(student)?.pseudonyms ?? [];
   const work =
-    workIn(state.portfolio, { meeting: state.meeting }).get(ticketHolder(state, student, aliases)) ?? NO_WORK;
-  const quiz = quizAtStep(state, student, classroom.now(), aliases);
+    workIn(state.portfolio, { meeting: state.meeting }).get(ticketHolder(outline, state, student, aliases)) ?? NO_WORK;
+  const quiz = quizAtStep(outline, state, student, classroom.now(), aliases);
   return {
     role: 'student',
     code,
@@ -154,12 +158,12 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
     waiting,
     partners: partners.flatMap((other) => names.of(other.student) ?? []),
-    warmUp: ownWarmUp(state, student),
-    quiz: quiz && quizView(state, quiz),
+    warmUp: ownWarmUp(outline, state, student),
+    quiz: quiz && quizView(protocols, state, quiz),
     homework: openHomework(state, classroom.now(), names.recordOf(student)),
     marks: OWN_MARKS([work, state.term, state.meeting], () => ({
       meeting: state.meeting,
-      ...meetingMarks(state, state.meeting, work),
+      ...meetingMarks(protocols, state, state.meeting, work),
     })),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state.term)),
     collecting: state.sheets.collecting,

@@ -1,9 +1,10 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
+import { findProtocol } from '../../game/protocol-id.ts';
+import { defaultSettings } from '../../room/settings.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
 import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { ClassSettings } from '../../class/model/events.ts';
 import type { StoredStep } from '../../class/model/plan.ts';
-import { CLASS_DEFAULTS } from '../../class/model/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';
@@ -35,10 +36,13 @@ export class Classes extends Registry<Classroom> {
   async open(
     link: string,
     passphrase: () => Promise<string>,
-    settings: ClassSettings = CLASS_DEFAULTS,
+    chosen?: ClassSettings,
     plan?: readonly StoredStep[],
     rehearsal?: boolean,
   ): Promise<Classroom | Refused> {
+    const protocol = findProtocol(this.#deps.protocols, chosen?.room ?? {});
+    if (protocol === undefined) return refused('not-offered');
+    const settings = chosen ?? { room: defaultSettings(protocol.outline), leftovers: 'bots' };
     const opened = await this.#opened.once(link, async () =>
       this.#openNew({ link, passphrase: await passphrase(), settings, plan, rehearsal }),
     );

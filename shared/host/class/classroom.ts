@@ -3,6 +3,7 @@
  * reconciled. They are reconciled again whenever the class or a room is loaded. So no change is lost between the two
  * logs.
  */
+import type { ClassProtocols } from '../../class/protocol.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type {
   ClassCommand,
@@ -48,6 +49,7 @@ export type ClassPast = StoredLog & StoredNames;
 
 export class Classroom implements Running {
   readonly code: string;
+  readonly protocols: ClassProtocols;
   readonly presence: ClassPresence;
   readonly attempts: Attempts;
   readonly marker: GameMarker;
@@ -76,6 +78,7 @@ export class Classroom implements Running {
     });
     const presence = new ClassPresence(deps.clock, (viewer) => this.viewFor(viewer));
     this.code = code;
+    this.protocols = deps.protocols;
     this.presence = presence;
     this.#deps = deps;
     this.#log = log;
@@ -121,7 +124,7 @@ export class Classroom implements Running {
   }
 
   get warnings(): readonly LimitWarning[] {
-    return limitWarnings(this.state, this.archive.size, this.#deps);
+    return limitWarnings(this.#deps, this.state, this.archive.size);
   }
 
   /** Milliseconds since 1970. */
@@ -179,7 +182,7 @@ export class Classroom implements Running {
   study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
     const own = `${student}:${id}`;
     const aliases = this.names.recordOf(student)?.pseudonyms;
-    const decide = (): Decision => decideStudent(this.decided, command, student, this.now(), aliases);
+    const decide = (): Decision => decideStudent(this.protocols, this.decided, command, student, this.now(), aliases);
     this.#log.run(own, payerOf(command, { who: student }), decide, answer);
   }
 
@@ -187,7 +190,12 @@ export class Classroom implements Running {
   work(sheet: Worksheet, command: WorksheetCommand, answer: Answer): void {
     const extension = extensionOf(this.names.recordOf(sheet.person), sheet.assignment);
     const context = { student: this.names.studentOf(sheet.person), now: this.now(), extension };
-    this.#log.run(null, { who: sheet.person }, () => decideWorksheet(this.decided, sheet, command, context), answer);
+    this.#log.run(
+      null,
+      { who: sheet.person },
+      () => decideWorksheet(this.protocols, this.decided, sheet, command, context),
+      answer,
+    );
   }
 
   /** Deletes the record of a finished game of this class. Refuses if the game is unknown or still running. */

@@ -1,10 +1,12 @@
 /** Dependencies shared by all classes of a host. */
+import type { ClassProtocols } from '../../class/protocol.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Rooms } from '../room/rooms.ts';
 import type { GroupCommit } from '../base/group-commit.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
 
 export interface ClassDeps extends HostDeps {
+  readonly protocols: ClassProtocols;
   readonly commit: GroupCommit;
   readonly rooms: Rooms;
   readonly verdicts: VerdictCache;

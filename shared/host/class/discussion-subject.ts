@@ -1,4 +1,5 @@
 /** Reads the games of the current meeting, and draws up the shortlist of a discussion. */
+import { meetingProtocol } from '../../class/protocol.ts';
 import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
 import type { Opening, Subject } from '../../class/model/discussion.ts';
 import { workIn } from '../../class/model/evidence.ts';
@@ -21,7 +22,6 @@ import type { ClassState, Played } from '../../class/model/state.ts';
 import type { GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
 import { protocolIdOf } from '../../game/protocol-id.ts';
-import { partOf } from '../../protocols.ts';
 import { sightsIn } from '../../room/state.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
@@ -61,7 +61,7 @@ export async function chosenSubject(deps: Deps, state: ClassState): Promise<Open
   const game = await readGame(deps, state, origin?.session);
   if (origin === null || game === null) return { question, origin };
   const { header, events, verdict } = game;
-  const points = partOf(header, 'teaching').discussing.pointsIn({ header, events }, verdict);
+  const points = meetingProtocol(deps.protocols, state).teaching.discussing.pointsIn({ header, events }, verdict);
   return { question, origin, film: filmAround(origin, points) };
 }
 
@@ -113,12 +113,17 @@ async function search(
   fewest?: number,
 ): Promise<ReturnType<typeof mostInstructive>> {
   const tried: Found[] = [];
-  for (const found of questionsOn(await candidatesOfMeeting(deps, state), earlier, seedFor)) {
+  for (const found of questionsOn(
+    meetingProtocol(deps.protocols, state),
+    await candidatesOfMeeting(deps, state),
+    earlier,
+    seedFor,
+  )) {
     tried.push(found);
     // Each try folds a game, so other work runs in between.
     await new Promise<void>((resolve) => deps.clock.soon(resolve));
   }
-  return mostInstructive(tried, earlier, seedFor, state.settings.room, fewest);
+  return mostInstructive(meetingProtocol(deps.protocols, state), tried, earlier, seedFor, fewest);
 }
 
 async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<readonly Candidate[]> {
@@ -144,7 +149,7 @@ async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<reado
       const students = members.get(game.room) ?? new Map<string, string>();
       const stopped = stops.filter(({ source }) => source.session === session);
       try {
-        candidates.set(session, candidatesIn({ ...game, students, stopped }));
+        candidates.set(session, candidatesIn(meetingProtocol(deps.protocols, state), { ...game, students, stopped }));
       } catch (error) {
         logged(deps, state, session)(error);
       }

@@ -6,7 +6,6 @@ import { evidenceIn, type PersonInGame } from '../../class/marks/game-evidence.t
 import { isGradedByTicket } from '../../class/state/meetings.ts';
 import type { SessionRecord } from '../../game/record.ts';
 import { readRecord } from '../../judge/judge.ts';
-import { partOf, LOCATED } from '../../protocols.ts';
 import type { Played } from '../../class/model/state.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { lessonOf } from '../../class/state/assignments.ts';
@@ -52,7 +51,7 @@ export class GameMarker {
     const { verdicts } = this.#deps;
     const { session } = game;
     if (!(await verdicts.isOver(session))) return;
-    const read = readRecord(LOCATED, await verdicts.record(session));
+    const read = readRecord(this.#deps.protocols, await verdicts.record(session));
     const room = await roomAsOfGame(this.#deps, game.room, session);
     if (!read.ok || room === null) return;
     const found =
@@ -76,9 +75,10 @@ export class GameMarker {
     if (summary === null) return null;
     const { members, lessons } = this.#log.decided;
     const students = members.get(room.code) ?? new Map<Member, string>();
-    const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(LOCATED, id));
+    const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(this.#deps.protocols, id));
     const decisions = lesson === null ? null : (lesson.decisions ?? []);
-    const observed = [...evidenceIn(record, room.aids, decisions)].flatMap(([member, { evidence }]) => {
+    const protocol = protocolIn(this.#deps.protocols, record.header);
+    const observed = [...evidenceIn(protocol, record, room.aids, decisions)].flatMap(([member, { evidence }]) => {
       const who = students.get(member);
       return who === undefined || evidence.length === 0 ? [] : [{ type: 'observed', scope, who, evidence } as const];
     });
@@ -112,10 +112,11 @@ export class GameMarker {
     const lesson = attempt && lessonOf(this.#log.decided, attempt);
     if (!attempt || !lesson) return [];
     const { person: who, role } = attempt;
-    const [own = NOBODY] = evidenceIn(record, room.aids, lesson.decisions ?? []).values();
-    const replied = partOf(record.header, 'teaching').gradeReplies?.(record, role, lesson, room.replies);
+    const protocol = protocolIn(this.#deps.protocols, lesson);
+    const [own = NOBODY] = evidenceIn(protocol, record, room.aids, lesson.decisions ?? []).values();
+    const replied = protocol.teaching.gradeReplies?.(record, role, lesson, room.replies);
     const evidence = [...own.evidence, ...(replied?.evidence ?? [])];
-    const acted = hasActed(protocolIn(LOCATED, record.header), role, record);
+    const acted = hasActed(protocol, role, record);
     const isFirst = !hasEvidence(workIn(portfolio, scope).get(who));
     return [
       ...(acted && isFirst && evidence.length > 0 ? [{ type: 'observed', scope, who, evidence } as const] : []),

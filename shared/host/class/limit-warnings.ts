@@ -12,11 +12,11 @@ const NEAR_FOR_STUDENTS = 0.9;
 
 /** `size`: the characters that count against `classLog`. */
 export function limitWarnings(
+  { protocols, limits, diskShare }: Pick<HostDeps, 'protocols' | 'limits' | 'diskShare'>,
   state: ClassState,
   size: number,
-  { limits, diskShare }: Pick<HostDeps, 'limits' | 'diskShare'>,
 ): readonly LimitWarning[] {
-  const kept = assignmentViews(state);
+  const kept = assignmentViews(protocols, state);
   const percent = (share: number) => ({ used: Math.min(100, Math.floor(100 * share)), most: 100 });
   const all: readonly LimitWarning[] = [
     { limit: 'size', ...percent(size / limits.classLog) },

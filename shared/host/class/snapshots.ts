@@ -9,6 +9,7 @@ import { scopeKey, type Scope } from '../../class/model/evidence.ts';
 import type { Shelf } from '../../class/shelves.ts';
 import { evolveClass } from '../../class/state/evolve.ts';
 import { NO_CLASS, type ClassState } from '../../class/model/state.ts';
+import type { Outlined } from '../../game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
 import { sizeOf, type Store, type Stretch } from '../base/store.ts';
@@ -31,6 +32,7 @@ interface Head {
 }
 
 interface Reader {
+  readonly protocols: Outlined;
   readonly store: Store;
   readonly clock: Pick<Clock, 'soon'>;
 }
@@ -64,23 +66,27 @@ export const NO_LOG: StoredLog = {
 };
 
 /** A class, from the lines of its log that follow `state`. */
-export async function classIn(lines: readonly string[], clock: Reader['clock'], state = NO_CLASS): Promise<ClassState> {
+export async function classIn(
+  { protocols, clock }: Omit<Reader, 'store'>,
+  lines: readonly string[],
+  state = NO_CLASS,
+): Promise<ClassState> {
   let now = state;
   await inSteps(lines, clock, (line) => {
-    now = evolveClass(now, JSON.parse(line) as ClassEvent);
+    now = evolveClass(protocols, now, JSON.parse(line) as ClassEvent);
   });
   return now;
 }
 
 /** Null if there is no such class. */
 export async function readClass(reader: Reader, code: string): Promise<StoredLog | null> {
-  const { store } = reader;
+  const { protocols, store } = reader;
   const cached = await readCache<Snapshot & Digest>(store, snapshotStream(code));
   if (cached !== null) {
     const { value: snapshot, bulk } = cached;
     const { state, length, size, last, homework, people } = snapshot;
     // These remember the results for as long as the homework stays as it is.
-    assignmentViews(state, homework);
+    assignmentViews(protocols, state, homework);
     peopleIn(state, people);
     const stretches = await store.read(classStream(code), length - 1);
     const [seam, ...lines] = stretches.flatMap((one) => one.lines.slice(Math.max(0, length - 1 - one.after)));
@@ -99,9 +105,9 @@ export async function replayClass(reader: Reader, code: string): Promise<StoredL
   return continued(reader, NO_LOG, { after: 0, lines, commands });
 }
 
-async function continued({ clock }: Reader, from: StoredLog, tail: Stretch): Promise<StoredLog> {
+async function continued(reader: Reader, from: StoredLog, tail: Stretch): Promise<StoredLog> {
   return {
-    state: await classIn(tail.lines, clock, from.state),
+    state: await classIn(reader, tail.lines, from.state),
     length: from.length + tail.lines.length,
     size: from.size + sizeOf([tail]),
     last: tail.lines.at(-1) ?? from.last,
@@ -111,8 +117,8 @@ async function continued({ clock }: Reader, from: StoredLog, tail: Stretch): Pro
 }
 
 /** Resolves to the snapshot's characters. */
-export function writeSnapshot(store: Store, code: string, snapshot: Snapshot): Promise<number> {
-  const digest: Digest = { homework: assignmentViews(snapshot.state), people: peopleIn(snapshot.state) };
+export function writeSnapshot(protocols: Outlined, store: Store, code: string, snapshot: Snapshot): Promise<number> {
+  const digest: Digest = { homework: assignmentViews(protocols, snapshot.state), people: peopleIn(snapshot.state) };
   return writeCache(store, snapshotStream(code), { ...snapshot, ...digest });
 }
 

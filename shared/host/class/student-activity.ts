@@ -4,10 +4,11 @@ import { classGrade } from '../../compat/grades/grade.ts';
 import type { LegacyGrades } from '../../class/model/legacy.ts';
 import type { ClassState, Played } from '../../class/model/state.ts';
 import { sightsIn } from '../../room/state.ts';
+import type { HostDeps } from '../base/deps.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
 
-type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'verdicts'>;
+type Deps = Pick<HostDeps, 'protocols' | 'store' | 'clock'> & Pick<ClassDeps, 'verdicts'>;
 
 /** Keyed by session. The value is null for an unreadable game. Unfinished and deleted games are left out. */
 export async function activityByGame(

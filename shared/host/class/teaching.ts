@@ -1,6 +1,7 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
 import type { ClassCommand } from '../../class/model/commands.ts';
 import { decideClass, newRoomsFor } from '../../class/decide/class.ts';
+import { meetingProtocol } from '../../class/protocol.ts';
 import { isDiscussStep } from '../../class/state/discussion.ts';
 import { wantsSubject } from '../../class/decide/discussion.ts';
 import type { Opening } from '../../class/model/discussion.ts';
@@ -58,6 +59,7 @@ export class Teaching {
   }
 
   async run(id: string, command: ClassCommand, answer: Answer): Promise<void> {
+    const { protocols } = this.#deps;
     const own = `instructor:${id}`;
     const payer = payerOf(command, PAYER);
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
@@ -79,19 +81,23 @@ export class Teaching {
     }
     // Decides once in advance, so that a refused command creates no room.
     const context = decisionContext(rooms, [], this.#deps.wallTime());
-    const first = decideClass(this.#log.decided, command, context);
+    const first = decideClass(protocols, this.#log.decided, command, context);
     if (!first.ok) {
       answer(refused(first.code));
       return;
     }
     const fresh: Room[] = [];
-    this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(newRoomsFor(this.#log.decided, command, context)));
+    this.#log.writer.pay(
+      payer,
+      this.#rooms.sizeOfSettings(newRoomsFor(protocols, this.#log.decided, command, context)),
+    );
     // Somebody may arrive while a room is opened.
-    while (fresh.length < newRoomsFor(this.#log.decided, command, context)) fresh.push(await this.#rooms.open());
+    while (fresh.length < newRoomsFor(protocols, this.#log.decided, command, context))
+      fresh.push(await this.#rooms.open());
     const before = this.#log.decided;
     const { gathered } = this.#log;
     const decide = (): Decision => {
-      const decision = decideClass(this.#log.decided, command, {
+      const decision = decideClass(protocols, this.#log.decided, command, {
         ...decisionContext(rooms, fresh, this.#deps.wallTime()),
         ...subject,
         ...(recalled && { recalled }),
@@ -113,7 +119,9 @@ export class Teaching {
     }
     if (settings !== before.settings) {
       this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
-      for (const room of [...rooms, ...fresh]) room.classControl.settle(settingsFor(this.#log.decided, room.code));
+      const { outline } = meetingProtocol(protocols, this.#log.decided);
+      for (const room of [...rooms, ...fresh])
+        room.classControl.settle(settingsFor(outline, this.#log.decided, room.code));
     }
     const ask = askThatIsOn(this.#log.decided);
     if (ask === null || ask.number === askThatIsOn(before)?.number) return;

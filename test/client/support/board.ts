@@ -1,7 +1,7 @@
 /** A class at its instructor's desk, as short as a test can say it: real rooms, each on a line that the test holds. */
 import { agenda, FIRST_STEP } from './plan.ts';
 import { vi } from 'vitest';
-import { CLASS_DEFAULTS } from '../../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { ROOM_DEFAULTS } from '../../../shared/paxos/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';

@@ -2,8 +2,9 @@
 import type { StudentDiscussion } from '../../../shared/class/questions/discussion-views.ts';
 import type { Question } from '../../../shared/paxos/questions/question.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 import { agenda, FIRST_STEP } from './plan.ts';
-import { CLASS_DEFAULTS } from '../../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DeskView, StudentView } from '../../../shared/wire/class-view.ts';
 import { KEEPING } from './retention.ts';
 
@@ -27,7 +28,7 @@ export function studentView(rest: Partial<StudentView> = {}): StudentView {
     corrections: {},
     collecting: false,
     handedIn: null,
-    marks: { meeting: 1, ...marksOf() },
+    marks: { meeting: 1, ...marksOf(PROTOCOLS) },
     ask: null,
     discussion: null,
     stalled: false,

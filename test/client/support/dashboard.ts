@@ -4,7 +4,7 @@ import { vi } from 'vitest';
 import type { ClassModel } from '../../../client/class/class-model.svelte.ts';
 import type { ClassCommand } from '../../../shared/class/model/commands.ts';
 import type { SeatPlace, Student } from '../../../shared/class/model/people.ts';
-import { CLASS_DEFAULTS } from '../../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { KEEPING } from './retention.ts';

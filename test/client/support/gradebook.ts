@@ -1,6 +1,6 @@
 /** Gradebooks as the server answers them. */
-import { questionSet } from '../../../shared/class/state/assignments.ts';
 import type { Gradebook, GradebookColumn, GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+import { PAXOS_QUESTIONS } from '../../support/class-state.ts';
 
 export const meeting = (number: number, rest = {}): GradebookColumn => ({
   ...{ id: `meeting_${number}`, meeting: number, began: null },
@@ -8,7 +8,7 @@ export const meeting = (number: number, rest = {}): GradebookColumn => ({
 });
 
 export const homework = (number: number, rest = {}): GradebookColumn => ({
-  ...{ id: `homework_${number}`, assignment: number, title: null, what: { task: questionSet() }, until: null },
+  ...{ id: `homework_${number}`, assignment: number, title: null, what: { task: PAXOS_QUESTIONS }, until: null },
   ...rest,
 });
 

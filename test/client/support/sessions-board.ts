@@ -7,7 +7,7 @@ import type { ClassModel } from '../../../client/class/class-model.svelte.ts';
 import SessionsBoard from '../../../client/dashboard/sessions/SessionsBoard.svelte';
 import { language } from '../../../client/i18n/language.svelte.ts';
 import type { ClassCommand } from '../../../shared/class/model/commands.ts';
-import { CLASS_DEFAULTS } from '../../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { writeRecord } from '../../../shared/game/record.ts';
 import { judgeRecord } from '../../../shared/paxos/judge/judge.ts';
 import type { DeskView, PlayedGame, StudentOfClass } from '../../../shared/wire/class-view.ts';

@@ -9,10 +9,10 @@ import { repairFile } from '../../../server/store/sqlite-repair.ts';
 import { sqliteStore } from '../../../server/store/sqlite-store.ts';
 import { hashOf } from '../../../server/system/random-ids.ts';
 import { MOST_ASSIGNMENTS } from '../../../shared/class/model/homework.ts';
-import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { classStream, shelfStream } from '../../../shared/host/base/stream-names.ts';
+import { PAXOS_QUESTIONS } from '../../support/class-state.ts';
 import { instructorAt, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
 import { startServer, type LiveOptions } from '../../support/live-server.ts';
 import { syntheticTerm } from '../../support/synthetic-term.ts';
@@ -102,7 +102,7 @@ test('the dashboard warns before the limits on students, assignments and the dis
   const instructor = instructorAt(server);
   await instructor.openClass();
   const students = await studentsAt(server, instructor.code, 3);
-  const assign = { type: 'assign', task: questionSet(), title: null, until: null } as const;
+  const assign = { type: 'assign', task: PAXOS_QUESTIONS, title: null, until: null } as const;
   await Promise.all(Array.from({ length: 0.8 * MOST_ASSIGNMENTS }, () => instructor.teach(assign)));
   await instructor.until(() => instructor.desk.warnings.length === 3, 'the warnings');
   expect(instructor.desk.warnings).toEqual([

@@ -3,11 +3,12 @@ import type { StudentCommand } from '../../../shared/class/model/commands.ts';
 import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
 import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 import type { Step } from '../../../shared/class/model/plan.ts';
+import { protocolIn } from '../../../shared/game/protocol-id.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { shelfStream } from '../../../shared/host/base/stream-names.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 import { eventually } from '../../support/eventually.ts';
-import { partOf } from '../../../shared/protocols.ts';
 import { LiveInstructor, LiveStudent } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 
@@ -166,7 +167,7 @@ describe('the exit ticket', () => {
   /** Without an option, it gives a generated question's right answer. */
   async function answer(student: LiveStudent, option?: string): Promise<void> {
     const { id, question } = await pose(student);
-    const picked = option ?? partOf({}, 'teaching').playing.solve(question as never) ?? '';
+    const picked = option ?? protocolIn(PROTOCOLS, {}).teaching.playing.solve(question as never) ?? '';
     await study(student, { type: 'pick', question: id, option: picked });
     await student.until(() => student.desk.quiz?.current?.answer === picked, 'the mark');
   }

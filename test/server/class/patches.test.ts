@@ -2,14 +2,15 @@
 import { expect, test } from 'vitest';
 import { InProcessServer, type Line } from '../../../bench/support/in-process-server.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { questionSet } from '../../../shared/class/state/assignments.ts';
 import type { ClassCommand } from '../../../shared/class/model/commands.ts';
 import { stageAfter } from '../../../shared/class/state/discussion.ts';
 import { PLANS } from '../../../shared/class/model/plan.ts';
 import { Dice } from '../../../shared/game/dice.ts';
+import { paxos } from '../../../shared/paxos/index.ts';
 import { SimulatedStudent, type StudentSocket } from '../../../shared/simulation/student.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { LastViews, type PatchFrame } from '../../../shared/wire/view-patches.ts';
+import { PAXOS_QUESTIONS } from '../../support/class-state.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 
 const withoutTimes = (view: unknown): unknown =>
@@ -68,7 +69,7 @@ test.each(seedsFrom(1, 20))(
       if (dice.below(3) === 0 && pages.delete(person.name)) return;
       const line = server.connect();
       const options = { ...person, code, habit: 'guesser', seed: person.name, pace: () => [0, 2000] as const } as const;
-      pages.set(person.name, { line, student: new SimulatedStudent(line as StudentSocket, options) });
+      pages.set(person.name, { line, student: new SimulatedStudent([paxos], line as StudentSocket, options) });
     }
 
     function anyCommand({ plan, students, rooms, discussion, meeting, locked }: DeskView): ClassCommand {
@@ -83,7 +84,7 @@ test.each(seedsFrom(1, 20))(
         { type: 'remove', student },
         { type: 'close', room: rooms[0] ?? code },
         { type: 'lock', on: !locked && dice.below(4) === 0 },
-        { type: 'assign', task: questionSet(), title: null, until: null },
+        { type: 'assign', task: PAXOS_QUESTIONS, title: null, until: null },
       ]);
     }
 

@@ -6,7 +6,6 @@ import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { PLANS } from '../../../shared/class/model/plan.ts';
 import { protocolIn } from '../../../shared/game/protocol-id.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
-import { protocolOf } from '../../../shared/protocols.ts';
 import { conceptsOf } from '../../../shared/questions/concepts.ts';
 import { PROTOCOLS } from '../../../shared/registry.ts';
 
@@ -69,7 +68,7 @@ test('a room that keeps the rules commits on its first night, and is blocked dur
   expect(first.verdict.verdict.outcome).toBe('committed');
   const { record } = readRecord(PROTOCOLS, second.text);
   expect(record.header).toMatchObject({ mission: 2, level: 'exam' });
-  expect([...protocolOf(COMMIT).timeline(record)].map(({ outcome }) => outcome)).toContain('blocked');
+  expect([...protocolIn(PROTOCOLS, COMMIT).timeline(record)].map(({ outcome }) => outcome)).toContain('blocked');
 });
 
 test('the meeting asks about the concepts of two-phase commit, and no others', () => {

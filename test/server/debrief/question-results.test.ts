@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { questionResults } from '../../../shared/compat/poll/question-results.ts';
 import type { ClassEvent } from '../../../shared/class/model/events.ts';
 import type { Guess, GroundTruth } from '../../../shared/class/model/legacy.ts';
-import { CLASS_DEFAULTS, NO_CLASS } from '../../../shared/class/model/state.ts';
-import { evolveClass } from '../../../shared/class/state/evolve.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { NO_CLASS } from '../../../shared/class/model/state.ts';
 import type { Proposer } from '../../../shared/game/seats.ts';
 
 const OPEN: GroundTruth = { chosen: [], open: true, known: [], ruledOut: [] };
@@ -42,7 +42,7 @@ function asked() {
     { type: 'guessed', ask: 2, student: 's3', guess: NOT_YET },
     { type: 'thawed', ask: 2 },
   ];
-  return events.reduce(evolveClass, NO_CLASS);
+  return events.reduce(withEvent, NO_CLASS);
 }
 
 test('of a question in two rooms each game is told what was true in it, and what those in its room have said', () => {

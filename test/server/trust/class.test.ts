@@ -5,7 +5,7 @@ import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { ClassCommand } from '../../../shared/class/model/commands.ts';
-import { CLASS_DEFAULTS } from '../../../shared/class/model/state.ts';
+import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { eventually } from '../../support/eventually.ts';
 import { fakeClock } from '../../../bench/support/fake-clock.ts';
