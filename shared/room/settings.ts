@@ -9,7 +9,7 @@ import {
 import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import type { Scene } from '../game/scene/scene.ts';
 import { protocolField } from '../game/protocol-id.ts';
-import type { Outline } from '../game/outline.ts';
+import { defaultArmies, type Outline } from '../game/outline.ts';
 
 /** The room's lesson: content for the players, which the room itself does not read. */
 export interface LessonNote {
@@ -47,8 +47,9 @@ export const COMMON_DEFAULTS = {
 } as const satisfies Partial<RoomSettings>;
 
 /** The settings of a new room that plays this protocol. */
-export function defaultSettings({ id, defaults }: Outline): RoomSettings {
-  return { ...protocolField({ protocol: id }), armies: 3, ...defaults, ...COMMON_DEFAULTS };
+export function defaultSettings(outline: Outline): RoomSettings {
+  const { id, defaults } = outline;
+  return { ...protocolField({ protocol: id }), armies: defaultArmies(outline), ...defaults, ...COMMON_DEFAULTS };
 }
 
 /** The record keeps every setting, so a game that is forked from it has the same ones. */
