@@ -9,7 +9,7 @@ import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
 import DashboardNote from '../../client/dashboard/DashboardNote.svelte';
 import JoinForm from '../../client/home/JoinForm.svelte';
 import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
-import PlainField from '../../client/paxos/lessons/edit/PlainField.svelte';
+import PlainField from '../../client/lessons/form/PlainField.svelte';
 import { timeIn } from '../../client/paxos/words/typed-time.ts';
 import { tokenIn, codeFrom } from '../../client/net/credentials.ts';
 import { shortcutOf } from '../../client/replay/keys.ts';

@@ -4,7 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { checkLesson, LARGEST_LESSON, parseLesson } from '../../shared/paxos/lessons/files/check.ts';
-import type { LessonFault } from '../../shared/paxos/lessons/files/fault.ts';
+import type { LessonFault } from '../../shared/lessons/fault.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
 import { SENTENCES } from '../../shared/paxos/play/hint.ts';
-import type { LessonFaultCode, LessonWant } from '../../shared/paxos/lessons/files/fault.ts';
+import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { OUTLINES } from '../../shared/protocols.ts';
 import { RULES as COMMIT_RULES } from '../../shared/two-phase-commit/outline.ts';

@@ -4,10 +4,10 @@
   import { m } from '../../i18n/generated/messages.js';
   import { askWords } from './script-words.ts';
   import type { EditedLesson } from '../../paxos/lessons/edit/edited-lesson.svelte.ts';
-  import ListOf from '../../paxos/lessons/edit/ListOf.svelte';
+  import ListOf from '../../lessons/form/ListOf.svelte';
   import { anyLetter, anySeat } from '../../paxos/lessons/edit/options.ts';
-  import PickField from '../../paxos/lessons/edit/PickField.svelte';
-  import PlainField from '../../paxos/lessons/edit/PlainField.svelte';
+  import PickField from '../../lessons/form/PickField.svelte';
+  import PlainField from '../../lessons/form/PlainField.svelte';
 
   /** Edits a version-1 lesson's questions and the moments when they are asked. */
   let { editing }: { editing: EditedLesson } = $props();

@@ -2,7 +2,7 @@
 import { isAcceptor, quorumOf, type Acceptor, type Proposer, type Seat } from '../../../shared/game/seats.ts';
 import { samePair, type Pair } from '../../../shared/paxos/letters.ts';
 import type { Notebook } from '../../../shared/paxos/notebook.ts';
-import { BLANK_GENERAL, BLANK_MIND, BLANK_OFFICER } from '../../../shared/paxos/replay/seat-at.ts';
+import { BLANK_GENERAL, NO_KNOWLEDGE, BLANK_OFFICER } from '../../../shared/paxos/replay/seat-at.ts';
 import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
 import { valueAt, type ValueTimeline } from '../../../shared/replay/value-timeline.ts';
 import { m } from '../../i18n/generated/messages.js';
@@ -14,7 +14,7 @@ const at = <T>(timeline: ValueTimeline<T> | undefined, seq: number, blank: T): T
 
 export function standingOf(index: SessionIndex, seat: Seat, seq: number): Standing | null {
   if (index.header.letters === 'announcements') return null;
-  const { known, told } = at(index.minds.get(seat), seq, BLANK_MIND);
+  const { known, told } = at(index.minds.get(seat), seq, NO_KNOWLEDGE);
   const own = isAcceptor(seat) ? generalAt(index, seat, seq) : officerAt(index, seat, seq);
   if (own.note !== undefined) return own;
   if (known.length > 0) return { ...own, note: knowsNote(known) };

@@ -9,7 +9,7 @@
   import { attemptIn, newAttempt, questionsOf, type Attempt } from './exam.ts';
   import ExamQuestion from './ExamQuestion.svelte';
   import ExamResult from './ExamResult.svelte';
-  import Step from './Step.svelte';
+  import Step from '../../course/Step.svelte';
 
   const KEY = 'exam';
   /** How long a right answer stays on screen. It also keeps a double tap from answering the next question. */

@@ -8,9 +8,9 @@
   import NextInCourse from '../../lessons/NextInCourse.svelte';
   import BallotGrid from './BallotGrid.svelte';
   import { CHOSEN, highestNumber, OPENING, overlapOf, QUORUM, reportsOf, withBallot } from './induction.ts';
-  import Outcome from './Outcome.svelte';
-  import Quiz, { type QuizOption } from './Quiz.svelte';
-  import Step from './Step.svelte';
+  import Outcome from '../../course/Outcome.svelte';
+  import Quiz, { type QuizOption } from '../../course/Quiz.svelte';
+  import Step from '../../course/Step.svelte';
 
   const STEPS = [
     { id: 'read', heading: m.highest_read_heading },

@@ -2,7 +2,7 @@
 import type { CueAction, SeatScript, Stage } from './script.ts';
 import { armyOf, isAcceptor, type Seat } from '../../game/seats.ts';
 import { RULES } from '../../paxos/rules.ts';
-import type { LessonFault } from '../../paxos/lessons/files/fault.ts';
+import type { LessonFault } from '../../lessons/fault.ts';
 import { momentFaults, seatFaults, wayFaults } from '../../paxos/lessons/files/letter-faults.ts';
 import { againstGuided, isBlockedWhenGuided } from '../../paxos/lessons/files/guided-faults.ts';
 import type { Shape } from '../../paxos/lessons/files/sense.ts';

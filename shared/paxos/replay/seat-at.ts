@@ -24,7 +24,7 @@ export interface OfficerStanding {
 }
 
 /** The values that a seat knows to be chosen, and those that it was told, in that order. */
-export interface Mind {
+export interface KnowledgeSnapshot {
   readonly known: readonly string[];
   readonly told: readonly string[];
 }
@@ -34,7 +34,7 @@ export const BLANK_GENERAL: GeneralStanding = {
   owed: { promised: 0, accepted: null },
 };
 export const BLANK_OFFICER: OfficerStanding = { n: 0, value: null, promises: [], proven: false };
-export const BLANK_MIND: Mind = { known: [], told: [] };
+export const NO_KNOWLEDGE: KnowledgeSnapshot = { known: [], told: [] };
 
 export function standingOfGeneral({ notebook, acceptor: { promised, accepted } }: GeneralState): GeneralStanding {
   return { notebook, owed: { promised, accepted } };
@@ -47,6 +47,6 @@ export function standingOfOfficer({ proposer, knowledge }: OfficerState, quorum:
   return { n, value, promises, proven: value !== null && canProve(knowledge, { n, value }, quorum) };
 }
 
-export function mindNow({ known, told }: Knowledge): Mind {
+export function snapshotOf({ known, told }: Knowledge): KnowledgeSnapshot {
   return { known: [...known.keys()], told: [...told.keys()] };
 }

@@ -25,20 +25,20 @@ import { valueAt, newTimeline, note, type ValueTimeline } from '../../replay/val
 import { protocol } from '../protocol.ts';
 import {
   BLANK_GENERAL,
-  BLANK_MIND,
+  NO_KNOWLEDGE,
   BLANK_OFFICER,
-  mindNow,
+  snapshotOf,
   standingOfGeneral,
   standingOfOfficer,
   type GeneralStanding,
-  type Mind,
+  type KnowledgeSnapshot,
   type OfficerStanding,
 } from './seat-at.ts';
 
 interface Timelines {
   readonly generals: ReadonlyMap<Acceptor, ValueTimeline<GeneralStanding>>;
   readonly officers: ReadonlyMap<Proposer, ValueTimeline<OfficerStanding>>;
-  readonly minds: ReadonlyMap<Seat, ValueTimeline<Mind>>;
+  readonly minds: ReadonlyMap<Seat, ValueTimeline<KnowledgeSnapshot>>;
   /** The values that can still be chosen, sorted, "open" last where any can. */
   readonly gauge: ValueTimeline<readonly string[]>;
   readonly chosen: ValueTimeline<readonly string[]>;
@@ -57,7 +57,7 @@ export function sessionIndexOf(record: SessionRecord): SessionIndex {
   const timelines: Timelines = {
     generals: new Map(acceptorsOf(armies).map((seat) => [seat, newTimeline(BLANK_GENERAL)])),
     officers: new Map(proposersOf(armies).map((seat) => [seat, newTimeline(BLANK_OFFICER)])),
-    minds: new Map(seatsOf(armies).map((seat) => [seat, newTimeline(BLANK_MIND)])),
+    minds: new Map(seatsOf(armies).map((seat) => [seat, newTimeline(NO_KNOWLEDGE)])),
     gauge: newTimeline<readonly string[]>(['open']),
     chosen: newTimeline<readonly string[]>([]),
   };
@@ -111,7 +111,7 @@ function noteMind(minds: Timelines['minds'], seat: Seat, seq: number, referee: R
   const history = minds.get(seat);
   if (history === undefined) return;
   const before = valueAt(history, seq);
-  const now = mindNow(knowledgeOf(referee, seat));
+  const now = snapshotOf(knowledgeOf(referee, seat));
   // Knowledge only grows, so comparing lengths is enough.
   if (now.known.length !== before.known.length || now.told.length !== before.told.length) note(history, seq, now);
 }

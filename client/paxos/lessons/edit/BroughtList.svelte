@@ -2,7 +2,7 @@
   import { m } from '../../../i18n/generated/messages.js';
   import Icon from '../../../parts/Icon.svelte';
   import { fileFaultWords } from '../../../words/files.ts';
-  import FaultList from './FaultList.svelte';
+  import FaultList from '../../../lessons/form/FaultList.svelte';
   import type { Brought } from './lesson-intake.svelte.ts';
 
   /** Lists the result for each file of the last import. */

@@ -4,10 +4,10 @@
   import { m } from '../../../i18n/generated/messages.js';
   import { decisionWords } from '../decision-words.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import ListOf from './ListOf.svelte';
+  import ListOf from '../../../lessons/form/ListOf.svelte';
   import { seatOptions } from './options.ts';
-  import PickField from './PickField.svelte';
-  import PlainField from './PlainField.svelte';
+  import PickField from '../../../lessons/form/PickField.svelte';
+  import PlainField from '../../../lessons/form/PlainField.svelte';
 
   /** Edits the decisions that players make alone. The game fills in nothing for them there. */
   let { editing }: { editing: EditedLesson } = $props();

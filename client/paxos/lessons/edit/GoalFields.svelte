@@ -5,10 +5,10 @@
   import { m } from '../../../i18n/generated/messages.js';
   import { goalWords } from '../../../words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import ListOf from './ListOf.svelte';
+  import ListOf from '../../../lessons/form/ListOf.svelte';
   import { ruleOptions } from './options.ts';
-  import PlainField from './PlainField.svelte';
-  import SelectField from './SelectField.svelte';
+  import PlainField from '../../../lessons/form/PlainField.svelte';
+  import SelectField from '../../../lessons/form/SelectField.svelte';
 
   let { editing }: { editing: EditedLesson } = $props();
 

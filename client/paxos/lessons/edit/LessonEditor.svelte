@@ -1,13 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
+  import type { LessonFault } from '../../../../shared/lessons/fault.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import Icon from '../../../parts/Icon.svelte';
   import StartButton from '../../../lessons/StartButton.svelte';
   import { EditedLesson } from './edited-lesson.svelte.ts';
   import DecisionFields from './DecisionFields.svelte';
-  import FaultList from './FaultList.svelte';
-  import { focusField } from './focus-field.ts';
+  import FaultList from '../../../lessons/form/FaultList.svelte';
+  import { focusField } from '../../../lessons/form/focus-field.ts';
   import GoalFields from './GoalFields.svelte';
   import JsonField from './JsonField.svelte';
   import type { TextRange } from '../../../lessons/json-text.ts';

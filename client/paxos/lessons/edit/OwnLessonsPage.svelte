@@ -16,7 +16,7 @@
   import { copyText, emptyText, nameOf } from './new-lesson.ts';
   import NotLasting from './NotLasting.svelte';
   import { exportLesson, ownLessons, type OwnLesson } from '../../../lessons/own-lessons.svelte.ts';
-  import SelectField from './SelectField.svelte';
+  import SelectField from '../../../lessons/form/SelectField.svelte';
 
   const own = ownLessons;
   own.look();

@@ -7,9 +7,9 @@
   import { goalWords, roleWords } from '../../../words/lessons.ts';
   import { cast } from '../../cast.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import PlainField from './PlainField.svelte';
-  import SelectField from './SelectField.svelte';
-  import TicksField from './TicksField.svelte';
+  import PlainField from '../../../lessons/form/PlainField.svelte';
+  import SelectField from '../../../lessons/form/SelectField.svelte';
+  import TicksField from '../../../lessons/form/TicksField.svelte';
 
   /** Edits how a lesson is played: the room settings, the playable roles, and the expected outcome with bots. */
   let { editing }: { editing: EditedLesson } = $props();

@@ -3,10 +3,10 @@
   import { proposersOf } from '../../../../shared/game/seats.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import FlagField from './FlagField.svelte';
-  import ListOf from './ListOf.svelte';
+  import FlagField from '../../../lessons/form/FlagField.svelte';
+  import ListOf from '../../../lessons/form/ListOf.svelte';
   import { ruleOptions, seatOptions } from './options.ts';
-  import PickField from './PickField.svelte';
+  import PickField from '../../../lessons/form/PickField.svelte';
   import StepFields from './StepFields.svelte';
 
   /** Edits the plot of a version-2 lesson. */

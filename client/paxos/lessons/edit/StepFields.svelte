@@ -5,14 +5,14 @@
   import Icon from '../../../parts/Icon.svelte';
   import { seatLabel } from '../../../words/judge.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import FlagField from './FlagField.svelte';
-  import { focusField } from './focus-field.ts';
-  import ListOf from './ListOf.svelte';
+  import FlagField from '../../../lessons/form/FlagField.svelte';
+  import { focusField } from '../../../lessons/form/focus-field.ts';
+  import ListOf from '../../../lessons/form/ListOf.svelte';
   import { anyLetter, anySeat, seatOptions, stepOptions, topicOptions } from './options.ts';
-  import PickField from './PickField.svelte';
-  import SelectField from './SelectField.svelte';
-  import TextPair from './TextPair.svelte';
-  import TicksField from './TicksField.svelte';
+  import PickField from '../../../lessons/form/PickField.svelte';
+  import SelectField from '../../../lessons/form/SelectField.svelte';
+  import TextPair from '../../../lessons/form/TextPair.svelte';
+  import TicksField from '../../../lessons/form/TicksField.svelte';
 
   /** Edits one step of a scene. */
   let { editing, path, name }: { editing: EditedLesson; path: string; name: string } = $props();

@@ -5,11 +5,11 @@
   import { m } from '../../../i18n/generated/messages.js';
   import { definitionName } from '../../../lessons/glossary.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import ListOf from './ListOf.svelte';
+  import ListOf from '../../../lessons/form/ListOf.svelte';
   import { ruleOptions } from './options.ts';
-  import PlainField from './PlainField.svelte';
-  import SelectField from './SelectField.svelte';
-  import TextPair from './TextPair.svelte';
+  import PlainField from '../../../lessons/form/PlainField.svelte';
+  import SelectField from '../../../lessons/form/SelectField.svelte';
+  import TextPair from '../../../lessons/form/TextPair.svelte';
 
   /** Edits a lesson's texts. */
   let { editing }: { editing: EditedLesson } = $props();

@@ -2,13 +2,13 @@
 import * as v from 'valibot';
 import { offsetOf, placeOf, valueAt, withAt, type TextRange } from '../../../lessons/json-text.ts';
 import { jsonIn } from '../../../lessons/own-lessons.svelte.ts';
-import { faultWords } from './fault-words.ts';
+import { faultWords } from '../../../lessons/form/fault-words.ts';
 import type { EditableSettings } from '../../../room/settings-editor.svelte.ts';
 import { CALM_VALLEY } from '../../../../shared/game/network.ts';
 import { armies, span } from '../../../../shared/game/schemas.ts';
 import { MAX_ARMIES, proposersOf } from '../../../../shared/game/seats.ts';
 import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
-import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
+import type { LessonFault } from '../../../../shared/lessons/fault.ts';
 import { rehearse } from '../../../../shared/paxos/lessons/files/rehearsal.ts';
 import { time, valley } from '../../../../shared/paxos/play/command-schemas.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../../../shared/paxos/room/settings.ts';
@@ -111,9 +111,9 @@ export class EditedLesson implements EditableSettings {
 
   /** Settings that the form needs for rendering get valid defaults. Other invalid values show as no option selected. */
   #readSettings(): RoomSettings {
-    const count = this.#sound('armies', armies, MAX_ARMIES);
-    const shown = this.#sound('valley', valley, CALM_VALLEY);
-    const pace = this.#sound('pace', span, ROOM_DEFAULTS.pace);
+    const count = this.#validAt('armies', armies, MAX_ARMIES);
+    const shown = this.#validAt('valley', valley, CALM_VALLEY);
+    const pace = this.#validAt('pace', span, ROOM_DEFAULTS.pace);
     const rest = (this.#value ?? {}) as RoomSettings;
     return { ...rest, armies: count, valley: shown, wishes: this.#wishes(count), pace };
   }
@@ -128,7 +128,7 @@ export class EditedLesson implements EditableSettings {
     this.change({ valley: { ...this.settings.valley, ...part } });
   }
 
-  #sound<Value>(path: string, schema: v.GenericSchema<unknown, Value>, otherwise: Value): Value {
+  #validAt<Value>(path: string, schema: v.GenericSchema<unknown, Value>, otherwise: Value): Value {
     const parsed = v.safeParse(schema, this.at(path));
     return parsed.success ? parsed.output : otherwise;
   }

@@ -1,7 +1,7 @@
 /** Imports lesson files. A file with faults is not imported. If the id already exists, the user decides what to do. */
 import type { FileFault } from '../../../../shared/files/text-file.ts';
 import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
-import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
+import type { LessonFault } from '../../../../shared/lessons/fault.ts';
 import { readText } from '../../../browser/read-file.ts';
 import type { JudgedFile } from '../../../judge/judged-files.svelte.ts';
 import { withFreeId } from './new-lesson.ts';

@@ -1,7 +1,7 @@
 /** Finds mistakes that a guided lesson asks for. The guided level blocks wrong acts on every seat. */
 import { isBlocked } from '../../../game/header.ts';
 import { causeOf, severityOf, type RuleId } from '../../rules.ts';
-import type { LessonFault } from './fault.ts';
+import type { LessonFault } from '../../../lessons/fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { stepsIn } from './scene-faults.ts';
 

@@ -1,7 +1,7 @@
 /** Finds seats that the lesson's armies do not have, impossible addressees, and moments that never come. */
 import type { LetterMatch, Until } from '../../../game/network.ts';
 import { armyOf, isAcceptor, isProposer, type Seat } from '../../../game/seats.ts';
-import type { LessonFault } from './fault.ts';
+import type { LessonFault } from '../../../lessons/fault.ts';
 
 /** `armies` is null where the lesson does not say how many. */
 export function seatFaults(seat: Seat, path: string, armies: number | null): readonly LessonFault[] {

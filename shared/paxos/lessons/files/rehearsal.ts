@@ -11,7 +11,7 @@ import { isTurn } from '../../../game/scene/scene.ts';
 import { judgeRecord } from '../../judge/judge.ts';
 import type { Verdict } from '../../judge/verdict.ts';
 import { isAsExpected } from '../../../lessons/expectation.ts';
-import type { LessonFault } from './fault.ts';
+import type { LessonFault } from '../../../lessons/fault.ts';
 import type { SceneLesson } from '../lesson.ts';
 import { resultOf } from '../../../lessons/result.ts';
 import { stepsIn } from './scene-faults.ts';

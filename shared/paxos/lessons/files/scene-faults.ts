@@ -2,7 +2,7 @@
 import { isTurn } from '../../../game/scene/scene.ts';
 import type { Scene, Step, Turn } from '../../play/scene/scene.ts';
 import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '../../../game/seats.ts';
-import type { LessonFault, LessonFaultCode } from './fault.ts';
+import type { LessonFault, LessonFaultCode } from '../../../lessons/fault.ts';
 import type { Goal, SceneLesson } from '../lesson.ts';
 import { seatFaults, wayFaults } from './letter-faults.ts';
 import { MOST_QUESTIONS } from '../../../lessons/schema.ts';

@@ -1,7 +1,7 @@
 /** Semantic checks of a lesson. Each part is checked if its own shape is valid. */
 import { isAcceptor } from '../../../game/seats.ts';
 import { contradictions } from './contradictions.ts';
-import type { LessonFault } from './fault.ts';
+import type { LessonFault } from '../../../lessons/fault.ts';
 import { guidedFaults } from './guided-faults.ts';
 import type { Lesson, SceneLesson } from '../lesson.ts';
 import { momentFaults, seatFaults, wayFaults } from './letter-faults.ts';

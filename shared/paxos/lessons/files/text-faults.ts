@@ -1,5 +1,5 @@
 /** Checks that every text exists in all of the lesson's languages, and that no text is empty. */
-import type { LessonFault } from './fault.ts';
+import type { LessonFault } from '../../../lessons/fault.ts';
 import type { Text } from '../../../lessons/lesson.ts';
 import type { Lesson } from '../lesson.ts';
 import { stepsIn } from './scene-faults.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../i18n/generated/messages.js';
 
   /** One screen of a closing page: a picture, and beside or below it what the student does with it. */
   interface Props {

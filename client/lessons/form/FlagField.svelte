@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { EditedLesson } from './edited-lesson.svelte.ts';
+  import type { LessonForm } from './form.ts';
 
   /** Edits an optional field of a lesson that has only one possible value. */
   interface Props {
-    editing: EditedLesson;
+    editing: LessonForm;
     path: string;
     label: string;
     value?: string | true;

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
-  import { m } from '../../../i18n/generated/messages.js';
-  import Icon from '../../../parts/Icon.svelte';
+  import type { LessonFault } from '../../../shared/lessons/fault.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Icon from '../../parts/Icon.svelte';
   import { faultWords } from './fault-words.ts';
 
   /** Lists a lesson's faults. With `onshow`, each fault's path is a button that goes to it. */

@@ -1,9 +1,9 @@
 <script lang="ts" generics="Value extends string">
-  import type { EditedLesson } from './edited-lesson.svelte.ts';
+  import type { LessonForm } from './form.ts';
 
   /** Edits a list in a lesson with one checkbox for each option. */
   interface Props {
-    editing: EditedLesson;
+    editing: LessonForm;
     path: string;
     legend: string;
     options: readonly Value[];

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { plainText } from '../../../../shared/room/typed-text.ts';
-  import TextField from '../../../parts/TextField.svelte';
-  import type { EditedLesson } from './edited-lesson.svelte.ts';
+  import { plainText } from '../../../shared/room/typed-text.ts';
+  import TextField from '../../parts/TextField.svelte';
+  import type { LessonForm } from './form.ts';
 
   /** Edits a short text or a number in a lesson. */
   interface Props {
-    editing: EditedLesson;
+    editing: LessonForm;
     path: string;
     label: string;
     /** If set, the value is stored as a number: the typed number times this unit. */

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { m } from '../../../i18n/generated/messages.js';
-  import Icon from '../../../parts/Icon.svelte';
-  import type { EditedLesson } from './edited-lesson.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Icon from '../../parts/Icon.svelte';
+  import type { LessonForm } from './form.ts';
 
   /** Edits a list in a lesson. Each entry has a remove button, and one button adds an entry. */
   interface Props {
-    editing: EditedLesson;
+    editing: LessonForm;
     path: string;
     heading: string;
     hint?: string;

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { m } from '../../../i18n/generated/messages.js';
-  import type { EditedLesson } from './edited-lesson.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import type { LessonForm } from './form.ts';
 
   /** Edits one lesson text in both languages, side by side. An empty language is omitted. */
   interface Props {
-    editing: EditedLesson;
+    editing: LessonForm;
     path: string;
     label: string;
     rows?: number;

@@ -1,6 +1,6 @@
 /** Describes a lesson's faults in the reader's language. */
-import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
-import { m } from '../../../i18n/generated/messages.js';
+import type { LessonFault } from '../../../shared/lessons/fault.ts';
+import { m } from '../../i18n/generated/messages.js';
 
 type Sentence = (params: Readonly<Record<string, string | number>>) => string;
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../i18n/generated/messages.js';
 
   /** Explains what the student has just done, and offers the way forward. */
   interface Props {

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { EditedLesson } from './edited-lesson.svelte.ts';
+  import type { LessonForm } from './form.ts';
   import SelectField from './SelectField.svelte';
 
   /** Edits a value in a lesson that has a few options. The option '' removes the value. */
   interface Props {
-    editing: EditedLesson;
+    editing: LessonForm;
     path: string;
     label: string;
     options: readonly (readonly [value: string, words: string])[];
