@@ -1,7 +1,6 @@
 /** Two-phase commit in a class: what each move shows, which moves to discuss, and how a simulated student plays. */
 import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../class/part.ts';
 import { isRain } from '../game/events.ts';
-import type { Protocol } from '../game/protocol.ts';
 import { acceptorsOf, isAcceptor, quorumOf } from '../game/seats.ts';
 import type { RuleId as AnyRuleId } from '../game/verdict.ts';
 import { indexRecord } from '../replay/session-index.ts';
@@ -107,8 +106,7 @@ const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
     const slip = fatalSlip(verdict);
     return slip && { kind: 'split', causes: [{ seq: slip.seq, seat: slip.by, rule: slip.world ? null : slip.rule }] };
   },
-  pointsIn: (record, verdict) =>
-    factsOf(indexRecord(protocol as unknown as Protocol, record, notation), verdict).points,
+  pointsIn: (record, verdict) => factsOf(indexRecord(protocol, record, notation), verdict).points,
   isMistake,
   questionBefore: (header, before, { seat, move, rule }, seed) => {
     const isAboutDeciding = rule === null ? move.type !== 'answer' : DECIDING.has(rule);

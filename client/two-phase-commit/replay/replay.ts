@@ -1,5 +1,4 @@
 /** Two-phase commit in the replay. */
-import type { Protocol } from '../../../shared/game/protocol.ts';
 import type { SessionRecord } from '../../../shared/game/record.ts';
 import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import { CheckpointedFold } from '../../../shared/replay/checkpointed-fold.ts';
@@ -44,7 +43,7 @@ function battle(verdict: Verdict): Battle {
 }
 
 export default {
-  index: (record: SessionRecord) => indexRecord(protocol as unknown as Protocol, record, notation),
+  index: (record: SessionRecord) => indexRecord(protocol, record, notation),
   stops,
   takeaways,
   standings,

@@ -20,7 +20,6 @@ import {
   type Seat,
 } from '../../game/seats.ts';
 import { letterOf } from '../../game/message-log.ts';
-import type { Protocol } from '../../game/protocol.ts';
 import { valueAt, newTimeline, note, type ValueTimeline } from '../../replay/value-timeline.ts';
 import { protocol } from '../protocol.ts';
 import {
@@ -62,7 +61,7 @@ export function sessionIndexOf(record: SessionRecord): SessionIndex {
     chosen: newTimeline<readonly string[]>([]),
   };
   const gauge = newGauge();
-  const index = indexRecord(protocol as unknown as Protocol, record, notation, (judged, anyReferee) => {
+  const index = indexRecord(protocol, record, notation, (judged, anyReferee) => {
     const [{ event, chosen }, referee] = [judged as JudgedEvent, anyReferee as Referee];
     const { seq } = event;
     if (isProtocolEvent(event)) turnGauge(gauge, referee, event);
