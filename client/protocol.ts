@@ -11,6 +11,7 @@ import type { ClassWords, DashboardPart } from './class/protocol-parts.ts';
 import type { DiagramPart } from './diagram/diagram-part.ts';
 import type { Kit } from './puzzles/kit.ts';
 import type { Presenter } from './questions/presenter.ts';
+import type { ReplayPanels } from './replay/replay-panels.ts';
 import type { ReplayPart } from './replay/replay-part.ts';
 import type { EndingProps, SettingsProps, StatePart, VerdictProps } from './room/protocol-parts.ts';
 import type { DeskProps } from './seat/desk-props.ts';
@@ -30,8 +31,9 @@ export interface TableProtocol extends Protocol, Pick<FullProtocol, 'lessons'> {
 
 /** Everything else too: what comes after a game, the course, and teaching. */
 export interface PageProtocol extends FullProtocol, TableProtocol {
-  readonly diagram: DiagramPart;
-  readonly replay: ReplayPart;
+  /** Without these two, a game gets a plain diagram, replay and ending. */
+  readonly diagram?: DiagramPart;
+  readonly replay?: Partial<ReplayPart> & ReplayPanels;
   readonly state?: StatePart;
   readonly verdict?: Component<VerdictProps>;
   readonly settingsFields?: Component<SettingsProps>;

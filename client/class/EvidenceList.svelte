@@ -5,6 +5,7 @@
   import type { EvidenceView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { outcomeWords } from '../words/marks.ts';
   import { misconceptionWords, questionSummary } from '../questions/words.ts';
@@ -18,6 +19,7 @@
   }
   let { evidence, belowOwn }: Props = $props();
 
+  const protocols = offeredProtocols();
   const graded = $derived(evidence.filter((one) => one.graded));
   const others = $derived(evidence.filter((one) => !one.graded));
 
@@ -41,7 +43,10 @@
         {:else if source.answered !== null}
           {@const { question, option } = source.answered}
           <details>
-            <summary class="breaks">{source.kind === 'vote' ? m.marks_vote() : ''} {questionSummary(question)}</summary>
+            <summary class="breaks">
+              {source.kind === 'vote' ? m.marks_vote() : ''}
+              {questionSummary(protocols, question)}
+            </summary>
             <QuestionCard {question} answer={option} onanswer={() => undefined} />
             {#if source.own !== undefined && isOwn(question)}{@render belowOwn?.(question, source.own)}{/if}
           </details>
@@ -49,7 +54,7 @@
           <p>{m.marks_question()}</p>
         {/if}
         {#if misconception !== null}
-          <p class="muted">{m.marks_belief({ belief: misconceptionWords(misconception) })}</p>
+          <p class="muted">{m.marks_belief({ belief: misconceptionWords(protocols, misconception) })}</p>
         {/if}
       </li>
     {/each}

@@ -5,8 +5,9 @@
   import { m } from '../i18n/generated/messages.js';
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import { presenterOf } from '../questions/load.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import PositionBoard from '../questions/PositionBoard.svelte';
+  import { presenterOf } from '../questions/words.ts';
   import { classPart } from './load-parts.ts';
   import { replaysHere } from './replays.ts';
   import { ruleWords } from '../words/by-id.ts';
@@ -14,13 +15,14 @@
   /** A move as it happened: what the player held, what they did, and what the referee made of it. */
   let { source, concept }: { source: MoveSource; concept: Concept } = $props();
 
+  const protocols = offeredProtocols();
   provideCast(() => ({ protocol: protocolOfTopic(LOCATED, concept).outline.id }));
   const replays = replaysHere();
 
   let error = $state<string | null>(null);
 
   const { rule, stopped, warned, held, seq, session } = $derived(source);
-  const picture = $derived(held && presenterOf(concept)?.pictureOfMove(source, held));
+  const picture = $derived(held && presenterOf(protocols, concept)?.pictureOfMove(source, held));
   const open = $derived(replays(session));
   /** Earlier releases stored no position, and did not note whether a move was sent after the objection. */
   const fate = $derived(

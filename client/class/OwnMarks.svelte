@@ -5,6 +5,7 @@
   import type { EvidenceView, WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { conceptWords } from '../words/by-id.ts';
   import { questionWords } from '../questions/words.ts';
@@ -14,6 +15,7 @@
   /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
   let { work, corrected = false }: { work: WorkView; corrected?: boolean } = $props();
 
+  const protocols = offeredProtocols();
   const uid = $props.id();
   const { marks, evidence } = $derived(work);
   const [weakest] = $derived(marks.weakest);
@@ -72,7 +74,7 @@
   {#if last !== undefined && last.source.kind === 'question' && last.source.answered !== null}
     {@const { question, option } = last.source.answered}
     <Fold heading={m.marks_last_answer()} beside={outcomeWords(last.outcome)} open>
-      <p class="bold breaks">{questionWords(question)}</p>
+      <p class="bold breaks">{questionWords(protocols, question)}</p>
       <QuestionCard {question} answer={option} onanswer={() => undefined} />
     </Fold>
   {/if}

@@ -4,6 +4,7 @@
   import type { TicketView } from '../../shared/class/questions/quiz.ts';
   import { pickedAmong } from '../../shared/class/questions/ticket-contents.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { offeredProtocols } from '../protocol.ts';
   import CorrectKey from './CorrectKey.svelte';
   import OptionStamps from '../questions/OptionStamps.svelte';
   import { questionSummary } from '../questions/words.ts';
@@ -15,6 +16,8 @@
     model,
   }: { ticket: Pick<TicketView, 'own' | 'fixed'> } & Pick<ComponentProps<typeof CorrectKey>, 'meeting' | 'model'> =
     $props();
+
+  const protocols = offeredProtocols();
 </script>
 
 {#if ticket.own.length > 0}
@@ -25,7 +28,7 @@
       {@const answered = pickedAmong(tally, Object.keys(tally))}
       <details>
         <summary class="breaks">
-          {questionSummary(question)}
+          {questionSummary(protocols, question)}
           <b>{m.own_question_score({ right: pickedAmong(tally, rightOptions(question)), answered })}</b>
         </summary>
         <OptionStamps {question} key={question.key} alsoRight={question.alsoRight}>

@@ -4,6 +4,7 @@
   import type { QuizView } from '../../shared/class/questions/quiz.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Refusal } from '../net/retry-when-busy.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { questionWords } from '../questions/words.ts';
   import { refusalWords } from '../words/refusals.ts';
@@ -17,6 +18,7 @@
   }
   let { quiz, send, children }: Props = $props();
 
+  const protocols = offeredProtocols();
   let busy = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
   /** The option that is on its way to the server, so that a second tap can't send another. */
@@ -48,7 +50,7 @@
     if (id === undefined) untrack(() => void run({ type: 'pose' }));
   });
 
-  const asked = $derived(current === null ? '' : questionWords(current.question));
+  const asked = $derived(current === null ? '' : questionWords(protocols, current.question));
 
   $effect(() => {
     if (!heading || asked === '') return;

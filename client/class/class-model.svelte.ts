@@ -6,6 +6,7 @@ import type { ClassCommand, StudentCommand } from '../../shared/class/model/comm
 import type { ClassView } from '../../shared/wire/class-view.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import type { RoomProtocols } from '../library/room-games.ts';
 import type { Connection, Status } from '../net/connection.svelte.ts';
 import { Rejoin } from '../net/rejoin.ts';
 import { Outbox } from '../net/outbox.svelte.ts';
@@ -14,7 +15,7 @@ import type { Credential } from '../net/credentials.ts';
 import type { Offline, Reply } from '../net/response.ts';
 import { outboxStorage } from '../net/outbox-storage.ts';
 import { DebriefFollow } from '../net/debrief-follow.svelte.ts';
-import { RoomModel, type Trouble, type Playable } from '../play/room-model.svelte.ts';
+import { RoomModel, type Trouble } from '../play/room-model.svelte.ts';
 import { isSameRooms, NO_ROOMS, roomsOf, type Rooms } from './entered-rooms.ts';
 
 type ClassOrder =
@@ -34,14 +35,14 @@ export class ClassModel {
   nudges = $state(0);
   /** The debrief of the whole class. */
   readonly debrief: DebriefFollow;
-  readonly #protocols: Playable;
+  readonly #protocols: RoomProtocols;
   readonly #connection: Connection;
   readonly #place: Credential;
   readonly #outbox: Outbox<ClassOrder>;
   readonly #rejoin: Rejoin<'enterClass'>;
 
   /** The model takes ownership of the connection. */
-  constructor(protocols: Playable, connection: Connection, place: Credential) {
+  constructor(protocols: RoomProtocols, connection: Connection, place: Credential) {
     this.#protocols = protocols;
     this.#connection = connection;
     this.#place = place;

@@ -11,7 +11,7 @@
   import Icon from '../parts/Icon.svelte';
   import { pageProtocol } from '../protocol.ts';
   import GameBoard from '../replay/GameBoard.svelte';
-  import type { Standing } from '../replay/replay-part.ts';
+  import { replayOf, type Standing } from '../replay/replay-part.ts';
   import type { Story } from '../replay/story.ts';
   import { frameAt, heldFrame } from './timeline.ts';
 
@@ -72,7 +72,7 @@
     if (scene === 'over') untrack(() => onend?.());
   });
 
-  const part = pageProtocol().replay;
+  const part = replayOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const seq = $derived(beat?.seq ?? (step < 0 ? 0 : (index?.seqs.at(-1) ?? 0)));
   const battle = $derived(step === story.beats.length ? part.battle(verdict, index ?? null) : null);

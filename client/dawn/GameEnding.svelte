@@ -9,6 +9,7 @@
   import Icon from '../parts/Icon.svelte';
   import { pageProtocol } from '../protocol.ts';
   import GameBoard from '../replay/GameBoard.svelte';
+  import { replayOf } from '../replay/replay-part.ts';
   import type { Headline } from '../words/protocol-words.ts';
   import Credits from './Credits.svelte';
   import ResultHeader from './ResultHeader.svelte';
@@ -49,7 +50,7 @@
 
   const uid = $props.id();
   const cast = castHere();
-  const part = pageProtocol().replay;
+  const part = replayOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const last = $derived(index?.seqs.at(-1) ?? 0);
   const battle = $derived(part.battle(verdict, index));

@@ -15,6 +15,7 @@
   import { pageProtocol } from '../protocol.ts';
   import type { ReplayedGame } from '../replay/game.svelte.ts';
   import type { FullSession } from '../replay/open-session.ts';
+  import { replayOf } from '../replay/replay-part.ts';
   import { commanderOf, placeIn } from '../room/players-of.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../words/protocol-words.ts';
@@ -40,14 +41,15 @@
   }
   let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
 
-  const { lessons, replay, stars, ending: Debrief } = pageProtocol();
+  const protocol = pageProtocol();
+  const { lessons, stars, ending: Debrief } = protocol;
   const cast = castHere();
   const { session, header } = $derived(played);
   const lesson = $derived(lessonPlayed(lessons, view));
   const index = $derived(game && game.session.index);
   const place = $derived(placeIn(view, model.play?.seat ?? null));
   const told = $derived(
-    replay.story(verdict, index ?? null, {
+    replayOf(protocol).story(verdict, index ?? null, {
       cast,
       seat: place === 'red' ? null : place,
       red: place === 'red' ? m.valley_you() : commanderOf(view),

@@ -24,16 +24,17 @@
   import Soon from '../parts/Soon.svelte';
   import { eventWords, formatGameTime, seatingTime } from '../words/events.ts';
   import { castHere } from '../parts/cast.ts';
+  import { pageProtocol } from '../protocol.ts';
+  import { diagramOf } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import { gestures } from './gestures.ts';
   import { itemNear, itemsOf } from './items.ts';
   import LaneHeads from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
-  import { namedPart, pictureWords, summaryWords } from './picture-words.ts';
+  import { pictureWords, summaryWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
 
   interface Props {
-    /** Its protocol's `diagram` part must have been loaded. */
     setting: Setting;
     session: string;
     /** Append-only. */
@@ -73,8 +74,9 @@
   const LISTED = 60;
 
   const id = $props.id();
+  const protocol = pageProtocol();
   const here = castHere();
-  const drawing = new Drawing();
+  const drawing = new Drawing(protocol);
   let width = $state(0);
   let svg = $state<SVGSVGElement | null>(null);
   /** True once a moving cursor has left the part that was drawn with labels. */
@@ -82,7 +84,7 @@
   /** The viewport's length while the diagram follows the game. */
   let followed = $state(IN_VIEW);
 
-  const part = $derived(namedPart(setting, here.names));
+  const part = $derived(diagramOf(protocol, here.names));
   const turned = $derived(width > 0 && width < TURNED_BELOW);
   // The fold mutates its state, so Svelte sees no change. Values that depend on it must be read here.
   const drawn = $derived.by(() => {

@@ -13,8 +13,10 @@
   import { saveFile } from '../browser/save-file.ts';
   import Icon from '../parts/Icon.svelte';
   import { castHere } from '../parts/cast.ts';
+  import { pageProtocol } from '../protocol.ts';
+  import { diagramOf } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
-  import { mermaidWords, namedPart, pictureWords, summaryWords } from './picture-words.ts';
+  import { mermaidWords, pictureWords, summaryWords } from './picture-words.ts';
   import { pngOf } from './png.ts';
   import { svgText } from './svg-text.ts';
 
@@ -37,14 +39,15 @@
   /** The name without the record's file extension. */
   const stem = $derived(name.replace(/\.(jsonl|json|txt)$/i, ''));
 
+  const protocol = pageProtocol();
   const here = castHere();
-  const part = $derived(namedPart(setting, here.names));
+  const part = $derived(diagramOf(protocol, here.names));
   const id = $props.id();
   let range = $state<'whole' | 'stretch'>('whole');
   let failed = $state(false);
 
   function gameDrawn(): SpaceTime {
-    return new Drawing().upTo(session, setting, seen);
+    return new Drawing(protocol).upTo(session, setting, seen);
   }
 
   function drawing(): { readonly picture: Picture; readonly svg: string } {

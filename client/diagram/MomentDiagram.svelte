@@ -7,9 +7,11 @@
   import { countUpTo } from '../../shared/replay/value-timeline.ts';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
+  import { pageProtocol } from '../protocol.ts';
+  import { diagramOf } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import PictureShapes from './PictureShapes.svelte';
-  import { namedPart, pictureWords, summaryWords } from './picture-words.ts';
+  import { pictureWords, summaryWords } from './picture-words.ts';
 
   /** A diagram of the events that led to a moment, sized to fill its container. It omits later events. */
   interface Props {
@@ -26,12 +28,13 @@
   const NARROWEST = 1.9;
 
   const id = $props.id();
+  const protocol = pageProtocol();
   const here = castHere();
-  const drawing = new Drawing();
+  const drawing = new Drawing(protocol);
   let width = $state(0);
   let height = $state(0);
 
-  const part = $derived(namedPart(index.header, here.names));
+  const part = $derived(diagramOf(protocol, here.names));
   const drawn = $derived.by(() => {
     const { header, seen, seqs } = index;
     const state = drawing.upTo(header.id, header, seen.slice(0, countUpTo(seqs, seq)));

@@ -2,8 +2,8 @@
   import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
-  import Part from '../parts/Part.svelte';
-  import type { DiagramPart } from './diagram-part.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { diagramOf, type DiagramPart } from './diagram-part.ts';
   import './diagram.css';
 
   /** The legend for the marks in a room's thumbnail. */
@@ -21,10 +21,10 @@
 
 <Fold heading={m.key_title()}>
   <p>{m.key_lines()}</p>
-  <Part of={setting} name="diagram">
-    {#snippet children(part: DiagramPart)}
+  <WithProtocol of={setting} full>
+    {#snippet children(protocol)}
       <ul>
-        {#each marksOf(part) as [mark, words] (mark)}
+        {#each marksOf(diagramOf(protocol)) as [mark, words] (mark)}
           <li>
             <svg class="in-small" viewBox="0 0 20 16" aria-hidden="true">
               {#if mark === 'letter'}<path class="thin" d="M3 2L15 12" /><path
@@ -44,7 +44,7 @@
         {/each}
       </ul>
     {/snippet}
-  </Part>
+  </WithProtocol>
 </Fold>
 
 <style>

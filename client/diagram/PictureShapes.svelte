@@ -7,7 +7,7 @@
   import Soon from '../parts/Soon.svelte';
   import { formatGameTime } from '../words/events.ts';
   import './diagram.css';
-  import type { DiagramPart } from './diagram-part.ts';
+  import type { DiagramWithWords } from './diagram-part.ts';
   import LaneHeads from './LaneHeads.svelte';
   import Lanes from './Lanes.svelte';
   import MarkShape from './MarkShape.svelte';
@@ -20,7 +20,7 @@
     readonly place: number;
   }
   interface Props {
-    part: DiagramPart;
+    part: DiagramWithWords;
     picture: Picture;
     /** Everything after the cursor is pale. Moving it changes only classes and one veil, and redraws nothing. */
     cursor?: Cursor | null;

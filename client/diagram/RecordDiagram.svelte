@@ -3,22 +3,20 @@
   import { along } from '../../shared/diagram/geometry.ts';
   import { pictureOf, TURNED_BELOW, unitsFor } from '../../shared/diagram/picture.ts';
   import { timeOfSeq } from '../../shared/diagram/time-scale.ts';
-  import type { SessionRecord } from '../../shared/game/record.ts';
-  import { loadProtocol } from '../../shared/protocols.ts';
-  import { indexRecord, type SessionIndex } from '../../shared/replay/session-index.ts';
+  import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { pagePart } from '../protocols.ts';
-  import type { DiagramPart } from './diagram-part.ts';
+  import { pageProtocol } from '../protocol.ts';
+  import { diagramOf } from './diagram-part.ts';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
 
-  /** The whole of a short game of any protocol, as a picture without controls. It loads whatever it needs. */
+  /** The whole of a short game, as a picture without controls. */
   interface Props {
-    record: SessionRecord;
+    index: SessionIndex;
     /** Puts a cursor on this event. Everything after it is pale. */
     seq?: number | null;
   }
-  let { record, seq = null }: Props = $props();
+  let { index, seq = null }: Props = $props();
 
   /** When time runs down: drawn milliseconds per unit, and the limits of the time axis in units. */
   const [PER_UNIT, SHORTEST, LONGEST] = [38, 620, 1000];
@@ -26,10 +24,9 @@
   const AFTER = 3000;
 
   const id = $props.id();
+  const part = diagramOf(pageProtocol());
   let width = $state(0);
   let line = $state<SVGPathElement>();
-
-  const opened = $derived(open(record));
 
   // A step brings the cursor into view, but opening the page doesn't.
   let before = untrack(() => seq);
@@ -38,48 +35,29 @@
     before = seq;
   });
 
-  async function open(shown: SessionRecord) {
-    const [{ default: part }, protocol] = await Promise.all([
-      pagePart(shown.header, 'diagram'),
-      loadProtocol(shown.header),
-    ]);
-    return { part, index: indexRecord(protocol, shown, part.notation) };
-  }
-
-  function drawn(part: DiagramPart, { drawing }: SessionIndex) {
+  const picture = $derived.by(() => {
+    const { drawing } = index;
     const length = drawing.time + AFTER;
     const turned = width > 0 && width < TURNED_BELOW;
     const units = turned ? Math.min(LONGEST, Math.max(SHORTEST, length / PER_UNIT)) : unitsFor(width);
     const look = { moment: drawing.at + AFTER, viewport: { start: 0, length }, turned, units, breadth: width };
     return pictureOf(drawing, look, pictureWords(part));
-  }
+  });
+  const cursor = $derived(seq === null ? null : { seq, place: along(picture.frame, timeOfSeq(index.drawing, seq)) });
 </script>
 
 <div bind:clientWidth={width}>
-  {#await opened}
-    <p class="muted waiting-note" role="status">{m.part_coming()}</p>
-  {:then { part, index }}
-    {@const picture = drawn(part, index)}
-    {@const cursor = seq === null ? null : { seq, place: along(picture.frame, timeOfSeq(index.drawing, seq)) }}
-    <svg
-      viewBox="0 0 {picture.width} {picture.height}"
-      role="group"
-      aria-label={m.diagram_title()}
-      aria-describedby={id}
-    >
-      <desc {id}>{summaryWords(part, index.drawing)}</desc>
-      <PictureShapes {part} {picture} {cursor} />
-      {#if cursor !== null}
-        <path
-          bind:this={line}
-          class="cursor"
-          d={picture.turned ? `M0 ${cursor.place}H${picture.width}` : `M${cursor.place} 0V${picture.height}`}
-        />
-      {/if}
-    </svg>
-  {:catch}
-    <p role="alert">{m.part_lost()}</p>
-  {/await}
+  <svg viewBox="0 0 {picture.width} {picture.height}" role="group" aria-label={m.diagram_title()} aria-describedby={id}>
+    <desc {id}>{summaryWords(part, index.drawing)}</desc>
+    <PictureShapes {part} {picture} {cursor} />
+    {#if cursor !== null}
+      <path
+        bind:this={line}
+        class="cursor"
+        d={picture.turned ? `M0 ${cursor.place}H${picture.width}` : `M${cursor.place} 0V${picture.height}`}
+      />
+    {/if}
+  </svg>
 </div>
 
 <style>

@@ -4,8 +4,8 @@
   import type { JudgedEvent } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
   import './diagram.css';
-  import Part from '../parts/Part.svelte';
-  import type { DiagramPart } from './diagram-part.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { diagramOf, type DiagramWithWords } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import SmallShapes from './SmallShapes.svelte';
   import { summaryWords } from './picture-words.ts';
@@ -21,18 +21,18 @@
   let { setting, session, seen, now }: Props = $props();
 
   const id = $props.id();
-  const drawing = new Drawing();
 
   // Fold and draw in one step. The fold mutates its state, so Svelte would see no change.
-  function drawn(part: DiagramPart) {
+  function drawn(drawing: Drawing, part: DiagramWithWords) {
     const state = drawing.upTo(session, setting, seen);
     return { ...thumbnailOf(state, now), words: summaryWords(part, state) };
   }
 </script>
 
-<Part of={setting} name="diagram">
-  {#snippet children(part: DiagramPart)}
-    {@const shown = drawn(part)}
+<WithProtocol of={setting} full>
+  {#snippet children(protocol)}
+    {@const drawing = new Drawing(protocol)}
+    {@const shown = drawn(drawing, diagramOf(protocol))}
     <svg
       class="mini in-small"
       viewBox="0 0 {THUMBNAIL.width} {THUMBNAIL.height}"
@@ -55,7 +55,7 @@
       <SmallShapes shapes={shown} />
     </svg>
   {/snippet}
-</Part>
+</WithProtocol>
 
 <style>
   .mini {

@@ -1,11 +1,12 @@
 /** What a protocol supplies to the diagram: its notation, and its words. Each call reads the current language. */
 import type { Notation, ProtocolMark, SpaceTime } from '../../shared/diagram/space-time.ts';
 import type { Letter } from '../../shared/game/message-log.ts';
+import type { Outline } from '../../shared/game/outline.ts';
+import { namedCast, type Names } from '../words/named-cast.ts';
 import type { Cast, Words } from '../words/protocol-words.ts';
 
 export interface DiagramPart {
   readonly notation: Notation;
-  readonly words: Words;
   /** The label beside a letter's line, if it differs from the short text. */
   letterLines?(letter: Letter): readonly string[];
   /** The label of a diamond, an eye or a pennant, and the text on a page. */
@@ -19,4 +20,29 @@ export interface DiagramPart {
     shape: 'bracket' | 'stamp' | 'page' | 'diamond' | 'eye' | 'doubt',
     words: () => string,
   ])[];
+}
+
+/** What the diagram needs of a protocol. */
+export interface DiagramProtocol {
+  readonly outline: Outline;
+  readonly words: Words;
+  readonly diagram?: DiagramPart;
+}
+
+export interface DiagramWithWords extends DiagramPart {
+  readonly words: Words;
+}
+
+/** Only what the engine draws: lanes, letters, raids, rain and broken rules. */
+const PLAIN: DiagramPart = {
+  notation: { lines: {}, awaitsAnswer: () => false, earliest: () => 0, draw: () => undefined },
+  label: () => '',
+  title: () => '',
+  outcome: () => '',
+  key: [],
+};
+
+/** A protocol's part or the plain one, with texts that call the players by their `names`. */
+export function diagramOf({ diagram = PLAIN, words }: DiagramProtocol, names?: Names): DiagramWithWords {
+  return { ...diagram, words: { ...words, cast: namedCast(words.cast, names) } };
 }

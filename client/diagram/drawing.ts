@@ -2,19 +2,23 @@
 import { draw, newSpaceTime, type SpaceTime } from '../../shared/diagram/space-time.ts';
 import type { Setting } from '../../shared/game/header.ts';
 import type { JudgedEvent } from '../../shared/game/verdict.ts';
-import { outlineOf } from '../../shared/protocols.ts';
-import { pagePartOf } from '../protocols.ts';
+import { diagramOf, type DiagramProtocol } from './diagram-part.ts';
 
 export class Drawing {
+  readonly #protocol: DiagramProtocol;
   #session: string | null = null;
   #state: SpaceTime | null = null;
   #drawn = 0;
+
+  constructor(protocol: DiagramProtocol) {
+    this.#protocol = protocol;
+  }
 
   /** Folds the new events of an append-only list. A different session resets the state. */
   upTo(session: string, setting: Setting, seen: readonly JudgedEvent[]): SpaceTime {
     if (session !== this.#session || setting.armies !== this.#state?.armies || seen.length < this.#drawn) {
       this.#session = session;
-      this.#state = newSpaceTime(outlineOf(setting), pagePartOf(setting, 'diagram').notation, setting);
+      this.#state = newSpaceTime(this.#protocol.outline, diagramOf(this.#protocol).notation, setting);
       this.#drawn = 0;
     }
     for (; this.#drawn < seen.length; this.#drawn += 1) {

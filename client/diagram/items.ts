@@ -1,7 +1,7 @@
 /** The items that can be picked in a picture, in time order. Keys step through them; a click picks the nearest. */
 import type { Point } from '../../shared/diagram/geometry.ts';
 import type { Picture } from '../../shared/diagram/picture.ts';
-import type { DiagramPart } from './diagram-part.ts';
+import type { DiagramWithWords } from './diagram-part.ts';
 import { letterTitle, markTitle } from './picture-words.ts';
 
 export interface Item {
@@ -15,7 +15,7 @@ export interface Item {
 }
 
 /** The items that pass the filter and begin within the picture. */
-export function itemsOf(part: DiagramPart, { letters, marks, edge, turned }: Picture): readonly Item[] {
+export function itemsOf(part: DiagramWithWords, { letters, marks, edge, turned }: Picture): readonly Item[] {
   const inside = (point: Point) => (turned ? point.y : point.x) >= edge;
   const items = [
     ...letters

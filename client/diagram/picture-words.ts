@@ -3,20 +3,11 @@ import type { MermaidWords } from '../../shared/diagram/mermaid.ts';
 import type { PictureLetter } from '../../shared/diagram/picture.ts';
 import type { Words } from '../../shared/diagram/picture-labels.ts';
 import type { Mark, SpaceTime } from '../../shared/diagram/space-time.ts';
-import type { Named } from '../../shared/game/protocol-id.ts';
 import { m } from '../i18n/generated/messages.js';
-import { namedCast, type Names } from '../words/named-cast.ts';
-import { pagePartOf } from '../protocols.ts';
 import { mishapWords } from '../words/events.ts';
-import type { DiagramPart } from './diagram-part.ts';
+import type { DiagramWithWords } from './diagram-part.ts';
 
-/** A protocol's part, whose texts call the players by their names. */
-export function namedPart(named: Named, names: Names): DiagramPart {
-  const part = pagePartOf(named, 'diagram');
-  return { ...part, words: { ...part.words, cast: namedCast(part.words.cast, names) } };
-}
-
-export function pictureWords(part: DiagramPart): Words {
+export function pictureWords(part: DiagramWithWords): Words {
   return {
     letter: (letter) => part.letterLines?.(letter) ?? [part.words.letter(letter)],
     captured: m.diagram_captured(),
@@ -26,7 +17,7 @@ export function pictureWords(part: DiagramPart): Words {
   };
 }
 
-export function letterTitle(part: DiagramPart, { letter, fate }: Pick<PictureLetter, 'letter' | 'fate'>): string {
+export function letterTitle(part: DiagramWithWords, { letter, fate }: Pick<PictureLetter, 'letter' | 'fate'>): string {
   const words = {
     from: part.words.cast.label(letter.from),
     to: part.words.cast.label(letter.to),
@@ -36,13 +27,13 @@ export function letterTitle(part: DiagramPart, { letter, fate }: Pick<PictureLet
   return fate === 'walking' ? m.diagram_letter_walking(words) : m.diagram_letter(words);
 }
 
-export function markTitle(part: DiagramPart, mark: Mark): string {
+export function markTitle(part: DiagramWithWords, mark: Mark): string {
   if (mark.shape === 'badge') return mishapWords(mark, part.words.cast);
   if (mark.shape !== 'triangle') return part.title(mark, part.words.cast);
   return m.diagram_mark_violation({ who: part.words.cast.label(mark.seat), rules: mark.rules.join(m.list_comma()) });
 }
 
-export function mermaidWords(part: DiagramPart): MermaidWords {
+export function mermaidWords(part: DiagramWithWords): MermaidWords {
   return {
     who: part.words.cast.label,
     letter: part.words.letter,
@@ -53,7 +44,7 @@ export function mermaidWords(part: DiagramPart): MermaidWords {
 }
 
 /** Summarises the picture in two sentences, for screen readers. */
-export function summaryWords(part: DiagramPart, state: SpaceTime): string {
+export function summaryWords(part: DiagramWithWords, state: SpaceTime): string {
   const letters = m.diagram_summary({ letters: state.posted.size, walking: state.flights.open.size });
-  return `${letters} ${part.outcome(state, part.words.cast)}`;
+  return `${letters} ${part.outcome(state, part.words.cast)}`.trimEnd();
 }

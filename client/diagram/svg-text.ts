@@ -7,7 +7,7 @@ import type { Picture } from '../../shared/diagram/picture.ts';
 import { armiesOf, MAX_ARMIES } from '../../shared/game/seats.ts';
 import tokens from '../styles/tokens.css?raw';
 import rules from './diagram.css?raw';
-import type { DiagramPart } from './diagram-part.ts';
+import type { DiagramWithWords } from './diagram-part.ts';
 import PictureShapes from './PictureShapes.svelte';
 
 export interface Caption {
@@ -18,7 +18,7 @@ export interface Caption {
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-export function svgText(part: DiagramPart, picture: Picture, { title, words, lang }: Caption): string {
+export function svgText(part: DiagramWithWords, picture: Picture, { title, words, lang }: Caption): string {
   const { width, height } = picture;
   const root = made('svg', { viewBox: `0 0 ${width} ${height}`, width, height, lang });
   root.setAttributeNS('http://www.w3.org/XML/1998/namespace', 'xml:lang', lang);

@@ -1,13 +1,16 @@
 <script lang="ts">
-  import Part from '../parts/Part.svelte';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import { castOf } from '../protocols.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import type { Case } from './judged-files.svelte.ts';
   import FlawNote from './FlawNote.svelte';
+  import VerdictSheet from './VerdictSheet.svelte';
 
   let { one, onclose, onreplay }: { one: Case; onclose: () => void; onreplay: () => void } = $props();
 
+  const protocols = offeredProtocols();
   const finding = $derived(one.finding);
 </script>
 
@@ -21,7 +24,7 @@
     <h3 class="heading-4" id="case-{one.id}" tabindex="-1">{one.name}</h3>
     {#if finding.state === 'judged'}
       <span class="quiet small">
-        {#if finding.verdict.protocol !== undefined}{castOf(finding.verdict).title()} ·{/if}
+        {#if finding.verdict.protocol !== undefined}{protocolIn(protocols, finding.verdict).cast.title()} ·{/if}
         {m.record_id({ id: finding.verdict.record })} · {m.armies_count({ armies: finding.extent.armies })}
         · {m.events_count({ events: finding.extent.events })}
       </span>
@@ -34,9 +37,7 @@
     <p class="eyebrow">{m.judging_short()}</p>
   {:else if finding.state === 'judged'}
     {#if !finding.extent.ended}<p class="quiet">{m.record_unended()}</p>{/if}
-    <Part of={finding.verdict} name="verdict">
-      {#snippet children(VerdictSheet)}<VerdictSheet verdict={finding.verdict} under={3} />{/snippet}
-    </Part>
+    <WithProtocol of={finding.verdict} full><VerdictSheet verdict={finding.verdict} under={3} /></WithProtocol>
     <p>
       <button
         class="button primary"

@@ -18,7 +18,7 @@
     under: number;
     /** The seat whose own violations are already shown above. They are not repeated. */
     own: Seat | null;
-    children: Snippet;
+    children?: Snippet;
   }
   let { verdict, meaning, under, own, children }: Props = $props();
 
@@ -30,7 +30,7 @@
 </script>
 
 <p class="headline line-0"><QuadrantChip of={verdict} quadrant={verdict.quadrant} /><span>{meaning}</span></p>
-{@render children()}
+{@render children?.()}
 <ChargeList violations={verdict.violations} {under} {own} />
 <p>
   <button class="button" onclick={() => saveText(`${verdict.record}.verdict.json`, JSON.stringify(verdict))}>

@@ -1,17 +1,19 @@
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { m } from '../i18n/generated/messages.js';
-import { pagePartOf } from '../protocols.ts';
+import type { Offered } from '../protocol.ts';
 import type { Case } from './judged-files.svelte.ts';
 import { recordErrorWords } from '../words/judge.ts';
 
-/** The screen reader's announcement when a file has been judged. */
-export function announcement({ name, finding }: Case): string {
+/** The screen reader's announcement when a file has been judged, and its protocol has loaded. */
+export function announcement(protocols: readonly Offered[], { name, finding }: Case): string {
   switch (finding.state) {
     case 'judging':
       return m.judging({ name });
     case 'judged': {
       const { verdict } = finding;
-      const { cast, meaning } = pagePartOf(verdict, 'words');
-      return m.announce_verdict({ name, quadrant: cast.quadrant(verdict.quadrant), meaning: meaning(verdict) });
+      const { cast, full } = protocolIn(protocols, verdict);
+      const meaning = full.value?.words.meaning(verdict) ?? '';
+      return m.announce_verdict({ name, quadrant: cast.quadrant(verdict.quadrant), meaning });
     }
     case 'flawed':
       if (finding.flaw.line === 0) return m.announce_refused({ name, reason: recordErrorWords(finding.flaw) });

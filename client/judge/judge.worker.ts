@@ -1,17 +1,24 @@
 /** Reads and judges a record in a worker, so that the page stays usable. */
 import '../browser/older-browsers.ts';
 import { createBirpc } from 'birpc';
-import { judge, readRecordFile, type Judged } from '../../shared/judge/judge.ts';
+import { judge, readRecordFile, protocolOfRecord, type Judged } from '../../shared/judge/judge.ts';
 import type { Protocol } from '../../shared/game/protocol.ts';
 import { protocol as paxos } from '../../shared/paxos/protocol.ts';
-import { protocol as twoPhaseCommit } from '../../shared/two-phase-commit/protocol.ts';
+import { outline as twoPhaseCommit } from '../../shared/two-phase-commit/outline.ts';
 import { readText } from '../browser/read-file.ts';
 import { channelTo } from '../browser/worker-channel.ts';
 
-const PROTOCOLS = [paxos, twoPhaseCommit] as unknown as readonly Protocol[];
+/** Most records are of Paxos, so it is part of this file, which saves the worker a second request. */
+const PROTOCOLS = [
+  { outline: paxos.outline, load: () => Promise.resolve({ protocol: paxos }) },
+  { outline: twoPhaseCommit, load: () => import('../../shared/two-phase-commit/protocol.ts') },
+];
 
 async function judgeFile(content: Blob | string): Promise<Judged> {
-  return judge(PROTOCOLS, readRecordFile(PROTOCOLS, await readText(content, 'record')));
+  const file = await readText(content, 'record');
+  const named = file.ok ? protocolOfRecord(PROTOCOLS, file.text) : undefined;
+  const protocols = named === undefined ? [] : [(await named.load()).protocol as unknown as Protocol];
+  return judge(protocols, readRecordFile(protocols, file));
 }
 
 /** A failure is answered with null, because older Safari cannot send an Error to the page. */

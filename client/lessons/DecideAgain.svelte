@@ -3,6 +3,7 @@
   import type { Concept } from '../../shared/questions/concepts.ts';
   import { generateQuestion } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { offeredProtocols } from '../protocol.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { conceptWords } from '../words/by-id.ts';
   import { questionWords } from '../questions/words.ts';
@@ -17,6 +18,7 @@
   }
   let { concept, practice, onright }: Props = $props();
 
+  const protocols = offeredProtocols();
   const IN_A_ROW = 2;
 
   let seed = $state(Math.random());
@@ -47,7 +49,7 @@
     </h3>
     <p class="quiet">{practice ? m.again_practice() : m.again_words()}</p>
   </div>
-  <p class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(question)}</p>
+  <p class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(protocols, question)}</p>
   {#key seed}<QuestionCard {question} {answer} onanswer={choose} />{/key}
   {#if answer !== null}<p><button class="button" type="button" onclick={next}>{m.lesson_ask_go_on()}</button></p>{/if}
 </section>

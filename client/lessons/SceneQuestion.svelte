@@ -17,6 +17,7 @@
   import { progress } from './progress.svelte.ts';
   import type { PlayerGame } from '../play/player-game.ts';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { offeredProtocols } from '../protocol.ts';
 
   /** Asks the question that the scene is waiting on, and shows the explanation until the player has read it. */
   interface Props {
@@ -29,6 +30,7 @@
   }
   let { model, play, isPrologue, open = $bindable() }: Props = $props();
 
+  const protocols = offeredProtocols();
   provideCast(
     () => play.header,
     () => namesAt(model.view ?? { seats: [] }),
@@ -88,7 +90,7 @@
 {#if asked !== null}
   {@const { step, question, own } = asked}
   {#key step}
-    <AskSheet heading={questionWords(question)} eyebrow={own ? m.question_own_game() : otherGame()}>
+    <AskSheet heading={questionWords(protocols, question)} eyebrow={own ? m.question_own_game() : otherGame()}>
       <QuestionCard {question} {answer} {own} onanswer={(option: string) => void choose(option)} />
       {#if refused !== null}<p class="fault-text" role="alert">{refusalWords(refused)}</p>{/if}
       {#if answer !== null}<button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>{/if}

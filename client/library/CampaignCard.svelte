@@ -1,10 +1,11 @@
 <script lang="ts">
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import { addressOf } from '../net/recent-places.ts';
   import Icon from '../parts/Icon.svelte';
   import NightStars from './NightStars.svelte';
   import SureButton from '../parts/SureButton.svelte';
-  import { castOf } from '../protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { dateWords } from '../words/dates.ts';
   import { backWords } from '../words/places.ts';
   import type { Campaign } from './games.ts';
@@ -22,6 +23,7 @@
 
   const { nights, stars } = $derived(campaign);
   const [first] = $derived(nights);
+  const protocols = offeredProtocols();
   const title = $derived(campaignTitle(campaign));
   const most = $derived(STARS_A_NIGHT * first.night.length);
   const isWithheld = $derived(nights.some(({ seat }) => seat !== null));
@@ -32,7 +34,10 @@
     <div>
       <h3>{title}</h3>
       <p class="small">
-        {dateWords(campaign.savedAt)}{#if first.protocol !== undefined}&ensp;{castOf(first).title()}{/if}
+        {dateWords(campaign.savedAt)}{#if first.protocol !== undefined}&ensp;{protocolIn(
+            protocols,
+            first,
+          ).cast.title()}{/if}
       </p>
     </div>
     <p class="total" role="img" aria-label={m.library_stars({ stars, most })}><b>★ {stars}</b>/{most}</p>
@@ -43,8 +48,8 @@
         <a href="/replay/{encodeURIComponent(game.id)}">
           <Icon name="play" />
           <span class="night">
-            <b>{titleOf(game)}</b>
-            <span class="small quiet">{placeWords(game)}</span>
+            <b>{titleOf(protocols, game)}</b>
+            <span class="small quiet">{placeWords(protocols, game)}</span>
           </span>
           {#if game.night.stars !== null}<NightStars stars={game.night.stars} />{/if}
         </a>

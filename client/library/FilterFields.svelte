@@ -1,14 +1,16 @@
 <script lang="ts">
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import type { Quadrant } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { castOf } from '../protocols.ts';
   import TextField from '../parts/TextField.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import type { SessionSummary } from './stored-session.ts';
   import { originsIn, protocolsIn, QUADRANT_ORDER, SORTS, type Filter, type Sort } from './filter.ts';
   import { ORIGIN_WORDS } from './words.ts';
 
   let { filter = $bindable(), cards }: { filter: Filter; cards: readonly SessionSummary[] } = $props();
 
+  const offered = offeredProtocols();
   const uid = $props.id();
 
   const SORT_WORDS: Readonly<Record<Sort, () => string>> = {
@@ -18,14 +20,14 @@
     outcome: m.library_sort_outcome,
   };
   const origins = $derived(originsIn(cards));
-  const protocols = $derived(protocolsIn(cards));
+  const protocols = $derived(protocolsIn(offered, cards));
   /** It stays while it hides anything, so that it can be reset. */
   const mixed = $derived(protocols.length > 1 || filter.protocol !== 'any');
 
   /** Each protocol on show has its own words for the same kind of result. */
   function quadrantWords(quadrant: Quadrant): string {
-    const shown = filter.protocol === 'any' ? protocols : [filter.protocol];
-    return shown.map((protocol) => castOf({ protocol }).quadrant(quadrant)).join(' / ');
+    const shown = filter.protocol === 'any' ? protocols : [protocolIn(offered, filter)];
+    return shown.map(({ cast }) => cast.quadrant(quadrant)).join(' / ');
   }
 </script>
 
@@ -56,7 +58,7 @@
       <span>{m.library_filter_protocol()}</span>
       <select class="select wide-select" id="{uid}-protocol" bind:value={filter.protocol}>
         <option value="any">{m.library_any()}</option>
-        {#each protocols as protocol (protocol)}<option value={protocol}>{castOf({ protocol }).title()}</option>{/each}
+        {#each protocols as { outline, cast } (outline.id)}<option value={outline.id}>{cast.title()}</option>{/each}
       </select>
     </label>
   {/if}

@@ -1,11 +1,12 @@
 <script lang="ts">
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import SureButton from '../parts/SureButton.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';
   import { dateWords } from '../words/dates.ts';
   import QuadrantChip from '../parts/QuadrantChip.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { castOf, hasPagePart } from '../protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import ShareButton from './ShareButton.svelte';
   import { ownLogOf, type Game } from './games.ts';
   import { friendsWords, ORIGIN_WORDS, placeWords, titleOf } from './words.ts';
@@ -17,7 +18,8 @@
   }
   let { card, onsave, ondelete }: Props = $props();
 
-  const title = $derived(titleOf(card));
+  const protocols = offeredProtocols();
+  const title = $derived(titleOf(protocols, card));
   const friends = $derived(friendsWords([card]));
   const own = $derived(ownLogOf(card));
   const broken = $derived((own ?? card).about?.rules.length ?? 0);
@@ -30,7 +32,7 @@
   {#if friends !== null}<p class="bold breaks">{friends}</p>{/if}
   <p class="line-1-2">
     {#if card.quadrant !== null}<QuadrantChip of={card} quadrant={card.quadrant} />{/if}
-    {#if card.protocol !== undefined}<span class="chip">{castOf(card).title()}</span>{/if}
+    {#if card.protocol !== undefined}<span class="chip">{protocolIn(protocols, card).cast.title()}</span>{/if}
     {#if card.origin !== 'room'}<span class="chip">{ORIGIN_WORDS[card.origin]()}</span>{/if}
     {#if card.lesson && card.origin === 'class'}<span class="chip">
         {m.room_title({ code: formatCode(card.name) })}
@@ -38,7 +40,7 @@
     {#if !card.ended}<span class="chip"><Icon name="wait" />{m.library_unended()}</span>{/if}
   </p>
   <p class="small quiet">
-    {saved}{#if card.seat === null && card.place !== undefined}&ensp;·&ensp;{placeWords(card)}{/if}
+    {saved}{#if card.seat === null && card.place !== undefined}&ensp;·&ensp;{placeWords(protocols, card)}{/if}
   </p>
   {#if broken > 0}
     <p class="small rules line-1-2">
@@ -49,7 +51,7 @@
     <a class="button primary" href="/replay/{encodeURIComponent(card.id)}" aria-label={named(m.library_replay())}>
       <Icon name="play" />{m.library_replay()}
     </a>
-    {#if own !== undefined && broken > 0 && hasPagePart(card, 'mistakes')}
+    {#if own !== undefined && broken > 0 && protocolIn(protocols, card).outline.canRetry}
       <a class="button" href="/replay/{encodeURIComponent(own.id)}/retry" aria-label={named(m.retry_title())}>
         {m.retry_title()}
       </a>

@@ -5,11 +5,13 @@
   import { titleOf } from './words.ts';
   import Icon from '../parts/Icon.svelte';
   import { placeFor } from './share/credential-for.ts';
-  import Later from '../parts/Later.svelte';
+  import { offeredProtocols } from '../protocol.ts';
+  import ShareDialog from './share/ShareDialog.svelte';
 
   /** Shown if this browser has a credential for the game's room or class. Set `named` in a list of such buttons. */
   let { card, named = false }: { card: SessionSummary; named?: boolean } = $props();
 
+  const protocols = offeredProtocols();
   const place = $derived(placeFor(card.about?.codes ?? []));
 
   let asked = $state(false);
@@ -18,16 +20,12 @@
 {#if place !== null}
   <button
     class="button"
-    aria-label={named ? m.keep_named({ what: m.share_open(), game: titleOf(card) }) : undefined}
+    aria-label={named ? m.keep_named({ what: m.share_open(), game: titleOf(protocols, card) }) : undefined}
     onclick={() => (asked = true)}
   >
     <Icon name="share" />{m.share_open()}
   </button>
   {#if asked}
-    <Later part={() => import('./share/ShareDialog.svelte')}>
-      {#snippet children(ShareDialog)}
-        <ShareDialog asking={{ ...place, session: sessionOf(card) }} onclose={() => (asked = false)} />
-      {/snippet}
-    </Later>
+    <ShareDialog asking={{ ...place, session: sessionOf(card) }} onclose={() => (asked = false)} />
   {/if}
 {/if}

@@ -1,8 +1,8 @@
 /** Filters and sorts the stored sessions. */
 import type { Quadrant } from '../../shared/game/verdict.ts';
 import { protocolIdOf } from '../../shared/game/protocol-id.ts';
-import { OUTLINES } from '../../shared/protocols.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
+import type { Offered } from '../protocol.ts';
 import { ownLogOf, type Game } from './games.ts';
 import { ORIGINS, type SessionSummary, type Origin } from './stored-session.ts';
 
@@ -59,8 +59,8 @@ export function originsIn(cards: readonly SessionSummary[]): readonly Origin[] {
 }
 
 /** Only the protocols that have at least one session. */
-export function protocolsIn(cards: readonly SessionSummary[]): readonly string[] {
-  return OUTLINES.map(({ id }) => id).filter((id) => cards.some((card) => protocolIdOf(card) === id));
+export function protocolsIn(protocols: readonly Offered[], cards: readonly SessionSummary[]): readonly Offered[] {
+  return protocols.filter(({ outline }) => cards.some((card) => protocolIdOf(card) === outline.id));
 }
 
 function isFound(card: SessionSummary, word: string, titleOf: (card: SessionSummary) => string): boolean {

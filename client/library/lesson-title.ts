@@ -1,24 +1,32 @@
 /** Names stored games after their lesson. The built-in lessons are large, so they are loaded only when needed. */
 import type { Text } from '../../shared/lessons/lesson.ts';
 import type { LessonView } from '../../shared/wire/room-view.ts';
-import { localized } from '../words/lesson-texts.ts';
 import type { Library } from './library.ts';
 import { sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
-import { LOCATED, loadPart } from '../../shared/protocols.ts';
 import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
+import type { Outline } from '../../shared/game/outline.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import type { Lessons } from '../../shared/lessons/part.ts';
+import type { Lazy } from '../browser/lazy.svelte.ts';
+
+type LessonSources = readonly { readonly outline: Outline; readonly table: Lazy<{ readonly lessons?: Lessons }> }[];
 
 /** The title of the lesson that a room has just played. */
-export async function titlePlayed(lesson: LessonView | null): Promise<Text | null> {
+export async function titlePlayed(protocols: LessonSources, lesson: LessonView | null): Promise<Text | null> {
   if (lesson === null || lesson.played === null) return null;
-  return lesson.own?.id === lesson.played ? lesson.own.title : builtInTitle(lesson.played);
+  return lesson.own?.id === lesson.played ? lesson.own.title : builtInTitle(protocols, lesson.played);
 }
 
 /**
  * Adds the lesson's title to a stored game that doesn't say whether it has one. A record names its lesson in its header.
  * A player's own log doesn't, so it takes the title of the same game's record, if that is stored too.
  */
-export async function withLesson(library: Library, card: SessionSummary): Promise<SessionSummary> {
+export async function withLesson(
+  protocols: LessonSources,
+  library: Library,
+  card: SessionSummary,
+): Promise<SessionSummary> {
   if (card.lesson !== undefined || card.about?.codes.includes(card.name) !== true) return card;
   const record = await library.find(card.seat === null ? card.id : sessionOf(card));
   const kept = card.seat === null || record === null ? record : await library.find(card.id);
@@ -26,7 +34,7 @@ export async function withLesson(library: Library, card: SessionSummary): Promis
   const { text } = record.body;
   try {
     const { lesson } = JSON.parse(text.slice(0, text.indexOf('\n'))) as { readonly lesson?: unknown };
-    const titled = { ...card, lesson: typeof lesson === 'string' ? await builtInTitle(lesson) : null };
+    const titled = { ...card, lesson: typeof lesson === 'string' ? await builtInTitle(protocols, lesson) : null };
     await library.keep({ card: titled, body: kept.body });
     return titled;
   } catch {
@@ -35,13 +43,7 @@ export async function withLesson(library: Library, card: SessionSummary): Promis
   }
 }
 
-async function builtInTitle(id: string): Promise<Text | null> {
-  const { lessonWith } = await import('../../shared/lessons/built-in.ts');
-  await loadPart(protocolOfLesson(id), 'lessons');
-  return lessonWith(LOCATED, id)?.title ?? null;
-}
-
-/** A saved file's name starts with the lesson's title, if the game had one. */
-export function fileNameOf(name: string, lesson: SessionSummary['lesson']): string {
-  return lesson ? `${localized(lesson)}-${name}` : name;
+async function builtInTitle(protocols: LessonSources, id: string): Promise<Text | null> {
+  const { lessons } = await protocolIn(protocols, protocolOfLesson(id)).table.load();
+  return lessons?.builtIn.find((lesson) => lesson.id === id)?.title ?? null;
 }

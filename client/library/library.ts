@@ -5,8 +5,8 @@
 import { createStore, del, entries, get, set, type UseStore } from 'idb-keyval';
 import { saveFile } from '../browser/save-file.ts';
 import { unsaved } from '../browser/unsaved.svelte.ts';
+import { localized } from '../words/lesson-texts.ts';
 import type { StoredBody, SessionSummary, StoredSession } from './stored-session.ts';
-import { fileNameOf } from './lesson-title.ts';
 
 /** The reason why a session is held only in memory. */
 export type Trouble = 'full' | 'closed';
@@ -98,6 +98,11 @@ export function downloadSession({ card: { name, lesson, seat, night }, body }: S
     : fileNameOf(name.replace(/\.(jsonl|json|txt)$/i, ''), lesson);
   if (body.kind === 'record') saveFile(`${stem}.jsonl`, body.text, 'application/jsonl');
   else saveFile(`${stem}.${seat ?? ''}.json`, `${JSON.stringify(body)}\n`, 'application/json');
+}
+
+/** A saved file's name starts with the lesson's title, if the game had one. */
+export function fileNameOf(name: string, lesson: SessionSummary['lesson']): string {
+  return lesson ? `${localized(lesson)}-${name}` : name;
 }
 
 function isFull(error: unknown): boolean {

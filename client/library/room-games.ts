@@ -1,5 +1,9 @@
 /** Saves the games of one room in the library: the member's own logs, and the whole record of each of their nights. */
-import { loadProtocol } from '../../shared/protocols.ts';
+import type { Outline } from '../../shared/game/outline.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import type { Protocol } from '../../shared/game/protocol.ts';
+import { judgeText } from '../../shared/judge/judge.ts';
+import type { Lessons } from '../../shared/lessons/part.ts';
 import { nightOf } from '../../shared/room/campaign.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { NightView, RoomView } from '../../shared/wire/room-view.ts';
@@ -12,16 +16,26 @@ import { nameFor, sessionOf } from './session-summary.ts';
 import { annotate, keepOwn, keepRecord, type From } from './store-session.ts';
 import type { Company, Player } from './stored-session.ts';
 import { outlineOf } from '../../shared/protocols.ts';
+import type { Lazy } from '../browser/lazy.svelte.ts';
 
 type Refusal = Exclude<Reply<'record'>, { ok: true }>;
 
 /** The game's id in the library, or the reason why the room didn't give its record. */
 export type Saved = { readonly ok: true; readonly id: string } | Refusal;
 
+/** The protocols that a room may play. */
+export type RoomProtocols = readonly {
+  readonly outline: Outline;
+  readonly table: Lazy<
+    Protocol & { readonly lessons?: Lessons; readonly mistakes?: (log: PlayerLog) => readonly string[] }
+  >;
+}[];
+
 /** Any other refusal would only be repeated. */
 const PASSING: ReadonlySet<string> = new Set(['offline', 'too-many', 'too-fast', 'store-down', 'moved', 'not-entered']);
 
 export class RoomGames {
+  readonly #protocols: RoomProtocols;
   readonly #library: Library;
   readonly #fetch: (session: string) => Promise<Reply<'record'>>;
   /** Each night as it was when it was last dealt with, by session. Most room views change none of them. */
@@ -29,7 +43,8 @@ export class RoomGames {
   /** Each task reads the library and then writes to it, so they run one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(library: Library, fetchRecord: (session: string) => Promise<Reply<'record'>>) {
+  constructor(protocols: RoomProtocols, library: Library, fetchRecord: (session: string) => Promise<Reply<'record'>>) {
+    this.#protocols = protocols;
     this.#library = library;
     this.#fetch = fetchRecord;
   }
@@ -60,8 +75,7 @@ export class RoomGames {
       const reply = await this.#fetch(night.session);
       if (!reply.ok) return reply;
       // A night that was missed has no verdict here, because the server sends only the last game's.
-      const { judgeText } = await import('../../shared/judge/judge.ts');
-      const judged = judgeText([await loadProtocol(view.settings ?? {})], reply.text);
+      const judged = judgeText([await protocolIn(this.#protocols, view).table.load()], reply.text);
       if (!judged.ok) throw new Error(`The record of ${night.session} is damaged: ${judged.flaw.code}`);
       const from = { ...sourceOf(view), lesson: null, ...company };
       return { ok: true, id: await keepRecord(this.#library, reply.text, judged, from) };
@@ -75,8 +89,9 @@ export class RoomGames {
       const players = seated.flatMap(({ seat, member, name }) => (member === null ? [] : [{ place: seat, name }]));
       const known = seated.length > 0 || isAlone(view.code);
       const company = night ? companyOf(view, night) : { place: log.seat, ...(known && among(view, players)) };
-      const from = { ...sourceOf(view), lesson: await titlePlayed(view.lesson), ...company };
-      return keepOwn(this.#library, log, verdict, from);
+      const from = { ...sourceOf(view), lesson: await titlePlayed(this.#protocols, view.lesson), ...company };
+      const { mistakes } = await protocolIn(this.#protocols, log.header).table.load();
+      return keepOwn(this.#library, log, verdict, mistakes?.(log) ?? [], from);
     });
   }
 

@@ -5,7 +5,6 @@ import { armyOf } from '../../shared/game/seats.ts';
 import type { Named } from '../../shared/game/protocol-id.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
-import { pagePartOf } from '../protocols.ts';
 import type { Company, SessionSummary, StoredSession, Origin } from './stored-session.ts';
 
 /** The judge's result for a record. The server and this browser's judge use the same shape. */
@@ -37,8 +36,13 @@ export function keptRecord(id: string, text: string, { verdict, extent }: Judgem
   };
 }
 
-/** The protocol's `mistakes` part must have been loaded. */
-export function keptOwn(log: PlayerLog, verdict: VerdictFrame | null, source: Source): StoredSession {
+/** `mistakes`: the rules that the log itself shows the player to have broken. */
+export function keptOwn(
+  log: PlayerLog,
+  verdict: VerdictFrame | null,
+  mistakes: readonly string[],
+  source: Source,
+): StoredSession {
   const { codes, ...from } = source;
   const { header, seat, events } = log;
   const text = JSON.stringify(events);
@@ -59,7 +63,7 @@ export function keptOwn(log: PlayerLog, verdict: VerdictFrame | null, source: So
       about: {
         codes,
         times: timesIn(text),
-        rules: distinct([...(pagePartOf(header, 'mistakes')?.(log) ?? []), ...own.map(({ rule }) => rule)]),
+        rules: distinct([...mistakes, ...own.map(({ rule }) => rule)]),
         size: text.length,
       },
     },

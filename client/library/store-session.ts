@@ -3,7 +3,6 @@ import { readText } from '../browser/read-file.ts';
 import type { JudgedFile } from '../judge/judged-files.svelte.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
-import { pagePart } from '../protocols.ts';
 import { keptOwn, keptRecord, nameFor, ownId, type Judgement, type Source } from './session-summary.ts';
 import type { Company, SessionSummary, StoredSession } from './stored-session.ts';
 import type { Library } from './library.ts';
@@ -55,17 +54,17 @@ export async function keepOwn(
   library: Library,
   log: PlayerLog,
   verdict: VerdictFrame | null,
+  mistakes: readonly string[],
   from: From,
 ): Promise<string> {
   const id = ownId(log);
-  await pagePart(log.header, 'mistakes');
   const before = await library.find(id);
   const held = before?.body.kind === 'own' ? before.body : null;
   const more = held === null || held.log.events.length < log.events.length;
   if (!more && (verdict === null || held.verdict !== null)) return id;
   const savedAt = before?.card.savedAt ?? Date.now();
   const source = { ...from, ...combined(before?.card ?? {}, from), savedAt };
-  await library.keep(keptOwn(log, verdict ?? held?.verdict ?? null, source));
+  await library.keep(keptOwn(log, verdict ?? held?.verdict ?? null, mistakes, source));
   for (const { id: oldest } of ownOf(await library.list()).slice(OWN_LIMIT)) await library.remove(oldest);
   return id;
 }

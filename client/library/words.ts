@@ -1,9 +1,10 @@
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { examples } from '../judge/examples.ts';
-import { castOf } from '../protocols.ts';
 import { localized } from '../words/lesson-texts.ts';
 import { m } from '../i18n/generated/messages.js';
 import { formatCode } from '../net/credentials.ts';
 import { isAlone } from '../net/alone-room-code.ts';
+import type { Offered } from '../protocol.ts';
 import { nightTitle } from '../words/missions.ts';
 import { listed } from '../words/text.ts';
 import { friendsIn, type Campaign } from './games.ts';
@@ -19,13 +20,14 @@ export const ORIGIN_WORDS: Readonly<Record<Origin, () => string>> = {
   puzzle: m.library_origin_puzzle,
 };
 
-export function titleOf(card: SessionSummary): string {
+export function titleOf(protocols: readonly Offered[], card: SessionSummary): string {
   const { origin, name, lesson, seat, about, night } = card;
-  if (night !== undefined) return nightTitle(castOf(card), night.number);
+  const { cast } = protocolIn(protocols, card);
+  if (night !== undefined) return nightTitle(cast, night.number);
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
   const place = about?.codes.includes(name) === true ? m.room_title({ code: formatCode(name) }) : name;
   const played = lesson ? localized(lesson) : place !== name && isAlone(name) ? m.library_solo() : place;
-  return seat === null ? played : m.library_own_title({ room: played, who: castOf(card).label(seat) });
+  return seat === null ? played : m.library_own_title({ room: played, who: cast.label(seat) });
 }
 
 /** "With Ann and Bo". Null if the games don't say who played. */
@@ -40,11 +42,11 @@ export function campaignTitle({ nights }: Campaign): string {
 }
 
 /** "as general 2". Empty if the reader didn't play. */
-export function placeWords(card: SessionSummary): string {
+export function placeWords(protocols: readonly Offered[], card: SessionSummary): string {
   const { place, seat } = card;
   if (place === undefined) return '';
   if (place === 'red') return m.library_as_red();
-  return (seat === null ? m.library_as : m.library_as_only)({ who: castOf(card).label(place) });
+  return (seat === null ? m.library_as : m.library_as_only)({ who: protocolIn(protocols, card).cast.label(place) });
 }
 
 /** Characters, as kilobytes or megabytes. */

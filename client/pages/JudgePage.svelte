@@ -1,29 +1,29 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import type { Named } from '../../shared/game/protocol-id.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import { keeperOf } from '../library/store-session.ts';
   import { library } from '../library/library.ts';
   import Valley from '../home/Valley.svelte';
   import Page from '../parts/Page.svelte';
   import { goToReplay } from '../browser/navigation.ts';
-  import { pagePart } from '../protocols.ts';
   import CaseCard from '../judge/CaseCard.svelte';
   import { announcement } from '../judge/announcement.ts';
   import { JudgedFiles, type Case, type JudgedFile } from '../judge/judged-files.svelte.ts';
   import DropZone from '../judge/DropZone.svelte';
   import ExampleList from '../judge/ExampleList.svelte';
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
+  import { offeredProtocols } from '../protocol.ts';
 
-  const loadWords = (named: Named) => Promise.all([pagePart(named, 'words'), pagePart(named, 'verdict')]);
-  // Most records are of the default protocol. If this fails, it is tried again for the first verdict.
-  onMount(() => void loadWords({}).catch(() => undefined));
+  const protocols = offeredProtocols();
+  // Most records are of the default protocol.
+  onMount(() => protocolIn(protocols, {}).full.prefetch());
 
   const judge = judgeInWorker();
   const judgedFiles = new JudgedFiles(async (content) => {
     const judged = await judge(content);
     // The verdict is shown and announced in its protocol's words.
-    if (judged.ok) await loadWords(judged.verdict);
+    if (judged.ok) await protocolIn(protocols, judged.verdict).full.load();
     return judged;
   });
   /** A function, so that the last announcement is translated again after a language switch. */
@@ -39,7 +39,7 @@
     const asker = document.activeElement;
     say = () => m.judging({ name: submissions.map(({ name }) => name).join(m.list_comma()) });
     const done = await judgedFiles.submit(submissions);
-    say = () => done.map(announcement).join(' ');
+    say = () => done.map((one) => announcement(protocols, one)).join(' ');
     await tick();
     const first = done[0];
     const heading = first && verdicts?.querySelector<HTMLElement>(`#case-${first.id}`);

@@ -7,6 +7,7 @@
 
 <script lang="ts">
   import { tick } from 'svelte';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import SureButton from '../parts/SureButton.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { JudgedFiles, type JudgedFile } from '../judge/judged-files.svelte.ts';
@@ -15,7 +16,6 @@
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
   import Page from '../parts/Page.svelte';
   import { goToReplay } from '../browser/navigation.ts';
-  import { hasPagePart } from '../protocols.ts';
   import IntakeList from '../library/IntakeList.svelte';
   import type { SessionSummary, Origin } from '../library/stored-session.ts';
   import { keeperOf, ownOf } from '../library/store-session.ts';
@@ -29,7 +29,9 @@
   import { campaignsIn, gamesIn, idsOf, isNight, type Campaign, type Game } from '../library/games.ts';
   import { wayBack, type WayBack } from '../library/way-back.ts';
   import Fold from '../parts/Fold.svelte';
+  import { offeredProtocols } from '../protocol.ts';
 
+  const protocols = offeredProtocols();
   const intake = new JudgedFiles(judgeInWorker());
 
   /** Null until they are loaded. */
@@ -52,7 +54,7 @@
   const games = $derived(gamesIn(cards ?? []));
   const allCampaigns = $derived(campaignsIn(games));
   const entries = $derived(allCampaigns.length + games.filter((game) => !isNight(game)).length);
-  const found = $derived(filterSessions(games, filter, titleOf));
+  const found = $derived(filterSessions(games, filter, (card) => titleOf(protocols, card)));
   const singles = $derived(found.filter((game) => !isNight(game)));
   /** A campaign is shown whole if any of its nights is found. */
   const campaigns = $derived.by(() => {
@@ -60,12 +62,14 @@
     return [...ids].flatMap((id) => allCampaigns.find((campaign) => campaign.id === id) ?? []);
   });
   const mistaken = $derived(
-    ownOf(cards ?? []).some((card) => (card.about?.rules.length ?? 0) > 0 && hasPagePart(card, 'mistakes')),
+    ownOf(cards ?? []).some(
+      (card) => (card.about?.rules.length ?? 0) > 0 && protocolIn(protocols, card).outline.canRetry,
+    ),
   );
   const size = $derived((cards ?? []).reduce((sum, { about }) => sum + (about?.size ?? 0), 0));
 
   async function load(): Promise<void> {
-    cards = await Promise.all((await library.list()).map((card) => withLesson(library, card)));
+    cards = await Promise.all((await library.list()).map((card) => withLesson(protocols, library, card)));
     trouble = library.trouble();
   }
   void load();
@@ -166,7 +170,11 @@
           <h2 class="heading-5" id="singles-heading">{m.library_singles()}</h2>
           <ul class="stack-4">
             {#each singles.slice(0, shown) as card (card.id)}
-              <SessionCard {card} onsave={() => void save(card)} ondelete={() => removeNamed([card], titleOf(card))} />
+              <SessionCard
+                {card}
+                onsave={() => void save(card)}
+                ondelete={() => removeNamed([card], titleOf(protocols, card))}
+              />
             {/each}
           </ul>
           {#if singles.length > shown}

@@ -1,13 +1,10 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { addressOf, after } from '../../shared/course/course.ts';
-  import { LOCATED } from '../../shared/protocols.ts';
-  import { allPuzzles } from '../../shared/puzzles/puzzles.ts';
   import { goBack } from '../browser/navigation.ts';
   import Icon from '../parts/Icon.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
-  import Later from '../parts/Later.svelte';
   import Page from '../parts/Page.svelte';
   import { placeIn } from '../replay/address.ts';
   import { keepAddress } from '../replay/sync-address.svelte.ts';
@@ -21,6 +18,7 @@
   import type { Names } from '../words/named-cast.ts';
   import { backWords } from '../words/places.ts';
   import Soon from '../parts/Soon.svelte';
+  import { pageProtocol } from '../protocol.ts';
 
   interface Props {
     /** The session's id in the library. Null if it is not stored there. */
@@ -46,14 +44,15 @@
   const touring = new URLSearchParams(location.search).has('tour');
   let as = $state<Viewpoint>('all');
 
-  const { TryAgain, besideParent } = game.part;
+  const { outline, replay } = pageProtocol();
+  const { TryAgain, BesideParent } = replay ?? {};
   const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
   const next = $derived(
     typeof lesson === 'string' && !inClass ? after(lesson, (id) => progress.isDone(id)).next : null,
   );
 
   const puzzle = $derived(
-    allPuzzles(LOCATED).find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
+    outline.puzzles?.find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
   );
 
   /** The seat of the program that `three-armies check` has tested in this game. */
@@ -110,10 +109,8 @@
         {@render beside?.()}
       {/snippet}
       {#if puzzle !== undefined}<p class="small muted">{m.puzzle_replay_note()}</p>{/if}
-      {#if session.kind === 'record' && as === 'all' && session.record.header['parent'] !== undefined && besideParent}
-        <Later part={besideParent}>
-          {#snippet children(BesideParent)}<BesideParent {session} />{/snippet}
-        </Later>
+      {#if session.kind === 'record' && as === 'all' && session.record.header['parent'] !== undefined && BesideParent}
+        <BesideParent {session} />
       {/if}
     </ReplayDesk>
   </Soon>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { protocolIdOf, type Named } from '../../shared/game/protocol-id.ts';
-  import { OUTLINES, LOCATED } from '../../shared/protocols.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { protocolOfTopic, allConcepts, type Concept } from '../../shared/questions/concepts.ts';
   import { generateQuestion, type Question } from '../../shared/questions/question.ts';
   import { searchOf } from '../browser/navigation.ts';
@@ -11,8 +10,7 @@
   import Page from '../parts/Page.svelte';
   import PracticeSet from '../practice/PracticeSet.svelte';
   import { nextSet, SET_SIZE, SOLID_STREAK, standingsOf, type Level } from '../practice/standing.ts';
-  import { castOf } from '../protocols.ts';
-  import { loadQuestions } from '../questions/load.ts';
+  import { offeredProtocols, type Offered } from '../protocol.ts';
   import { conceptWords } from '../words/by-id.ts';
 
   const LEVEL_WORDS: Readonly<Record<Level, () => string>> = {
@@ -22,24 +20,23 @@
     solid: m.practice_solid,
   };
 
+  const protocols = offeredProtocols().filter(({ outline }) => outline.syllabus !== undefined);
+
   /** The protocol of the latest set. A set never mixes protocols. */
-  let latest = $state.raw<Named>({});
+  let latest = $state.raw(protocolIn(protocols, {}));
   let failed = $state(false);
   let questions = $state.raw<readonly Question[] | null>(null);
   let results = $state.raw<readonly boolean[]>([]);
   let summary = $state<HTMLElement>();
 
-  async function start(named: Named, only?: Concept): Promise<void> {
+  async function start(offered: Offered, only?: Concept): Promise<void> {
     failed = false;
-    try {
-      await loadQuestions(named);
-    } catch {
-      failed = true;
-      return scrollTo(0, 0);
-    }
-    const concepts = nextSet(standingsOf(progress.kept, named)).map((concept) => only ?? concept);
-    questions = concepts.map((concept) => generateQuestion(LOCATED, concept, String(Math.random())));
-    latest = named;
+    const protocol = await offered.full.load().catch(() => null);
+    failed = protocol === null;
+    if (protocol === null) return scrollTo(0, 0);
+    const concepts = nextSet(standingsOf(offered.outline, progress.kept)).map((concept) => only ?? concept);
+    questions = concepts.map((concept) => generateQuestion([protocol], concept, String(Math.random())));
+    latest = offered;
   }
 
   async function end(answered: readonly boolean[]): Promise<void> {
@@ -50,8 +47,8 @@
     scrollTo(0, 0);
   }
 
-  const linked = allConcepts(LOCATED).find((concept) => concept === searchOf('concept'));
-  if (linked !== undefined) void start({ protocol: protocolOfTopic(LOCATED, linked).outline.id }, linked);
+  const linked = allConcepts(protocols).find((concept) => concept === searchOf('concept'));
+  if (linked !== undefined) void start(protocolOfTopic(protocols, linked), linked);
 </script>
 
 <Page title={m.practice_title()}>
@@ -76,12 +73,13 @@
       </header>
       <section class="stack-2" aria-labelledby="concepts-heading">
         <h2 class="heading-4" id="concepts-heading">{m.practice_concepts()}</h2>
-        {#each OUTLINES as { id: protocol } (protocol)}
-          <h3 class="heading-3" id="concepts-{protocol}">{castOf({ protocol }).title()}</h3>
-          <ul class="stack-2" aria-labelledby="concepts-{protocol}">
-            {#each standingsOf(progress.kept, { protocol }) as { concept, level, right, wrong, mistakes } (concept)}
+        {#each protocols as protocol (protocol)}
+          {@const { outline, cast } = protocol}
+          <h3 class="heading-3" id="concepts-{outline.id}">{cast.title()}</h3>
+          <ul class="stack-2" aria-labelledby="concepts-{outline.id}">
+            {#each standingsOf(outline, progress.kept) as { concept, level, right, wrong, mistakes } (concept)}
               <li>
-                <button class="button" onclick={() => void start({ protocol }, concept)}>
+                <button class="button" onclick={() => void start(protocol, concept)}>
                   <span>
                     {conceptWords(concept)}
                     {#if level === 'weak' && wrong === 0 && mistakes > 0}
@@ -97,10 +95,10 @@
               </li>
             {/each}
           </ul>
-          {#if protocol !== protocolIdOf(latest)}
+          {#if protocol !== latest}
             <p>
-              <button class="button" onclick={() => void start({ protocol })}>
-                {m.practice_mixed({ count: SET_SIZE, protocol: castOf({ protocol }).title() })}
+              <button class="button" onclick={() => void start(protocol)}>
+                {m.practice_mixed({ count: SET_SIZE, protocol: cast.title() })}
               </button>
             </p>
           {/if}

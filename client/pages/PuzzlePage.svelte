@@ -1,20 +1,21 @@
 <script lang="ts">
-  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfPuzzle, allPuzzles } from '../../shared/puzzles/puzzles.ts';
   import { route, searchOf } from '../browser/navigation.ts';
-  import Part from '../parts/Part.svelte';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import PuzzlePlay from '../puzzles/PuzzlePlay.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
+  const protocols = offeredProtocols();
   const id = $derived(route.params.id);
   const atSummary = $derived(searchOf('at') === 'summary');
 </script>
 
 {#key `${id} ${atSummary}`}
-  {#if id !== undefined && allPuzzles(LOCATED).includes(id)}
-    <Part of={{ protocol: protocolOfPuzzle(LOCATED, id).outline.id }} name="puzzles">
-      {#snippet children(kit)}<PuzzlePlay {kit} {id} {atSummary} />{/snippet}
-    </Part>
+  {#if id !== undefined && allPuzzles(protocols).includes(id)}
+    <WithProtocol of={{ protocol: protocolOfPuzzle(protocols, id).outline.id }} full>
+      {#snippet children({ puzzleKit: kit })}{#if kit}<PuzzlePlay {kit} {id} {atSummary} />{/if}{/snippet}
+    </WithProtocol>
   {:else}
     <NotFoundPage />
   {/if}

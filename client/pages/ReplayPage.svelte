@@ -1,30 +1,31 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import Soon from '../parts/Soon.svelte';
   import FlawNote from '../judge/FlawNote.svelte';
   import { withLesson } from '../library/lesson-title.ts';
   import { downloadSession, library } from '../library/library.ts';
   import { titleOf } from '../library/words.ts';
   import { route } from '../browser/navigation.ts';
   import ReplayNote from '../replay/ReplayNote.svelte';
-  import { openBody } from '../replay/open-session.ts';
+  import { settingOf, openSession } from '../replay/open-session.ts';
   import { namesOn } from '../library/stored-names.ts';
   import { wayBackFromReplay } from '../library/way-back.ts';
   import Icon from '../parts/Icon.svelte';
   import ShareButton from '../library/ShareButton.svelte';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
+  import UnknownSession from '../replay/UnknownSession.svelte';
+  import OpenSession from './OpenSession.svelte';
 
+  const protocols = offeredProtocols();
   const id = $derived(route.params.id ?? '');
   const found = $derived(open(id));
 
   async function open(wanted: string) {
     const kept = await library.find(wanted);
     if (kept === null) return null;
-    // The page's own code comes at the same time as the protocol's.
     const [card, opened] = await Promise.all([
-      withLesson(library, kept.card),
-      openBody(kept.body),
-      import('./OpenSession.svelte'),
+      withLesson(protocols, library, kept.card),
+      openSession(protocols, kept.body),
     ]);
     return { card, body: kept.body, opened };
   }
@@ -35,34 +36,28 @@
 {:then result}
   {#if result === null}
     <ReplayNote title={m.replay_title()}>
-      <Later part={() => import('../replay/UnknownSession.svelte')}>
-        {#snippet children(UnknownSession)}<UnknownSession />{/snippet}
-      </Later>
+      <UnknownSession />
     </ReplayNote>
   {:else if result.opened.ok}
     {@const { session } = result.opened}
     {#key result}
-      <Soon>
-        <Later part={() => import('./OpenSession.svelte')}>
-          {#snippet children(OpenSession)}
-            <OpenSession
-              id={result.card.id}
-              name={titleOf(result.card)}
-              {session}
-              names={namesOn(result.card)}
-              back={wayBackFromReplay(result.card)}
-              inClass={result.card.origin === 'class'}
-            >
-              {#snippet beside()}
-                <ShareButton card={result.card} />
-                <button class="button" onclick={() => downloadSession(result)}>
-                  <Icon name="save" />{m.library_save()}
-                </button>
-              {/snippet}
-            </OpenSession>
+      <WithProtocol of={settingOf(session)} full>
+        <OpenSession
+          id={result.card.id}
+          name={titleOf(protocols, result.card)}
+          {session}
+          names={namesOn(result.card)}
+          back={wayBackFromReplay(result.card)}
+          inClass={result.card.origin === 'class'}
+        >
+          {#snippet beside()}
+            <ShareButton card={result.card} />
+            <button class="button" onclick={() => downloadSession(result)}>
+              <Icon name="save" />{m.library_save()}
+            </button>
           {/snippet}
-        </Later>
-      </Soon>
+        </OpenSession>
+      </WithProtocol>
     {/key}
   {:else}
     <ReplayNote title={m.replay_title()}>

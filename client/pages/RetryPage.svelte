@@ -1,14 +1,17 @@
 <script lang="ts">
   import type { RuleId } from '../../shared/paxos/rules.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
   import { ownOf } from '../library/store-session.ts';
   import { library } from '../library/library.ts';
   import Page from '../parts/Page.svelte';
   import { route, searchOf } from '../browser/navigation.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
   import type { Task } from '../paxos/replay/retry/retry-session.svelte.ts';
+  import RetryDesk from '../paxos/replay/retry/RetryDesk.svelte';
   import { tasksIn } from '../paxos/replay/retry/tasks.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { ruleWords } from '../words/by-id.ts';
+  const protocols = offeredProtocols();
 
   /** The mistakes of one session. Without an id, the mistakes of every game played in this browser. */
   const id = $derived(route.params.id);
@@ -20,7 +23,7 @@
   /** `as`: the perspective to use in a full record. */
   async function tasksOf(session: string, as: string): Promise<readonly Task[] | null> {
     const kept = await library.find(session);
-    return kept === null ? null : tasksIn(session, kept.body, as);
+    return kept === null ? null : tasksIn(protocols, session, kept.body, as);
   }
 
   /** Newest first. */
@@ -59,11 +62,7 @@
         </p>
       {/if}
       {#if tasks.length === 0}<h1 class="hidden">{title}</h1>{/if}
-      {#key rule}<Later part={() => import('../paxos/replay/retry/RetryDesk.svelte')}>
-          {#snippet children(RetryDesk)}
-            <RetryDesk {tasks} />
-          {/snippet}
-        </Later>{/key}
+      {#key rule}<WithProtocol of={{}}><RetryDesk {tasks} /></WithProtocol>{/key}
     {/if}
   {/await}
 </Page>

@@ -1,13 +1,15 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import { castOf } from '../protocols.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { openLink } from '../net/replay-links.ts';
   import ReplayNote from '../replay/ReplayNote.svelte';
-  import { openBody } from '../replay/open-session.ts';
+  import { settingOf, openSession } from '../replay/open-session.ts';
   import { deadlineWords } from '../words/dates.ts';
   import { troubleOf } from '../library/share/share-words.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
+  import OpenSession from './OpenSession.svelte';
+  const protocols = offeredProtocols();
 
   /** A shared replay. The URL fragment (after the #) holds the data needed to open it. */
   let found = $state.raw(open());
@@ -16,11 +18,14 @@
     const reply = await openLink(location.hash.slice(1));
     if (!reply.ok) return { reply };
     const own = 'log' in reply;
-    const opened = await openBody(
+    const opened = await openSession(
+      protocols,
       own ? { kind: 'own', log: reply.log, verdict: null } : { kind: 'record', text: reply.text },
     );
     if (!opened.ok) throw new Error(opened.flaw.code);
-    const name = own ? m.shared_view({ who: castOf(reply.log.header).label(reply.log.seat) }) : m.shared_title();
+    const name = own
+      ? m.shared_view({ who: opened.session.protocol.words.cast.label(reply.log.seat) })
+      : m.shared_title();
     return { name, session: opened.session, until: reply.until };
   }
 
@@ -37,15 +42,13 @@
 {:then result}
   {#if result.reply === undefined}
     {#key result}
-      <Later part={() => import('./OpenSession.svelte')}>
-        {#snippet children(OpenSession)}
-          <OpenSession id={null} name={result.name} session={result.session}>
-            {#snippet beside()}<p class="small quiet">
-                {m.shared_until({ time: deadlineWords(result.until) })}
-              </p>{/snippet}
-          </OpenSession>
-        {/snippet}
-      </Later>
+      <WithProtocol of={settingOf(result.session)} full>
+        <OpenSession id={null} name={result.name} session={result.session}>
+          {#snippet beside()}<p class="small quiet">
+              {m.shared_until({ time: deadlineWords(result.until) })}
+            </p>{/snippet}
+        </OpenSession>
+      </WithProtocol>
     {/key}
   {:else}
     {@const { advice, passes } = troubleOf(result.reply)}

@@ -13,7 +13,7 @@
   import PrintButton from '../parts/PrintButton.svelte';
   import { hideRuleIds } from '../parts/RuleMark.svelte';
   import { ReplayedGame } from '../replay/game.svelte.ts';
-  import { openBody, type FullSession } from '../replay/open-session.ts';
+  import { sessionFrom, type FullSession } from '../replay/open-session.ts';
   import { playersOf } from '../room/players-of.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import HostDesk from '../room/HostDesk.svelte';
@@ -89,8 +89,8 @@
 
   async function open(shown: Verdict): Promise<ReplayedGame<FullSession> | null> {
     const reply = await model.record();
-    const opened = reply.ok ? await openBody({ kind: 'record', text: reply.text }) : null;
-    return opened?.ok === true && opened.session.kind === 'record' ? new ReplayedGame(opened.session, shown) : null;
+    const opened = reply.ok ? sessionFrom([protocol], reply.text) : null;
+    return opened?.ok === true ? new ReplayedGame(opened.session, shown) : null;
   }
 </script>
 

@@ -48,10 +48,7 @@ export const PAGES: Pages = {
   '/lab/replay': () => comes(() => import('./LabReplayPage.svelte')),
   '/replay': () => comes(() => import('./LibraryPage.svelte')),
   '/replay/shared': () => comes(() => import('./SharedReplayPage.svelte')),
-  '/replay/:id': () => {
-    void Promise.allSettled([import('./OpenSession.svelte')]);
-    return comes(() => import('./ReplayPage.svelte'));
-  },
+  '/replay/:id': () => comes(() => import('./ReplayPage.svelte')),
   '/replay/:id/retry': () => comes(() => import('./RetryPage.svelte')),
   '/retry': () => comes(() => import('./RetryPage.svelte')),
   '/room/:code': () => {

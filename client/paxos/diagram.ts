@@ -55,7 +55,6 @@ function outcome({ chosen }: SpaceTime): string {
 
 export default {
   notation,
-  words,
   letterLines,
   label,
   title,

@@ -2,20 +2,16 @@
  * This browser's model of a room: the server's room view, and the fold of this member's own log. It enters the room. It
  * enters again with its log position after a reconnect, a missing frame, or a seat or role change.
  */
-import type { Outline } from '../../shared/game/outline.ts';
 import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
-import type { Protocol } from '../../shared/game/protocol.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
-import type { Lessons } from '../../shared/lessons/part.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Aid } from '../../shared/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
 import type { Answer, LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
-import type { Lazy } from '../browser/lazy.svelte.ts';
 import { library } from '../library/library.ts';
-import { RoomGames } from '../library/room-games.ts';
+import { RoomGames, type RoomProtocols } from '../library/room-games.ts';
 import { isAlone } from '../net/alone-room-code.ts';
 import { forgetVisit, noteVisit } from '../net/recent-places.ts';
 import type { Connection, Status } from '../net/connection.svelte.ts';
@@ -34,12 +30,6 @@ import { lessonAt } from './room-view.ts';
 
 /** Why this browser has no access to the room, or has lost it. */
 export type Trouble = 'removed' | Refused;
-
-/** The protocols that a room may play. The model loads the one that it does. */
-export type Playable = readonly {
-  readonly outline: Outline;
-  readonly table: Lazy<Protocol & { readonly lessons?: Lessons }>;
-}[];
 
 type RoomOrder =
   | { readonly kind: 'act'; readonly command: WireCommand }
@@ -69,8 +59,8 @@ export class RoomModel {
   /** The debrief of this room. */
   readonly debrief: DebriefFollow;
   /** Saves this room's games in the library. */
-  readonly games = new RoomGames(library, (session) => this.record(session));
-  readonly #protocols: Playable;
+  readonly games: RoomGames;
+  readonly protocols: RoomProtocols;
   readonly #connection: Connection;
   readonly #place: Credential;
   readonly #beside: boolean;
@@ -85,8 +75,9 @@ export class RoomModel {
   #listed: boolean | null = null;
 
   /** `beside`: another object owns the connection, and uses it for other rooms too. */
-  constructor(protocols: Playable, connection: Connection, place: Credential, beside = false) {
-    this.#protocols = protocols;
+  constructor(protocols: RoomProtocols, connection: Connection, place: Credential, beside = false) {
+    this.protocols = protocols;
+    this.games = new RoomGames(protocols, library, (session) => this.record(session));
     this.#connection = connection;
     this.#place = place;
     this.#beside = beside;
@@ -132,7 +123,7 @@ export class RoomModel {
 
   /** The lesson that the room is set to. Null without one, and until its protocol has loaded. */
   get lesson(): LessonForPlayers | null {
-    return this.view && lessonAt(protocolIn(this.#protocols, this.view).table.value?.lessons, this.view.lesson);
+    return this.view && lessonAt(protocolIn(this.protocols, this.view).table.value?.lessons, this.view.lesson);
   }
 
   /** The game state for a member with a seat. */
@@ -283,8 +274,8 @@ export class RoomModel {
     return true;
   }
 
-  #load(named: Named): Playable[number]['table'] {
-    const { table } = protocolIn(this.#protocols, named);
+  #load(named: Named): RoomProtocols[number]['table'] {
+    const { table } = protocolIn(this.protocols, named);
     table.prefetch();
     return table;
   }

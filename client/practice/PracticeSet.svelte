@@ -2,6 +2,7 @@
   import type { Question } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { conceptWords } from '../words/by-id.ts';
   import { questionWords } from '../questions/words.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
@@ -14,6 +15,7 @@
   }
   let { questions, onend }: Props = $props();
 
+  const protocols = offeredProtocols();
   let index = $state(0);
   let answers = $state.raw<readonly string[]>([]);
   let heading = $state<HTMLElement>();
@@ -41,7 +43,7 @@
         </p>
         <button class="button plain" onclick={end}>{m.practice_stop()}</button>
       </div>
-      <h1 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(question)}</h1>
+      <h1 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(protocols, question)}</h1>
       <QuestionCard
         {question}
         {answer}

@@ -1,8 +1,6 @@
 /** How well a learner knows each concept, and which concepts to practise next. */
-import type { Named } from '../../shared/game/protocol-id.ts';
-import type { RuleId } from '../../shared/game/verdict.ts';
-import { OUTLINES, LOCATED, outlineOf } from '../../shared/protocols.ts';
-import { conceptOfRule, conceptsOf, type Concept } from '../../shared/questions/concepts.ts';
+import type { Outline } from '../../shared/game/outline.ts';
+import { conceptsOf, type Concept } from '../../shared/questions/concepts.ts';
 import type { Progress } from '../lessons/stored-progress.ts';
 
 export const SET_SIZE = 5;
@@ -24,18 +22,15 @@ export interface Standing {
   readonly mistakes: number;
 }
 
-const RULES = OUTLINES.flatMap(({ rules }) => rules.map(({ id }): RuleId => id));
-
 /** For the concepts of one protocol. */
-export function standingsOf(progress: Progress, named: Named = {}): readonly Standing[] {
-  return conceptsOf(outlineOf(named)).map((concept) => {
+export function standingsOf(outline: Outline, progress: Progress): readonly Standing[] {
+  return conceptsOf(outline).map((concept) => {
     const { asked = 0, recent = [] } = progress.concepts?.[concept] ?? {};
     const right = recent.filter(Boolean).length;
     const wrong = recent.length - right;
-    const mistakes = RULES.filter((id) => conceptOfRule(LOCATED, id) === concept).reduce(
-      (sum, id) => sum + (progress.mistakes[id] ?? 0),
-      0,
-    );
+    const mistakes = outline.rules
+      .filter(({ id }) => outline.syllabus?.ruleConcepts[id] === concept)
+      .reduce((sum, { id }) => sum + (progress.mistakes[id] ?? 0), 0);
     const streak = recent.length - 1 - recent.lastIndexOf(false);
     const faultless = asked === 0 ? 'new' : 'improving';
     const level = streak >= SOLID_STREAK ? 'solid' : wrong + mistakes > 0 ? 'weak' : faultless;

@@ -1,9 +1,8 @@
 <script lang="ts">
-  import { LOCATED } from '../../shared/protocols.ts';
-  import { protocolOfPuzzle, allPuzzles } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../lessons/progress.svelte.ts';
+  import { pageProtocol } from '../protocol.ts';
   import { puzzleTitle } from '../words/by-id.ts';
   import { scoreWords } from '../words/puzzles.ts';
   import AttackScreen from './AttackScreen.svelte';
@@ -23,12 +22,8 @@
   const { flaw } = $derived(puzzle);
   const words = $derived(kit.puzzleWords(id));
   const brief = $derived(words.headStart ?? words.brief);
-  const knowsMoves = $derived(
-    allPuzzles(LOCATED).some(
-      (one) =>
-        progress.isDone(one) && protocolOfPuzzle(LOCATED, one).outline.id === protocolOfPuzzle(LOCATED, id).outline.id,
-    ),
-  );
+  const { outline } = pageProtocol();
+  const knowsMoves = $derived(outline.puzzles?.some((one) => progress.isDone(one)));
 
   $effect(() => {
     if (flaw === null && stage === 'attack' && attempt.isWon) run.markDone();

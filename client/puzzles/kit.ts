@@ -27,7 +27,7 @@ export interface PuzzleWords {
   readonly takeaway: string;
 }
 
-/** How a protocol shows its puzzles. It is the page's `puzzles` part. */
+/** How a protocol shows its puzzles. */
 export interface Kit<T extends Types = Types> {
   readonly model: Model<T>;
   /** Starts a worker that calls `serveSearches` with the model. */

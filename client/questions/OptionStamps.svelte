@@ -5,6 +5,7 @@
   import Stamp from '../board/Stamp.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import { optionLetter } from '../words/discussion.ts';
   import { faceWords, optionFaces } from './words.ts';
 
@@ -24,12 +25,13 @@
   }
   let { question, picked = null, key, alsoRight = [], lettered: isDiscussed = false, onpick, below }: Props = $props();
 
+  const protocols = offeredProtocols();
   /** Titles up to this length fit in one row on a phone. */
   const SHORT = 12;
 
   const written = $derived(isOwn(question));
   const lettered = $derived(isDiscussed || written);
-  const options = $derived(optionFaces(question));
+  const options = $derived(optionFaces(protocols, question));
   const columns = $derived.by(() => {
     const longest = Math.max(...options.map((face) => (face.notebook ? Infinity : face.title.length)));
     if (written) return longest <= SHORT ? 2 : 1;

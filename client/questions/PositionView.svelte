@@ -1,10 +1,10 @@
 <script lang="ts">
   import { isOwn, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
-  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfTopic } from '../../shared/questions/concepts.ts';
   import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
-  import { loadPresenter, presenterOf } from './load.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import PositionBoard from './PositionBoard.svelte';
   import { splitText } from './words.ts';
 
@@ -14,9 +14,9 @@
    */
   let { question, own = false }: { question: PosedClassQuestion; own?: boolean } = $props();
 
-  const named = $derived(isOwn(question) ? {} : { protocol: protocolOfTopic(LOCATED, question.concept).outline.id });
+  const protocols = offeredProtocols();
+  const named = $derived(isOwn(question) ? {} : { protocol: protocolOfTopic(protocols, question.concept).outline.id });
   const text = $derived(isOwn(question) ? splitText(question.text).rest : '');
-  const picture = $derived(isOwn(question) ? null : presenterOf(question.concept)?.pictureOf(question));
 
   // svelte-ignore state_referenced_locally (a context can be set only once)
   if (!own) provideCast(() => named);
@@ -27,8 +27,11 @@
   <Later part={() => import('../parts/Markdown.svelte')}>
     {#snippet children(Markdown)}<Markdown {text} />{/snippet}
   </Later>
-{:else if picture === undefined}
-  <Later part={() => loadPresenter(named)} />
-{:else if picture !== null}
-  <PositionBoard {picture} />
+{:else if !isOwn(question)}
+  <WithProtocol of={named} full>
+    {#snippet children({ presenter })}
+      {@const picture = presenter?.pictureOf(question)}
+      {#if picture}<PositionBoard {picture} />{/if}
+    {/snippet}
+  </WithProtocol>
 {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { offeredProtocols } from '../protocol.ts';
   import { explanationWords, faceWords, misconceptionWords, optionFaces } from './words.ts';
   import OptionStamps from './OptionStamps.svelte';
   import PositionView from './PositionView.svelte';
@@ -18,12 +19,13 @@
   }
   let { question, answer: selected, own = false, onanswer }: Props = $props();
 
+  const protocols = offeredProtocols();
   let result = $state<HTMLElement>();
 
   const keyed = $derived('key' in question ? question : null);
   const answer = $derived(keyed === null ? null : selected);
   const rights = $derived(keyed === null || answer === null ? [] : rightOptions(keyed));
-  const right = $derived(optionFaces(question).find(({ id }) => id === keyed?.key));
+  const right = $derived(optionFaces(protocols, question).find(({ id }) => id === keyed?.key));
   const misconception = $derived(answer === null ? undefined : keyed?.explanation.misconceptions[answer]);
 
   function pick(id: string): void {
@@ -52,9 +54,9 @@
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
       {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>{/if}
-      <p class="breaks">{explanationWords(keyed)}</p>
+      <p class="breaks">{explanationWords(protocols, keyed)}</p>
       {#if misconception !== undefined}
-        <p class="muted">{m.question_belief({ belief: misconceptionWords(misconception) })}</p>
+        <p class="muted">{m.question_belief({ belief: misconceptionWords(protocols, misconception) })}</p>
       {/if}
       {#if !rights.includes(answer)}
         <p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(right)}</span></p>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { keyedOwn, QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/model/questions.ts';
-  import type { Named } from '../../shared/game/protocol-id.ts';
-  import { outlineOf } from '../../shared/protocols.ts';
+  import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
   import { conceptsOf } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import LimitedField from '../parts/LimitedField.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import { optionLetter } from '../words/discussion.ts';
   import OptionStamps from './OptionStamps.svelte';
   import PositionView from './PositionView.svelte';
@@ -25,6 +25,7 @@
   }
   let { question, of, checked = false, onchange }: Props = $props();
 
+  const protocols = offeredProtocols();
   const uid = $props.id();
 
   let form = $state<HTMLElement>();
@@ -39,7 +40,7 @@
 
   function setConcept(id: string): void {
     const rest = { text, options, answer, ...(explanation !== '' && { explanation }) };
-    const concept = conceptsOf(outlineOf(of)).find((one) => one === id);
+    const concept = conceptsOf(protocolIn(protocols, of).outline).find((one) => one === id);
     onchange(concept === undefined ? rest : { ...rest, concept });
   }
 
@@ -136,7 +137,7 @@
         onchange={({ currentTarget }) => setConcept(currentTarget.value)}
       >
         <option value="">{m.own_question_no_concept()}</option>
-        {#each conceptsOf(outlineOf(of)) as concept (concept)}<option value={concept}>
+        {#each conceptsOf(protocolIn(protocols, of).outline) as concept (concept)}<option value={concept}>
             {conceptWords(concept)}
           </option>{/each}
       </select>
@@ -144,7 +145,7 @@
   </div>
   <div class="preview stack-3 breaks" role="group" aria-labelledby="{uid}-preview">
     <p id="{uid}-preview" class="eyebrow">{m.own_question_preview()}</p>
-    <p class="heading-4">{questionWords(asked)}</p>
+    <p class="heading-4">{questionWords(protocols, asked)}</p>
     <PositionView question={asked} />
     <!-- The options repeat the fields, so they would only add stops for the keyboard. -->
     <div inert><OptionStamps question={asked} key={asked.key} /></div>

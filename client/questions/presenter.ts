@@ -7,7 +7,7 @@ import type { Line } from '../board/Notebook.svelte';
 import type Slip from '../board/Slip.svelte';
 import type { Face } from '../words/protocol-words.ts';
 
-/** How a protocol shows its generated questions. It is the page's `questions` part. */
+/** How a protocol shows its generated questions. */
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
   /** Null for a question that has no position. */
   readonly pictureOf: (question: Posed) => Picture | null;

@@ -1,12 +1,30 @@
 /** The text of questions. A generated one is in the reader's language, and its words are empty until they have loaded. */
 import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
-import { LOCATED } from '../../shared/protocols.ts';
-import { conceptOfMisconception, type Misconception } from '../../shared/questions/concepts.ts';
+import type { Outline } from '../../shared/game/outline.ts';
+import {
+  conceptOfMisconception,
+  protocolOfTopic,
+  type Misconception,
+  type Concept,
+} from '../../shared/questions/concepts.ts';
 import type { PosedQuestion } from '../../shared/questions/question.ts';
+import type { Lazy } from '../browser/lazy.svelte.ts';
 import { m } from '../i18n/generated/messages.js';
 import { firstLine } from '../words/first-line.ts';
-import { presenterOf } from './load.ts';
-import type { OptionFace } from './presenter.ts';
+import type { OptionFace, Presenter } from './presenter.ts';
+
+/** The protocols that a question may be about. */
+export type Presenters = readonly {
+  readonly outline: Outline;
+  readonly full: Lazy<{ readonly presenter?: Presenter }>;
+}[];
+
+/** Reactive. If the concept's protocol hasn't loaded yet, this starts loading it, and `PositionView` reports a failure. */
+export function presenterOf(protocols: Presenters, concept: Concept): Presenter | undefined {
+  const { full } = protocolOfTopic(protocols, concept);
+  if (full.value === undefined) full.prefetch();
+  return full.value?.presenter;
+}
 
 /** A short first paragraph in which nothing could be Markdown. */
 const PLAIN_LEAD = /^(?![-+>#=\s]|\d+[.)])([^\n`*_~[\\&<|]{1,160})(?:\n\s*\n|\n(?=```)|$)/;
@@ -21,25 +39,32 @@ export function splitText(text: string): { readonly lead: string; readonly rest:
 }
 
 /** The question itself, for a heading. `PositionView` shows whatever else belongs to it. */
-export function questionWords(question: PosedClassQuestion): string {
+export function questionWords(protocols: Presenters, question: PosedClassQuestion): string {
   if (isOwn(question)) return splitText(question.text).lead || m.own_question_heading();
-  return presenterOf(question.concept)?.questionWords(question) ?? '';
+  return presenterOf(protocols, question.concept)?.questionWords(question) ?? '';
 }
 
 /** One line by which a question can be found in a list. */
-export function questionSummary(question: PosedClassQuestion): string {
-  if (!isOwn(question)) return questionWords(question);
+export function questionSummary(protocols: Presenters, question: PosedClassQuestion): string {
+  if (!isOwn(question)) return questionWords(protocols, question);
   const letters = Array.from(firstLine(question.text));
   return letters.length > SUMMARY ? `${letters.slice(0, SUMMARY).join('')}…` : letters.join('');
 }
 
-export function optionFaces(question: PosedClassQuestion): readonly (OptionFace & { readonly id: string })[] {
+export function optionFaces(
+  protocols: Presenters,
+  question: PosedClassQuestion,
+): readonly (OptionFace & { readonly id: string })[] {
   if (isOwn(question)) return question.options.map(({ id, text }) => ({ id, title: text }));
-  return question.options.map((option) => ({ id: option.id, ...optionFace(question, option) }));
+  return question.options.map((option) => ({ id: option.id, ...optionFace(protocols, question, option) }));
 }
 
-export function optionFace(question: PosedQuestion, option: PosedQuestion['options'][number]): OptionFace {
-  return presenterOf(question.concept)?.optionFace(question, option) ?? { title: '' };
+export function optionFace(
+  protocols: Presenters,
+  question: PosedQuestion,
+  option: PosedQuestion['options'][number],
+): OptionFace {
+  return presenterOf(protocols, question.concept)?.optionFace(question, option) ?? { title: '' };
 }
 
 /** A card, a stamp or a notebook, read aloud. */
@@ -50,12 +75,14 @@ export function faceWords({ title, detail = '', notebook }: OptionFace): string 
   return `${m.question_notebook({ lines: lines.join(m.list_comma()) })} ${face}`.trim();
 }
 
-export function explanationWords(question: ClassQuestion): string {
+export function explanationWords(protocols: Presenters, question: ClassQuestion): string {
   if (isOwn(question)) return question.explanation.text;
-  return presenterOf(question.concept)?.explanationWords(question) ?? '';
+  return presenterOf(protocols, question.concept)?.explanationWords(question) ?? '';
 }
 
 /** What a student with this misconception believes, as a clause: "a copy of a letter counts twice". */
-export function misconceptionWords(misconception: Misconception): string {
-  return presenterOf(conceptOfMisconception(LOCATED, misconception))?.misconceptionWords(misconception) ?? '';
+export function misconceptionWords(protocols: Presenters, misconception: Misconception): string {
+  return (
+    presenterOf(protocols, conceptOfMisconception(protocols, misconception))?.misconceptionWords(misconception) ?? ''
+  );
 }

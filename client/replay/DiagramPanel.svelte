@@ -8,7 +8,7 @@
   import DiagramFilter from '../diagram/DiagramFilter.svelte';
   import ExportMenu from '../diagram/ExportMenu.svelte';
   import Soon from '../parts/Soon.svelte';
-  import { pagePartOf } from '../protocols.ts';
+  import { pageProtocol } from '../protocol.ts';
   import { seatsIn, type FullSession } from './open-session.ts';
   import type { Playhead } from './playhead.svelte.ts';
   import { scaleFor } from './scale.ts';
@@ -25,7 +25,7 @@
   let { session, head, name, entire }: Props = $props();
 
   const { index } = $derived(session);
-  const { Bars } = $derived(pagePartOf(index.header, 'replay'));
+  const Bars = pageProtocol().replay?.Bars;
   const game = $derived({ setting: index.header, session: index.header.id, seen: index.seen, now: head.ends });
 
   let panel = $state<HTMLElement>();

@@ -2,15 +2,17 @@
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Fold from '../parts/Fold.svelte';
-  import Later from '../parts/Later.svelte';
+  import { pageProtocol } from '../protocol.ts';
 
   import type { ReplayedGame } from './game.svelte.ts';
   import type { FullSession } from './open-session.ts';
   import { showThere, type Playhead } from './playhead.svelte.ts';
+  import VerdictPanel from './VerdictPanel.svelte';
 
   /** What the whole game shows: the verdict and its reasons, the turning points, and three takeaways. */
   let { game, session, head }: { game: ReplayedGame; session: FullSession; head: Playhead } = $props();
 
+  const Why = pageProtocol().replay?.Why ?? VerdictPanel;
   const cast = castHere();
 </script>
 
@@ -28,9 +30,7 @@
       {/each}
     </ol>
   </Fold>
-  <Later part={game.part.why}>
-    {#snippet children(Why)}<Why {session} {verdict} {head} />{/snippet}
-  </Later>
+  <Why {session} {verdict} {head} />
   {#if lines.length > 0}
     <section class="card stack-3 pad-4-5" aria-labelledby="take-heading">
       <h2 id="take-heading" class="heading-5">{m.take_heading()}</h2>

@@ -8,7 +8,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import { pagePartOf } from '../protocols.ts';
+  import { tableProtocol } from '../protocol.ts';
   import type { RoadLetter } from './letters-on-roads.ts';
   import type { Standing } from './replay-part.ts';
   import SeatStanding from './SeatStanding.svelte';
@@ -42,7 +42,7 @@
   const LETTER = { width: 84, height: 38 };
 
   const cast = castHere();
-  const words = $derived(pagePartOf(setting, 'diagram').words);
+  const { words } = tableProtocol();
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
 </script>
 

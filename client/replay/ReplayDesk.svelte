@@ -6,9 +6,10 @@
   import { m } from '../i18n/generated/messages.js';
   import type { Names } from '../words/named-cast.ts';
   import { castHere, provideCast } from '../parts/cast.ts';
-  import Later from '../parts/Later.svelte';
   import Soon from '../parts/Soon.svelte';
+  import { pageProtocol } from '../protocol.ts';
   import DiagramPanel from './DiagramPanel.svelte';
+  import Findings from './Findings.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
   import KeyList from './KeyList.svelte';
   import { runShortcut, shortcutOf } from './keys.ts';
@@ -51,6 +52,7 @@
     () => game.setting,
     () => names,
   );
+  const Facts = pageProtocol().replay?.Facts;
   const cast = castHere();
   /** The diagram has room beside the board. */
   const wide = new MediaQuery('print, (min-width: 1000px) and (min-height: 501px)');
@@ -125,11 +127,9 @@
     </div>
     {@render children?.()}
     {#if whole !== null}
-      <game.part.Facts index={whole.index} seq={head.seq} />
+      <Facts index={whole.index} seq={head.seq} />
       {#if !follows || head.seq === head.last}
-        <Later part={() => import('./Findings.svelte')}>
-          {#snippet children(Findings)}<Findings {game} session={whole} {head} />{/snippet}
-        </Later>
+        <Findings {game} session={whole} {head} />
       {/if}
     {/if}
   </div>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { countUpTo } from '../../shared/replay/value-timeline.ts';
-  import Part from '../parts/Part.svelte';
   import type { Perspective } from '../../shared/replay/perspective.ts';
+  import { tableProtocol } from '../protocol.ts';
   import { PastPlayerGame } from './past-game.svelte.ts';
 
   /** A read-only view of a player's table at a past moment, with only that player's letters and notebook. */
@@ -11,9 +11,10 @@
   }
   let { log, seq }: Props = $props();
 
+  const protocol = tableProtocol();
   const count = $derived(countUpTo(log.seqs, seq));
   // svelte-ignore state_referenced_locally (another player has another table)
-  const play = new PastPlayerGame(log, () => count);
+  const play = new PastPlayerGame(protocol, log, () => count);
 
   /** The letter that has just come, or was just answered. */
   const letter = $derived.by(() => {
@@ -24,8 +25,4 @@
   const past = $derived({ letter });
 </script>
 
-<Part of={log.header} name="desk">
-  {#snippet children(Desk)}
-    <Desk {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />
-  {/snippet}
-</Part>
+<protocol.desk {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />

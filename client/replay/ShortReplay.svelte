@@ -1,6 +1,5 @@
 <script lang="ts">
   import { judge } from '../../shared/judge/judge.ts';
-  import { LOCATED } from '../../shared/protocols.ts';
   import { goToReplay } from '../browser/navigation.ts';
   import RecordDiagram from '../diagram/RecordDiagram.svelte';
   import { m } from '../i18n/generated/messages.js';
@@ -16,8 +15,8 @@
   let { session, name }: { session: FullSession; name: string } = $props();
 
   // svelte-ignore state_referenced_locally (another session makes another component)
-  const { index, record, text } = session;
-  const judged = judge(LOCATED, { ok: true, record });
+  const { protocol, index, record, text } = session;
+  const judged = judge([protocol], { ok: true, record });
   // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session, judged.ok ? judged.verdict : undefined);
   const head = new Playhead(index.events);
@@ -33,7 +32,7 @@
 </script>
 
 <Player {game} {head}>
-  {#snippet picture()}<RecordDiagram {record} seq={head.seq} />{/snippet}
+  {#snippet picture()}<RecordDiagram {index} seq={head.seq} />{/snippet}
 </Player>
 <p class="screen-only">
   <button class="button" onclick={() => void open().catch(() => (failed = true))}>

@@ -10,7 +10,9 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
   import FlawNote from '../judge/FlawNote.svelte';
-  import { openBody } from './open-session.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
+  import { openRecord } from './open-session.ts';
   import ShortReplay from './ShortReplay.svelte';
 
   /** Short games beside each other, or stacked on a phone. Each can be stepped through, and opened in the full replay. */
@@ -21,6 +23,7 @@
   }
   let { sides, under = 2 }: Props = $props();
 
+  const protocols = offeredProtocols();
   const id = $props.id();
 </script>
 
@@ -32,14 +35,17 @@
         <p>{caption}</p>
       </div>
       <div class="stack-2">
-        {#await openBody({ kind: 'record', text })}
+        {#await openRecord(protocols, text)}
           <p class="muted" role="status">{m.replay_opening()}</p>
         {:then opened}
           {#if !opened.ok}<FlawNote flaw={opened.flaw} />
-          {:else if opened.session.kind === 'record'}{#key opened}<ShortReplay
-                session={opened.session}
-                name={heading}
-              />{/key}{/if}
+          {:else}
+            {#key opened}
+              <WithProtocol of={opened.session.record.header} full>
+                <ShortReplay session={opened.session} name={heading} />
+              </WithProtocol>
+            {/key}
+          {/if}
         {:catch}
           <p role="alert">{m.replay_failed()}</p>
         {/await}

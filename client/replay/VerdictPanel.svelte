@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Part from '../parts/Part.svelte';
   import type { Verdict } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
+  import VerdictSheet from '../judge/VerdictSheet.svelte';
   import { offerGoTo } from '../parts/event-target.ts';
   import Soon from '../parts/Soon.svelte';
   import type { FullSession } from './open-session.ts';
@@ -23,13 +23,7 @@
 <section class="card stack-3 pad-4-5" aria-labelledby="why-heading">
   <h2 class="heading-5" id="why-heading">{m.why_heading()}</h2>
   <Soon>
-    <Part of={verdict} name="verdict">
-      {#snippet children(VerdictSheet)}<VerdictSheet
-          {verdict}
-          under={2}
-          inLesson={'scene' in session.index.header}
-        />{/snippet}
-    </Part>
+    <VerdictSheet {verdict} under={2} inLesson={'scene' in session.index.header} />
   </Soon>
 </section>
 {@render children?.()}

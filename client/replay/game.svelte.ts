@@ -4,11 +4,9 @@ import type { Verdict } from '../../shared/game/verdict.ts';
 import { perspectiveOf, type Perspective } from '../../shared/replay/perspective.ts';
 import { m } from '../i18n/generated/messages.js';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
-import { pagePartOf } from '../protocols.ts';
 import { settingOf, type Session } from './open-session.ts';
-import type { ReplayPart, Stop } from './replay-part.ts';
+import { replayOf, mistakeStops, type ReplayPart, type Stop } from './replay-part.ts';
 import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
-import { ruleWords } from '../words/by-id.ts';
 
 const judge = judgeInWorker();
 
@@ -26,7 +24,7 @@ export class ReplayedGame<S extends Session = Session> {
   constructor(session: S, verdict?: Verdict) {
     this.session = session;
     this.setting = settingOf(session);
-    this.part = pagePartOf(this.setting, 'replay');
+    this.part = replayOf(session.protocol);
     if (verdict !== undefined) this.verdict = verdict;
     else if (session.kind === 'record') void this.#judge(session.text);
   }
@@ -54,13 +52,7 @@ export class ReplayedGame<S extends Session = Session> {
       icon: 'eye',
       words: (cast) => m.tour_knows({ who: cast.label(seat), value }),
     }));
-    const mistakes = (this.verdict?.violations ?? [])
-      .filter(({ by, world }) => by === seat && world !== true)
-      .map(({ seq, rule }): Stop => ({
-        seq,
-        icon: 'warn',
-        words: (cast) => m.tour_violation({ who: cast.label(seat), name: ruleWords(rule) }),
-      }));
+    const mistakes = mistakeStops((this.verdict?.violations ?? []).filter(({ by }) => by === seat));
     return [...mistakes, ...moves.filter(({ seq }) => !mistakes.some((one) => one.seq === seq)), ...learned].sort(
       (a, b) => a.seq - b.seq,
     );
@@ -74,6 +66,9 @@ export class ReplayedGame<S extends Session = Session> {
 }
 
 function trackOf(session: Session, as: Viewpoint): Track {
-  if (session.kind === 'own') return trackOfOne({ ...session.log, seqs: session.log.events.map((_, i) => i + 1) });
-  return as === 'all' ? trackOfAll(session.index) : trackOfOne(perspectiveOf(session.index, as));
+  if (session.kind === 'own')
+    return trackOfOne(session.protocol, { ...session.log, seqs: session.log.events.map((_, i) => i + 1) });
+  return as === 'all'
+    ? trackOfAll(session.protocol, session.index)
+    : trackOfOne(session.protocol, perspectiveOf(session.index, as));
 }

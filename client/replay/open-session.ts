@@ -1,18 +1,20 @@
 /** The input of a replay: a whole session, or one player's view of it. */
 import type { Setting } from '../../shared/game/header.ts';
-import { protocolIdOf } from '../../shared/game/protocol-id.ts';
+import type { Outline } from '../../shared/game/outline.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { readRecord, protocolOfRecord } from '../../shared/judge/judge.ts';
-import { loadProtocol, outlineOf, LOCATED } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
+import type { Lazy } from '../browser/lazy.svelte.ts';
 import type { StoredBody } from '../library/stored-session.ts';
-import { pagePart, pagePartOf } from '../protocols.ts';
+import { replayOf, type ReplayProtocol } from './replay-part.ts';
 
 export interface FullSession {
   readonly kind: 'record';
+  readonly protocol: ReplayProtocol;
   /** The original text, for saving, sharing or forking. */
   readonly text: string;
   readonly record: SessionRecord;
@@ -21,37 +23,45 @@ export interface FullSession {
 
 export interface OwnSession {
   readonly kind: 'own';
+  readonly protocol: ReplayProtocol;
   readonly log: PlayerLog;
 }
 
 export type Session = FullSession | OwnSession;
 
-export type Opened =
-  | { readonly ok: true; readonly session: Session }
+export type Opened<S extends Session = Session> =
+  | { readonly ok: true; readonly session: S }
   | { readonly ok: false; readonly flaw: RecordError };
 
-/** Loads what the session's protocol needs for a replay, all at once, and then reads the session. */
-export async function openBody(body: StoredBody): Promise<Opened> {
-  const id = body.kind === 'own' ? protocolIdOf(body.log.header) : protocolOfRecord(LOCATED, body.text)?.outline.id;
-  const named = id === undefined ? null : { protocol: id };
-  if (named !== null) await Promise.all([loadProtocol(named), pagePart(named, 'diagram'), pagePart(named, 'replay')]);
-  return readBody(body);
+/** The protocols that a session may be of. */
+export type ReplayProtocols = readonly { readonly outline: Outline; readonly full: Lazy<ReplayProtocol> }[];
+
+/** Loads the session's protocol, and then reads the session. */
+export async function openSession(protocols: ReplayProtocols, body: StoredBody): Promise<Opened> {
+  if (body.kind === 'record') return openRecord(protocols, body.text);
+  const protocol = await protocolIn(protocols, body.log.header).full.load();
+  return { ok: true, session: { kind: 'own', protocol, log: body.log } };
 }
 
-export function readBody(body: StoredBody): Opened {
-  if (body.kind === 'own') return { ok: true, session: { kind: 'own', log: body.log } };
-  const read = readRecord(LOCATED, body.text);
+/** The same for the text of a whole record. */
+export async function openRecord(protocols: ReplayProtocols, text: string): Promise<Opened<FullSession>> {
+  const named = protocolOfRecord(protocols, text);
+  return sessionFrom(named === undefined ? [] : [await named.full.load()], text);
+}
+
+/** For a caller that has the protocol already. */
+export function sessionFrom(protocols: readonly ReplayProtocol[], text: string): Opened<FullSession> {
+  const read = readRecord(protocols, text);
   if (!read.ok) return read;
   const { record } = read;
-  const index = pagePartOf(record.header, 'replay').index(record);
-  return { ok: true, session: { kind: 'record', text: body.text, record, index } };
+  const protocol = protocolIn(protocols, record.header);
+  return { ok: true, session: { kind: 'record', protocol, text, record, index: replayOf(protocol).index(record) } };
 }
 
 export const settingOf = (session: Session): Setting => (session.kind === 'own' ? session.log : session.record).header;
 
 export function seatsIn(session: Session): readonly Seat[] {
-  const setting = settingOf(session);
-  return outlineOf(setting).seats(setting.armies);
+  return session.protocol.outline.seats(settingOf(session).armies);
 }
 
 /** The seq and game time of each event, for the playhead. */

@@ -2,10 +2,10 @@
  * A player's game as the player's browser held it at any moment. Folds the player's log up to the replay's position.
  */
 import type { PlayerHeader } from '../../shared/game/header.ts';
+import type { Protocol } from '../../shared/game/protocol.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
-import { protocolOf } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { CheckpointedFold } from '../../shared/replay/checkpointed-fold.ts';
 import { turnPage, type PlayerGame } from '../play/player-game.ts';
@@ -22,8 +22,7 @@ export class PastPlayerGame implements PlayerGame {
   readonly #count: () => number;
 
   /** `count`: how many events of the log have happened. */
-  constructor({ header, seat, events }: PlayerLog, count: () => number) {
-    const { newView, viewEvent } = protocolOf(header);
+  constructor({ newView, viewEvent }: Protocol, { header, seat, events }: PlayerLog, count: () => number) {
     this.header = header;
     this.seat = seat;
     this.#count = count;

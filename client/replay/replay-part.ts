@@ -1,18 +1,17 @@
 /** What a protocol supplies to the replay. Each call that returns words reads the current language. */
-import type { Component } from 'svelte';
+import type { Protocol } from '../../shared/game/protocol.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { Verdict } from '../../shared/game/verdict.ts';
+import type { Verdict, Violation } from '../../shared/game/verdict.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
-import type { SessionIndex } from '../../shared/replay/session-index.ts';
-import type { Reader, Story } from './story.ts';
+import { indexRecord, type SessionIndex } from '../../shared/replay/session-index.ts';
+import { plainStory, type Reader, type Story } from './story.ts';
 import type { Cast, Face } from '../words/protocol-words.ts';
-import type { FullSession, Session } from './open-session.ts';
-import type { Playhead } from './playhead.svelte.ts';
-import type { Scale } from './scale.ts';
 import type { Battle } from '../board/battle.ts';
-import type { Viewpoint } from './track.ts';
+import { diagramOf, type DiagramProtocol } from '../diagram/diagram-part.ts';
+import { m } from '../i18n/generated/messages.js';
+import { ruleWords } from '../words/by-id.ts';
 
 /** A turning point of a game. It reveals no later event. */
 export interface Stop {
@@ -32,8 +31,6 @@ export interface Standing extends Face {
   readonly note?: { readonly words: string; readonly look?: 'known' | 'fault' } | undefined;
 }
 
-type Lazy<Props extends Record<string, unknown>> = () => Promise<{ readonly default: Component<Props> }>;
-
 export interface ReplayPart {
   /** The protocol's other members get the index that this returns. */
   index(record: SessionRecord): SessionIndex;
@@ -52,15 +49,33 @@ export interface ReplayPart {
   learned?(log: PlayerLog): Iterable<readonly [value: string, count: number]>;
   /** Describes an event that occurs only in a player's log. Null for any other event. */
   ownWords?(event: PlayerEvent): string | null;
+}
 
-  /** What holds at this moment that the board doesn't show. */
-  readonly Facts?: Component<{ index: SessionIndex; seq: number }>;
-  /** Below the diagram, on the same time axis. `place` is the cursor's drawn time. */
-  readonly Bars?: Component<{ index: SessionIndex; scale: Scale; place: number }>;
-  /** Offers to play on from this moment, or to correct a mistake. `id` is null unless the session is in the library. */
-  readonly TryAgain?: Component<{ session: Session; id: string | null; seq: number; as: Viewpoint }>;
-  /** The verdict, and whatever explains it. */
-  readonly why: Lazy<{ session: FullSession; verdict: Verdict; head: Playhead }>;
-  /** Compares a forked game with its parent. */
-  readonly besideParent?: Lazy<{ session: FullSession }>;
+/** What the replay needs of a protocol. It may leave out any member of its part. */
+export interface ReplayProtocol extends Protocol, DiagramProtocol {
+  readonly replay?: Partial<ReplayPart>;
+}
+
+/** A protocol's part, with plain defaults for whatever it leaves out. */
+export function replayOf(protocol: ReplayProtocol): ReplayPart {
+  return {
+    index: (record) => indexRecord(protocol, record, diagramOf(protocol).notation),
+    stops: (_, { violations }) => mistakeStops(violations),
+    takeaways: () => [],
+    standings: () => () => null,
+    battle: () => null,
+    story: (verdict, index, reader) => plainStory(protocol.words, verdict, protocol.stars(verdict), index, reader),
+    ...protocol.replay,
+  };
+}
+
+/** A stop at each rule that a player broke. */
+export function mistakeStops(violations: readonly Violation[]): readonly Stop[] {
+  return violations
+    .filter(({ world }) => world !== true)
+    .map(({ seq, by, rule }) => ({
+      seq,
+      icon: 'warn',
+      words: (cast) => m.tour_violation({ who: cast.label(by), name: ruleWords(rule) }),
+    }));
 }

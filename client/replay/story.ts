@@ -2,12 +2,13 @@
 import type { GameHeader, Header } from '../../shared/game/header.ts';
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import { isClean, type Violation } from '../../shared/game/verdict.ts';
-import type { Hitch, Trail } from '../../shared/replay/letter-trails.ts';
+import { isClean, type Violation, type Stars, type Verdict } from '../../shared/game/verdict.ts';
+import { trailsOf, type Hitch, type Trail } from '../../shared/replay/letter-trails.ts';
+import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { NamedCast } from '../words/named-cast.ts';
-import type { Headline } from '../words/protocol-words.ts';
-import { listed } from '../words/text.ts';
+import type { Headline, Words } from '../words/protocol-words.ts';
+import { listed, capitalised } from '../words/text.ts';
 import { ruleWords } from '../words/by-id.ts';
 
 /** A turning point. The board shows the game as it stood after the event `seq`. */
@@ -140,6 +141,30 @@ export function creditsOf(deeds: readonly Credit[], { cast, seat: own }: Reader)
       isOwn: seat === own,
       words: listed(deeds.filter((deed) => deed.seat === seat).map(({ words }) => words)),
     }));
+}
+
+/** The story of a protocol that tells none of its own: the verdict, and who broke which rule. */
+export function plainStory(
+  words: Words,
+  verdict: Verdict,
+  { agreed }: Stars,
+  index: SessionIndex | null,
+  reader: Reader,
+): Story {
+  const voice = voiceOf(reader, index?.header, index === null ? [] : trailsOf(index), words.kind);
+  const meaning = words.meaning(verdict);
+  return {
+    beats: [],
+    charge: null,
+    headline: { words: capitalised(words.outcome(verdict.outcome)), won: agreed },
+    cause: [meaning],
+    misses: { agreed: meaning, together: '', clean: voice.slips(verdict.violations, agreed) },
+    insight: null,
+    credits: [],
+    upset: verdict.outcome === 'broken' ? 'broken' : null,
+    deeds: [],
+    catches: voice.catches,
+  };
 }
 
 /** The red army's commander wins whenever the armies don't. */

@@ -8,9 +8,9 @@ import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import { stepsOf, type Steps } from '../../shared/replay/steps.ts';
 import { countUpTo } from '../../shared/replay/value-timeline.ts';
 import { m } from '../i18n/generated/messages.js';
-import { pagePartOf } from '../protocols.ts';
 import { eventWords, seatingTime } from '../words/events.ts';
 import type { Cast, Words } from '../words/protocol-words.ts';
+import type { ReplayProtocol } from './replay-part.ts';
 
 /** From whose perspective a session is shown. */
 export type Viewpoint = 'all' | Seat;
@@ -27,8 +27,7 @@ export interface Track {
 
 type Find = (id: string) => Letter | null;
 
-export function trackOfAll({ header, events, seqs, drawing, seen }: SessionIndex): Track {
-  const { words } = pagePartOf(header, 'diagram');
+export function trackOfAll({ words }: ReplayProtocol, { events, seqs, drawing, seen }: SessionIndex): Track {
   const find: Find = (id) => drawing.posted.get(id)?.letter ?? null;
   const seating = seatingTime(seen);
   return {
@@ -46,9 +45,8 @@ export function trackOfAll({ header, events, seqs, drawing, seen }: SessionIndex
 /** A scene's prompts and questions are in a player's log, but are not part of the game. */
 const ASIDES: ReadonlySet<string> = new Set(['narrated', 'cued', 'chose']);
 
-export function trackOfOne(log: Perspective): Track {
-  const { header, seat, events } = log;
-  const [{ words }, replay] = [pagePartOf(header, 'diagram'), pagePartOf(header, 'replay')];
+export function trackOfOne({ words, replay }: ReplayProtocol, log: Perspective): Track {
+  const { seat, events } = log;
   const numbered = events.flatMap((event, i) => (ASIDES.has(event.type) ? [] : [{ ...event, seq: log.seqs[i] ?? 0 }]));
   const seqs = numbered.map(({ seq }) => seq);
   const letters = new Map<string, Letter>();
@@ -65,7 +63,7 @@ export function trackOfOne(log: Perspective): Track {
       // A player's log leaves out the player's own seat, and has a delivered letter itself in place of its id.
       const letter = event.type === 'delivered' ? { letter: event.letter.id } : {};
       const whole = { by: seat, seat, ...event, ...letter } as unknown as GameEvent;
-      return replay.ownWords?.(event) ?? wordsOf({ ...words, cast }, whole, (id) => letters.get(id) ?? null);
+      return replay?.ownWords?.(event) ?? wordsOf({ ...words, cast }, whole, (id) => letters.get(id) ?? null);
     },
   };
 }

@@ -2,6 +2,7 @@
   import type { Verdict } from '../../shared/game/verdict.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { goToReplay } from '../browser/navigation.ts';
+  import VerdictSheet from '../judge/VerdictSheet.svelte';
   import { offerGoTo } from '../parts/event-target.ts';
   import { lessonPlayed } from '../play/room-view.ts';
   import { pageProtocol } from '../protocol.ts';
@@ -16,7 +17,7 @@
   }
   let { model, view, verdict }: Props = $props();
 
-  const { lessons, verdict: VerdictSheet } = pageProtocol();
+  const { lessons } = pageProtocol();
 
   let error = $state<string | null>(null);
 

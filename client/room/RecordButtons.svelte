@@ -2,13 +2,15 @@
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import { saveText } from '../browser/save-file.ts';
-  import { fileNameOf, titlePlayed } from '../library/lesson-title.ts';
+  import { titlePlayed } from '../library/lesson-title.ts';
   import { refusalWords } from '../words/refusals.ts';
   import Icon from '../parts/Icon.svelte';
   import { startOf } from '../net/debrief-follow.svelte.ts';
   import { showInRoom } from '../browser/navigation.ts';
+  import { fileNameOf } from '../library/library.ts';
   import { isAlone } from '../net/alone-room-code.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { openReplay } from './open-replay.ts';
 
   interface Props {
@@ -19,13 +21,14 @@
   }
   let { model, view, onlead }: Props = $props();
 
+  const protocols = offeredProtocols();
   let error = $state<string | null>(null);
   let released = $state(false);
 
   async function save(): Promise<void> {
     const reply = await model.record();
     error = reply.ok ? null : refusalWords(reply);
-    if (reply.ok) saveText(fileNameOf(reply.name, await titlePlayed(view.lesson)), reply.text.trimEnd());
+    if (reply.ok) saveText(fileNameOf(reply.name, await titlePlayed(protocols, view.lesson)), reply.text.trimEnd());
   }
 
   async function lead(session: string): Promise<void> {

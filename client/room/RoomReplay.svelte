@@ -6,25 +6,33 @@
   import { titleOf } from '../library/words.ts';
   import Icon from '../parts/Icon.svelte';
   import { Ticking } from '../parts/ticking.svelte.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { ReplayedGame } from '../replay/game.svelte.ts';
-  import { openBody, stampsOf } from '../replay/open-session.ts';
+  import { stampsOf, openSession } from '../replay/open-session.ts';
   import { Playhead } from '../replay/playhead.svelte.ts';
   import ReplayDesk from '../replay/ReplayDesk.svelte';
 
   /** A night's replay inside the room, so that the player stays present. The model closes it when a night begins. */
   let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt'>; id: string; seq: number } = $props();
 
+  const protocols = offeredProtocols();
   const clock = new Ticking(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
 
   async function open() {
     const kept = await library.find(id);
-    const opened = kept && (await openBody(kept.body));
+    const opened = kept && (await openSession(protocols, kept.body));
     if (kept === null || opened?.ok !== true) throw new Error(`${id} can't be replayed`);
     const head = new Playhead(stampsOf(opened.session));
     head.go(seq);
-    return { game: new ReplayedGame(opened.session), head, name: titleOf(kept.card), names: namesOn(kept.card) };
+    return {
+      game: new ReplayedGame(opened.session),
+      head,
+      name: titleOf(protocols, kept.card),
+      names: namesOn(kept.card),
+    };
   }
   const opening = open();
 
@@ -57,7 +65,7 @@
 {#await opening}
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
 {:then replay}
-  <ReplayDesk {...replay} entire />
+  <WithProtocol of={replay.game.setting} full><ReplayDesk {...replay} entire /></WithProtocol>
 {:catch}
   <p class="fault-text waiting-note" role="alert">{m.replay_failed()}</p>
 {/await}

@@ -1,4 +1,7 @@
 /** Opens the replay of a room's finished game. The record is first stored in this browser. */
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { readRecord } from '../../shared/judge/judge.ts';
+import { replayable } from '../../shared/replay/tolerant-reader.ts';
 import type { NightView, RoomView } from '../../shared/wire/room-view.ts';
 import { goToReplay } from '../browser/navigation.ts';
 import { m } from '../i18n/generated/messages.js';
@@ -48,15 +51,15 @@ export async function openReplay(model: RoomModel, view: RoomView, go: Go): Prom
   const reply = await model.record();
   if (!reply.ok) return refusalWords(reply);
   if (judged === null) return null;
-  const { openBody } = await import('../replay/open-session.ts');
-  const opened = await openBody({ kind: 'record', text: reply.text });
-  const index = opened.ok && opened.session.kind === 'record' ? opened.session.index : undefined;
+  const protocol = await protocolIn(model.protocols, judged.verdict).table.load();
+  const read = readRecord([protocol], reply.text);
+  const index = read.ok ? { events: replayable(protocol, read.record.events, read.record.header) } : undefined;
   const players = [...playersOf(view, model.seated, index)].map(([place, name]) => ({ place, name }));
   const place = model.play?.seat;
   const from = {
     ...sourceOf(view),
     ...(view.fork !== null && { origin: 'fork' as const }),
-    lesson: await titlePlayed(view.lesson),
+    lesson: await titlePlayed(model.protocols, view.lesson),
     ...(place !== undefined && { place }),
     ...among(view, players),
   };

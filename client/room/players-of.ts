@@ -9,7 +9,11 @@ import type { Names } from '../words/named-cast.ts';
 const nightIn = ({ campaign, game }: RoomView) => campaign?.nights.find(({ session }) => session === game?.session);
 
 /** A campaign remembers who sat where. Elsewhere the record says so. Without it, `seated` does. */
-export function playersOf(view: RoomView, seated: RoomView['seats'], index: SessionIndex | undefined): Names {
+export function playersOf(
+  view: RoomView,
+  seated: RoomView['seats'],
+  index: Pick<SessionIndex, 'events'> | undefined,
+): Names {
   // Alone among bots, a player is better known by their seat.
   if (isAlone(view.code)) return new Map();
   const players = nightIn(view)?.players;

@@ -27,7 +27,6 @@ function outcome({ chosen, periods }: SpaceTime, cast: Cast): string {
 
 export default {
   notation,
-  words,
   label,
   title,
   outcome,

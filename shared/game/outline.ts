@@ -12,6 +12,8 @@ export interface Outline {
 
   /** The officer shares no camp with a general, so every letter crosses the valley. */
   readonly officerCampsAlone?: true;
+  /** A player can retry the mistakes of a past game. */
+  readonly canRetry?: true;
   /** The protocol's own settings in a new room. */
   readonly defaults?: object;
   /** Turns a room's settings into the header's secrets, where a plain copy of them won't do. */

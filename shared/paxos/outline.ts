@@ -5,6 +5,7 @@ import { RULES } from './rules.ts';
 
 export const outline = {
   id: 'paxos',
+  canRetry: true,
   armies: { least: MIN_ARMIES, most: MAX_ARMIES },
   seats: seatsOf,
   defaults: {

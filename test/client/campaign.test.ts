@@ -1,6 +1,7 @@
 /** The panel between nights, the finale and its honours. */
 import { cleanup, fireEvent, render, screen, within, castOf } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { OFFERED } from '../../client/registry.ts';
 import { conductIn, type Conduct } from '../../client/room/campaign/conduct.ts';
 import { honoursOf } from '../../client/room/campaign/honours.ts';
 import { rankOf } from '../../client/room/campaign/score.ts';
@@ -163,7 +164,7 @@ describe('honours', () => {
   const record = (seats: Record<string, Conduct>, catches = 0) => ({ seats: new Map(Object.entries(seats)), catches });
   const lines = (...of: Parameters<typeof honoursOf>) =>
     honoursOf(...of).map(({ title, reason }) => `${title}: ${reason}`);
-  const read = (text: string) => conductIn({ kind: 'record', text });
+  const read = (text: string) => conductIn(OFFERED, { kind: 'record', text });
 
   test('follow each person from seat to seat, and differ', () => {
     const nights = [

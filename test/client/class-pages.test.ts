@@ -14,6 +14,7 @@ import { FakeLine, settled } from './support/fake-socket.ts';
 import { gameView, roomView } from './support/rooms.ts';
 import InClass from '../../client/pages/InClass.svelte';
 import { classCredentials, signOut } from '../../client/net/student-credentials.ts';
+import { OFFERED } from '../../client/registry.ts';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
 
 const lines = fakeLines();
@@ -106,7 +107,7 @@ test('the wrap-up shows the ticket’s mark and explains its last answer, instea
   line().take('evidence').answer({ ok: true, marks, evidence });
   await flush();
   expect(screen.getByText('73')).toBeTruthy();
-  expect(screen.getByText(explanationWords(question)).closest('details')?.open).toBe(true);
+  expect(screen.getByText(explanationWords(OFFERED, question)).closest('details')?.open).toBe(true);
   expect(screen.queryByText(/Your instructor will start the next game/)).toBeNull();
 });
 
@@ -328,8 +329,8 @@ describe('during a discussion', () => {
     expect(screen.getByRole('heading', { level: 1 }).textContent).toContain('Room');
     await show(discussing());
     expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1, hidden: true }));
-    expect(document.activeElement?.textContent).toBe(questionWords(question));
-    expect(document.body.textContent).not.toContain(explanationWords(question));
+    expect(document.activeElement?.textContent).toBe(questionWords(OFFERED, question));
+    expect(document.body.textContent).not.toContain(explanationWords(OFFERED, question));
   });
 
   test('one press votes, and there is no vote while students talk', async () => {
@@ -351,7 +352,7 @@ describe('during a discussion', () => {
   test('the answer comes with its explanation and both tallies', async () => {
     const outcome = { question, first: { [question.key]: 7 }, second: { [question.key]: 19 }, origin: null };
     await come(discussing({ stage: 'revealed', outcome }));
-    expect(screen.getByText(explanationWords(question))).toBeTruthy();
+    expect(screen.getByText(explanationWords(OFFERED, question))).toBeTruthy();
     expect(button(/\(right answer\)$/).closest('li')?.textContent).toMatch(/1st vote\s*7\s*2nd vote\s*19/);
   });
 });

@@ -1,7 +1,7 @@
-import { cleanup, fireEvent, render, screen } from './support/render.ts';
+import { cleanup, fireEvent, render, screen, paxos } from './support/render.ts';
 import { flushSync, tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import paxos from '../../client/paxos/diagram.ts';
+import { diagramOf } from '../../client/diagram/diagram-part.ts';
 import { seatsOf } from '../../shared/game/seats.ts';
 import Diagram from '../../client/diagram/Diagram.svelte';
 import DiagramFilter from '../../client/diagram/DiagramFilter.svelte';
@@ -151,7 +151,7 @@ describe('a picture to keep', () => {
   const picture = pictureOf(
     state,
     { moment: state.at, viewport: wholeOf(state.time), turned: false },
-    pictureWords(paxos),
+    pictureWords(diagramOf(paxos)),
   );
   const caption = { title: 'Story', words: 'Two officers', lang: 'en' };
 

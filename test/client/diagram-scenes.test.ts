@@ -1,6 +1,6 @@
 /** The story's two scenes at their size, step for step, in the words that readers see. */
 import { afterEach, describe, expect, test } from 'vitest';
-import paxos from '../../client/paxos/diagram.ts';
+import { diagramOf } from '../../client/diagram/diagram-part.ts';
 import { pictureWords } from '../../client/diagram/picture-words.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { crosses, overlap, type Box } from '../../shared/diagram/labels.ts';
@@ -8,6 +8,7 @@ import { pictureOf, type Picture, type PictureLetter } from '../../shared/diagra
 import { wholeSoFar } from '../../shared/diagram/viewport.ts';
 import { armyOf } from '../../shared/game/seats.ts';
 import { drawn, exampleGame } from '../support/witnessed-game.ts';
+import { paxos } from './support/render.ts';
 
 const STEPS = {
   'story-sequential': new Map<number, string>(),
@@ -38,7 +39,7 @@ type Scene = keyof typeof STEPS;
 function pictureIn(scene: Scene, turned: boolean, steps = false): Picture {
   const state = drawn(exampleGame(scene));
   const look = { moment: state.at, viewport: wholeSoFar(state.time), turned, breadth: 336 };
-  return pictureOf(state, steps ? { ...look, steps: STEPS[scene] } : look, pictureWords(paxos));
+  return pictureOf(state, steps ? { ...look, steps: STEPS[scene] } : look, pictureWords(diagramOf(paxos)));
 }
 
 afterEach(() => language.choose('en'));

@@ -1,4 +1,4 @@
-import { cleanup, render, screen } from './support/render.ts';
+import { cleanup, render, screen, paxos } from './support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import Diagram from '../../client/diagram/Diagram.svelte';
@@ -18,7 +18,7 @@ const path = (kind: string) => document.querySelector(`path.${kind}`)?.getAttrib
 
 describe('the drawing of a list that grows', () => {
   test('takes in only what is new', () => {
-    const drawing = new Drawing();
+    const drawing = new Drawing(paxos);
     const growing: JudgedEvent[] = [];
     let reads = 0;
     const counted = new Proxy(growing, {
@@ -36,7 +36,7 @@ describe('the drawing of a list that grows', () => {
   });
 
   test('starts anew with another session', () => {
-    const drawing = new Drawing();
+    const drawing = new Drawing(paxos);
     drawing.upTo('game-1', { armies }, seen);
     expect(drawing.upTo('game-2', { armies }, seen.slice(0, 3))).toEqual(drawn({ armies, seen }, 3));
   });

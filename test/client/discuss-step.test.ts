@@ -2,7 +2,6 @@ import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { info as discuss } from '../../client/steps/discuss.svelte';
 import VoteNotes from '../../client/steps/discuss/VoteNotes.svelte';
-import { loadQuestions } from '../../client/questions/load.ts';
 import { generateQuestion } from '../../shared/questions/question.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 
@@ -36,7 +35,6 @@ test.each([
   [4, true],
   [3, false],
 ])('with %i of five students right, suggesting to reveal at once is %s', async (right, isSuggested) => {
-  await loadQuestions({});
   const question = generateQuestion(PROTOCOLS, 'choosing', 'seed');
   const students = ['a', 'b', 'c', 'd', 'e'].map((name) => ({ student: name, name, is: 'here' }));
   const votes = students.slice(0, right).map(({ student }) => ({ student, first: question.key, second: null }));

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor, within, paxos } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { keepRecord } from '../../client/library/store-session.ts';
@@ -6,7 +6,7 @@ import { library } from '../../client/library/library.ts';
 import * as alone from '../../client/net/alone-worker-socket.ts';
 import { openFork } from '../../client/net/fork-game.ts';
 import { recallPlace } from '../../client/net/credentials.ts';
-import { readBody, type FullSession } from '../../client/replay/open-session.ts';
+import { sessionFrom, type FullSession } from '../../client/replay/open-session.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
@@ -37,7 +37,7 @@ afterEach(async () => {
 });
 
 function session(text: string): FullSession {
-  const opened = readBody({ kind: 'record', text });
+  const opened = sessionFrom([paxos], text);
   if (!opened.ok || opened.session.kind !== 'record') throw new Error('no record');
   return opened.session;
 }

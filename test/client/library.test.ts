@@ -14,6 +14,7 @@ import { NO_FILTER, filterSessions } from '../../client/library/filter.ts';
 import { withLesson } from '../../client/library/lesson-title.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { titleOf } from '../../client/library/words.ts';
+import { OFFERED } from '../../client/registry.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { gameView } from './support/rooms.ts';
 
@@ -66,12 +67,12 @@ describe('keeping', () => {
     const shelf = browserLibrary();
     const room = { origin: 'room', name: 'ABC234', codes: ['ABC234'] } as const;
     await keepText(shelf, record({ lesson: 'duel' }, ASKED), room);
-    await keepOwn(shelf, ownLog('s1', { at: 9, type: 'ended' }), null, room);
+    await keepOwn(shelf, ownLog('s1', { at: 9, type: 'ended' }), null, [], room);
     await keepText(shelf, record({ id: 's2' }, ASKED), room);
     await keepText(shelf, record({ id: 's3', lesson: 'duel' }, ASKED));
-    for (const card of await shelf.list()) await withLesson(shelf, card);
+    for (const card of await shelf.list()) await withLesson(OFFERED, shelf, card);
     const title = lessonWith(PROTOCOLS, 'duel')?.title.en;
-    expect(Object.fromEntries((await shelf.list()).map((card) => [card.id, titleOf(card)]))).toEqual({
+    expect(Object.fromEntries((await shelf.list()).map((card) => [card.id, titleOf(OFFERED, card)]))).toEqual({
       s1: title,
       's1.P1': `${title}, as officer 1`,
       s2: 'Room ABC 234',
@@ -97,7 +98,7 @@ describe('keeping', () => {
 
   test('a record may name itself with anything: it never takes the place of what a player saw', async () => {
     const shelf = browserLibrary();
-    await keepOwn(shelf, ownLog('s1', { at: 1, type: 'ended' }), null, FROM);
+    await keepOwn(shelf, ownLog('s1', { at: 1, type: 'ended' }), null, [], FROM);
     expect(await keepText(shelf, record({ id: 's1.P1' }, ASKED))).toBe('s1_P1');
     expect(await keepText(shelf, record({ id: '../../x?#' }, ASKED))).toBe('_x_');
     expect((await shelf.find('s1.P1'))?.body.kind).toBe('own');
@@ -116,12 +117,12 @@ describe('keeping', () => {
     const log = ownLog('g1', { at: 1, type: 'ended' });
     const judged = judge(PROTOCOLS, readRecord(record({ id: 'g1' }, ENDED.seq === 2 ? { ...ENDED, seq: 1 } : ENDED)));
     if (!judged.ok) throw new Error(judged.flaw.code);
-    const id = await keepOwn(shelf, log, null, FROM);
+    const id = await keepOwn(shelf, log, null, [], FROM);
     const [first] = await shelf.list();
-    await keepOwn(shelf, log, { session: 'g1', ...judged }, FROM);
+    await keepOwn(shelf, log, { session: 'g1', ...judged }, [], FROM);
     const [second] = await shelf.list();
     expect(second).toMatchObject({ id, quadrant: 'stuck', savedAt: first?.savedAt });
-    await keepOwn(shelf, log, null, FROM);
+    await keepOwn(shelf, log, null, [], FROM);
     expect((await shelf.list())[0]?.quadrant).toBe('stuck');
   });
 
@@ -129,7 +130,7 @@ describe('keeping', () => {
     const shelf = browserLibrary();
     await keepText(shelf, record({}, ASKED));
     for (let i = 0; i < OWN_LIMIT + 3; i += 1)
-      await keepOwn(shelf, ownLog(`g${i}`, { at: 1, type: 'ended' }), null, FROM);
+      await keepOwn(shelf, ownLog(`g${i}`, { at: 1, type: 'ended' }), null, [], FROM);
     const all = await shelf.list();
     expect(ownOf(all)).toHaveLength(OWN_LIMIT);
     expect(all).toHaveLength(OWN_LIMIT + 1);
@@ -218,7 +219,7 @@ describe('finding', () => {
     }),
   ];
   const ids = (rest: Partial<typeof NO_FILTER>): readonly string[] =>
-    filterSessions(all, { ...NO_FILTER, ...rest }, titleOf).map(({ id }) => id);
+    filterSessions(all, { ...NO_FILTER, ...rest }, (card) => titleOf(OFFERED, card)).map(({ id }) => id);
 
   test.each([
     [{}, ['mine', 'clean', 'file']],

@@ -2,7 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { namedCast } from '../../client/words/named-cast.ts';
-import { openBody } from '../../client/replay/open-session.ts';
+import { OFFERED } from '../../client/registry.ts';
+import { openSession } from '../../client/replay/open-session.ts';
 import { partOfStory } from '../../client/steps/discuss/shots.ts';
 import {
   filmAround,
@@ -23,7 +24,7 @@ const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
 );
 
 test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', async (name) => {
-  const opened = await openBody({ kind: 'record', text: readFileSync(`examples/${name}`, 'utf8') });
+  const opened = await openSession(OFFERED, { kind: 'record', text: readFileSync(`examples/${name}`, 'utf8') });
   if (!opened.ok || opened.session.kind !== 'record') throw new Error(`${name} is no record`);
   const { record, index } = opened.session;
   const header = { ...headerFor('seed'), ...record.header };
@@ -44,7 +45,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   ).flatMap(({ origin }) => origin ?? []);
   for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
     const { before, after } = filmAround(origin, points);
-    const lead = partOfStory(protocol.diagram, story, index, { ...origin, shots: before, shot: 0 }, null, cast);
+    const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, index.protocol.words);
     const later = trailsOf(index).flatMap(({ sent, letter }) => (sent > origin.seq ? letter.id : []));
     expect(lead).toMatchObject({ charge: null, beats: { length: before.length - 1 } });
     expect(lead.beats.flatMap(({ letters }) => letters).filter(({ id }) => later.includes(id))).toEqual([]);
@@ -52,7 +53,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
       /rule|chosen|know|proof|wait|warning/,
     );
 
-    const rest = partOfStory(protocol.diagram, story, index, { ...origin, shots: after, shot: 0 }, origin, cast);
+    const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, index.protocol.words);
     expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
     expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));
   }

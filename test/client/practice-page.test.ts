@@ -1,5 +1,5 @@
 /** The Practice page, and the card that asks a question. */
-import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
+import { cleanup, fireEvent, render, screen, within, paxos } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { startRouter } from '../../client/browser/navigation.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
@@ -66,7 +66,7 @@ describe('a question card', () => {
 });
 
 describe('the next set', () => {
-  const next = (): readonly Concept[] => nextSet(standingsOf(progress.kept));
+  const next = (): readonly Concept[] => nextSet(standingsOf(paxos.outline, progress.kept));
 
   test('starts with broken rules and wrong answers, and goes on to untried concepts', () => {
     progress.answered('majorities', true);

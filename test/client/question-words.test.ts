@@ -9,6 +9,7 @@ import {
   questionWords,
 } from '../../client/questions/words.ts';
 import { pictureOf } from '../../client/paxos/questions/picture.ts';
+import { OFFERED } from '../../client/registry.ts';
 import { allConcepts } from '../../shared/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../shared/questions/question.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
@@ -22,7 +23,7 @@ const QUESTIONS = allConcepts(PROTOCOLS).flatMap((concept) =>
   Array.from({ length: isLong ? 2000 : 200 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed))),
 );
 const optionWords = (question: Question, option: Question['options'][number]): string =>
-  faceWords(optionFace(question, option));
+  faceWords(optionFace(OFFERED, question, option));
 const textsOf = (question: Question): readonly string[] =>
   question.options.map((option) => optionWords(question, option));
 
@@ -64,7 +65,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     language.choose(locale);
     const faulty = QUESTIONS.filter((question) => {
       const texts = textsOf(question);
-      const all = [questionWords(question), explanationWords(question), ...texts].join('|');
+      const all = [questionWords(OFFERED, question), explanationWords(OFFERED, question), ...texts].join('|');
       return new Set(texts).size < texts.length || /undefined|NaN|\[object|\(\)|（）| {2}/.test(all);
     });
     expect(faulty).toEqual([]);
@@ -74,7 +75,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     language.choose(locale);
     const question = generateQuestion(PROTOCOLS, 'promising', 'a seed');
     const explanation = { ...question.explanation, reason: { code, n: 2, promised: 0 } };
-    const words = explanationWords({ ...question, explanation });
+    const words = explanationWords(OFFERED, { ...question, explanation });
     expect(words).toContain('#2');
     expect(words).not.toContain('#0');
   });
@@ -93,8 +94,8 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     language.choose(locale);
     const early = QUESTIONS.filter(({ concept }) => ['majorities', 'promising', 'accepting'].includes(concept));
     const texts = early.flatMap((question) => [
-      questionWords(question),
-      explanationWords(question),
+      questionWords(OFFERED, question),
+      explanationWords(OFFERED, question),
       ...pictureOf(question).setting,
       ...textsOf(question),
       ...Object.values(question.explanation.misconceptions).map(misconceptionWords),

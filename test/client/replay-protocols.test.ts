@@ -6,6 +6,7 @@ import { keptOwn, keptRecord } from '../../client/library/session-summary.ts';
 import SessionCard from '../../client/library/SessionCard.svelte';
 import { titleOf } from '../../client/library/words.ts';
 import { castOf, pagePartOf } from '../../client/protocols.ts';
+import { OFFERED } from '../../client/registry.ts';
 import SideBySide from '../../client/replay/SideBySide.svelte';
 import { seatsIn } from '../../client/replay/open-session.ts';
 import { judge } from '../../shared/judge/judge.ts';
@@ -68,15 +69,16 @@ describe('the library', () => {
 
   test('filters by protocol, and counts a card without one as Paxos', () => {
     const cards = [cardOf(BLOCKED), cardOf('duel')];
-    const found = (protocol) => filterSessions(cards, { ...NO_FILTER, protocol }, titleOf).map(({ id }) => id);
+    const found = (protocol) =>
+      filterSessions(cards, { ...NO_FILTER, protocol }, (card) => titleOf(OFFERED, card)).map(({ id }) => id);
     expect(cards[1]).not.toHaveProperty('protocol');
-    expect(protocolsIn(cards).map(found)).toEqual([['duel'], [BLOCKED]]);
+    expect(protocolsIn(OFFERED, cards).map(found)).toEqual([['duel'], [BLOCKED]]);
   });
 
   test('says that a player broke a rule, but offers no retry where the protocol has none', () => {
     const session = exampleSession(SPLIT);
     const { verdict } = judged(session);
-    const { card } = keptOwn(perspectiveOf(session.index, verdict.violations[0].by), { verdict }, source);
+    const { card } = keptOwn(perspectiveOf(session.index, verdict.violations[0].by), { verdict }, [], source);
     render(SessionCard, { card });
     expect(screen.getByRole('listitem').textContent).toMatch(/Two-phase commit[^]*You broke 1 rule/);
     expect(screen.queryByRole('link', { name: /Try again/ })).toBeNull();

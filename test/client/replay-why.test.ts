@@ -1,10 +1,10 @@
-import { cleanup, render, screen, within } from './support/render.ts';
+import { cleanup, render, screen, within, paxos } from './support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { castOf } from '../../client/protocols.ts';
 import { Playhead } from '../../client/replay/playhead.svelte.ts';
-import { readBody, type FullSession } from '../../client/replay/open-session.ts';
+import { sessionFrom, type FullSession } from '../../client/replay/open-session.ts';
 import { stopReason, stopWords, takeawayWords } from '../../client/paxos/replay/stop-words.ts';
 import WhyPanel from '../../client/paxos/replay/why/WhyPanel.svelte';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
@@ -21,7 +21,7 @@ afterEach(() => {
 });
 
 function opened(name: string) {
-  const result = readBody({ kind: 'record', text: exampleText(name) });
+  const result = sessionFrom([paxos], exampleText(name));
   if (!result.ok || result.session.kind !== 'record') throw new Error(`${name} is no record`);
   const session: FullSession = result.session;
   return { session, verdict: judgeRecord(session.record), head: new Playhead(session.index.events) };

@@ -1,7 +1,7 @@
 /** Replays and verdicts of scenes: rain and raids are shown as what they are, and are nobody's moves. */
-import { cleanup, render, screen, castOf } from './support/render.ts';
+import { cleanup, render, screen, castOf, paxos } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import paxos from '../../client/paxos/diagram.ts';
+import { diagramOf } from '../../client/diagram/diagram-part.ts';
 import { loadPageParts } from './support/page-parts.ts';
 import { markTitle } from '../../client/diagram/picture-words.ts';
 import { factsOf } from '../../client/paxos/class/game-facts.ts';
@@ -97,7 +97,7 @@ describe('rain', () => {
     expect(
       index.drawing.marks
         .filter(({ type }) => type === 'mishap' || type === 'violation')
-        .map((mark) => markTitle(paxos, mark)),
+        .map((mark) => markTitle(diagramOf(paxos), mark)),
     ).toEqual([RAIN]);
     const stops = tourOf(index, verdict);
     expect(stops.filter(({ type }) => ['mishap', 'forgot', 'violation'].includes(type)).map(stopWords)).toEqual([
@@ -147,7 +147,7 @@ describe('rain', () => {
 
   test('is a step of the player’s stored log, unlike prompts and questions', () => {
     expect(log.events.map(({ type }) => type)).toEqual(expect.arrayContaining(['narrated', 'cued', 'chose']));
-    const rows = rowsOf(trackOfOne({ ...log, seqs: log.events.map((_, i) => i + 1) }));
+    const rows = rowsOf(trackOfOne(paxos, { ...log, seqs: log.events.map((_, i) => i + 1) }));
     expect(rows).toContain(RAIN);
     expect(rows).not.toContain('');
   });
@@ -158,11 +158,11 @@ describe('a raid', () => {
   const RAID = 'The red army raids officer 1';
 
   test('is in the diagram, the events, the tour and the raided seat’s perspective alone', () => {
-    expect(index.drawing.marks.map((mark) => markTitle(paxos, mark))).toContain(RAID);
-    expect(rowsOf(trackOfAll(index))).toContain(RAID);
+    expect(index.drawing.marks.map((mark) => markTitle(diagramOf(paxos), mark))).toContain(RAID);
+    expect(rowsOf(trackOfAll(paxos, index))).toContain(RAID);
     expect(tourOf(index, verdict).map(stopWords).join()).toContain(RAID);
-    expect(rowsOf(trackOfOne(perspectiveOf(index, 'P1')))).toContain(RAID);
-    expect(rowsOf(trackOfOne(perspectiveOf(index, 'P2')))).not.toContain(RAID);
+    expect(rowsOf(trackOfOne(paxos, perspectiveOf(index, 'P1')))).toContain(RAID);
+    expect(rowsOf(trackOfOne(paxos, perspectiveOf(index, 'P2')))).not.toContain(RAID);
   });
 
   test('is skipped if a foreign record names no seat of the game', () => {
@@ -181,6 +181,6 @@ describe('a raid', () => {
   });
 
   test('and the prologue around it leave no filler rows, and no bot seems to take over', () => {
-    expect(rowsOf(trackOfAll(index)).filter((row) => /^$|Something happens|takes over/.test(row))).toEqual([]);
+    expect(rowsOf(trackOfAll(paxos, index)).filter((row) => /^$|Something happens|takes over/.test(row))).toEqual([]);
   });
 });

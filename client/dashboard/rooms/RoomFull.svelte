@@ -5,6 +5,7 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import WithProtocol from '../../parts/WithProtocol.svelte';
   import RecordButtons from '../../room/RecordButtons.svelte';
   import WatchRoom from '../../room/WatchRoom.svelte';
   import { refusalWords } from '../../words/refusals.ts';
@@ -64,7 +65,8 @@
         <RecordButtons model={room} view={room.view} {onlead} />
       {/if}
       {#if room.watch !== null && room.view.phase !== 'lobby'}
-        <WatchRoom model={room} view={room.view} watch={room.watch} within />
+        {@const { view, watch } = room}
+        <WithProtocol of={watch.header} full><WatchRoom model={room} {view} {watch} within /></WithProtocol>
       {/if}
     {/if}
   </section>

@@ -8,10 +8,12 @@
   import { refusalWords } from '../../words/refusals.ts';
   import { Fetched } from '../../net/fetched.svelte.ts';
   import AssignDialog from '../lessons/AssignDialog.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
 
   /** The concepts that the most students missed in a meeting or a homework, with practice for those students. */
   let { model, view, scope }: { model: ClassModel; view: DeskView; scope: Scope } = $props();
 
+  const protocols = offeredProtocols();
   const uid = $props.id();
 
   const fetched = new Fetched(
@@ -37,7 +39,7 @@
         <li>
           <b>{conceptWords(concept)}</b> · {m.diagnosis_missed({ count: missedBy.length, students })}
           {#if misconception !== null}
-            <p class="small muted">{m.quiz_belief({ belief: misconceptionWords(misconception) })}</p>
+            <p class="small muted">{m.quiz_belief({ belief: misconceptionWords(protocols, misconception) })}</p>
           {/if}
         </li>
       {/each}

@@ -3,8 +3,7 @@
   import { onStored, recall, remember } from '../../browser/storage.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
-  import Later from '../../parts/Later.svelte';
-  import { loadPresenter } from '../../questions/load.ts';
+  import WithProtocol from '../../parts/WithProtocol.svelte';
   import { questionWords } from '../questions/words.ts';
   import { attemptIn, newAttempt, questionsOf, type Attempt } from './exam.ts';
   import ExamQuestion from './ExamQuestion.svelte';
@@ -58,7 +57,7 @@
   }
 </script>
 
-<Later part={() => loadPresenter({})}>
+<WithProtocol of={{}} full>
   {#if question === undefined}
     <ExamResult {questions} answers={attempt.answers} onagain={restart} />
   {:else}
@@ -76,7 +75,7 @@
       </ExamQuestion>
     </Step>
   {/if}
-</Later>
+</WithProtocol>
 
 <style>
   p {

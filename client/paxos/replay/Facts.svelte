@@ -4,8 +4,8 @@
   import { pseudocode } from '../../browser/pseudocode.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
-  import Later from '../../parts/Later.svelte';
   import GaugeCard from '../boards/GaugeCard.svelte';
+  import EventLine from './EventLine.svelte';
 
   /** What can still be chosen after an event, and the event's lines of pseudocode. */
   let { index, seq }: { index: SessionIndex; seq: number } = $props();
@@ -16,9 +16,7 @@
   <GaugeCard reading={valueAt(index.gauge, seq)} chosen={valueAt(index.chosen, seq)} />
   <div class="screen-only">
     <Fold level={2} heading={m.line_replay()} bind:open={pseudocode.shown}>
-      <Later part={() => import('./EventLine.svelte')}>
-        {#snippet children(EventLine)}<EventLine {index} {seq} />{/snippet}
-      </Later>
+      <EventLine {index} {seq} />
     </Fold>
   </div>
 {/if}

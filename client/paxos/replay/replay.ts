@@ -10,13 +10,16 @@ import { takeawaysOf } from '../../../shared/paxos/replay/takeaways.ts';
 import { tourOf, type Stop } from '../../../shared/paxos/replay/tour.ts';
 import type { Battle } from '../../board/battle.ts';
 import { m } from '../../i18n/generated/messages.js';
+import type { ReplayPanels } from '../../replay/replay-panels.ts';
 import type * as Replay from '../../replay/replay-part.ts';
 import Facts from './Facts.svelte';
 import GaugeBars from './GaugeBars.svelte';
 import TryAgain from './retry/TryAgain.svelte';
 import { standingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
+import BesideParent from './retry/BesideParent.svelte';
 import { stopReason, stopWords, takeawayWords } from './stop-words.ts';
+import WhyPanel from './why/WhyPanel.svelte';
 
 const ICONS: Readonly<Partial<Record<Stop['type'], Replay.Stop['icon']>>> = {
   violation: 'warn',
@@ -62,6 +65,6 @@ export default {
   Facts,
   Bars: GaugeBars,
   TryAgain,
-  why: () => import('./why/WhyPanel.svelte'),
-  besideParent: () => import('./retry/BesideParent.svelte'),
-} satisfies Record<keyof Replay.ReplayPart, unknown>;
+  Why: WhyPanel,
+  BesideParent,
+} satisfies Record<keyof (Replay.ReplayPart & ReplayPanels), unknown>;

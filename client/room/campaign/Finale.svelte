@@ -3,6 +3,7 @@
   import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import { offeredProtocols } from '../../protocol.ts';
   import PersonName from '../PersonName.svelte';
   import Company from './Company.svelte';
   import NightTrack from '../NightTrack.svelte';
@@ -21,6 +22,7 @@
   }
   let { model, view, campaign, seconds }: Props = $props();
 
+  const protocols = offeredProtocols();
   const uid = $props.id();
 
   const stars = $derived(totalStars(campaign.nights));
@@ -34,9 +36,11 @@
   $effect(() => {
     void available;
     let current = true;
-    void untrack(() => Promise.all(campaign.nights.map((night) => conductOf(model, view, night)))).then((read) => {
-      if (current) records = read;
-    });
+    void untrack(() => Promise.all(campaign.nights.map((night) => conductOf(protocols, model, view, night)))).then(
+      (read) => {
+        if (current) records = read;
+      },
+    );
     return () => (current = false);
   });
 </script>

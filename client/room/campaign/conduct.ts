@@ -3,14 +3,13 @@ import { isRain, type GameEvent } from '../../../shared/game/events.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import { judge } from '../../../shared/judge/judge.ts';
 import { ownViolations } from '../../../shared/lessons/goals.ts';
-import { LOCATED } from '../../../shared/protocols.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import { library } from '../../library/library.ts';
 import type { StoredBody } from '../../library/stored-session.ts';
 import { namedCast } from '../../words/named-cast.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
-import { pagePart, pagePartOf } from '../../protocols.ts';
-import { openBody, seatsIn } from '../../replay/open-session.ts';
+import { seatsIn, openSession, type ReplayProtocols } from '../../replay/open-session.ts';
+import { replayOf } from '../../replay/replay-part.ts';
 
 /** One person's part in one night. */
 export interface Conduct {
@@ -29,10 +28,15 @@ export interface NightConduct {
 }
 
 /** Null if the record is withheld or can't be read. */
-export async function conductOf(model: RoomModel, view: RoomView, night: NightView): Promise<NightConduct | null> {
+export async function conductOf(
+  protocols: ReplayProtocols,
+  model: RoomModel,
+  view: RoomView,
+  night: NightView,
+): Promise<NightConduct | null> {
   try {
     const body = await recordOf(model, view, night);
-    return body && (await conductIn(body));
+    return body && (await conductIn(protocols, body));
   } catch {
     return null;
   }
@@ -48,15 +52,15 @@ async function recordOf(model: RoomModel, view: RoomView, night: NightView): Pro
   return reply?.ok === true ? { kind: 'record', text: reply.text } : null;
 }
 
-export async function conductIn(body: StoredBody): Promise<NightConduct | null> {
-  const opened = await openBody(body);
+export async function conductIn(protocols: ReplayProtocols, body: StoredBody): Promise<NightConduct | null> {
+  const opened = await openSession(protocols, body);
   if (!opened.ok || opened.session.kind !== 'record') return null;
-  const { record, index } = opened.session;
-  const judged = judge(LOCATED, { ok: true, record });
+  const { protocol, record, index } = opened.session;
+  const judged = judge([protocol], { ok: true, record });
   if (!judged.ok) return null;
   const { verdict } = judged;
-  const { default: words } = await pagePart(verdict, 'words');
-  const story = pagePartOf(verdict, 'replay').story(verdict, index, {
+  const { words } = protocol;
+  const story = replayOf(protocol).story(verdict, index, {
     cast: namedCast(words.cast),
     seat: null,
     red: null,

@@ -8,6 +8,7 @@
   import type { Reply } from '../../net/response.ts';
   import { namedCast } from '../../words/named-cast.ts';
   import type { ClassProtocol } from '../../class/class-protocols.ts';
+  import { offeredProtocols } from '../../protocol.ts';
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
   import { conceptWords } from '../../words/by-id.ts';
@@ -18,6 +19,7 @@
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
   let { model, view, protocol }: { model: ClassModel; view: DeskView; protocol: ClassProtocol } = $props();
 
+  const protocols = offeredProtocols();
   let reply = $state.raw<Reply<'shortlist'> | null>(null);
   let requests = 0;
 
@@ -105,10 +107,13 @@
         <p class="bold">{placeWords(chosen)} · {protocol.replay.story(game.verdict, null, teller).headline.words}</p>
       {/if}
       {#if origin !== null}<p class="small">{originWords(origin)} {moverWords(origin, view)}</p>{/if}
-      <h3 class="heading-4">{questionWords(question)}</h3>
+      <h3 class="heading-4">{questionWords(protocols, question)}</h3>
       {#key chosen.id}<PositionView {question} />{/key}
       <OptionStamps {question} key={question.key} lettered />
-      <p><b>{m.discuss_answer({ letter: optionLetter(question, question.key) })}</b> {explanationWords(question)}</p>
+      <p>
+        <b>{m.discuss_answer({ letter: optionLetter(question, question.key) })}</b>
+        {explanationWords(protocols, question)}
+      </p>
     </section>
   {/if}
 </section>

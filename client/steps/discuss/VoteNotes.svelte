@@ -7,6 +7,7 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
   import {
@@ -27,6 +28,7 @@
   }
   let { model, view, discussion }: Props = $props();
 
+  const protocols = offeredProtocols();
   const ROUNDS = [
     ['first', m.discuss_first],
     ['second', m.discuss_second],
@@ -131,14 +133,17 @@
       {/if}
     </p>
     <p class="eyebrow">{sourceWords(discussion)}</p>
-    <h2 class="heading-5">{questionWords(question)}</h2>
+    <h2 class="heading-5">{questionWords(protocols, question)}</h2>
     <PositionView {question} />
   </div>
   <Fold heading={m.discuss_notes()} beside={m.discuss_notes_private()} bind:open>
     {#if notes !== null}
       {@const { key, explanation } = notes.question}
       <div class="stack-2">
-        <p><b>{m.discuss_answer({ letter: optionLetter(question, key) })}</b> {explanationWords(notes.question)}</p>
+        <p>
+          <b>{m.discuss_answer({ letter: optionLetter(question, key) })}</b>
+          {explanationWords(protocols, notes.question)}
+        </p>
         {#if isSettled}<p class="soft-good pad-4" role="status">{m.discuss_settled({ count: right })}</p>{/if}
         {#if usual !== undefined}<p class="bold">{m.discuss_usual({ letter: optionLetter(question, usual) })}</p>{/if}
         <OptionStamps {question} {key} lettered>
@@ -146,7 +151,7 @@
             {@const belief = explanation.misconceptions[id]}
             <div class="small breaks">
               {#if belief !== undefined}
-                <p class="muted">{m.discuss_belief({ belief: misconceptionWords(belief) })}</p>
+                <p class="muted">{m.discuss_belief({ belief: misconceptionWords(protocols, belief) })}</p>
               {/if}
               {#each ROUNDS as [when, name] (when)}
                 {@const voters = votersFor(id, when)}

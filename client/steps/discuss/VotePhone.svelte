@@ -8,14 +8,16 @@
   import { optionLetter, originWords, sourceWords, stageWords } from '../../words/discussion.ts';
   import { explanationWords, misconceptionWords, questionWords } from '../../questions/words.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { offeredProtocols } from '../../protocol.ts';
 
   /** A student's page during a discussion. */
   let { model, discussion }: { model: ClassModel; discussion: StudentDiscussion } = $props();
 
+  const protocols = offeredProtocols();
   let heading = $state<HTMLElement>();
 
   const { number, stage, question, outcome, first, second } = $derived(discussion);
-  const asked = $derived(questionWords(question));
+  const asked = $derived(questionWords(protocols, question));
   const round = $derived(roundOf(stage));
   const sending = $derived(
     model.pending.flatMap(({ command }) => (command.type === 'vote' ? command.option : [])).at(-1),
@@ -53,8 +55,10 @@
   <VoteOptions {discussion} picked={sending ?? vote} onpick={round === null ? undefined : pick} />
   <p class="muted" role="status">{receipt}</p>
   {#if outcome !== null}
-    {#if belief !== undefined}<p class="muted">{m.question_belief({ belief: misconceptionWords(belief) })}</p>{/if}
-    <p>{explanationWords(outcome.question)}</p>
+    {#if belief !== undefined}<p class="muted">
+        {m.question_belief({ belief: misconceptionWords(protocols, belief) })}
+      </p>{/if}
+    <p>{explanationWords(protocols, outcome.question)}</p>
     <WitnessGames question={outcome.question} />
     {#if outcome.origin !== null}<p class="muted">{originWords(outcome.origin)}</p>{/if}
   {/if}

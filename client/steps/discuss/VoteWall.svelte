@@ -2,6 +2,7 @@
   import { isOwn } from '../../../shared/class/model/questions.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { offeredProtocols } from '../../protocol.ts';
   import PositionView from '../../questions/PositionView.svelte';
   import VoteOptions from '../../questions/VoteOptions.svelte';
   import { optionLetter, originWords, sourceWords, stageWords, votedWords } from '../../words/discussion.ts';
@@ -11,6 +12,7 @@
   /** The question of a discussion. Until the answer is revealed, it shows only how many have voted. */
   let { view }: { view: DeskView } = $props();
 
+  const protocols = offeredProtocols();
   const { discussion } = $derived(view);
   const asked = $derived(discussion?.question);
   const hasPosition = $derived(asked === undefined || !isOwn(asked) || splitText(asked.text).rest !== '');
@@ -29,7 +31,7 @@
     {@const { question, outcome, stage } = discussion}
     <header>
       <p class="muted">{sourceWords(discussion)}</p>
-      <h1>{questionWords(question)}</h1>
+      <h1>{questionWords(protocols, question)}</h1>
     </header>
     {#if hasPosition}<Fitted reflows={isOwn(question)}><PositionView {question} /></Fitted>{/if}
     <Fitted reflows={isOwn(question)}><VoteOptions {discussion} /></Fitted>
@@ -37,9 +39,9 @@
       {#if outcome === null}
         <p class="stage"><b>{stageWords(stage)}</b>{stage === 'talk' ? '' : votedWords(discussion, view.students)}</p>
       {:else}
-        <p class:long={explanationWords(outcome.question).length > LONG}>
+        <p class:long={explanationWords(protocols, outcome.question).length > LONG}>
           <b>{m.discuss_answer({ letter: optionLetter(question, outcome.question.key) })}</b>
-          {explanationWords(outcome.question)}
+          {explanationWords(protocols, outcome.question)}
         </p>
         {#if outcome.origin !== null}<p class="muted">{originWords(outcome.origin)}</p>{/if}
       {/if}

@@ -8,6 +8,7 @@ import { m } from '../../i18n/generated/messages.js';
 import type { NamedCast } from '../../words/named-cast.ts';
 import type { Beat, Story } from '../../replay/story.ts';
 import { originWords } from '../../words/discussion.ts';
+import type { Words } from '../../words/protocol-words.ts';
 import { listed } from '../../words/text.ts';
 
 /**
@@ -21,6 +22,7 @@ export function partOfStory(
   { seq, seat, shots }: FilmView,
   origin: Pick<Origin, 'what' | 'rule'> | null,
   cast: NamedCast,
+  words: Words,
 ): Story {
   const trails = trailsOf(index);
   const sentIn = (from: number, to: number) =>

@@ -1,13 +1,10 @@
 /** Two-phase commit in the replay. */
-import type { SessionRecord } from '../../../shared/game/record.ts';
 import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import { CheckpointedFold } from '../../../shared/replay/checkpointed-fold.ts';
-import { indexRecord, type SessionIndex } from '../../../shared/replay/session-index.ts';
+import type { SessionIndex } from '../../../shared/replay/session-index.ts';
 import { countUpTo } from '../../../shared/replay/value-timeline.ts';
 import type { ProtocolEvent } from '../../../shared/two-phase-commit/events.ts';
 import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
-import { notation } from '../../../shared/two-phase-commit/notation.ts';
-import { protocol } from '../../../shared/two-phase-commit/protocol.ts';
 import { isProtocolEvent } from '../../../shared/two-phase-commit/record.ts';
 import { advance, newReferee, type Referee } from '../../../shared/two-phase-commit/referee.ts';
 import { m } from '../../i18n/generated/messages.js';
@@ -43,11 +40,9 @@ function battle(verdict: Verdict): Battle {
 }
 
 export default {
-  index: (record: SessionRecord) => indexRecord(protocol, record, notation),
   stops,
   takeaways,
   standings,
   battle,
   story: storyOf,
-  why: () => import('../../replay/VerdictPanel.svelte'),
-} satisfies ReplayPart;
+} satisfies Partial<ReplayPart>;

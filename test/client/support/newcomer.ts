@@ -7,12 +7,8 @@ import { terms } from '../../../client/i18n/terms.svelte.ts';
 import { progress } from '../../../client/lessons/progress.svelte.ts';
 import { roomCredentials } from '../../../client/net/credentials.ts';
 import { classCredentials } from '../../../client/net/student-credentials.ts';
-import { loadPresenter } from '../../../client/questions/load.ts';
-import { OUTLINES } from '../../../shared/protocols.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { loadPageParts } from './page-parts.ts';
-
-await Promise.all(OUTLINES.map(({ id }) => loadPresenter({ protocol: id })));
 
 await loadPageParts('classWords', 'dashboard', 'puzzles', 'player', 'words', 'diagram', 'mistakes');
 

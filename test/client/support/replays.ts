@@ -1,27 +1,23 @@
 /** Sessions as they are opened, for tests of the replay. */
-import { render } from './render.ts';
+import { render, paxos, twoPhaseCommit } from './render.ts';
 import { ReplayedGame } from '../../../client/replay/game.svelte.ts';
 import { Playhead } from '../../../client/replay/playhead.svelte.ts';
 import ReplayDesk from '../../../client/replay/ReplayDesk.svelte';
 import { judge } from '../../../shared/judge/judge.ts';
 import {
-  readBody,
   stampsOf,
+  sessionFrom,
   type Session,
   type OwnSession,
   type FullSession,
 } from '../../../client/replay/open-session.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
-import { PROTOCOLS } from '../../../shared/registry.ts';
 import { perspectiveOf } from '../../../shared/replay/perspective.ts';
 import { exampleText } from '../../support/example-text.ts';
-import { loadPageParts } from './page-parts.ts';
-
-await loadPageParts('replay', 'diagram');
 
 export function sessionOf(text: string): FullSession {
-  const result = readBody({ kind: 'record', text });
-  if (!result.ok || result.session.kind !== 'record') throw new Error('not a record');
+  const result = sessionFrom([paxos, twoPhaseCommit], text);
+  if (!result.ok) throw new Error('not a record');
   return result.session;
 }
 
@@ -29,22 +25,21 @@ export const exampleSession = (name: string): FullSession => sessionOf(exampleTe
 
 /** What the browser of one player holds of an example. */
 export function ownSession(name: string, seat: Seat): OwnSession {
-  const { header, events } = perspectiveOf(exampleSession(name).index, seat);
-  const result = readBody({ kind: 'own', log: { header, seat, events }, verdict: null });
-  if (!result.ok || result.session.kind !== 'own') throw new Error('no log of its own');
-  return result.session;
+  const { protocol, index } = exampleSession(name);
+  const { header, events } = perspectiveOf(index, seat);
+  return { kind: 'own', protocol, log: { header, seat, events } };
 }
 
 /** A session that is judged at once. */
 export function gameOf(session: Session): ReplayedGame {
-  const judged = session.kind === 'record' ? judge(PROTOCOLS, { ok: true, record: session.record }) : null;
+  const judged = session.kind === 'record' ? judge([session.protocol], { ok: true, record: session.record }) : null;
   return new ReplayedGame(session, judged?.ok === true ? judged.verdict : undefined);
 }
 
 export function openDesk(session: Session, { at = 0, ...props } = {}) {
   const head = new Playhead(stampsOf(session));
   head.seek(at);
-  render(ReplayDesk, { game: gameOf(session), head, ...props });
+  render(ReplayDesk, { game: gameOf(session), head, ...props }, session.protocol);
   return { head };
 }
 

@@ -3,7 +3,7 @@
   import { m } from '../../../i18n/generated/messages.js';
   import { nameFor } from '../../../library/session-summary.ts';
   import { library } from '../../../library/library.ts';
-  import { openBody, type FullSession } from '../../../replay/open-session.ts';
+  import { sessionFrom, type FullSession } from '../../../replay/open-session.ts';
   import Compare from './Compare.svelte';
 
   /** Shows a forked game beside its parent game, if this browser has stored the parent. */
@@ -22,10 +22,8 @@
 
   async function find({ session: id }: Parent): Promise<FullSession | null> {
     const kept = await library.find(nameFor(id));
-    const opened = kept === null ? null : await openBody(kept.body);
-    if (opened?.ok !== true || opened.session.kind !== 'record') return null;
-    const { header } = opened.session.record;
-    return header.id === id && header.protocol === session.record.header.protocol ? opened.session : null;
+    const opened = kept?.body.kind === 'record' ? sessionFrom([session.protocol], kept.body.text) : null;
+    return opened?.ok === true && opened.session.record.header.id === id ? opened.session : null;
   }
 </script>
 

@@ -2,8 +2,7 @@
 import { mistakesIn, type PlayerLog } from '../../../../shared/paxos/replay/retry.ts';
 import { seatsOf } from '../../../../shared/game/seats.ts';
 import type { StoredBody } from '../../../library/stored-session.ts';
-import { hasPagePart } from '../../../protocols.ts';
-import { openBody, settingOf } from '../../../replay/open-session.ts';
+import { openSession, type ReplayProtocols } from '../../../replay/open-session.ts';
 import { logOf } from '../../replayed-session.ts';
 import type { Task } from './retry-session.svelte.ts';
 
@@ -12,11 +11,16 @@ export function tasksOf(session: string, log: PlayerLog): readonly Task[] {
 }
 
 /** Null where the session cannot be read, or names no seat. Another protocol's session has no tasks. */
-export async function tasksIn(id: string, body: StoredBody, as: string): Promise<readonly Task[] | null> {
-  const opened = await openBody(body);
+export async function tasksIn(
+  protocols: ReplayProtocols,
+  id: string,
+  body: StoredBody,
+  as: string,
+): Promise<readonly Task[] | null> {
+  const opened = await openSession(protocols, body);
   if (!opened.ok) return null;
   const { session } = opened;
-  if (!hasPagePart(settingOf(session), 'mistakes')) return [];
+  if (session.protocol.outline.canRetry !== true) return [];
   if (session.kind === 'own') return tasksOf(id, session.log as PlayerLog);
   const seat = seatsOf(session.index.header.armies).find((one) => one === as);
   return seat === undefined ? null : tasksOf(`${id}.${seat}`, logOf(session, seat));
