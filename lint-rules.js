@@ -88,15 +88,15 @@ const never = (folders, where = '') => ({
   message: `Against the direction of imports${where}: ARCHITECTURE.md has it.`,
 });
 
-/** A protocol is a folder of shared/ with a parts.ts, and its namesake in client/. */
+/** A protocol is a folder of shared/ with an index.ts, and its namesake in client/. */
 const PROTOCOLS = readdirSync(new URL('shared', import.meta.url)).filter((name) =>
-  existsSync(new URL(`shared/${name}/parts.ts`, import.meta.url)),
+  existsSync(new URL(`shared/${name}/index.ts`, import.meta.url)),
 );
 
 /** @param {readonly string[]} protocols */
 const noProtocol = (protocols = PROTOCOLS) => ({
   regex: `^(\\.\\.?/)+((shared|client)/)?(${protocols.join('|')})/`,
-  message: 'Reach a protocol through a registry: shared/protocols.ts or client/protocols.ts.',
+  message: 'Only an entry point reaches a protocol, through a registry. Elsewhere, take it as an argument.',
 });
 
 /** The only files outside Paxos's folders that may import it, besides the registries. ARCHITECTURE.md says why. */
@@ -200,7 +200,7 @@ export const FENCES = [
     rules: fence(NODE, noProtocol(), never(others(CLIENT, folder, below), ' in the client'), NOT_FOR_CLIENT),
   })),
   { files: KNOW_PAXOS.client, rules: fence(NODE, noProtocol(others(PROTOCOLS, 'paxos', [])), NOT_FOR_CLIENT) },
-  { files: ['client/protocols.ts'], rules: fence(NODE, PAGES, NOT_FOR_CLIENT) },
+  { files: ['client/registry.ts'], rules: fence(NODE, PAGES, NOT_FOR_CLIENT) },
   ...PROTOCOLS.flatMap((protocol) => {
     const rivals = noProtocol(others(PROTOCOLS, protocol, []));
     return [

@@ -18,7 +18,6 @@ const LONGEST_MS = 5 * PATIENCE_MS;
 export default defineConfig({
   test: {
     execArgv: SHORT_RUN,
-    setupFiles: ['test/support/load-protocols.ts'],
     testTimeout: LONGEST_MS,
     hookTimeout: LONGEST_MS,
     // By default one core is left idle: of two that is half.

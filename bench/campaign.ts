@@ -5,7 +5,6 @@
  * docs/benchmarks.md explains the figures.
  */
 import { outline } from '../shared/paxos/outline.ts';
-import { loadAllProtocols } from '../shared/protocols.ts';
 import { campaignSettings } from '../shared/room/campaign.ts';
 import type { RoomSettings } from '../shared/room/settings.ts';
 import { gather, pass, type Habits } from './support/friend.ts';
@@ -97,7 +96,6 @@ if (!Number.isInteger(CAMPAIGNS) || CAMPAIGNS < 1) {
   process.exit(2);
 }
 
-await loadAllProtocols();
 const settings = campaignSettings(paxos.outline);
 const nights = await play('campaign', { settings });
 console.table(byNight(nights));

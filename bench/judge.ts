@@ -9,7 +9,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { loadAllProtocols } from '../shared/protocols.ts';
 import { readRecord } from '../shared/paxos/play/record.ts';
 import { writeRecord } from '../shared/game/record.ts';
 import { judge } from '../shared/judge/judge.ts';
@@ -17,8 +16,6 @@ import { judgeRecord } from '../shared/paxos/judge/judge.ts';
 import { timeline } from '../shared/paxos/judge/timeline.ts';
 import { PROTOCOLS } from '../shared/registry.ts';
 import { longRecord } from './support/long-record.ts';
-
-await loadAllProtocols();
 
 const ROUNDS = 5;
 

@@ -14,7 +14,6 @@ import type { GameEvent } from '../shared/game/events.ts';
 import { protocolIn } from '../shared/game/protocol-id.ts';
 import { paxos } from '../shared/paxos/index.ts';
 import { notation } from '../shared/paxos/notation.ts';
-import { loadProtocol } from '../shared/protocols.ts';
 import { PROTOCOLS } from '../shared/registry.ts';
 import { longRecord } from './support/long-record.ts';
 
@@ -37,8 +36,6 @@ function milliseconds(work: () => void): number {
   }).sort((a, b) => a - b);
   return Math.round((times[4] ?? Number.NaN) * 100) / 100;
 }
-
-await loadProtocol({});
 
 const rows = [500, 5000, 30_000].map((length) => {
   const { header, events } = longRecord(length);

@@ -6,7 +6,6 @@
  */
 import { constants, createDeflateRaw } from 'node:zlib';
 import { COMPRESSION } from '../server/socket/batching-websocket.ts';
-import { loadAllProtocols } from '../shared/protocols.ts';
 import type { FrozenClass } from './support/frozen-class.ts';
 import type { Message } from './support/in-process-server.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';
@@ -110,7 +109,6 @@ if (![STUDENTS, WEEKS].every((number) => Number.isInteger(number) && number >= 1
   process.exit(2);
 }
 
-await loadAllProtocols();
 const received = await watchMeeting(scaled(200));
 console.table(
   Object.fromEntries(

@@ -23,6 +23,8 @@ export interface TableProtocol extends Protocol, Pick<FullProtocol, 'lessons'> {
   readonly desk: Component<DeskProps>;
   /** Enough of the rules for a first game. */
   readonly howToPlay?: Component<{ armies: number }>;
+  /** For a protocol with `teaching`. */
+  readonly classWords?: ClassWords;
   /** Prints a lesson, for playing it on paper. */
   readonly lessonSheet?: Component<{ lesson: Lesson }>;
   /** The rules that a player broke, in mistakes that can be retried. */
@@ -43,8 +45,7 @@ export interface PageProtocol extends FullProtocol, TableProtocol {
   readonly presenter?: Presenter;
   /** For a protocol with `puzzles`. */
   readonly puzzleKit?: Kit;
-  /** These three are for a protocol with `teaching`. */
-  readonly classWords?: ClassWords;
+  /** This and `slide` are for a protocol with `teaching`. */
   readonly dashboard?: DashboardPart;
   /** The picture on a slide of the briefing, after `beat` moves of its story. */
   readonly slide?: Component<{ slide: Slide; beat: number }>;

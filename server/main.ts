@@ -12,7 +12,6 @@ import { configFrom, type Config } from './config.ts';
 import { memoryStore } from '../shared/host/base/memory-store.ts';
 import { nameOf, openDatabase } from './store/open-postgres.ts';
 import { openFolder } from './store/open-data-folder.ts';
-import { loadAllProtocols } from '../shared/protocols.ts';
 import type { Store } from '../shared/host/base/store.ts';
 import { PROTOCOLS } from '../shared/registry.ts';
 
@@ -47,7 +46,6 @@ function whereGamesAre({ data, database }: Config): string {
 const config = readConfig();
 const { port, host, base } = config;
 const log = newLog(config.logLevel);
-await loadAllProtocols();
 const { http, close } = createApplication({
   protocols: PROTOCOLS,
   page: path.join(ROOT, 'dist', 'client'),

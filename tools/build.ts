@@ -19,7 +19,7 @@ const SOURCES = [
   'LICENSE',
   'vite.config.ts',
   'tools/build.ts',
-  'tools/chunk-groups.ts',
+  'tools/chunks.ts',
   'tools/first-screen.ts',
   'tools/licenses.ts',
   'tools/messages.ts',

@@ -52,9 +52,9 @@ function keepForever(name: string): string {
 
 /** By pattern of addresses that people are sent links to: the parts that are shown there first. */
 const NEEDED: Readonly<Record<string, readonly string[]>> = {
-  '^/lessons/(?!edit)[^/]+/?$': ['LessonPage'],
+  '^/lessons/(?!edit)[^/]+/?$': ['LessonPage', 'paxos-table'],
   '^/course/replicas/?$': ['CoursePage', 'Opening'],
-  '^/replay/(?!shared)[^/]+$': ['ReplayPage', 'OpenSession'],
+  '^/replay/(?!shared)[^/]+$': ['ReplayPage', 'paxos-index'],
 };
 const IMPORT = /(?:\bfrom|\bimport)\s*"\.\/([\w.-]+\.js)"/g;
 
@@ -77,11 +77,9 @@ function needed(at: string, parts: readonly string[]): string {
 }
 
 /** What the course's opening and a game need. The home page fetches it while it is made: the line has nothing else to do (client/pages/ahead.ts). */
-const SOON = /^(?:CoursePage|Opening|rules|lessons|room|table|alone-host\.worker)-.*\.js$/;
 const soon = (): string =>
-  // Another protocol's files, and a worker's, may have the same names.
-  filesOf(['CoursePage', 'Opening', 'LessonPage', 'table', 'alone-host.worker'])
-    .flatMap((name) => (SOON.test(name) ? [`<meta name="soon" content="./assets/${name}" />`] : []))
+  filesOf(['CoursePage', 'Opening', 'LessonPage', 'RoomPage', 'paxos-table', 'alone-host.worker'])
+    .map((name) => `<meta name="soon" content="./assets/${name}" />`)
     .join('');
 
 /** `siteHome`: the file for the home page of a site that has no server. */

@@ -1,11 +1,8 @@
 /** Judges one file and says its own peak memory on stderr, in KiB: for bench/judge.ts. */
 import { readFileSync } from 'node:fs';
-import { loadAllProtocols } from '../../shared/protocols.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
-
-await loadAllProtocols();
 
 judge(PROTOCOLS, readRecord(readFileSync(process.argv[2] ?? '', 'utf8')));
 process.stderr.write(String(process.resourceUsage().maxRSS));

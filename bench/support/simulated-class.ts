@@ -6,7 +6,6 @@ import { pino } from 'pino';
 import { io, type Socket } from 'socket.io-client';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { paxos } from '../../shared/paxos/index.ts';
-import { loadAllProtocols } from '../../shared/protocols.ts';
 import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
@@ -58,7 +57,6 @@ class Stretch {
 async function startServer(seed: string) {
   const clock = fakeClock();
   const dice = new Dice(`${seed} server`);
-  await loadAllProtocols();
   const store = memoryStore(clock.now);
   const errors: string[] = [];
   async function listen(port: number) {

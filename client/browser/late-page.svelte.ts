@@ -23,7 +23,7 @@ const isOutdated = (): Promise<boolean> =>
     () => false,
   );
 
-export async function comes<Page>(page: () => Promise<Page>): Promise<Page> {
+export async function loadWithRetry<Page>(page: () => Promise<Page>): Promise<Page> {
   for (;;) {
     try {
       const here = await page();

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { MoveSource } from '../../shared/class/model/evidence.ts';
-  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
   import { provideCast } from '../parts/cast.ts';
@@ -8,7 +7,6 @@
   import { offeredProtocols } from '../protocol.ts';
   import PositionBoard from '../questions/PositionBoard.svelte';
   import { presenterOf } from '../questions/words.ts';
-  import { classPart } from './load-parts.ts';
   import { replaysHere } from './replays.ts';
   import { ruleWords } from '../words/by-id.ts';
 
@@ -16,7 +14,9 @@
   let { source, concept }: { source: MoveSource; concept: Concept } = $props();
 
   const protocols = offeredProtocols();
-  provideCast(() => ({ protocol: protocolOfTopic(LOCATED, concept).outline.id }));
+  const { outline, full } = $derived(protocolOfTopic(protocols, concept));
+  provideCast(() => ({ protocol: outline.id }));
+  $effect(() => full.prefetch());
   const replays = replaysHere();
 
   let error = $state<string | null>(null);
@@ -30,7 +30,7 @@
   );
 </script>
 
-<p>{classPart({ protocol: protocolOfTopic(LOCATED, concept).outline.id }, 'classWords')?.move(source)}</p>
+<p>{full.value?.classWords?.move(source)}</p>
 {#if picture}<PositionBoard {picture} />{/if}
 {#if rule !== null}<p class="muted">{fate({ rule })} {ruleWords(rule, 'right')}</p>{/if}
 {#if open !== null}

@@ -4,9 +4,8 @@
   import Badge from '../parts/Badge.svelte';
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import type { Named } from '../../shared/game/protocol-id.ts';
-  import { castOf } from '../protocols.ts';
-  import { classPart } from './load-parts.ts';
+  import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
+  import { offeredProtocols } from '../protocol.ts';
 
   /**
    * Announces the student's new seat until they act in it. From the second game on, every student has a different seat.
@@ -21,14 +20,17 @@
   }
   let { of, seat, taken, onclose }: Props = $props();
 
+  const protocols = offeredProtocols();
+
+  const { cast, table } = $derived(protocolIn(protocols, of));
   provideCast(() => of);
 </script>
 
 <div>
   <p class="line-2">
     <Badge {seat} />
-    <b>{m.class_now_player({ who: castOf(of).label(seat) })}</b>
-    <span>{classPart(of, 'classWords')?.job(seat)}</span>
+    <b>{m.class_now_player({ who: cast.label(seat) })}</b>
+    <span>{table.value?.classWords?.job(seat)}</span>
     {#if taken}<span>{m.class_now_taken()}</span>{/if}
   </p>
   <button class="bare-button" aria-label={m.room_refusal_close()} onclick={onclose}><Icon name="close" /></button>

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { FEWEST_ANSWERS } from '../../shared/class/marks/marks.ts';
-  import { LOCATED } from '../../shared/protocols.ts';
   import { allConcepts } from '../../shared/questions/concepts.ts';
   import type { EvidenceView, WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -34,7 +33,7 @@
 </script>
 
 {#snippet byConcept(all: readonly EvidenceView[])}
-  {#each [...allConcepts(LOCATED), null] as concept (concept)}
+  {#each [...allConcepts(protocols), null] as concept (concept)}
     {@const some = all.filter((one) => one.concept === concept)}
     {#if some.length > 0}
       <Fold heading={concept === null ? m.own_question_source() : conceptWords(concept)} beside={scoreWords(some)}>

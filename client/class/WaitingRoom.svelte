@@ -1,23 +1,26 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';
   import Emblem from '../parts/Emblem.svelte';
   import Icon from '../parts/Icon.svelte';
   import Term from '../parts/Term.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import PersonName from '../room/PersonName.svelte';
-  import { castOf } from '../protocols.ts';
-  import { classPart } from './load-parts.ts';
 
   /** `children`: what the student can do meanwhile. */
   let { view, onmarks, children }: { view: StudentView; onmarks: () => void; children?: Snippet } = $props();
 
+  const protocols = offeredProtocols();
+
   const ROLES = ['P1', 'A1'] as const;
 
   const isBriefing = $derived(view.activity.kind === 'brief');
-  const cast = $derived(castOf(view));
-  const words = $derived(classPart(view, 'classWords'));
+  const { cast, table } = $derived(protocolIn(protocols, view));
+  const words = $derived(table.value?.classWords);
+  $effect(() => table.prefetch());
 </script>
 
 <section class="stack-3">

@@ -3,15 +3,15 @@
   import type { Task } from '../../shared/class/model/homework.ts';
   import type { WorksheetCommand } from '../../shared/class/model/commands.ts';
   import type { WorksheetView } from '../../shared/class/questions/worksheets.ts';
-  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Part from '../parts/Part.svelte';
   import { Connection } from '../net/connection.svelte.ts';
   import { openSocket } from '../net/open-socket.ts';
   import { withRetry, type Refusal } from '../net/retry-when-busy.ts';
   import Icon from '../parts/Icon.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import { puzzleTitle } from '../words/by-id.ts';
   import { refusalWords } from '../words/refusals.ts';
   import PuzzleTask from './PuzzleTask.svelte';
@@ -28,6 +28,8 @@
     onleave: () => void;
   }
   let { code, assignment, token, title, task, onleave }: Props = $props();
+
+  const protocols = offeredProtocols();
 
   const connection = untrack(() => new Connection(openSocket(code)));
   onDestroy(() => connection.close());
@@ -59,14 +61,14 @@
 {:else if puzzle !== null}
   {@const id = puzzle}
   {@const solved = sheet.solved.includes(id)}
-  <Part of={{ protocol: protocolOfPuzzle(LOCATED, id).outline.id }} name="puzzles">
-    {#snippet children(kit)}
-      <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send}>
-        {#snippet leave()}<button class="button" onclick={() => (puzzle = null)}>
-            {m.homework_all_puzzles()}
-          </button>{/snippet}
-      </PuzzleTask>{/snippet}
-  </Part>
+  <WithProtocol of={{ protocol: protocolOfPuzzle(protocols, id).outline.id }} full>
+    {#snippet children({ puzzleKit: kit })}{#if kit !== undefined}
+        <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send}>
+          {#snippet leave()}<button class="button" onclick={() => (puzzle = null)}>
+              {m.homework_all_puzzles()}
+            </button>{/snippet}
+        </PuzzleTask>{/if}{/snippet}
+  </WithProtocol>
 {:else}
   {@const { quiz, solved } = sheet}
   <div class="sheet page-body stack-3">

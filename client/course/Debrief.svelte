@@ -26,8 +26,6 @@
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
   import { ruleWords } from '../words/by-id.ts';
-  import { LOCATED, outlineOf } from '../../shared/protocols.ts';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
 
   /** The debrief of a lesson: the player's result, links to continue, the closing story and the key points. */
   interface Props {
@@ -76,7 +74,8 @@
     retries = false,
   }: Props = $props();
 
-  const { lessons } = tableProtocol();
+  const protocol = tableProtocol();
+  const { lessons } = protocol;
 
   /** The most key points shown. Learners do not remember more. */
   const LINES = 3;
@@ -113,14 +112,12 @@
       return kind !== 'answer' || own.answered !== null;
     }),
   );
-  const goals = $derived(
-    role === null ? [] : goalsReached(protocolIn(LOCATED, verdict), asked, role, verdict, clock, own),
-  );
+  const goals = $derived(role === null ? [] : goalsReached(protocol, asked, role, verdict, clock, own));
   const reached = $derived(goals.filter((one) => one.reached === true).length);
   /** Violations that a secret order asked for do not count as mistakes. */
   const ordered = $derived(lesson.goals.flatMap((goal) => (goal.kind === 'break' ? [goal.rule] : [])));
   const broken = $derived(
-    role === null ? [] : ownMistakes(outlineOf(verdict), role, verdict).filter(({ rule }) => !ordered.includes(rule)),
+    role === null ? [] : ownMistakes(protocol.outline, role, verdict).filter(({ rule }) => !ordered.includes(rule)),
   );
 
   const headline = $derived({ ...headlineOf(goals, own.acted), idea: saidIn(lesson.idea) });
@@ -133,9 +130,9 @@
    * host's own lesson sends no `expect`, so its goals decide.
    */
   const isTold = $derived.by(() => {
-    const expected = view.lesson?.own === null ? lessonWith(LOCATED, lesson.id)?.expect : undefined;
+    const expected = view.lesson?.own === null ? lessonWith([protocol], lesson.id)?.expect : undefined;
     if (expected === undefined) return reached === goals.length;
-    return alwaysTold || isAsExpected(protocolIn(LOCATED, verdict), expected, verdict);
+    return alwaysTold || isAsExpected(protocol, expected, verdict);
   });
 
   $effect(() => {

@@ -4,11 +4,10 @@
   import { writeRecord } from '../../shared/game/record.ts';
   import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { playByBots } from '../../shared/lessons/by-bots.ts';
-  import { loadPart, loadProtocol, LOCATED } from '../../shared/protocols.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Later from '../parts/Later.svelte';
-  import { castOf } from '../protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import SideBySide from '../replay/SideBySide.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { keptRaid } from './one-raid.ts';
@@ -24,7 +23,8 @@
     [m.compare_veto, m.compare_veto_commit, m.compare_veto_paxos],
   ] as const;
 
-  const titles = $derived(ONE_RAID.map((id) => castOf(protocolOfLesson(id)).title()));
+  const protocols = offeredProtocols();
+  const titles = $derived(ONE_RAID.map((id) => protocolIn(protocols, protocolOfLesson(id)).cast.title()));
 
   interface Game {
     readonly text: string;
@@ -34,10 +34,10 @@
   async function gameOf(id: string): Promise<Game> {
     const kept = keptRaid(id);
     if (kept !== null) return { text: kept, own: true };
-    await Promise.all([loadPart(protocolOfLesson(id), 'lessons'), loadProtocol(protocolOfLesson(id))]);
-    const lesson = lessonWith(LOCATED, id);
+    const protocol = await protocolIn(protocols, protocolOfLesson(id)).full.load();
+    const lesson = lessonWith([protocol], id);
     if (lesson === null) throw new RangeError(`unknown lesson: ${id}`);
-    return { text: writeRecord(playByBots(protocolIn(LOCATED, lesson), lesson)), own: false };
+    return { text: writeRecord(playByBots(protocol, lesson)), own: false };
   }
 
   const games = async () => ({ default: await Promise.all(ONE_RAID.map(gameOf)) });

@@ -7,7 +7,8 @@
   import { m } from '../i18n/generated/messages.js';
   import { ROLES, type Role } from './roster-columns.ts';
   import { ENCODING_NAMES, ENCODINGS, type Encoding } from './roster-encoding.ts';
-  import { openRoster, type RosterRefusal, type Sheet } from './roster-file.ts';
+  import type { RosterRefusal, Sheet } from './roster-table.ts';
+  import { openRoster } from './roster-file.ts';
   import { likeliestSheet, parseRoster } from './roster.ts';
   import RosterRemarks from './RosterRemarks.svelte';
   import Choice from '../parts/Choice.svelte';

@@ -1,30 +1,7 @@
 /** Opens a roster file by its content, because the name says little: an ".xls" is often text or a web page. */
 import { sizeFault } from '../../shared/files/text-file.ts';
 import { decodeText, guessEncoding, type Encoding } from './roster-encoding.ts';
-import { MOST_CELLS, SheetWriter, TooLarge } from './roster-table.ts';
-
-export interface Sheet {
-  readonly name: string;
-  readonly text: string;
-}
-
-/** Formats that are recognised but not read. They have the same names in every language. */
-type Format =
-  | 'Excel 97–2003 (.xls)'
-  | 'Excel (.xlsb)'
-  | 'OpenDocument (.ods)'
-  | 'Apple Numbers'
-  | 'PDF'
-  | 'Word'
-  | 'RTF'
-  | 'XML'
-  | 'JSON'
-  | 'MHTML'
-  | 'ZIP';
-
-export type RosterRefusal =
-  | { readonly refused: 'format'; readonly format: Format }
-  | { readonly refused: 'too-large' | 'unpacks-too-large' | 'encrypted' | 'damaged' | 'binary' | 'empty' | 'unread' };
+import { MOST_CELLS, SheetWriter, TooLarge, type RosterRefusal, type Sheet } from './roster-table.ts';
 
 /** `encoding` is null for a workbook. There is at least one sheet, and none is empty. */
 export type RosterFile = RosterRefusal | { readonly sheets: readonly Sheet[]; readonly encoding: Encoding | null };

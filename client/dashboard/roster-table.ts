@@ -4,6 +4,29 @@ import { sizeFault } from '../../shared/files/text-file.ts';
 import { MOST_NAMES } from '../../shared/room/names.ts';
 import { headingsIn, isCjk, isId, isMail, isWords, type Cells } from './roster-columns.ts';
 
+export interface Sheet {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Formats that are recognised but not read. They have the same names in every language. */
+type Format =
+  | 'Excel 97–2003 (.xls)'
+  | 'Excel (.xlsb)'
+  | 'OpenDocument (.ods)'
+  | 'Apple Numbers'
+  | 'PDF'
+  | 'Word'
+  | 'RTF'
+  | 'XML'
+  | 'JSON'
+  | 'MHTML'
+  | 'ZIP';
+
+export type RosterRefusal =
+  | { readonly refused: 'format'; readonly format: Format }
+  | { readonly refused: 'too-large' | 'unpacks-too-large' | 'encrypted' | 'damaged' | 'binary' | 'empty' | 'unread' };
+
 export interface Row {
   /** The line of the text or the row of the sheet, from 1. */
   readonly line: number;

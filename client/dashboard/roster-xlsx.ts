@@ -5,8 +5,7 @@
 import { unzipSync } from 'fflate';
 import { Parser } from 'saxen';
 import { sizeFault, unicodeOf } from '../../shared/files/text-file.ts';
-import type { RosterRefusal, Sheet } from './roster-file.ts';
-import { SheetWriter, TooLarge } from './roster-table.ts';
+import { SheetWriter, TooLarge, type RosterRefusal, type Sheet } from './roster-table.ts';
 
 /** The files of the archive by their paths, in lower case and without a leading slash. */
 type Parts = ReadonlyMap<string, Uint8Array>;

@@ -1,9 +1,8 @@
 <script lang="ts">
-  import { LOCATED } from '../../shared/protocols.ts';
   import type { Concept } from '../../shared/questions/concepts.ts';
   import { generateQuestion } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { offeredProtocols } from '../protocol.ts';
+  import { offeredProtocols, pageProtocol } from '../protocol.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { conceptWords } from '../words/by-id.ts';
   import { questionWords } from '../questions/words.ts';
@@ -19,6 +18,7 @@
   let { concept, practice, onright }: Props = $props();
 
   const protocols = offeredProtocols();
+  const protocol = pageProtocol();
   const IN_A_ROW = 2;
 
   let seed = $state(Math.random());
@@ -26,7 +26,7 @@
   let inARow = $state(0);
   let heading = $state<HTMLElement>();
 
-  const question = $derived(generateQuestion(LOCATED, concept, String(seed)));
+  const question = $derived(generateQuestion([protocol], concept, String(seed)));
 
   function choose(option: string): void {
     answer = option;

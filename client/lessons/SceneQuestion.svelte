@@ -1,7 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { questionAt } from '../../shared/lessons/scene-questions.ts';
-  import { LOCATED } from '../../shared/protocols.ts';
   import { isAboutOwnGame } from '../../shared/questions/concepts.ts';
   import type { Question } from '../../shared/questions/question.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
@@ -16,8 +15,7 @@
   import { sceneAnswers } from './choices.ts';
   import { progress } from './progress.svelte.ts';
   import type { PlayerGame } from '../play/player-game.ts';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { offeredProtocols, pageProtocol } from '../protocol.ts';
 
   /** Asks the question that the scene is waiting on, and shows the explanation until the player has read it. */
   interface Props {
@@ -31,6 +29,7 @@
   let { model, play, isPrologue, open = $bindable() }: Props = $props();
 
   const protocols = offeredProtocols();
+  const protocol = pageProtocol();
   provideCast(
     () => play.header,
     () => namesAt(model.view ?? { seats: [] }),
@@ -49,8 +48,8 @@
 
   $effect(() => {
     if (answer !== null || asked?.step === due) return;
-    const question = due === null ? null : untrack(() => questionAt(protocolIn(LOCATED, play.view.header), play.view));
-    const own = isAboutOwnGame(LOCATED, untrack(() => play.view.cue?.topic) ?? '');
+    const question = due === null ? null : untrack(() => questionAt(protocol, play.view));
+    const own = isAboutOwnGame(protocols, untrack(() => play.view.cue?.topic) ?? '');
     // The cue also goes when this page's own answer reaches the log.
     if (!sending) asked = due === null || question === null ? null : { step: due, question, own };
   });

@@ -3,14 +3,15 @@
   import type { Role } from '../../shared/lessons/goals.ts';
   import type { Lesson } from '../../shared/lessons/lesson.ts';
   import { settingsOf } from '../../shared/lessons/settings-of.ts';
+  import { loadWithRetry } from '../browser/late-page.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { offeredProtocols } from '../protocol.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { readyAlone } from '../net/alone-worker-socket.ts';
   import type { Reply } from '../net/response.ts';
   import { goToRoom, readyRoom } from '../browser/navigation.ts';
   import { recallName } from '../net/credentials.ts';
   import { playWithBots } from '../net/join-requests.ts';
-  import { LOCATED } from '../../shared/protocols.ts';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
 
   /** Opens a room for a lesson in one click, with the learner in one seat and bots in the others. */
@@ -24,6 +25,8 @@
   }
   let { lesson, role = null, own = false, children }: Props = $props();
 
+  const protocols = offeredProtocols();
+
   let opening = $state(false);
   let refusal = $state.raw<Exclude<Reply<'open'>, { ok: true }> | null>(null);
 
@@ -33,13 +36,10 @@
     refusal = null;
     readyRoom();
     readyAlone();
+    const protocol = await loadWithRetry(() => protocolIn(protocols, lesson).table.load());
     const seat = role ?? lesson.seats[0] ?? 'red';
     const name = recallName().trim() || m.home_player();
-    const reply = await playWithBots(
-      name,
-      seat === 'red' ? null : seat,
-      settingsOf(protocolIn(LOCATED, lesson), lesson, own),
-    );
+    const reply = await playWithBots(name, seat === 'red' ? null : seat, settingsOf(protocol, lesson, own));
     opening = false;
     if (reply.ok) await goToRoom(reply.code);
     else refusal = reply;

@@ -15,7 +15,6 @@ import type { Library } from './library.ts';
 import { nameFor, sessionOf } from './session-summary.ts';
 import { annotate, keepOwn, keepRecord, type From } from './store-session.ts';
 import type { Company, Player } from './stored-session.ts';
-import { outlineOf } from '../../shared/protocols.ts';
 import type { Lazy } from '../browser/lazy.svelte.ts';
 
 type Refusal = Exclude<Reply<'record'>, { ok: true }>;
@@ -64,7 +63,7 @@ export class RoomGames {
   /** Fetches the night's record, unless it is saved already or a class withholds it. */
   keepNight(view: RoomView, night: NightView): Promise<Saved> {
     return this.#inTurn(async () => {
-      const company = companyOf(view, night);
+      const company = companyOf(protocolIn(this.#protocols, view).outline, view, night);
       const cards = (await this.#library.list()).filter(
         (card) => card.name === view.code && sessionOf(card) === nameFor(night.session),
       );
@@ -88,7 +87,9 @@ export class RoomGames {
       const night = view.campaign?.nights.find(({ session }) => session === view.game?.session);
       const players = seated.flatMap(({ seat, member, name }) => (member === null ? [] : [{ place: seat, name }]));
       const known = seated.length > 0 || isAlone(view.code);
-      const company = night ? companyOf(view, night) : { place: log.seat, ...(known && among(view, players)) };
+      const company = night
+        ? companyOf(protocolIn(this.#protocols, view).outline, view, night)
+        : { place: log.seat, ...(known && among(view, players)) };
       const from = { ...sourceOf(view), lesson: await titlePlayed(this.#protocols, view.lesson), ...company };
       const { mistakes } = await protocolIn(this.#protocols, log.header).table.load();
       return keepOwn(this.#library, log, verdict, mistakes?.(log) ?? [], from);
@@ -117,10 +118,10 @@ export function among(view: RoomView, players: readonly Player[]): Pick<Company,
   return { players: isAlone(view.code) ? [] : players };
 }
 
-function companyOf(view: RoomView, { session, number, stars, players }: NightView): Company {
+function companyOf(outline: Outline, view: RoomView, { session, number, stars, players }: NightView): Company {
   const { round = 1, length = number, nights = [] } = view.campaign ?? {};
   const place = players.find(({ member }) => member === view.you.member)?.place;
-  const { id } = nightOf(outlineOf(view), number);
+  const { id } = nightOf(outline, number);
   return {
     night: { campaign: nights[0]?.session ?? session, round, number, length, id, stars },
     ...(place !== undefined && { place }),

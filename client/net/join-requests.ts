@@ -3,7 +3,6 @@ import type { Introduction } from '../../shared/class/students/identify.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
-import { campaignSettings } from '../../shared/room/campaign.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
 import { classCredentials, keepPersonalLink } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
@@ -28,7 +27,6 @@ import type { Reply } from './response.ts';
 import type { Refusal } from './retry-when-busy.ts';
 import { wantSeat } from './wanted-seat.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
-import { outlineOf } from '../../shared/protocols.ts';
 
 /** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
 export async function once<Result>(
@@ -226,10 +224,8 @@ export async function beginWorksheet(
   return reply;
 }
 
-export async function openRoom(name: string): Promise<Reply<'open'>> {
-  const reply = await once((connection) =>
-    connection.request('open', { name, settings: campaignSettings(outlineOf({})) }),
-  );
+export async function openRoom(name: string, settings: RoomSettings): Promise<Reply<'open'>> {
+  const reply = await once((connection) => connection.request('open', { name, settings }));
   if (!reply.ok) return reply;
   keep(reply, name);
   wantSeat(reply.code);

@@ -28,10 +28,9 @@
   import JoinForm from '../home/JoinForm.svelte';
   import OpenClass from '../home/OpenClass.svelte';
   import Story from '../home/Story.svelte';
-  import { protocolIdOf } from '../../shared/game/protocol-id.ts';
+  import { protocolIdOf, protocolIn } from '../../shared/game/protocol-id.ts';
   import { campaignSettings } from '../../shared/room/campaign.ts';
   import TextField from '../parts/TextField.svelte';
-  import { outlineOf } from '../../shared/protocols.ts';
 
   type Way = 'play' | 'open';
 
@@ -61,7 +60,13 @@
   }
 
   const play = (): Promise<void> =>
-    go('play', () => playWithBots(name.trim() || m.home_player(), 'needed', campaignSettings(outlineOf({ protocol }))));
+    go('play', () =>
+      playWithBots(
+        name.trim() || m.home_player(),
+        'needed',
+        campaignSettings(protocolIn(offered, { protocol }).outline),
+      ),
+    );
 
   const offered = offeredProtocols();
   const protocols = $derived(
@@ -76,7 +81,7 @@
   async function open(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     nameMissing = asksName && name.trim() === '';
-    if (name.trim() !== '') return go('open', () => openRoom(name));
+    if (name.trim() !== '') return go('open', () => openRoom(name, campaignSettings(protocolIn(offered, {}).outline)));
     asksName = true;
     await tick();
     document.getElementById('host-name')?.focus();

@@ -1,8 +1,10 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { offeredProtocols } from '../protocol.ts';
   import Phone from '../steps/Phone.svelte';
   import { formatCode } from '../net/credentials.ts';
   import { stepName } from '../words/by-id.ts';
@@ -20,7 +22,6 @@
   import NudgeNotice from '../class/NudgeNotice.svelte';
   import { stumbles } from '../class/stumbles.ts';
   import WaitingRoom from '../class/WaitingRoom.svelte';
-  import { castOf } from '../protocols.ts';
 
   interface Props {
     model: ClassModel;
@@ -29,6 +30,8 @@
     onmarks: () => void;
   }
   let { model, view, onswitch, onmarks }: Props = $props();
+
+  const protocols = offeredProtocols();
 
   const room = $derived(view.place === null ? undefined : model.rooms.get(view.place.room));
   const acts = $derived(room?.pending.some(({ kind }) => kind === 'act') === true);
@@ -49,7 +52,7 @@
     const number = view.roomNumber ?? 0;
     if (role === 'red') return m.class_placed_red({ number });
     if (seat === null || role === 'watcher') return m.class_placed_watcher({ number });
-    const who = castOf(view).label(seat);
+    const who = protocolIn(protocols, view).cast.label(seat);
     return role === 'partner' ? m.class_placed_partner({ who, number }) : m.class_placed_player({ who, number });
   });
 

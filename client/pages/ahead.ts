@@ -1,5 +1,4 @@
 /** Prefetches the code that a visitor of the first pages needs next: the course, a lesson, or a multiplayer room. */
-import { loadPart } from '../../shared/protocols.ts';
 import { HAS_SERVER } from '../browser/base.ts';
 import { readyRoom } from '../browser/navigation.ts';
 import { readyAlone } from '../net/alone-worker-socket.ts';
@@ -13,8 +12,7 @@ let waiting: ReturnType<typeof setTimeout> | undefined;
 async function fetchAll(): Promise<void> {
   readyAlone();
   readyRoom();
-  const line = HAS_SERVER ? [import('socket.io-client')] : [];
-  await Promise.allSettled([loadPart({}, 'lessons'), ...line]);
+  if (HAS_SERVER) await Promise.allSettled([import('socket.io-client')]);
 }
 
 /** Prefetches the course and game files that the home page lists. They download while the page renders, and do not run yet. */

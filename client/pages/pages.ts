@@ -1,75 +1,56 @@
-/** Which page each address shows. */
-import { loadPart } from '../../shared/protocols.ts';
-import { comes } from '../browser/late-page.svelte.ts';
+/** Which page each address shows, and which protocols load with it. */
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { loadWithRetry } from '../browser/late-page.svelte.ts';
+import type { Lazy } from '../browser/lazy.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
-import { prefetchParts, pagePart } from '../protocols.ts';
 import { OFFERED } from '../registry.ts';
 
-/** On its way while a room is asked, or a class waits. Where it is shown, the page says what has not come. */
-function table(): void {
-  void Promise.allSettled([import('./RoomPages.svelte')]);
-  prefetchParts({}, 'player', 'desk');
+type Code = Pages['*'];
+
+/** Loads a page, and the protocols that it can't be shown without. */
+function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code> {
+  return loadWithRetry(async () => (await Promise.all([code(), ...needed.map((one) => one.load())]))[0]);
 }
 
-/** Loads a page and, at the same time, the data that it can't be shown without. */
-const along = <Page>(page: () => Promise<Page>, data: () => Promise<unknown>): Promise<Page> =>
-  comes(async () => (await Promise.all([page(), data()]))[0]);
-
-/** The editor rehearses a lesson with bots. */
-const forEditor = (): Promise<unknown> => Promise.all([loadPart({}, 'lessons'), loadPart({}, 'protocol')]);
+/** For a page that learns its protocol from the address or the server. The usual one downloads meanwhile. */
+function pageExpecting(bundle: 'table' | 'full', code: Code): ReturnType<Code> {
+  protocolIn(OFFERED, {})[bundle].prefetch();
+  return page(code);
+}
 
 /** A class can hold meetings and homework of every protocol. */
-const forInstructor = (): Promise<unknown> =>
-  Promise.all([
-    loadPart({}, 'lessonFiles'),
-    ...OFFERED.flatMap(({ outline, full }) => [full.load(), loadPart({ protocol: outline.id }, 'lessons')]),
-  ]);
+const ALL = OFFERED.map(({ full }) => full);
 
+/** The router recognises a lazy page by the `import()` in its function's text, so that can't move into a helper. */
 export const PAGES: Pages = {
-  '/': () => comes(() => import('./HomePage.svelte')),
-  '/judge': () => comes(() => import('./JudgePage.svelte')),
-  '/course/:id': () => comes(() => import('./CoursePage.svelte')),
-  '/lessons': () => comes(() => import('./LessonsPage.svelte')),
-  '/lessons/:id': () => comes(() => import('./LessonPage.svelte')),
-  '/lessons/edit': () => along(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte'), forEditor),
-  '/lessons/edit/:id': () => along(() => import('../paxos/lessons/edit/EditLessonPage.svelte'), forEditor),
-  '/puzzles/:id': () => {
-    prefetchParts({}, 'puzzles');
-    return comes(() => import('./PuzzlePage.svelte'));
-  },
-  '/sandbox': () => comes(() => import('../paxos/workshop/SandboxPage.svelte')),
-  '/glossary': () => comes(() => import('./GlossaryPage.svelte')),
-  '/practice': () => {
-    prefetchParts({}, 'questions');
-    void Promise.allSettled([loadPart({}, 'questions')]);
-    return comes(() => import('./PracticePage.svelte'));
-  },
-  '/lab': () => comes(() => import('./LabPage.svelte')),
-  '/lab/replay': () => comes(() => import('./LabReplayPage.svelte')),
-  '/replay': () => comes(() => import('./LibraryPage.svelte')),
-  '/replay/shared': () => comes(() => import('./SharedReplayPage.svelte')),
-  '/replay/:id': () => comes(() => import('./ReplayPage.svelte')),
-  '/replay/:id/retry': () => comes(() => import('./RetryPage.svelte')),
-  '/retry': () => comes(() => import('./RetryPage.svelte')),
-  '/room/:code': () => {
-    table();
-    return comes(() => import('./RoomPage.svelte'));
-  },
-  '/desk': () => comes(() => import('./OwnClassesPage.svelte')),
-  '/desk/:code': () => along(() => import('./DashboardPage.svelte'), forInstructor),
-  '/desk/:code/wall': () => along(() => import('./WallPage.svelte'), forInstructor),
-  '/class/:code': () => {
-    table();
-    return along(
-      () => import('./ClassPage.svelte'),
-      () => pagePart({}, 'classWords'),
-    );
-  },
-  '/class/:code/assignment/:number': () => comes(() => import('./AssignmentPage.svelte')),
-  '*': () => comes(() => import('./NotFoundPage.svelte')),
+  '/': () => page(() => import('./HomePage.svelte')),
+  '/judge': () => page(() => import('./JudgePage.svelte')),
+  '/course/:id': () => page(() => import('./CoursePage.svelte')),
+  '/lessons': () => page(() => import('./LessonsPage.svelte')),
+  '/lessons/:id': () => pageExpecting('table', () => import('./LessonPage.svelte')),
+  '/lessons/edit': () => page(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte')),
+  '/lessons/edit/:id': () => page(() => import('../paxos/lessons/edit/EditLessonPage.svelte')),
+  '/puzzles/:id': () => pageExpecting('full', () => import('./PuzzlePage.svelte')),
+  '/sandbox': () => page(() => import('../paxos/workshop/SandboxPage.svelte')),
+  '/glossary': () => page(() => import('./GlossaryPage.svelte')),
+  '/practice': () => pageExpecting('full', () => import('./PracticePage.svelte')),
+  '/lab': () => page(() => import('./LabPage.svelte')),
+  '/lab/replay': () => page(() => import('./LabReplayPage.svelte')),
+  '/replay': () => page(() => import('./LibraryPage.svelte')),
+  '/replay/shared': () => page(() => import('./SharedReplayPage.svelte')),
+  '/replay/:id': () => pageExpecting('full', () => import('./ReplayPage.svelte')),
+  '/replay/:id/retry': () => page(() => import('./RetryPage.svelte')),
+  '/retry': () => page(() => import('./RetryPage.svelte')),
+  '/room/:code': () => pageExpecting('table', () => import('./RoomPage.svelte')),
+  '/desk': () => page(() => import('./OwnClassesPage.svelte')),
+  '/desk/:code': () => page(() => import('./DashboardPage.svelte'), ...ALL),
+  '/desk/:code/wall': () => page(() => import('./WallPage.svelte'), ...ALL),
+  '/class/:code': () => pageExpecting('table', () => import('./ClassPage.svelte')),
+  '/class/:code/assignment/:number': () => page(() => import('./AssignmentPage.svelte')),
+  '*': () => page(() => import('./NotFoundPage.svelte')),
 };
 
-const NEEDS_SERVER = () => comes(() => import('./NeedsServerPage.svelte'));
+const NEEDS_SERVER = () => page(() => import('./NeedsServerPage.svelte'));
 
 /** Those of a site of plain files. */
 export const PAGES_WITHOUT_SERVER: Pages = {

@@ -2,7 +2,6 @@
 import { paxos } from '../../shared/paxos/index.ts';
 import type { PageProtocol } from '../protocol.ts';
 import state from './boards/state.ts';
-import classWords from './class/class-words.ts';
 import dashboard from './class/dashboard.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
@@ -19,7 +18,6 @@ export default {
   ...table,
   diagram,
   replay,
-  classWords,
   dashboard,
   slide,
   presenter,

@@ -34,7 +34,7 @@
   const isChecked = $derived(checked || isLeft);
 
   const { text, options, answer, explanation = '' } = $derived(question);
-  const asked = $derived(keyedOwn(outlineOf(of), question));
+  const asked = $derived(keyedOwn(protocolIn(protocols, of).outline, question));
   const faults = $derived(faultsOf(question));
   const answerFault = $derived(isChecked ? faults.answer : null);
 

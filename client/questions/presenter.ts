@@ -1,11 +1,11 @@
-import type { Component, ComponentProps } from 'svelte';
+import type { Component } from 'svelte';
 import type { Held, MoveSource } from '../../shared/class/model/evidence.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
 import type { Line } from '../board/Notebook.svelte';
-import type Slip from '../board/Slip.svelte';
 import type { Face } from '../words/protocol-words.ts';
+import type { TermId } from '../words/terms.ts';
 
 /** How a protocol shows its generated questions. */
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
@@ -35,7 +35,7 @@ export interface Picture {
   /** Cards that have no place in the story. */
   readonly aside?: readonly (Face & { readonly caption: string })[];
   /** The letter that lies open to be answered. It is the story's last. */
-  readonly open: ComponentProps<typeof Slip> | null;
+  readonly open: { readonly from: Seat; readonly kind: string; readonly words: string; readonly term?: TermId } | null;
   readonly notebook: readonly Line[] | null;
 }
 

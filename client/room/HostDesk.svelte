@@ -1,13 +1,16 @@
 <script lang="ts">
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { armiesFor } from '../../shared/room/seating.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { outlineOf } from '../../shared/protocols.ts';
+  import { offeredProtocols } from '../protocol.ts';
 
   /** The host's controls before a game, either the first or the next. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const protocols = offeredProtocols();
 
   const uid = $props.id();
 
@@ -15,7 +18,9 @@
   /** Some protocols start with fewer armies when seats are empty. */
   const mayStart = $derived(
     empty === 0 ||
-      (view.lesson === null && view.class === null && armiesFor(outlineOf(view), view.seats.length - empty) !== null),
+      (view.lesson === null &&
+        view.class === null &&
+        armiesFor(protocolIn(protocols, view).outline, view.seats.length - empty) !== null),
   );
   const again = $derived(view.phase === 'over');
 

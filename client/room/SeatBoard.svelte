@@ -56,7 +56,7 @@
       {:else if free === 0}{m.lobby_full()}
       {:else}{m.lobby_free({ free, seats: view.seats.length })}{/if}
     </p>
-    {#if mayTakeSeat(view)}
+    {#if mayTakeSeat(cast.outline, view)}
       <button class="button primary" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>
         {m.lobby_any_seat()}
       </button>

@@ -15,7 +15,7 @@
   const protocols = offeredProtocols();
 
   // The model of a room stays the same.
-  const draft = new SettingsEditor(settledRoom(untrack(() => model)));
+  const draft = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
 
   /** A class chooses the protocol of its rooms, and when they play a campaign. */
   const isFree = $derived(model.view?.class === null);

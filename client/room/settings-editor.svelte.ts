@@ -1,10 +1,11 @@
 /**
  * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
  */
+import type { Outline, Outlined } from '../../shared/game/outline.ts';
+import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
 import { campaignSettings } from '../../shared/room/campaign.ts';
 import { defaultSettings, type RoomSettings } from '../../shared/room/settings.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
-import { outlineOf } from '../../shared/protocols.ts';
 
 /** The settings of one room, of several rooms, or of a class. */
 export interface EditableSettings<Settings = RoomSettings> {
@@ -31,10 +32,12 @@ export function settledRoom(model: RoomModel): Settled {
 }
 
 export class SettingsEditor implements EditableSettings {
+  readonly #protocols: Outlined;
   readonly #of: Settled;
   #own = $state.raw<RoomSettings | null>(null);
 
-  constructor(of: Settled) {
+  constructor(protocols: Outlined, of: Settled) {
+    this.#protocols = protocols;
     this.#of = of;
     // Drops the local copy once all requests are answered.
     $effect(() => {
@@ -43,7 +46,7 @@ export class SettingsEditor implements EditableSettings {
   }
 
   get #current(): RoomSettings {
-    return this.#own ?? this.#of.settings() ?? defaultSettings(outlineOf({}));
+    return this.#own ?? this.#of.settings() ?? defaultSettings(this.#outline({}));
   }
 
   /** A night's settings aren't edited. Any change starts from the defaults, and sets up a single game instead. */
@@ -51,7 +54,7 @@ export class SettingsEditor implements EditableSettings {
     const settings = this.#current;
     return settings.mission === undefined
       ? settings
-      : { ...defaultSettings(outlineOf(settings)), armies: settings.armies };
+      : { ...defaultSettings(this.#outline(settings)), armies: settings.armies };
   }
 
   get isCampaign(): boolean {
@@ -59,7 +62,7 @@ export class SettingsEditor implements EditableSettings {
   }
 
   playCampaign(): void {
-    this.#settle(campaignSettings(outlineOf(this.settings), this.settings.armies));
+    this.#settle(campaignSettings(this.#outline(this.settings), this.settings.armies));
   }
 
   change(part: Partial<RoomSettings>): void {
@@ -69,10 +72,14 @@ export class SettingsEditor implements EditableSettings {
   /** Keeps the settings that mean the same in every protocol. A script names kinds of letters, so it is dropped. */
   switchTo(protocol: string): void {
     const { armies, level, valley, pace, dawn } = this.settings;
-    const { most } = outlineOf({ protocol }).armies;
+    const { most } = this.#outline({ protocol }).armies;
     const kept = { armies: Math.min(armies, most), level, valley: { ...valley, script: [] }, pace, dawn };
-    const single = { ...defaultSettings(outlineOf({ protocol })), ...kept };
-    this.#settle(this.isCampaign ? campaignSettings(outlineOf({ protocol }), kept.armies) : single);
+    const single = { ...defaultSettings(this.#outline({ protocol })), ...kept };
+    this.#settle(this.isCampaign ? campaignSettings(this.#outline({ protocol }), kept.armies) : single);
+  }
+
+  #outline(named: Named): Outline {
+    return protocolIn(this.#protocols, named).outline;
   }
 
   #settle(settings: RoomSettings): void {

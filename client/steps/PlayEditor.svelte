@@ -7,12 +7,15 @@
   import { m } from '../i18n/generated/messages.js';
   import Said from '../lessons/Said.svelte';
   import Fold from '../parts/Fold.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import { SettingsEditor } from '../room/settings-editor.svelte.ts';
   import SettingsFields from '../room/SettingsFields.svelte';
   import type { EditorProps } from './step-views.ts';
 
   /** Chooses what everyone plays: a guided game, a lesson, or a game with the instructor's settings. */
   let { model, view, protocol, step, onchange }: Omit<EditorProps<'play'>, 'checked'> = $props();
+
+  const protocols = offeredProtocols();
 
   const choices = $derived(choicesOf([protocol], view.lessons));
   /** The class's own lesson hides a built-in one with the same id. */
@@ -22,7 +25,7 @@
     return step.lesson === null ? 'guided' : (picked?.value ?? 'unchanged');
   });
 
-  const draft = new SettingsEditor({
+  const draft = new SettingsEditor(protocols, {
     settings: () => step.settings ?? null,
     waits: () => false,
     settle: (settings) => play({ settings }),

@@ -59,10 +59,10 @@
   <VoteNotes {model} {view} discussion={view.discussion} />
 {/if}
 
-{#snippet projector({ model, view, protocol }: AtStep<'discuss'>)}
+{#snippet projector({ model, view }: AtStep<'discuss'>)}
   {@const film = view.discussion?.film ?? null}
   {#if film !== null && film.shot !== null}
-    {#key film.session}<NightFilm {model} {protocol} {film} origin={view.discussion?.outcome?.origin ?? null} />{/key}
+    {#key film.session}<NightFilm {model} {film} origin={view.discussion?.outcome?.origin ?? null} />{/key}
   {:else}
     <VoteWall {view} />
   {/if}

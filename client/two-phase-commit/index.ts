@@ -1,7 +1,6 @@
 /** All that two-phase commit supplies to the page. */
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 import type { PageProtocol } from '../protocol.ts';
-import classWords from './class/class-words.ts';
 import dashboard from './class/dashboard.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
@@ -21,7 +20,6 @@ export default {
   puzzleKit,
   diagram,
   replay,
-  classWords,
   dashboard,
   slide,
   state,

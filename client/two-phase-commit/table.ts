@@ -2,8 +2,9 @@
 import { lessons } from '../../shared/two-phase-commit/lessons/lessons.ts';
 import { protocol } from '../../shared/two-phase-commit/protocol.ts';
 import type { TableProtocol } from '../protocol.ts';
+import classWords from './class/class-words.ts';
 import desk from './desk/Desk.svelte';
 import howToPlay from './HowToPlay.svelte';
 import words from './words.ts';
 
-export default { ...protocol, lessons, desk, howToPlay, words } as unknown as TableProtocol;
+export default { ...protocol, lessons, classWords, desk, howToPlay, words } as unknown as TableProtocol;

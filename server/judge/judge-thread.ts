@@ -2,12 +2,9 @@
 import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
-import { loadAllProtocols } from '../../shared/protocols.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 
 const FUNCTIONS = { judgeGame: (text: string) => judgeGame(PROTOCOLS, text) };
 export type JudgeThread = typeof FUNCTIONS;
-
-await loadAllProtocols();
 if (parentPort !== null) createBirpc(FUNCTIONS, channelTo(parentPort));

@@ -1,4 +1,5 @@
 /** The panel between nights, the finale and its honours. */
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { cleanup, fireEvent, render, screen, within, castOf } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { OFFERED } from '../../client/registry.ts';
@@ -7,7 +8,6 @@ import { honoursOf } from '../../client/room/campaign/honours.ts';
 import { rankOf } from '../../client/room/campaign/score.ts';
 import NextMission from '../../client/room/campaign/NextMission.svelte';
 import { nightBriefing, nightTitle } from '../../client/words/missions.ts';
-import { OUTLINES } from '../../shared/protocols.ts';
 import type { Sight } from '../../shared/room/state.ts';
 import type { CampaignView, NightView, RoomView } from '../../shared/wire/room-view.ts';
 import { exampleText } from '../support/example-text.ts';
@@ -40,7 +40,7 @@ const press = (name: string) => fireEvent.click(screen.getByRole('button', { nam
 const counting = (number: number) => ({ mission: { number, finished: true, nextIn: 30_000 } });
 
 test('every night of every protocol has a name and a briefing, in a later campaign too', () => {
-  for (const { id: protocol, nights } of OUTLINES) {
+  for (const { id: protocol, nights } of PROTOCOLS.map(({ outline }) => outline)) {
     for (let number = 1; number <= nights.length; number += 1) {
       expect(nightTitle(castOf({ protocol }), number + nights.length)).toMatch(new RegExp(`^Night ${number}: \\w`));
       expect(nightBriefing(castOf({ protocol }), number)).not.toBe('');

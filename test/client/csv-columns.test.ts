@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
 import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
@@ -26,12 +27,12 @@ const sheet = (column: string, details?: object) =>
 const request = () => Promise.resolve({ ok: true, marks: {}, sessions: [], attempts: [] });
 const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 1 } }] });
 const detailed = await Promise.all(
-  book.columns.map(async (one) => sheet(one.id, await fetchDetails(request, desk, one))),
+  book.columns.map(async (one) => sheet(one.id, await fetchDetails(PROTOCOLS, request, desk, one))),
 );
 
 test.each([
   ['attempts', attemptsCsv({} as LessonAssignmentView, [], true)],
-  ['acts', csvOf([], new Map())],
+  ['acts', csvOf(PROTOCOLS, [], new Map())],
   ['term', sheet('meeting_1')],
   ['meeting or homework', detailed.join(',')],
 ])('every column of the exported %s is explained, and no other', (_, csv) => {

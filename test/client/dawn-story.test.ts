@@ -1,11 +1,11 @@
 /** What dawn says about a game: its cause, its turning points and its credits. */
 import { beforeEach, describe, expect, test } from 'vitest';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { replayOf } from '../../client/replay/replay-part.ts';
 import { asRed } from '../../client/replay/story.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { namedCast } from '../../client/words/named-cast.ts';
-import { pagePartOf } from '../../client/protocols.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
-import { protocolOf } from '../../shared/protocols.ts';
 import { PROTOCOLS as BUILT_IN } from '../../shared/registry.ts';
 import { AnyGame, headerOf, player, PROTOCOLS, randomRaids, RED } from '../support/any-game.ts';
 import { exampleText } from '../support/example-text.ts';
@@ -13,17 +13,15 @@ import { prngOf } from '../support/prng.ts';
 import { randomGame } from '../support/random-game.ts';
 import { parseScene } from '../support/scene/parse.ts';
 import { playScene } from '../support/scene/play.ts';
-import { loadPageParts } from './support/page-parts.ts';
-import { castOf } from './support/render.ts';
+import { castOf, OFFERED } from './support/render.ts';
 
-await loadPageParts('replay');
 beforeEach(() => language.choose('en'));
 
 const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo', A3: 'Cy' }));
 
 function tell(record, { names = NAMES, seat = null, red = null, isOpen = true } = {}) {
   const { header } = record;
-  const [part, protocol] = [pagePartOf(header, 'replay'), protocolOf(header)];
+  const [part, protocol] = [replayOf(protocolIn(OFFERED, header).full.value), protocolIn(BUILT_IN, header)];
   const verdict = protocol.judge(record);
   const reader = { cast: namedCast(castOf(header), names), seat, red, plain: header.letters === 'announcements' };
   const story = part.story(verdict, isOpen ? part.index(record) : null, reader);

@@ -7,7 +7,7 @@ import Diagram from '../../client/diagram/Diagram.svelte';
 import DiagramFilter from '../../client/diagram/DiagramFilter.svelte';
 import ExportMenu from '../../client/diagram/ExportMenu.svelte';
 import { scaleOf } from '../../client/diagram/png.ts';
-import { mermaidWords, namedPart, pictureWords } from '../../client/diagram/picture-words.ts';
+import { mermaidWords, pictureWords } from '../../client/diagram/picture-words.ts';
 import { mermaidText } from '../../shared/diagram/mermaid.ts';
 import { svgText } from '../../client/diagram/svg-text.ts';
 import { SYMBOLS } from '../../client/parts/symbols.ts';
@@ -157,7 +157,7 @@ describe('a picture to keep', () => {
 
   test('is a drawing that needs nothing but itself', () => {
     document.body.insertAdjacentHTML('beforeend', SYMBOLS);
-    const svg = svgText(paxos, picture, caption);
+    const svg = svgText(diagramOf(paxos), picture, caption);
     const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
     expect(parsed.querySelector('title')?.textContent).toBe('Story');
     expect(svg).toContain('xmlns="http://www.w3.org/2000/svg"');
@@ -168,8 +168,8 @@ describe('a picture to keep', () => {
 
   test('has a player’s name as text, and a Mermaid file can’t be steered by it', () => {
     const name = '</title><script>;%%{init}%%';
-    const part = namedPart(
-      {},
+    const part = diagramOf(
+      paxos,
       new Map([
         ['A2', name],
         ['A3', '🙂'],

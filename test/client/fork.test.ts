@@ -16,9 +16,6 @@ import BesideParent from '../../client/paxos/replay/retry/BesideParent.svelte';
 import { firstDifference } from '../../client/paxos/replay/retry/first-difference.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { fakeJudge, fakeWays } from './support/stand-ins.ts';
-import { loadPageParts } from './support/page-parts.ts';
-
-await loadPageParts('replay');
 
 fakeJudge('at once');
 const forkAlone = vi.fn<typeof alone.forkAlone>();

@@ -121,7 +121,7 @@ describe('as a spreadsheet', () => {
 
   async function detailed(book: Gradebook, answers: Record<string, object>, desk = deskView()) {
     const request = (name: string) => Promise.resolve({ ok: true, ...answers[name] });
-    const details = await fetchDetails(request, desk, book.columns[0]);
+    const details = await fetchDetails(PROTOCOLS, request, desk, book.columns[0]);
     return records(fileOf('spreadsheet', book, { columns: [book.columns[0]?.id], details }).text);
   }
 

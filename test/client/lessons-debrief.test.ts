@@ -12,7 +12,6 @@ import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 import { settled } from './support/fake-socket.ts';
 import { lessonRoom, lessonView } from './support/lessons.ts';
-import { loadPageParts } from './support/page-parts.ts';
 import { render, cleanup, fireEvent, screen, within } from './support/render.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { exampleText } from '../support/example-text.ts';
@@ -26,8 +25,6 @@ beforeEach(() => {
   language.choose('en');
 });
 afterEach(cleanup);
-
-await loadPageParts('replay', 'diagram');
 
 describe('the debrief', () => {
   const text = exampleText('story-sequential');

@@ -1,6 +1,7 @@
 /** The film of a discussion, at every moment that the shortlist offers for the example games. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { namedCast } from '../../client/words/named-cast.ts';
 import { OFFERED } from '../../client/registry.ts';
 import { openSession } from '../../client/replay/open-session.ts';
@@ -13,7 +14,6 @@ import {
 } from '../../shared/class/questions/instructive-moments.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { trailsOf } from '../../shared/replay/letter-trails.ts';
-import { loadPart, partOf, protocolOf } from '../../shared/protocols.ts';
 import { headerFor } from '../support/play.ts';
 import { CLASS_PROTOCOLS } from './support/class-protocols.ts';
 
@@ -29,11 +29,10 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   const { record, index } = opened.session;
   const header = { ...headerFor('seed'), ...record.header };
   const protocol = protocolIn(CLASS_PROTOCOLS, header);
-  await Promise.all([loadPart(header, 'teaching'), loadPart(header, 'questions')]);
-  const verdict = protocolOf(header).judge(record);
+  const verdict = protocolIn(PROTOCOLS, header).judge(record);
   const cast = namedCast(protocol.cast);
   const story = protocol.replay.story(verdict, index, { cast, seat: null, red: null });
-  const points = partOf(header, 'teaching').discussing.pointsIn(record, verdict);
+  const points = protocolIn(PROTOCOLS, header).teaching.discussing.pointsIn(record, verdict);
   expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
 
   const game = { session: name, room: name, header, events: index.events, verdict, students: new Map(), stopped: [] };

@@ -1,13 +1,11 @@
 import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import PlanRail from '../../client/dashboard/plan/PlanRail.svelte';
 import { startOf } from '../../client/net/debrief-follow.svelte.ts';
-import { pagePart } from '../../client/protocols.ts';
 import { PLANS, type Agenda, type Step } from '../../shared/class/model/plan.ts';
 import { deskView, fakeModel, ROOM } from './support/dashboard.ts';
 import { agenda } from './support/plan.ts';
 
-beforeAll(() => pagePart({}, 'dashboard'));
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => {
   cleanup();

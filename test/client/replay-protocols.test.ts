@@ -1,11 +1,12 @@
-import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { replayOf } from '../../client/replay/replay-part.ts';
+import { cleanup, fireEvent, render, screen, within, castOf } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { filterSessions, NO_FILTER, protocolsIn } from '../../client/library/filter.ts';
 import { library } from '../../client/library/library.ts';
 import { keptOwn, keptRecord } from '../../client/library/session-summary.ts';
 import SessionCard from '../../client/library/SessionCard.svelte';
 import { titleOf } from '../../client/library/words.ts';
-import { castOf, pagePartOf } from '../../client/protocols.ts';
 import { OFFERED } from '../../client/registry.ts';
 import SideBySide from '../../client/replay/SideBySide.svelte';
 import { seatsIn } from '../../client/replay/open-session.ts';
@@ -36,7 +37,7 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
   });
 
   test('its tour runs forwards, and ends with three things to remember', () => {
-    const part = pagePartOf(session.record.header, 'replay');
+    const part = replayOf(protocolIn(OFFERED, session.record.header).full.value);
     const { verdict } = judged(session);
     const seqs = part.stops(session.index, verdict).map(({ seq }) => seq);
     expect(seqs.length).toBeGreaterThan(3);
@@ -59,7 +60,10 @@ test.each([
   ['two-phase-commit/one-veto', /says no.*decides to abort.*go home together/],
 ])('the tour of %s tells its story', (name, story) => {
   const session = exampleSession(name);
-  const stops = pagePartOf(session.record.header, 'replay').stops(session.index, judged(session).verdict);
+  const stops = replayOf(protocolIn(OFFERED, session.record.header).full.value).stops(
+    session.index,
+    judged(session).verdict,
+  );
   expect(stops.map(({ words }) => words(castOf(session.record.header))).join(' ')).toMatch(story);
 });
 
@@ -72,7 +76,7 @@ describe('the library', () => {
     const found = (protocol) =>
       filterSessions(cards, { ...NO_FILTER, protocol }, (card) => titleOf(OFFERED, card)).map(({ id }) => id);
     expect(cards[1]).not.toHaveProperty('protocol');
-    expect(protocolsIn(OFFERED, cards).map(found)).toEqual([['duel'], [BLOCKED]]);
+    expect(protocolsIn(OFFERED, cards).map(({ outline }) => found(outline.id))).toEqual([['duel'], [BLOCKED]]);
   });
 
   test('says that a player broke a rule, but offers no retry where the protocol has none', () => {

@@ -3,9 +3,9 @@ import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Session } from '../../client/replay/open-session.ts';
 import type { Viewpoint } from '../../client/replay/track.ts';
-import { castOf } from '../../client/protocols.ts';
 import { seatsOf } from '../../shared/game/seats.ts';
 import { notebook, page, stamps } from './support/desk.ts';
+import { castOf } from './support/render.ts';
 import { exampleSession, gameOf, openDesk, ownSession } from './support/replays.ts';
 import { isLong } from '../support/seeds.ts';
 

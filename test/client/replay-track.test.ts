@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { castOf } from '../../client/protocols.ts';
 import { scaleFor, xOf } from '../../client/replay/scale.ts';
 import { pictureOf, unitsFor } from '../../shared/diagram/picture.ts';
 import { along } from '../../shared/diagram/geometry.ts';
@@ -7,6 +6,7 @@ import { wholeOf } from '../../shared/diagram/viewport.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { seatsOf } from '../../shared/game/seats.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
+import { castOf } from './support/render.ts';
 import { exampleSession, gameOf, sessionOf } from './support/replays.ts';
 
 /** Played here: messengers of its own, much at one moment, long waits. */

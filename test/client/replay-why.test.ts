@@ -1,8 +1,7 @@
-import { cleanup, render, screen, within, paxos } from './support/render.ts';
+import { cleanup, render, screen, within, paxos, castOf } from './support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { castOf } from '../../client/protocols.ts';
 import { Playhead } from '../../client/replay/playhead.svelte.ts';
 import { sessionFrom, type FullSession } from '../../client/replay/open-session.ts';
 import { stopReason, stopWords, takeawayWords } from '../../client/paxos/replay/stop-words.ts';
@@ -11,9 +10,6 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { TAKEAWAYS } from '../../shared/paxos/replay/takeaways.ts';
 import { tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleText } from '../support/example-text.ts';
-import { loadPageParts } from './support/page-parts.ts';
-
-await loadPageParts('replay');
 
 afterEach(() => {
   cleanup();

@@ -2,7 +2,6 @@
 import { cleanup, render, screen, castOf, paxos } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { diagramOf } from '../../client/diagram/diagram-part.ts';
-import { loadPageParts } from './support/page-parts.ts';
 import { markTitle } from '../../client/diagram/picture-words.ts';
 import { factsOf } from '../../client/paxos/class/game-facts.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
@@ -28,8 +27,6 @@ import { playLesson } from '../support/lesson-play.ts';
 import { viewOf } from '../support/play.ts';
 import { openDesk } from './support/replays.ts';
 import { builtIn } from './support/lessons.ts';
-
-await loadPageParts('replay');
 
 beforeEach(() => language.choose('en'));
 afterEach(cleanup);

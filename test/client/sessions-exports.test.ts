@@ -1,6 +1,7 @@
 import { unzipSync } from 'fflate';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import { actsCsv, nameFor, zipOf, type JudgedGame } from '../../client/dashboard/sessions/exports.ts';
 import type { Students } from '../../client/dashboard/gradebook/students.ts';
@@ -20,7 +21,8 @@ const WROTE: ActRow = {
 const cells = (csv: string) =>
   Papa.parse<Record<string, string>>(csv.replace(/^\uFEFF/, ''), { header: true, skipEmptyLines: true }).data;
 
-const csvOfRows = (rows: readonly ActRow[], students: Students | null = null) => csvOf([[SETTING, rows]], students);
+const csvOfRows = (rows: readonly ActRow[], students: Students | null = null) =>
+  csvOf(PROTOCOLS, [[SETTING, rows]], students);
 const named = (names: Record<string, string | null>): Students =>
   new Map(
     Object.entries(names).map(([who, name]) => [who, { record: who, name, id: null, email: null, username: null }]),
@@ -103,6 +105,7 @@ describe('the acts as CSV', () => {
         },
       };
       const csv = csvOf(
+        PROTOCOLS,
         [[{ round: 1, room: evil, session: evil, lesson: evil, players: { [evil]: evil } }, [row]]],
         named({ [evil]: evil }),
       );
@@ -139,7 +142,7 @@ describe('the acts as CSV', () => {
     const one = game();
     const { header, events } = playWithBots(newPlay(headerFor('keep')), { until: 60_000 });
     const rows = actRows({ header, events }, one.verdict.violations);
-    const read = cells(actsCsv([one, game('def', 'other')], null));
+    const read = cells(actsCsv(PROTOCOLS, [one, game('def', 'other')], null));
     expect(read.filter(({ session }) => session === 'abc').map(({ event }) => Number(event))).toEqual(
       rows.map(({ seq }) => seq),
     );
@@ -150,7 +153,7 @@ describe('the acts as CSV', () => {
 describe('the archive', () => {
   test('has a folder for each game with record and verdict, and the acts of all', () => {
     const games = [game('abc'), game('def', 'other')];
-    const files = unzipSync(zipOf(games, null));
+    const files = unzipSync(zipOf(PROTOCOLS, games, null));
     expect(Object.keys(files).sort()).toEqual([
       'acts.csv',
       ...['abc', 'def'].flatMap((session) => [
@@ -162,7 +165,7 @@ describe('the archive', () => {
     const text = (name: string) => new TextDecoder('utf-8', { ignoreBOM: true }).decode(files[name]);
     expect(text('round-2-K7Q4MX-abc/record.jsonl')).toBe(games[0]?.text);
     expect(JSON.parse(text('round-2-K7Q4MX-def/verdict.json'))).toEqual(games[1]?.verdict);
-    expect(text('acts.csv')).toBe(actsCsv(games, null));
+    expect(text('acts.csv')).toBe(actsCsv(PROTOCOLS, games, null));
   });
 
   test.each(['../../etc/passwd', 'a/b', 'C:\\x', 'con:', '"<|>', `..\u0000`])(
@@ -170,7 +173,7 @@ describe('the archive', () => {
     (session) => {
       const name = nameFor({ ...GAME, session });
       expect(name).toMatch(/^round-2-K7Q4MX-[\w.-]*$/);
-      const names = Object.keys(unzipSync(zipOf([{ ...game(), game: { ...GAME, session } }], null)));
+      const names = Object.keys(unzipSync(zipOf(PROTOCOLS, [{ ...game(), game: { ...GAME, session } }], null)));
       expect(names.every((one) => one === 'acts.csv' || one.split('/').length === 2)).toBe(true);
     },
   );
@@ -186,6 +189,7 @@ describe('who acted', () => {
     const second = { round: 2, room: 'NEW', session: 'b', lesson: null, players: { m2: 's2', m3: 's1' } };
     const row = (seat: ActRow['seat'], player: string | null, bot = false): ActRow => ({ ...WROTE, seat, player, bot });
     const csv = csvOf(
+      PROTOCOLS,
       [
         [first, [row('A1', 'm2'), row('A1', 'm2', true), row('A2', 'm3'), row('A3', 'm4'), row('A3', 'm5')]],
         [second, [row('P1', 'm2'), row('P2', 'm3'), row('P3', null, true), row('A1', 'constructor')]],
@@ -219,7 +223,7 @@ describe('who acted', () => {
     const text = [header, ...all.map((event, i) => ({ ...event, seq: i + 1 }))]
       .map((one) => `${JSON.stringify(one)}\n`)
       .join('');
-    const csv = actsCsv([{ ...game(), text, players: { m2: 's1', m3: 's2' } }], students);
+    const csv = actsCsv(PROTOCOLS, [{ ...game(), text, players: { m2: 's1', m3: 's2' } }], students);
     const acts = cells(csv).filter(({ seat }) => seat === 'P1');
     expect(acts.length).toBeGreaterThan(1);
     for (const { event, student } of acts) expect(student, event).toBe(Number(event) <= half + 1 ? 's1' : 's2');

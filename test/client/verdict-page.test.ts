@@ -10,10 +10,8 @@ import { FakeLine, settled } from './support/fake-socket.ts';
 import { roomView } from './support/rooms.ts';
 import VerdictPage from '../../client/pages/VerdictPage.svelte';
 import { PROTOCOLS } from '../../shared/registry.ts';
-import { loadPageParts } from './support/page-parts.ts';
 import { fakeMotion, fakeWays } from './support/stand-ins.ts';
 
-await loadPageParts('replay', 'diagram');
 const motion = fakeMotion();
 const { goToReplay, goToTour } = fakeWays();
 

@@ -45,8 +45,9 @@ import { kindOf, readReleases, type Action } from './transcript.ts';
 const ROOT = path.join(import.meta.dirname, '../..');
 
 const EXPORT_CODE = {
-  ...{ readRecord: (text: string) => readRecord(PROTOCOLS, text), actRows, csvOf, attemptsCsv },
-  ...{ withStudents, byAlias, countedColumns, fetchDetails, gradeFile },
+  ...{ readRecord: (text: string) => readRecord(PROTOCOLS, text), actRows, attemptsCsv },
+  ...{ withStudents, byAlias, countedColumns, gradeFile },
+  ...{ csvOf: csvOf.bind(null, PROTOCOLS), fetchDetails: fetchDetails.bind(null, PROTOCOLS) },
 };
 
 /** Rows are keyed by column name, so a file may gain columns. */
@@ -75,7 +76,8 @@ describe.each(readReleases())('release $name', (release) => {
 
     vi.stubGlobal('navigator', { language: 'en' });
     onTestFinished(() => void vi.unstubAllGlobals());
-    if (release.sheets !== null) expect(sheetsCsv(answerIn(replayed.steps, 'sheets').sheets)).toBe(release.sheets);
+    if (release.sheets !== null)
+      expect(sheetsCsv(PROTOCOLS, answerIn(replayed.steps, 'sheets').sheets)).toBe(release.sheets);
 
     // The first attempt reached every goal. The second has no moves, whichever goals the release gave it.
     const done = answerIn(replayed.steps, 'results').attempts.filter(

@@ -19,15 +19,20 @@ declare global {
   var navigator: { readonly language: string };
 }
 
+/** The function with its protocols bound, as the earlier releases had it. */
+export type Bound<F> = F extends (protocols: never, ...rest: infer Rest) => infer Result
+  ? (...rest: Rest) => Result
+  : never;
+
 export interface ExportCode {
   readonly readRecord: (text: string) => ReadResult;
   readonly actRows: typeof actRows;
-  readonly csvOf: typeof csvOf;
+  readonly csvOf: Bound<typeof csvOf>;
   readonly attemptsCsv: typeof attemptsCsv;
   readonly withStudents: typeof withStudents;
   readonly byAlias: typeof byAlias;
   readonly countedColumns: typeof countedColumns;
-  readonly fetchDetails: typeof fetchDetails;
+  readonly fetchDetails: Bound<typeof fetchDetails>;
   readonly gradeFile: typeof gradeFile;
 }
 

@@ -15,7 +15,7 @@ import type { sqliteStore } from '../../server/store/sqlite-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import type { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
-import { type ExportCode } from './exports.ts';
+import type { ExportCode, Bound } from './exports.ts';
 import type { Recording, Reply } from './recording.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
@@ -63,7 +63,7 @@ export interface ReleaseCode extends ExportCode {
   readonly startServer: typeof startServer;
   readonly configFrom: typeof configFrom;
   readonly sqliteStore: typeof sqliteStore;
-  readonly sheetsCsv?: typeof sheetsCsv;
+  readonly sheetsCsv?: Bound<typeof sheetsCsv>;
   readonly loadAllProtocols?: () => Promise<void>;
   readonly OUTLINES?: readonly { readonly id: string }[];
   readonly partOf: (named: { protocol: string }, part: 'hosting') => { readonly move: Schema };
@@ -102,6 +102,9 @@ function withProtocolsBound(code: Record<string, unknown>): object {
     lessonWith: (id: string) => call('lessonWith', protocols, id),
     settingsOf: (lesson: Named, own: boolean) => call('settingsOf', protocolIn(protocols, lesson), lesson, own),
     shortestSolution: (id: string) => call('shortestSolution', protocols, id),
+    ...Object.fromEntries(
+      ['csvOf', 'fetchDetails', 'sheetsCsv'].map((name) => [name, call.bind(null, name, protocols)]),
+    ),
   };
 }
 

@@ -3,15 +3,12 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test as base } from '@playwright/test';
 import { built } from '../../server/system/package-root.ts';
-import { loadAllProtocols } from '../../shared/protocols.ts';
 import { OTHER_BROWSERS, whySkipped } from '../../tools/other-browsers.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { startServer } from '../support/live-server.ts';
 import { overflowing } from './table/overflow.ts';
 import { drive, type DrivenBrowser } from './table/webdriver.ts';
-
-await loadAllProtocols();
 
 /** Runs before the page's own scripts, because WebDriver has no access to the console. The list outlives a navigation. */
 function watchForTrouble(): void {

@@ -1,13 +1,8 @@
 /** Plays a class up to the moment that the README and the manual show. `npm run screens -- pictures` saves the pictures. */
-import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
-import { CLASS_DEFAULTS } from '../../shared/class/model/state.ts';
-import { PLANS } from '../../shared/class/model/plan.ts';
 import { acceptorsOf, proposersOf, type Seat } from '../../shared/game/seats.ts';
-import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
+import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { preparePromise } from './table/general.ts';
-import { pick } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { IPHONE } from './table/table.ts';
 

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { evolve, newGame } from '../../shared/game/evolve.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { isAcceptor } from '../../shared/game/seats.ts';
-import { outlineOf } from '../../shared/protocols.ts';
+import { PROTOCOLS as ALL } from '../../shared/registry.ts';
 import { AnyGame, CLOCK, headerOf, HOST, player, PROTOCOLS, randomRaids, RED } from '../support/any-game.ts';
 import { headerFor, newPlay, playWithBots, viewOf } from '../support/play.ts';
 import { prngOf } from '../support/prng.ts';
@@ -63,7 +64,7 @@ describe.each(PROTOCOLS)('fog in %s', (protocol) => {
   const { prepare, secrets } = MOVES[protocol];
   const games = SEEDS.map((seed) => botGame(protocol, seed));
 
-  test.each(outlineOf({ protocol }).seats(3))(
+  test.each(protocolIn(ALL, { protocol }).outline.seats(3))(
     'I5: two games that differ only in what %s cannot know give it the identical log',
     (viewer) => {
       for (const [seed, played] of games.entries()) {

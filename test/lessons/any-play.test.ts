@@ -19,7 +19,6 @@ import { markScene, questionAt } from '../../shared/lessons/scene-questions.ts';
 import type { Letter, Pair } from '../../shared/paxos/letters.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { protocolIdOf, protocolIn } from '../../shared/game/protocol-id.ts';
-import { outlineOf } from '../../shared/protocols.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import * as committer from '../support/any-committer.ts';
 import { actInScene, playScene } from '../support/scene-play.ts';
@@ -54,7 +53,7 @@ const PLAYERS = {
   },
 };
 
-const seatsIn = (lesson: Lesson) => outlineOf(lesson).seats(lesson.armies);
+const seatsIn = (lesson: Lesson) => protocolIn(PROTOCOLS, lesson).outline.seats(lesson.armies);
 
 interface Style {
   /** How many moves the student makes up, before settling down to what the table asks. */

@@ -3,12 +3,11 @@ import { decide } from '../../shared/game/decide.ts';
 import { nextDeadline } from '../../shared/game/delivery.ts';
 import { evolve, newGame, newRedactor } from '../../shared/game/evolve.ts';
 import { hasEnded } from '../../shared/game/state.ts';
-import { OUTLINES, partOf, protocolOf } from '../../shared/protocols.ts';
 import { defaultSettings, gameHeader } from '../../shared/room/settings.ts';
-import { PROTOCOLS as BUILT_IN } from '../../shared/registry.ts';
+import { PROTOCOLS as BUILT_IN, PROTOCOLS as ALL } from '../../shared/registry.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
 
-export const PROTOCOLS = OUTLINES.map(({ id }) => id);
+export const PROTOCOLS = ALL.map(({ outline }) => outline).map(({ id }) => id);
 
 export const player = (seat) => ({ role: 'player', seat });
 export const RED = { role: 'red' };
@@ -24,7 +23,7 @@ export function headerOf(protocol, seed, valley = {}, further = {}) {
 /** The move that a room's bot would make with this view. */
 export function botMove(header, view, now) {
   const table = { settings: header, people: () => [], soloView: () => null };
-  const hosted = partOf(header, 'hosting').forGame(newGame(protocolOf(header), header));
+  const hosted = protocolIn(ALL, header).hosting.forGame(newGame(protocolIn(ALL, header), header));
   return view.down ? null : hosted.newBot(view, table).next(now);
 }
 
@@ -34,7 +33,7 @@ export class AnyGame {
   commands = [];
 
   constructor(header) {
-    const protocol = protocolOf(header);
+    const protocol = protocolIn(ALL, header);
     Object.assign(this, { header, protocol, seats: protocol.outline.seats(header.armies) });
     this.state = newGame(protocol, header);
     this.redact = newRedactor(protocol, this.state.referee);
@@ -64,7 +63,7 @@ export class AnyGame {
   /** Bots play until this game time. `raids` are `{ at, type, seat }`, and are skipped if they can't be carried out. */
   play(until, raids = []) {
     const table = { settings: this.header, people: () => [], soloView: () => null };
-    const hosted = partOf(this.header, 'hosting').forGame(this.state);
+    const hosted = protocolIn(ALL, this.header).hosting.forGame(this.state);
     const bots = [...this.views].map(([seat, view]) => ({ seat, view, policy: hosted.newBot(view, table) }));
     const left = raids.toSorted((a, b) => a.at - b.at);
     const moves = ({ seat, view, policy }, now) => {

@@ -1,10 +1,11 @@
 /** A player at the other end of a real socket: what it sends, and everything that it receives. */
 import { io, type Socket } from 'socket.io-client';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { PlayerEvent, ViewEvent } from '../../shared/paxos/play/redact.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import { loadAllProtocols, protocolOf } from '../../shared/protocols.ts';
 import type { Seat } from '../../shared/game/seats.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
 import type { ClassView } from '../../shared/wire/class-view.ts';
@@ -13,9 +14,6 @@ import type { RequestName, Requests, WireCommand } from '../../shared/wire/schem
 import { WIRE_VERSION, type Answer, type LogFrame, type VerdictFrame } from '../../shared/wire/wire.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { PATIENCE_MS } from './patience.ts';
-
-// Browser tests have no setup file that loads them.
-await loadAllProtocols();
 
 /** Everything in the order in which it came, as it came. */
 export interface Received {
@@ -203,7 +201,7 @@ export class LivePlayer {
   get view(): PlayerView {
     const { room } = this;
     if (!room?.game || room.you.seat === null) throw new Error(`${this.name} has no seat in a game`);
-    const { newView, viewEvent } = protocolOf(room.game.header);
+    const { newView, viewEvent } = protocolIn(PROTOCOLS, room.game.header);
     const view = newView(room.game.header, room.you.seat);
     for (const event of this.log) viewEvent(view, event as PlayerEvent);
     return view;

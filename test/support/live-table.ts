@@ -1,6 +1,5 @@
 /** A room with somebody on every seat, and a game that has begun. */
 import type { Seat } from '../../shared/game/seats.ts';
-import { outlineOf } from '../../shared/protocols.ts';
 import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import { defaultSettings, type RoomSettings } from '../../shared/room/settings.ts';
 import type { LiveServer } from './live-server.ts';
@@ -35,7 +34,7 @@ export async function seatTable(
 ): Promise<LiveTable> {
   const host = await new LivePlayer(server.origin, 'host', options).open(settings);
   const players = new Map<Seat, LivePlayer>();
-  for (const seat of outlineOf(settings).seats(settings.armies)) {
+  for (const seat of protocolIn(PROTOCOLS, settings).outline.seats(settings.armies)) {
     const player = await new LivePlayer(server.origin, `player ${seat}`, options).join(host.code);
     await player.sit(seat);
     players.set(seat, player);

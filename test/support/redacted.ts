@@ -1,11 +1,12 @@
 /** What viewers see of a record, by the engine's fog alone. */
 import { evolve, newGame, newRedactor } from '../../shared/game/evolve.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import type { Viewer, ViewEvent } from '../../shared/game/redact.ts';
-import { protocolOf } from '../../shared/protocols.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import type { LiveRecord } from './live-record.ts';
 
 export function redacted({ header, events }: Omit<LiveRecord, 'text'>, viewer: Viewer): readonly ViewEvent[] {
-  const protocol = protocolOf(header);
+  const protocol = protocolIn(PROTOCOLS, header);
   const state = newGame(protocol, header);
   const redact = newRedactor(protocol, state.referee);
   const log: ViewEvent[] = [];

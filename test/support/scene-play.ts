@@ -11,7 +11,6 @@ import { hasEnded, type GameState } from '../../shared/game/state.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { protocolOf } from '../../shared/protocols.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
@@ -34,20 +33,20 @@ interface Table {
 }
 
 const take = (play: ScenePlay) => (event: GameEvent) => {
-  evolve(protocolOf(play.header), play.state, event);
+  evolve(protocolIn(PROTOCOLS, play.header), play.state, event);
   play.events.push(event);
 };
 
 /** Returns the code of the refusal, or null. */
 export function actInScene(play: ScenePlay, command: Command, actor: Actor, at: number): string | null {
-  const decision = decide(protocolOf(play.header), play.state, command, actor, at);
+  const decision = decide(protocolIn(PROTOCOLS, play.header), play.state, command, actor, at);
   if (!decision.ok) return decision.refusal.code;
   decision.events.forEach(take(play));
   return null;
 }
 
 export function playScene(lesson: Lesson, seed: number, { seats, until, wakes, first }: Table) {
-  const protocol = protocolOf(lesson);
+  const protocol = protocolIn(PROTOCOLS, lesson);
   const header = gameHeader(
     protocolIn(PROTOCOLS, lesson).outline,
     settingsOf(protocolIn(PROTOCOLS, lesson), lesson, false),

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import en from '../../messages/en.json' with { type: 'json' };
 import zh from '../../messages/zh.json' with { type: 'json' };
 import type { Lesson, Text } from '../../shared/lessons/lesson.ts';
-import { OUTLINES } from '../../shared/protocols.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
 
-const IDS = OUTLINES.flatMap(({ rules }) => rules.map(({ id }) => id));
+const IDS = PROTOCOLS.map(({ outline }) => outline).flatMap(({ rules }) => rules.map(({ id }) => id));
 
 /** An id, or a parameter for one. In quotation marks, such a parameter is a rule's name. */
 const RULE_ID = new RegExp(`\\b(${IDS.join('|')})\\b|(?<!“)\\{(rule|rules|ids)\\}|(rule|规则) ?\\{id\\}`, 'i');

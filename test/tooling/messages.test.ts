@@ -6,8 +6,8 @@ import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
 import { SENTENCES } from '../../shared/paxos/play/hint.ts';
 import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
-import { OUTLINES } from '../../shared/protocols.ts';
 import { RULES as COMMIT_RULES } from '../../shared/two-phase-commit/outline.ts';
 import type { OwnRefusal } from '../../client/net/response.ts';
 import { parametersOf } from '../../tools/messages.ts';
@@ -270,12 +270,16 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
 
 /** Messages that code reaches by an id. */
 const FAMILIES: readonly string[] = [
-  ...OUTLINES.flatMap(({ rules }) => rules).flatMap(({ id }) =>
-    ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`),
-  ),
+  ...PROTOCOLS.map(({ outline }) => outline)
+    .flatMap(({ rules }) => rules)
+    .flatMap(({ id }) => ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`)),
   ...[...SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
-  ...OUTLINES.flatMap(({ syllabus }) => syllabus.concepts).map((concept) => `concept_${concept}`),
-  ...OUTLINES.flatMap(({ puzzles }) => puzzles).map((id) => `puzzle_${underscored(id)}_title`),
+  ...PROTOCOLS.map(({ outline }) => outline)
+    .flatMap(({ syllabus }) => syllabus.concepts)
+    .map((concept) => `concept_${concept}`),
+  ...PROTOCOLS.map(({ outline }) => outline)
+    .flatMap(({ puzzles }) => puzzles)
+    .map((id) => `puzzle_${underscored(id)}_title`),
   ...STEP_KINDS.map((kind) => `plan_${underscored(kind)}`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
   ...Object.keys(REFUSALS).map((code) => `refusal_${underscored(code)}`),

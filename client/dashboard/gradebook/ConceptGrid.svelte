@@ -6,11 +6,11 @@
     type GradebookRow,
   } from '../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
-  import { LOCATED } from '../../../shared/protocols.ts';
   import { allConcepts, type Concept } from '../../../shared/questions/concepts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import OwnResults from '../../class/OwnResults.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
   import { conceptWords } from '../../words/by-id.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
@@ -32,6 +32,8 @@
   }
   let { model, book, column, rows, oncell, onstudent }: Props = $props();
 
+  const protocols = offeredProtocols();
+
   /** The concepts are fetched with each new gradebook, so they keep its pace. */
   const fetched = new Fetched(
     () => model.request('marks', { scope: scopeOf(column) }),
@@ -42,7 +44,7 @@
   const diagnosis = (row: GradebookRow) => (fetched.answer === null ? undefined : marksFor(fetched.answer, row));
   const everyone = $derived(book.rows.flatMap((row) => diagnosis(row) ?? []));
   const concepts = $derived(
-    allConcepts(LOCATED).filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)),
+    allConcepts(protocols).filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)),
   );
   const homework = $derived('what' in column ? column.what : undefined);
 

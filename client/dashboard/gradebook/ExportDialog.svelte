@@ -8,6 +8,7 @@
   import Choice from '../../parts/Choice.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
   import { withIdentifier } from '../../words/identities.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
@@ -27,6 +28,8 @@
     onclose: () => void;
   }
   let { model, view, book, only, refresh, onclose }: Props = $props();
+
+  const protocols = offeredProtocols();
 
   const FORMATS = [
     ['spreadsheet', m.book_spreadsheet],
@@ -89,7 +92,7 @@
     [isBusy, isSaved, error] = [true, false, null];
     const column = isSheet && !isDetailed ? undefined : single;
     const [asked, name] = [options, fileName(column)];
-    const details = isSheet && column ? await fetchDetails(model.request, view, column) : undefined;
+    const details = isSheet && column ? await fetchDetails(protocols, model.request, view, column) : undefined;
     const current = await refresh();
     isBusy = false;
     if (details?.ok === false) error = () => refusalWords(details);

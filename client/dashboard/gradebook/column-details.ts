@@ -5,7 +5,8 @@ import type { Grade, Part } from '../../../shared/class/model/legacy.ts';
 import type { GradebookColumn, GradebookRow } from '../../../shared/class/marks/gradebook.ts';
 import type { Marks } from '../../../shared/class/model/marks.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/marks/activity-by-person.ts';
-import { OUTLINES, outlineOf } from '../../../shared/protocols.ts';
+import type { Outlined } from '../../../shared/game/outline.ts';
+import { protocolIn } from '../../../shared/game/protocol-id.ts';
 import { conceptsOf, type Concept } from '../../../shared/questions/concepts.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
@@ -43,6 +44,7 @@ export function marksFor({ marks, counted }: MarksView, { record }: GradebookRow
 }
 
 export async function fetchDetails(
+  protocols: Outlined,
   request: Request,
   desk: Desk,
   column: GradebookColumn,
@@ -53,7 +55,7 @@ export async function fetchDetails(
     ? homeworkBreakdown(request, desk, column.assignment)
     : meetingBreakdown(request, desk, column.meeting, view));
   if (!breakdown.ok) return breakdown;
-  const concepts = conceptsIn(view);
+  const concepts = conceptsIn(protocols, view);
   const namesOf = (what: Part['what']) => [`${what}_points`, ...PARTS[what]];
   const usernames = desk.roster.some(({ username }) => username !== null) ? ['username'] : [];
   return {
@@ -84,12 +86,12 @@ export async function fetchDetails(
 }
 
 /** All the concepts of each protocol that anybody was asked about. */
-function conceptsIn({ marks }: MarksView): readonly Concept[] {
+function conceptsIn(protocols: Outlined, { marks }: MarksView): readonly Concept[] {
   const isAsked = (concept: Concept): boolean => Object.values(marks).some(({ byConcept }) => concept in byConcept);
-  const asked = OUTLINES.flatMap(({ syllabus: { concepts } }): readonly Concept[] =>
-    concepts.some(isAsked) ? concepts : [],
-  );
-  return asked.length > 0 ? asked : conceptsOf(outlineOf({}));
+  const asked = protocols
+    .map(({ outline }) => conceptsOf(outline))
+    .flatMap((concepts) => (concepts.some(isAsked) ? concepts : []));
+  return asked.length > 0 ? asked : conceptsOf(protocolIn(protocols, {}).outline);
 }
 
 /** Covers the games that have ended and can still be read. */

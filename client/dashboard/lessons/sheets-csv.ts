@@ -1,6 +1,6 @@
 /** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/grades.md lists the columns. */
 import type { SheetView } from '../../../shared/compat/sheets/sheets.ts';
-import { ALL_RULES } from '../../../shared/protocols.ts';
+import type { Outlined } from '../../../shared/game/outline.ts';
 import { csvText } from '../csv-text.ts';
 
 const COLUMNS = ['sheet', 'name', 'what', 'id', 'step', 'times', 'goals_reached', 'goals', 'done', 'done_at'] as const;
@@ -25,11 +25,14 @@ const STEPS = new Map([
   ['red-army', '13'],
 ]);
 
-export function sheetsCsv(sheets: readonly SheetView[]): string {
-  return csvText(COLUMNS, sheets.flatMap(rowsOf));
+export function sheetsCsv(protocols: Outlined, sheets: readonly SheetView[]): string {
+  return csvText(
+    COLUMNS,
+    sheets.flatMap((sheet) => rowsOf(protocols, sheet)),
+  );
 }
 
-function rowsOf({ key, name, sheet }: SheetView): readonly Cells[] {
+function rowsOf(protocols: Outlined, { key, name, sheet }: SheetView): readonly Cells[] {
   const blank = { sheet: key, name: name ?? '', step: '', goals_reached: '', goals: '', done: '', done_at: '' };
   const played = [...new Set([...STEPS.keys(), ...Object.keys(sheet.lessons).toSorted()])].flatMap((id): Cells[] => {
     const lesson = sheet.lessons[id];
@@ -43,9 +46,11 @@ function rowsOf({ key, name, sheet }: SheetView): readonly Cells[] {
       },
     ];
   });
-  const broken = ALL_RULES.flatMap(({ id }): Cells[] => {
-    const times = sheet.mistakes[id] ?? 0;
-    return times === 0 ? [] : [{ ...blank, what: 'mistake', id, times }];
-  });
+  const broken = protocols
+    .flatMap(({ outline }) => outline.rules)
+    .flatMap(({ id }): Cells[] => {
+      const times = sheet.mistakes[id] ?? 0;
+      return times === 0 ? [] : [{ ...blank, what: 'mistake', id, times }];
+    });
   return [...played, ...broken];
 }

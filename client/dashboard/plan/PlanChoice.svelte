@@ -1,10 +1,9 @@
 <script lang="ts">
   import { digestOf } from '../../../shared/class/plan-edits.ts';
   import { PLANS, preparedLengths, type Step } from '../../../shared/class/model/plan.ts';
-  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
+  import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { outlineOf } from '../../../shared/protocols.ts';
   import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { newId } from '../../net/new-id.ts';
@@ -16,7 +15,7 @@
   const protocols = classProtocols();
   const { steps, previous } = $derived(view.agenda);
   const protocol = $derived(protocolIdOf(view.settings.room));
-  const lengths = $derived([...preparedLengths(outlineOf({ protocol })), 'free'] as const);
+  const lengths = $derived([...preparedLengths(protocolIn(protocols, { protocol }).outline), 'free'] as const);
   /** The choice that waits for confirmation. */
   let asked = $state.raw<(() => void) | null>(null);
 
@@ -40,7 +39,7 @@
 
   /** Takes the other protocol's plan of the same length, or else its shortest. */
   function chooseProtocol(id: string): void {
-    const offered = preparedLengths(outlineOf({ protocol: id }));
+    const offered = preparedLengths(protocolIn(protocols, { protocol: id }).outline);
     const length = [...offered, 'free' as const].find((one) => isCurrent(PLANS[one])) ?? offered[0] ?? 'free';
     if (id !== protocol) choose(PLANS[length], id);
   }

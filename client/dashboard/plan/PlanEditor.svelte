@@ -19,7 +19,7 @@
   import { refusalWords } from '../../words/refusals.ts';
   import { listed } from '../../words/text.ts';
   import { storedEdits, type Edits } from '../../class/unsaved-plan.ts';
-  import { draftOf, loadSchemas } from './plan-draft.ts';
+  import { draftOf } from './plan-draft.ts';
   import PlanFileButtons from './PlanFileButtons.svelte';
   import StepFields from './StepFields.svelte';
 
@@ -28,7 +28,7 @@
   const INVALID = '[aria-invalid=true]';
   const protocols = classProtocols();
   const stored = untrack(() => storedEdits(view.code));
-  const draft = $derived(draftOf(stored, view));
+  const draft = $derived(draftOf(protocols, stored, view));
   const { steps, lessons } = $derived(draft);
   const protocol = $derived(protocolIn(protocols, draft));
   const isSwitched = $derived(draft.protocol !== protocolIdOf(view.settings.room));
@@ -85,7 +85,6 @@
   }
 
   async function check(): Promise<boolean> {
-    await loadSchemas();
     const fault = draft.fault();
     if (fault === null) return true;
     const step = steps[Number(fault.path[0])];

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { LOCATED } from '../../../shared/protocols.ts';
   import { playedIn, readPlan, writePlan, type PlanFile } from '../../../shared/class/plan-file.ts';
   import { sizeFault } from '../../../shared/files/text-file.ts';
   import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
@@ -10,7 +9,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { planFaultWords } from '../../words/plan-faults.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import { loadSchemas, type draftOf } from './plan-draft.ts';
+  import type { draftOf } from './plan-draft.ts';
 
   interface Props {
     model: ClassModel;
@@ -46,8 +45,7 @@
     try {
       const tooLarge = sizeFault('plan', file.size);
       if (tooLarge !== null) return refuse(planFaultWords(tooLarge));
-      await loadSchemas();
-      const read = readPlan(LOCATED, new Uint8Array(await file.arrayBuffer()));
+      const read = readPlan(protocols, new Uint8Array(await file.arrayBuffer()));
       if (!read.ok) return refuse(planFaultWords(read.fault));
       const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
       if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.plan).cast.title() }));

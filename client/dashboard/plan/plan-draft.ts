@@ -2,8 +2,8 @@
 import { digestOf, isSame, keyOf, mergeSteps, withCurrent, withIds } from '../../../shared/class/plan-edits.ts';
 import { faultInPlan, playedIn, type PlanFault, type PlanFile } from '../../../shared/class/plan-file.ts';
 import type { Agenda } from '../../../shared/class/model/plan.ts';
+import type { Protocols } from '../../../shared/full-protocol.ts';
 import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
-import { loadPart, OUTLINES, LOCATED } from '../../../shared/protocols.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { StoredDraft } from '../../browser/stored-draft.svelte.ts';
@@ -13,12 +13,8 @@ import { newId } from '../../net/new-id.ts';
 
 type Steps = Agenda['steps'];
 
-/** A plan is checked with these. A plan without settings can do without them, so a failure isn't reported here. */
-export const loadSchemas = (): Promise<unknown> =>
-  Promise.allSettled(OUTLINES.map(({ id }) => loadPart({ protocol: id }, 'settingsSchema')));
-
 /** The stored edits on top of the class's plan as it is now. */
-export function draftOf(stored: StoredDraft<Edits>, view: DeskView) {
+export function draftOf(protocols: Protocols, stored: StoredDraft<Edits>, view: DeskView) {
   const { agenda } = view;
   const { base, steps: mine, file } = stored.value ?? { base: agenda.steps, steps: agenda.steps };
   const { steps: merged, conflicts } = mergeSteps(base, mine, agenda.steps);
@@ -44,7 +40,7 @@ export function draftOf(stored: StoredDraft<Edits>, view: DeskView) {
     },
     load: ({ steps: loaded, ...rest }: PlanFile) =>
       (stored.value = { base: agenda.steps, steps: withIds(loaded, agenda, newId), file: rest }),
-    fault: (): PlanFault | null => faultInPlan(LOCATED, distinct(steps, agenda), protocol, lessons),
+    fault: (): PlanFault | null => faultInPlan(protocols, distinct(steps, agenda), protocol, lessons),
     async save(model: ClassModel): Promise<Refused | null> {
       const sent = stored.value;
       for (const lesson of brought) {

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
-  import type { ClassProtocols } from '../../../shared/class/protocol.ts';
-  import { loadPart, LOCATED, outlineOf } from '../../../shared/protocols.ts';
+  import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
+  import { isTeachable } from '../../../shared/class/protocol.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { Habit } from '../../../shared/simulation/habits.ts';
   import { SimulatedStudent } from '../../../shared/simulation/student.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { goHome, goToDesk } from '../../browser/navigation.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import RehearsalBadge from '../../class/RehearsalBadge.svelte';
   import { bringBack } from '../../class/unsaved-plan.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -18,6 +18,8 @@
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const protocols = classProtocols();
 
   /** Full rooms, less the seat that is left for the instructor's own phone. A number is the place of a misunderstood concept. */
   const HABITS = ['correct', 4, 'correct', 2, 'guesser', 6, 4, 'correct', 3, 'help-only', 1] as const;
@@ -47,14 +49,9 @@
   // The instructor may still change the protocol, and the same students then return.
   $effect(() => {
     if (!isOn) return undefined;
-    const named = { protocol };
-    const concepts = conceptsOf(outlineOf(named));
+    const concepts = conceptsOf(protocolIn(protocols, { protocol }).outline);
     const habits = HABITS.map((one): Habit =>
       typeof one === 'number' ? (concepts[one % concepts.length] ?? 'correct') : one,
-    );
-    let isLoaded = false;
-    void Promise.all((['protocol', 'teaching', 'puzzles'] as const).map((part) => loadPart(named, part))).then(
-      () => (isLoaded = true),
     );
     const sockets: ClientSocket[] = [];
     const students: SimulatedStudent[] = [];
@@ -66,7 +63,7 @@
       const token = `rehearsal-${code}-${number}`.padEnd(32, '-');
       sockets.push(socket);
       students.push(
-        new SimulatedStudent(LOCATED as ClassProtocols, socket, {
+        new SimulatedStudent(protocols.filter(isTeachable), socket, {
           code,
           token,
           name: m.rehearsal_student({ number }),
@@ -79,7 +76,6 @@
 
     // Students arrive one at a time, because a browser allows only a few connections until they become WebSockets.
     const timer = setInterval(() => {
-      if (!isLoaded) return;
       const habit = habits[students.length];
       if (habit !== undefined) arrive(habit);
       for (const [index, student] of students.entries()) if (sockets[index]?.connected) void student.tick(Date.now());

@@ -1,14 +1,18 @@
 <script lang="ts">
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { goToDesk } from '../../browser/navigation.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { Reply } from '../../net/response.ts';
   import Icon from '../../parts/Icon.svelte';
   import TextField from '../../parts/TextField.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { openRehearsal, rehearsalOf } from './rehearsal.ts';
 
   let { view }: { view: DeskView } = $props();
+
+  const protocols = offeredProtocols();
 
   const uid = $props.id();
 
@@ -20,7 +24,7 @@
     event.preventDefault();
     if (isOpening) return;
     isOpening = true;
-    const reply = await openRehearsal(view, password);
+    const reply = await openRehearsal(protocolIn(protocols, view.settings.room).outline, view, password);
     isOpening = false;
     if (reply.ok) await goToDesk(reply.code);
     else refusal = reply;

@@ -3,6 +3,7 @@
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
 import type { RehearsalStatus } from '../../../shared/class/model/events.ts';
+import type { Outline } from '../../../shared/game/outline.ts';
 import { defaultSettings } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { forget, recall, remember } from '../../browser/storage.ts';
@@ -13,7 +14,6 @@ import { once } from '../../net/join-requests.ts';
 import { newToken } from '../../net/new-token.ts';
 import { openSocket } from '../../net/open-socket.ts';
 import type { Reply } from '../../net/response.ts';
-import { outlineOf } from '../../../shared/protocols.ts';
 
 const RENEW_MS = 2000;
 /** A tab that has crashed can't say so, and one in the background may run its timers only once a minute. */
@@ -31,10 +31,10 @@ export function rehearsalOf({ code, rehearsal }: Pick<DeskView, 'code' | 'rehear
   return rehearsal ?? (rehearsedIn(code) === null ? undefined : 'on');
 }
 
-export async function openRehearsal(view: DeskView, password: string): Promise<Reply<'openClass'>> {
+export async function openRehearsal(outline: Outline, view: DeskView, password: string): Promise<Reply<'openClass'>> {
   const { code: real, agenda, settings } = view;
   const reply = await openClass(password, agenda.steps, {
-    settings: { ...settings, room: defaultSettings(outlineOf(settings.room)) },
+    settings: { ...settings, room: defaultSettings(outline) },
     rehearsal: true,
   });
   if (!reply.ok) return reply;

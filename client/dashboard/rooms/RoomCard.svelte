@@ -1,9 +1,10 @@
 <script lang="ts">
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import { takeIdleFocus } from '../../browser/keep-focus.ts';
   import Thumbnail from '../../diagram/Thumbnail.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { castOf } from '../../protocols.ts';
+  import { offeredProtocols } from '../../protocol.ts';
   import { nightTitle } from '../../words/missions.ts';
   import { listed } from '../../words/text.ts';
   import type { RoomProgress } from './mission-progress.ts';
@@ -23,6 +24,8 @@
     onopen: () => void;
   }
   let { card, hidden, troubled, progress, onopen }: Props = $props();
+
+  const protocols = offeredProtocols();
 
   const uid = $props.id();
 
@@ -53,7 +56,9 @@
     {:else if summary?.phase === 'over'}<span class="chip">{m.board_over()}</span>{/if}
   </header>
   {#if progress !== undefined}
-    <p class="spread small">{nightTitle(castOf(progress), progress.mission)}<RoomStars nights={progress.nights} /></p>
+    <p class="spread small">
+      {nightTitle(protocolIn(protocols, progress).cast, progress.mission)}<RoomStars nights={progress.nights} />
+    </p>
   {/if}
   {#if !hidden}
     <RoomStatus {card} />

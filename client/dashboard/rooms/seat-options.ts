@@ -3,7 +3,6 @@ import type { ClassCommand } from '../../../shared/class/model/commands.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
 import { seatsIn } from '../../../shared/class/state/seating.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
-import { outlineOf } from '../../../shared/protocols.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Cast } from '../../words/protocol-words.ts';
@@ -56,7 +55,7 @@ export function movesFor(cast: Cast, view: DeskView, { student, place: own }: St
     const holder = (seat: SeatPlace['seat'], role: SeatPlace['role']) =>
       inside.find(({ place }) => place?.seat === seat && place.role === role);
     const places = [
-      ...seatsIn(outlineOf(view.settings.room), view.settings.room, view.students, room).map((seat) => {
+      ...seatsIn(cast.outline, view.settings.room, view.students, room).map((seat) => {
         const [player, who] = [holder(seat, 'player'), cast.label(seat)];
         if (player === undefined) return { seat, role: 'player', label: who } as const;
         return { seat, role: 'partner', label: m.desk_beside({ who, name: nameWords(player) }) } as const;

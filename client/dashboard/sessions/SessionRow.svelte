@@ -72,7 +72,7 @@
         {@render action(m.debrief_lead(), () => onlead(game.session, review?.from))}
         {@render action(m.keep_record(), () => saveFile(`${nameFor(game)}.jsonl`, found.text, FILE_TYPES.record))}
         {@render action(m.keep_csv(), () =>
-          saveFile(`${nameFor(game)}.csv`, actsCsv([found], students), FILE_TYPES.csv),
+          saveFile(`${nameFor(game)}.csv`, actsCsv(protocols, [found], students), FILE_TYPES.csv),
         )}
       {/if}
     {/await}

@@ -6,6 +6,7 @@
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import Choice from '../../parts/Choice.svelte';
@@ -27,10 +28,12 @@
   }
   let { model, view, onlead }: Props = $props();
 
+  const protocols = classProtocols();
+
   /** Each listed game is fetched, so earlier ones are listed on demand. */
   const PAGE = 12;
   const inTurn = oneAtATime();
-  const fetch = (game: PlayedGame) => inTurn(() => fetchGame(model.request, game));
+  const fetch = (game: PlayedGame) => inTurn(() => fetchGame(protocols, model.request, game));
 
   let shown = $state(PAGE);
   let chosen = $state('');
@@ -82,7 +85,7 @@
       return !found.error;
     };
     const count = await each(games, keep, m.keep_left_out);
-    if (count > 0) saveFile(name, make(kept, students), type);
+    if (count > 0) saveFile(name, make(protocols, kept, students), type);
     said = () => (count === 0 ? '' : m.keep_saved({ count }));
   }
 

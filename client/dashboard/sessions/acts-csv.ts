@@ -1,11 +1,11 @@
 /** Acts as comma-separated values for a spreadsheet. */
 import type { ActRow, Broken } from '../../../shared/class/marks/acts-spreadsheet.ts';
+import type { ClassProtocol } from '../../../shared/class/protocol.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { csvText } from '../csv-text.ts';
 import { identifierCells, identifierColumns, type Students } from '../gradebook/students.ts';
 import { letterSentBy, type GameEvent } from '../../../shared/game/events.ts';
-import { protocolIdOf, type Named } from '../../../shared/game/protocol-id.ts';
-import { OUTLINES, partOf } from '../../../shared/protocols.ts';
+import { protocolIdOf, protocolIn, type Named } from '../../../shared/game/protocol-id.ts';
 
 /** The data that all acts of a game share: where it was played, and by whom. */
 export interface Setting extends Named {
@@ -18,6 +18,8 @@ export interface Setting extends Named {
   readonly players: Players;
 }
 
+type Exported = Pick<ClassProtocol, 'outline' | 'teaching'>;
+
 const COLUMNS = [
   ...['round', 'room', 'session', 'lesson', 'event', 'seconds', 'seat', 'player', 'student', 'name', 'bot', 'act'],
   ...['letter', 'letter_id', 'answers', 'to'],
@@ -27,19 +29,23 @@ const RULE_COLUMNS = ['broken_roots', 'broken_consequences'];
 type Cells = Readonly<Record<string, string | number>>;
 
 /**
- * The games' protocols must have loaded their `teaching` parts. A second protocol's columns follow the first's rules.
+ * A second protocol's columns follow the first's rules.
  * Without `students`, the file has only pseudonyms.
  */
-export function csvOf(games: readonly (readonly [Setting, readonly ActRow[]])[], students: Students | null): string {
-  const played = OUTLINES.filter(({ id }) => games.some(([setting]) => protocolIdOf(setting) === id));
-  const [own = [], ...others] = (games.length === 0 ? [{}] : played.map(({ id }) => ({ protocol: id }))).map(
-    (named) => partOf(named, 'teaching').columns.names,
+export function csvOf(
+  protocols: readonly Exported[],
+  games: readonly (readonly [Setting, readonly ActRow[]])[],
+  students: Students | null,
+): string {
+  const played = protocols.filter(({ outline }) => games.some(([setting]) => protocolIdOf(setting) === outline.id));
+  const [own = [], ...others] = (games.length === 0 ? [protocolIn(protocols, {})] : played).map(
+    ({ teaching }) => teaching.columns.names,
   );
   const all = [...COLUMNS, ...own, ...RULE_COLUMNS, ...others.flat()];
   const columns = all.filter((column) => column !== 'name' || students !== null);
   const blank = Object.fromEntries(all.map((column) => [column, '']));
   const data = games.flatMap(([setting, rows]) =>
-    rows.map((row): Cells => ({ ...blank, ...cellsOf(setting, row, students) })),
+    rows.map((row): Cells => ({ ...blank, ...cellsOf(protocolIn(protocols, setting), setting, row, students) })),
   );
   return csvText<string>(
     [...columns, ...identifierColumns([...(students?.values() ?? [])])],
@@ -47,7 +53,7 @@ export function csvOf(games: readonly (readonly [Setting, readonly ActRow[]])[],
   );
 }
 
-function cellsOf(setting: Setting, row: ActRow, students: Students | null): Cells {
+function cellsOf({ teaching }: Exported, setting: Setting, row: ActRow, students: Students | null): Cells {
   const { round, room, session, lesson, players } = setting;
   const { player } = row;
   const event = row.event as GameEvent;
@@ -65,7 +71,7 @@ function cellsOf(setting: Setting, row: ActRow, students: Students | null): Cell
     letter_id: letter?.id ?? '',
     answers: event.type === 'answered' ? event.re : '',
     to: letter?.to ?? '',
-    ...partOf(setting, 'teaching').columns.cellsOf(event),
+    ...teaching.columns.cellsOf(event),
     broken_roots: rulesOf(row.broken, true),
     broken_consequences: rulesOf(row.broken, false),
   };

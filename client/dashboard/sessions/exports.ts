@@ -1,15 +1,18 @@
 /** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
+import type { Teaching } from '../../../shared/class/part.ts';
+import type { Protocol } from '../../../shared/game/protocol.ts';
 import type { Verdict, Violation, RuleId } from '../../../shared/game/verdict.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
 import { protocolField } from '../../../shared/game/protocol-id.ts';
-import { LOCATED } from '../../../shared/protocols.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { safeName } from '../../browser/save-file.ts';
 import type { Students } from '../gradebook/students.ts';
 import { csvOf } from './acts-csv.ts';
+
+type Exported = readonly (Protocol & { readonly teaching: Teaching })[];
 
 export interface JudgedGame {
   readonly game: PlayedGame;
@@ -25,10 +28,11 @@ export function nameFor({ round, room, session }: PlayedGame): string {
 }
 
 /** An unreadable record gives no acts. The server does not send such records. */
-export function actsCsv(games: readonly JudgedGame[], students: Students | null): string {
+export function actsCsv(protocols: Exported, games: readonly JudgedGame[], students: Students | null): string {
   return csvOf(
+    protocols,
     games.map(({ game, text, verdict, players }) => {
-      const read = readRecord(LOCATED, text);
+      const read = readRecord(protocols, text);
       return [
         { ...game, ...protocolField(verdict), players },
         read.ok ? actRows(read.record, verdict.violations as readonly Violation<RuleId>[]) : [],
@@ -39,8 +43,12 @@ export function actsCsv(games: readonly JudgedGame[], students: Students | null)
 }
 
 /** A zip file with one folder per game, plus a table of all acts. */
-export function zipOf(games: readonly JudgedGame[], students: Students | null): Uint8Array<ArrayBuffer> {
-  const files: Zippable = { 'acts.csv': strToU8(actsCsv(games, students)) };
+export function zipOf(
+  protocols: Exported,
+  games: readonly JudgedGame[],
+  students: Students | null,
+): Uint8Array<ArrayBuffer> {
+  const files: Zippable = { 'acts.csv': strToU8(actsCsv(protocols, games, students)) };
   for (const { game, text, verdict } of games) {
     files[`${nameFor(game)}/record.jsonl`] = strToU8(text);
     files[`${nameFor(game)}/verdict.json`] = strToU8(`${JSON.stringify(verdict)}\n`);

@@ -4,7 +4,6 @@
   import type { Leftovers } from '../../../shared/class/model/people.ts';
   import { isSeatedByCompany } from '../../../shared/class/state/seating.ts';
   import { protocolIn } from '../../../shared/game/protocol-id.ts';
-  import { outlineOf } from '../../../shared/protocols.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { classProtocols } from '../../class/class-protocols.ts';
@@ -54,7 +53,9 @@
   const rows = $derived(rowsOf(view, peopleOf(view, cardsNow()), records.all ?? []));
   const isWhole = $derived(filter === 'all' && search.trim() === '');
   const found = $derived(isWhole ? rows : rows.filter((row) => FILTERS[filter](row) && fits(row, search)));
-  const groups = $derived(groupsOf(view, found).filter((one) => one.rows.length > 0 || (isWhole && one.room)));
+  const groups = $derived(
+    groupsOf(protocol.outline, view, found).filter((one) => one.rows.length > 0 || (isWhole && one.room)),
+  );
 
   const ARMIES = [2, 3, 4, 5];
   const LEFTOVERS = { bots: m.desk_left_bots, pairs: m.desk_left_pairs, watch: m.desk_left_watch };
@@ -108,7 +109,7 @@
   </button>
   <p class="small muted" role="status">{view.locked ? m.desk_locked_hint() : ''}</p>
 </div>
-{#if isSeatedByCompany(outlineOf(settings.room), settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
+{#if isSeatedByCompany(protocol.outline, settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
 <div class="line-2">
   <input
     class="select"

@@ -2,8 +2,8 @@
 import type { RecordId } from '../../../shared/class/model/people.ts';
 import type { RecordView } from '../../../shared/class/students/records.ts';
 import { seatsIn } from '../../../shared/class/state/seating.ts';
+import type { Outline } from '../../../shared/game/outline.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
-import { outlineOf } from '../../../shared/protocols.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { grouped } from '../../../shared/class/collections.ts';
 import { plainKey } from '../../../shared/room/names.ts';
@@ -68,11 +68,11 @@ export function fits({ name, stored }: Row, search: string): boolean {
 }
 
 /** Those who wait, then each room in the order of its seats, then those who are absent. */
-export function groupsOf(view: DeskView, rows: readonly Row[]): readonly Group[] {
+export function groupsOf(outline: Outline, view: DeskView, rows: readonly Row[]): readonly Group[] {
   const at = grouped(rows, ({ present }) => [present === undefined ? 'absent' : (present.place?.room ?? 'waiting')]);
   const taken = new Set(view.students.map(({ place }) => `${place?.room} ${place?.seat}`));
   const rooms = view.rooms.map((code) => {
-    const seats = seatsIn(outlineOf(view.settings.room), view.settings.room, view.students, code);
+    const seats = seatsIn(outline, view.settings.room, view.students, code);
     const rank = ({ present }: Row): number =>
       present?.seat ? 2 * seats.indexOf(present.seat) + Number(present.place?.role === 'partner') : 2 * seats.length;
     const room = { code, free: seats.filter((seat) => !taken.has(`${code} ${seat}`)) };

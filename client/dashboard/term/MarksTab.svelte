@@ -13,6 +13,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import Fold from '../../parts/Fold.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
   import { homeworkTitle } from '../../words/homework.ts';
   import CsvButton from '../gradebook/CsvButton.svelte';
   import Gradebook from '../gradebook/Gradebook.svelte';
@@ -33,6 +34,8 @@
     onstarted: () => void;
   }
   let { model, view, onlead, onstarted }: Props = $props();
+
+  const protocols = offeredProtocols();
 
   const uid = $props.id();
   /** Later assignments unfold as they appear, to show their links. */
@@ -64,7 +67,7 @@
 
   async function sheets() {
     const reply = await withRetry(() => model.request('sheets', {}));
-    return reply.ok ? sheetsCsv(reply.sheets) : reply;
+    return reply.ok ? sheetsCsv(protocols, reply.sheets) : reply;
   }
 </script>
 

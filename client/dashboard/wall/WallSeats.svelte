@@ -1,15 +1,16 @@
 <script lang="ts">
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import { countStars } from '../../../shared/game/verdict.ts';
   import { nightOf } from '../../../shared/room/campaign.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { NightView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { offeredProtocols } from '../../protocol.ts';
   import { STARS_A_NIGHT } from '../../room/campaign/score.ts';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
   import { nameWords, waitingIn } from '../rooms/seat-options.ts';
   import WallName from './WallName.svelte';
-  import { outlineOf } from '../../../shared/protocols.ts';
 
   /** A tile for each room, as large as fits: who sits there, and the stars of its finished nights. */
   interface Props {
@@ -18,6 +19,8 @@
     progress?: readonly RoomProgress[];
   }
   let { view, progress = [] }: Props = $props();
+
+  const protocols = offeredProtocols();
 
   const FEW = 12;
   const MANY = 30;
@@ -58,7 +61,7 @@
             <span class="stars"><RoomStars nights={own?.nights ?? []} /></span>
           </p>
           {#if showsNights && own !== undefined}
-            {@const { number: night, length } = nightOf(outlineOf(own), own.mission)}
+            {@const { number: night, length } = nightOf(protocolIn(protocols, own).outline, own.mission)}
             <p class="nights" class:stars={own.nights.length > 0} aria-hidden={own.nights.length > 0}>
               {own.nights.map(starsOf).join(' ') || m.clock_night({ night, length })}
             </p>

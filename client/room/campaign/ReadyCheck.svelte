@@ -3,6 +3,7 @@
   import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { isAlone } from '../../net/alone-room-code.ts';
+  import { castHere } from '../../parts/cast.ts';
   import Icon from '../../parts/Icon.svelte';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
   import { mayTakeSeat } from '../free-seats.ts';
@@ -18,6 +19,8 @@
     seconds: number | null;
   }
   let { model, view, campaign, seconds }: Props = $props();
+
+  const cast = castHere();
 
   const people = $derived(peopleIn(view));
   const isSolo = $derived(isAlone(view.code) || people.length === 1);
@@ -59,7 +62,7 @@
           </span>
         {/if}
       </button>
-    {:else if mayTakeSeat(view)}
+    {:else if mayTakeSeat(cast.outline, view)}
       <button class="button primary main-button" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>
         {m.lobby_any_seat()}
       </button>

@@ -8,7 +8,6 @@
   import { withRetry } from '../../net/retry-when-busy.ts';
   import { castHere } from '../../parts/cast.ts';
   import Later from '../../parts/Later.svelte';
-  import WithProtocol from '../../parts/WithProtocol.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import { openRecord, type FullSession } from '../../replay/open-session.ts';
   import { replayOf } from '../../replay/replay-part.ts';
@@ -17,12 +16,11 @@
   /** The dawn of the night under discussion. It has seats and no names. A different game creates a new component. */
   interface Props {
     model: ClassModel;
-    protocol: PageProtocol;
     film: FilmView;
     /** Null while the answer is hidden. */
     origin: Pick<Origin, 'what' | 'rule'> | null;
   }
-  let { model, protocol, film, origin }: Props = $props();
+  let { model, film, origin }: Props = $props();
 
   const protocols = offeredProtocols();
   /** The film is laid out at this height and then scaled up, so that it can be read from the back of the room. */
@@ -51,16 +49,14 @@
     {#snippet children({ session: { protocol, index }, verdict }: { session: FullSession; verdict: Verdict })}
       {@const whole = replayOf(protocol).story(verdict, index, { cast, seat: null, red: null })}
       <div style:width="{size.width / scale}px" style:height="{HEIGHT}px" style:scale style:transform-origin="0 0">
-        <WithProtocol of={verdict} full>
-          <DawnFilm
-            setting={index.header}
-            {verdict}
-            {index}
-            story={partOfStory(whole, index, film, origin, cast, protocol.words)}
-            {held}
-            secret={origin === null ? film.seat : null}
-          />
-        </WithProtocol>
+        <DawnFilm
+          setting={index.header}
+          {verdict}
+          {index}
+          story={partOfStory(whole, index, film, origin, cast, protocol.words)}
+          {held}
+          secret={origin === null ? film.seat : null}
+        />
       </div>
     {/snippet}
   </Later>

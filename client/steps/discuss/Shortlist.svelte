@@ -6,6 +6,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import type { Reply } from '../../net/response.ts';
+  import { replayOf } from '../../replay/replay-part.ts';
   import { namedCast } from '../../words/named-cast.ts';
   import type { ClassProtocol } from '../../class/class-protocols.ts';
   import { offeredProtocols } from '../../protocol.ts';
@@ -104,7 +105,7 @@
     <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
       {#if game !== null}
         {@const teller = { cast: namedCast(protocol.cast), seat: null, red: null }}
-        <p class="bold">{placeWords(chosen)} · {protocol.replay.story(game.verdict, null, teller).headline.words}</p>
+        <p class="bold">{placeWords(chosen)} · {replayOf(protocol).story(game.verdict, null, teller).headline.words}</p>
       {/if}
       {#if origin !== null}<p class="small">{originWords(origin)} {moverWords(origin, view)}</p>{/if}
       <h3 class="heading-4">{questionWords(protocols, question)}</h3>

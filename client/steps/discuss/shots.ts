@@ -3,7 +3,6 @@ import type { FilmView, Origin, Shot } from '../../../shared/class/model/discuss
 import { isAcceptor } from '../../../shared/game/seats.ts';
 import { trailsOf } from '../../../shared/replay/letter-trails.ts';
 import type { SessionIndex } from '../../../shared/replay/session-index.ts';
-import type { DiagramPart } from '../../diagram/diagram-part.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { NamedCast } from '../../words/named-cast.ts';
 import type { Beat, Story } from '../../replay/story.ts';
@@ -16,7 +15,6 @@ import { listed } from '../../words/text.ts';
  * name broken rules and say what was chosen or known, so until then a caption says only which letters were sent.
  */
 export function partOfStory(
-  diagram: DiagramPart,
   story: Story,
   index: SessionIndex,
   { seq, seat, shots }: FilmView,
@@ -36,7 +34,7 @@ export function partOfStory(
     const sent = m.discuss_shot_sent({
       from: listed(all('from').map(cast.seat)),
       to: listed(all('to').map(cast.seat)),
-      letters: listed([...new Set(letters.map((letter) => m.dawn_quoted({ letter: diagram.words.letter(letter) })))]),
+      letters: listed([...new Set(letters.map((letter) => m.dawn_quoted({ letter: words.letter(letter) })))]),
     });
     return { seq: beat.seq, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
   }

@@ -8,9 +8,7 @@ import { progress } from '../../../client/lessons/progress.svelte.ts';
 import { roomCredentials } from '../../../client/net/credentials.ts';
 import { classCredentials } from '../../../client/net/student-credentials.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
-import { loadPageParts } from './page-parts.ts';
-
-await loadPageParts('classWords', 'dashboard', 'puzzles', 'player', 'words', 'diagram', 'mistakes');
+import './render.ts';
 
 configure({ asyncUtilTimeout: PATIENCE_MS });
 

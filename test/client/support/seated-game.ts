@@ -1,4 +1,6 @@
 /** A game of either protocol on the real engine, without a server. One seat has its desk, and the test moves for the rest. */
+import { protocolIn } from '../../../shared/game/protocol-id.ts';
+import { PROTOCOLS } from '../../../shared/registry.ts';
 import { render } from './render.ts';
 import PaxosDesk from '../../../client/paxos/desk/Desk.svelte';
 import { LivePlayerGame } from '../../../client/play/live-player-game.svelte.ts';
@@ -7,7 +9,6 @@ import { decide } from '../../../shared/game/decide.ts';
 import { evolve, newGame, newRedactor } from '../../../shared/game/evolve.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import { generalBot } from '../../../shared/paxos/play/bots/general-bot.ts';
-import { protocolOf } from '../../../shared/protocols.ts';
 import { nextMove } from '../../../shared/two-phase-commit/help.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { headerFor } from '../../support/play.ts';
@@ -46,7 +47,7 @@ export class SeatedGame {
       { walk: [WALK, WALK], ownCampAtOnce: false },
       { id: `desk-${games}`, ...settings },
     );
-    const protocol = protocolOf(header);
+    const protocol = protocolIn(PROTOCOLS, header);
     [this.#protocol, this.#desk, this.#bot] = [protocol, desk, bot];
     this.record = { header, events: [] };
     this.state = newGame(protocol, header);

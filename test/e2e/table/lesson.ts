@@ -3,7 +3,6 @@ import type { Locator, Page } from '@playwright/test';
 import type { PlayerEvent } from '../../../shared/game/redact.ts';
 import type { Role } from '../../../shared/lessons/goals.ts';
 import { questionAt } from '../../../shared/lessons/scene-questions.ts';
-import { loadAllProtocols, protocolOf } from '../../../shared/protocols.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../../shared/wire/wire.ts';
 import { expect } from '../fixtures.ts';
@@ -74,8 +73,7 @@ export async function rightOption(page: Page): Promise<Locator> {
     if (log?.session === room.game.session)
       events.splice(log.from, log.events.length, ...(log.events as PlayerEvent[]));
   }
-  await loadAllProtocols();
-  const { newView, viewEvent } = protocolOf(room.game.header);
+  const { newView, viewEvent } = protocolIn(PROTOCOLS, room.game.header);
   const view = newView(room.game.header, room.you.seat);
   for (const event of events) viewEvent(view, event);
   const question = questionAt(protocolIn(PROTOCOLS, view.header), view);

@@ -1,7 +1,7 @@
 /** People at browsers of their own, in one room, up to a game that has begun. */
 import { readFile } from 'node:fs/promises';
 import type { Browser, BrowserContextOptions } from '@playwright/test';
-import { loadAllProtocols, outlineOf } from '../../../shared/protocols.ts';
+import { protocolIn } from '../../../shared/game/protocol-id.ts';
 import { readRecord } from '../../../shared/paxos/play/record.ts';
 import type { ScriptLine } from '../../../shared/game/network.ts';
 import { judge, type Judged } from '../../../shared/judge/judge.ts';
@@ -11,8 +11,6 @@ import type { RoomSettings } from '../../../shared/room/settings.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
-
-await loadAllProtocols();
 
 export type People = ReadonlyMap<Seat, Person>;
 
@@ -74,7 +72,7 @@ export async function takeOver(player: LivePlayer, browser: Browser, options: Br
 export async function onPhones(browser: Browser, origin: string, settings: RoomSettings): Promise<Table> {
   const host = await new LivePlayer(origin, NAMES[HOST] ?? HOST).open(settings);
   const players = new Map<Seat, LivePlayer>();
-  for (const seat of outlineOf(settings).seats(3)) {
+  for (const seat of protocolIn(PROTOCOLS, settings).outline.seats(3)) {
     const player = seat === HOST ? host : await new LivePlayer(origin, NAMES[seat] ?? seat).join(host.code);
     await player.sit(seat);
     players.set(seat, player);

@@ -96,7 +96,7 @@ test('moves are marked too, including those that the referee stopped', async () 
 
 test('the spreadsheet of moves has the notebook’s state instead of ballot numbers', () => {
   vi.stubGlobal('navigator', { language: 'en' });
-  const csv = actsCsv(games, null);
+  const csv = actsCsv(PROTOCOLS, games, null);
   vi.unstubAllGlobals();
   expect(csv).toContain(',letter,letter_id,answers,to,notebook_state,broken_roots,broken_consequences\r\n');
   expect(csv).toMatch(/,answered,yes,[^,]+,[^,]+,P1,prepared,/);

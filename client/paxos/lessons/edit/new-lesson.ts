@@ -1,14 +1,13 @@
 /** Creates the starting text of a custom lesson: a copy of another lesson, or an empty template. */
 import { CALM_VALLEY } from '../../../../shared/game/network.ts';
 import { chapterOfLesson } from '../../../../shared/course/course.ts';
-import { lessonWith } from '../../../../shared/lessons/built-in.ts';
 import { LESSON_FORMAT } from '../../../../shared/lessons/lesson.ts';
 import type { Lesson } from '../../../../shared/paxos/lessons/lesson.ts';
+import { lessons } from '../../../../shared/paxos/lessons/lessons.ts';
 import { m } from '../../../i18n/generated/messages.js';
 import { localized } from '../../../words/lesson-texts.ts';
 import { writeJson, valueAt, withAt } from '../../../lessons/json-text.ts';
 import { idIn, jsonIn, type OwnLesson, type OwnLessons } from '../../../lessons/own-lessons.svelte.ts';
-import { LOCATED } from '../../../../shared/protocols.ts';
 
 const LONGEST_ID = 40;
 
@@ -56,7 +55,7 @@ export function copyText(lesson: Lesson, own: OwnLessons): string {
 export function withFreeId(text: string, own: OwnLessons): string {
   const id = idIn(text) ?? FRAME.id;
   const isFree = (one: string): boolean =>
-    chapterOfLesson(one) === null && lessonWith(LOCATED, one) === null && own.withId(one) === null;
+    chapterOfLesson(one) === null && !lessons.builtIn.some(({ id }) => id === one) && own.withId(one) === null;
   let next = id;
   for (let n = 2; !isFree(next); n += 1) next = `${id.slice(0, LONGEST_ID - 1 - String(n).length)}-${n}`;
   return next === id ? text : withAt(text, 'id', next);

@@ -1,5 +1,6 @@
 /** Lets a player retry mistakes one at a time. This browser remembers the solved ones for each session. */
 import type { PlayerCommand } from '../../../../shared/paxos/play/commands.ts';
+import { protocol } from '../../../../shared/paxos/protocol.ts';
 import type { PlayerLog } from '../../../../shared/paxos/replay/retry.ts';
 import {
   solutionFor,
@@ -11,7 +12,6 @@ import {
 import { recall, remember } from '../../../browser/storage.ts';
 import type { PlayerGame } from '../../player-game.ts';
 import { LivePlayerGame } from '../../../play/live-player-game.svelte.ts';
-import fold from '../../player-game.ts';
 
 export interface Task {
   /** The session's id in the library. */
@@ -79,7 +79,7 @@ export class RetrySession {
 
 /** The player's table right before the mistake. It shows no help, regardless of the original level. */
 export function playBefore({ log, mistake }: Task): PlayerGame {
-  const play = new LivePlayerGame({ ...log.header, level: 'exam' }, log.seat, fold);
+  const play = new LivePlayerGame({ ...log.header, level: 'exam' }, log.seat, protocol);
   play.take(log.events.slice(0, mistake.count));
   return play as unknown as PlayerGame;
 }

@@ -1,1 +1,1 @@
-export { parts } from '../shared/paxos/parts.ts';
+export { outline } from '../shared/paxos/outline.ts';

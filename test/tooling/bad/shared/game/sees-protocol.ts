@@ -1,1 +1,1 @@
-export { parts } from '../paxos/parts.ts';
+export { outline } from '../paxos/outline.ts';

@@ -1,1 +1,1 @@
-export { parts } from '../../two-phase-commit/parts.ts';
+export { outline } from '../../two-phase-commit/outline.ts';

@@ -1,3 +1,0 @@
-import { loadAllProtocols } from '../../shared/protocols.ts';
-
-await loadAllProtocols();

@@ -1,1 +1,0 @@
-export { parts } from '../paxos/parts.ts';
