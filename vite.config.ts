@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
-import { chunkFileNames, compileHints } from './tools/chunks.ts';
+import { BUNDLES, compileHints } from './tools/chunks.ts';
 import { licenses } from './tools/licenses.ts';
 import { compileMessages } from './tools/messages.ts';
 
@@ -23,7 +23,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
-      output: { chunkFileNames, codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
+      output: { codeSplitting: { groups: BUNDLES } },
     },
   },
   worker: {

@@ -1,14 +1,32 @@
-/** How the page's files are named and compiled. The bundler makes one for each page and protocol, and for what they share. */
+/** Which modules of the page share a file. Each file is a request, and requests are slow on a phone. */
 import type { Plugin, Rolldown } from 'vite';
 
-/** A protocol's bundles are named after it: `paxos-table` and `paxos-index`. */
-export function chunkFileNames({ facadeModuleId }: Rolldown.PreRenderedChunk): string {
-  const bundle = /client\/([\w-]+)\/(table|index)\.ts$/.exec(facadeModuleId ?? '');
-  return `assets/${bundle === null ? '[name]' : `${bundle[1]}-${bundle[2]}`}-[hash].js`;
-}
+/**
+ * The bundles in the order in which a new visitor needs them. Each holds one page or protocol, with everything that it
+ * imports and that no earlier bundle has. The bundler splits the remaining pages by itself.
+ */
+const FIRST_VISIT = {
+  HomePage: 'pages/HomePage.svelte',
+  Opening: 'course/Opening.svelte',
+  'paxos-table': 'paxos/table.ts',
+  LessonPage: 'pages/LessonPage.svelte',
+  RoomPage: 'pages/RoomPage.svelte',
+  ClassPage: 'pages/ClassPage.svelte',
+  StudentPages: 'pages/StudentPages.svelte',
+  'paxos-index': 'paxos/index.ts',
+  ReplayPage: 'pages/ReplayPage.svelte',
+};
+
+export const BUNDLES: Rolldown.CodeSplittingGroup[] = [
+  { name: 'first', tags: ['$initial'] },
+  ...Object.entries(FIRST_VISIT).map(([name, file]) => ({
+    name,
+    test: (id: string) => id.endsWith(`/client/${file}`),
+  })),
+];
 
 /** Much of each of these files runs as soon as it has loaded. */
-const RUNS_AT_ONCE = ['index', 'HomePage', 'RoomPage', 'table', 'ReplayPage'];
+const RUNS_AT_ONCE = ['index', 'HomePage', 'paxos-table', 'RoomPage', 'ReplayPage'];
 
 /** Chromium compiles a file with this first line in another thread, while it comes. That is a third of a page's first work. */
 export const compileHints = (): Plugin => ({
