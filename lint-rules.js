@@ -102,10 +102,7 @@ const noProtocol = (protocols = PROTOCOLS) => ({
 /** The only files outside Paxos's folders that may import it, besides the registries. ARCHITECTURE.md says why. */
 const KNOW_PAXOS = {
   server: ['server/commands/check.ts', 'server/commands/grade.ts', 'server/programs/**'],
-  client: [
-    ...['client/net/alone-host.worker.ts', 'client/judge/judge.worker.ts'],
-    ...['client/pages/pages.ts', 'client/pages/CoursePage.svelte', 'client/pages/RetryPage.svelte'],
-  ],
+  client: ['client/pages/pages.ts', 'client/pages/CoursePage.svelte', 'client/pages/RetryPage.svelte'],
 };
 
 /**
@@ -200,7 +197,10 @@ export const FENCES = [
     rules: fence(NODE, noProtocol(), never(others(CLIENT, folder, below), ' in the client'), NOT_FOR_CLIENT),
   })),
   { files: KNOW_PAXOS.client, rules: fence(NODE, noProtocol(others(PROTOCOLS, 'paxos', [])), NOT_FOR_CLIENT) },
-  { files: ['client/registry.ts'], rules: fence(NODE, PAGES, NOT_FOR_CLIENT) },
+  {
+    files: ['client/registry.ts', 'client/net/alone-host.worker.ts', 'client/judge/judge.worker.ts'],
+    rules: fence(NODE, PAGES, NOT_FOR_CLIENT),
+  },
   ...PROTOCOLS.flatMap((protocol) => {
     const rivals = noProtocol(others(PROTOCOLS, protocol, []));
     return [

@@ -1,7 +1,7 @@
 /** Opens a roster file by its content, because the name says little: an ".xls" is often text or a web page. */
 import { sizeFault } from '../../shared/files/text-file.ts';
 import { decodeText, guessEncoding, type Encoding } from './roster-encoding.ts';
-import { MOST_CELLS, SheetWriter, TooLarge, type RosterRefusal, type Sheet } from './roster-table.ts';
+import { MOST_CELLS, SheetWriter, TooLarge, type RosterRefusal, type Sheet, type Format } from './roster-table.ts';
 
 /** `encoding` is null for a workbook. There is at least one sheet, and none is empty. */
 export type RosterFile = RosterRefusal | { readonly sheets: readonly Sheet[]; readonly encoding: Encoding | null };

@@ -10,7 +10,7 @@ export interface Sheet {
 }
 
 /** Formats that are recognised but not read. They have the same names in every language. */
-type Format =
+export type Format =
   | 'Excel 97–2003 (.xls)'
   | 'Excel (.xlsb)'
   | 'OpenDocument (.ods)'

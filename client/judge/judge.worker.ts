@@ -2,7 +2,6 @@
 import '../browser/older-browsers.ts';
 import { createBirpc } from 'birpc';
 import { judge, readRecordFile, protocolOfRecord, type Judged } from '../../shared/judge/judge.ts';
-import type { Protocol } from '../../shared/game/protocol.ts';
 import { protocol as paxos } from '../../shared/paxos/protocol.ts';
 import { outline as twoPhaseCommit } from '../../shared/two-phase-commit/outline.ts';
 import { readText } from '../browser/read-file.ts';
@@ -17,7 +16,7 @@ const PROTOCOLS = [
 async function judgeFile(content: Blob | string): Promise<Judged> {
   const file = await readText(content, 'record');
   const named = file.ok ? protocolOfRecord(PROTOCOLS, file.text) : undefined;
-  const protocols = named === undefined ? [] : [(await named.load()).protocol as unknown as Protocol];
+  const protocols = named === undefined ? [] : [(await named.load()).protocol];
   return judge(protocols, readRecordFile(protocols, file));
 }
 

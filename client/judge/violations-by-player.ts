@@ -29,7 +29,7 @@ export function violationsByPlayer(violations: readonly Violation[]): readonly P
     const key = `${rule} ${severity} ${root}`;
     const charge = charges.get(key);
     if (charge) charge.seqs.push(seq);
-    else charges.set(key, { rule: rule as RuleId, severity, root, seqs: [seq] });
+    else charges.set(key, { rule, severity, root, seqs: [seq] });
   }
   return [...players].map(([who, charges]) => ({
     who,

@@ -18,7 +18,7 @@
   const title = $derived(id === undefined ? m.retry_practise() : m.retry_title());
   const found = $derived(id === undefined ? gather() : tasksOf(id, searchOf('as') ?? ''));
 
-  let rule = $state<RuleId | 'any'>('any');
+  let rule = $state('any');
 
   /** `as`: the perspective to use in a full record. */
   async function tasksOf(session: string, as: string): Promise<readonly Task[] | null> {

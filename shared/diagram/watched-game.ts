@@ -25,7 +25,7 @@ export function newWatchedGame({ newReferee, watcher }: Protocol, setting: Setti
 
 export function watchEvent(state: WatchedGame, event: GameEvent): JudgedEvent {
   walk(state, event);
-  const judged = state.judge(event) as JudgedEvent<RuleId>;
+  const judged = state.judge(event);
   state.seen.push(judged);
   return judged;
 }

@@ -92,7 +92,7 @@ function isReached(
  */
 export function ownViolations(role: Role, verdict: Verdict): readonly Violation<RuleId>[] {
   if (role === 'red') return [];
-  const { violations } = verdict as Verdict<RuleId>;
+  const { violations } = verdict;
   return violations.filter(({ by, world }) => world !== true && (by === role || by === `army ${armyOf(role)}`));
 }
 

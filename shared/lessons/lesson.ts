@@ -113,7 +113,7 @@ export const DEFINITIONS = [
 /** The terms of atomic commitment. */
 export const COMMIT_DEFINITIONS = ['coordinator', 'participant', 'in-doubt', 'blocking'] as const;
 export type Definition = (typeof DEFINITIONS)[number] | (typeof COMMIT_DEFINITIONS)[number];
-export type Citation = RuleId | Definition;
+export type Citation = (RuleId & {}) | Definition;
 
 /** The judge's expected verdict when bots play all seats. */
 export interface Expectation {

@@ -11,7 +11,7 @@ import { protocolOfTopic, conceptOfRule, type Concept } from '../questions/conce
  * help before every move, and guesses where there is none. The other two guess their moves. A concept stands for a
  * student who misunderstands it. One who `slips` understands everything, but is careless.
  */
-export type Habit = 'correct' | 'guesser' | 'cannot-tell' | 'help-only' | 'idle' | 'slips' | Concept;
+export type Habit = 'correct' | 'guesser' | 'cannot-tell' | 'help-only' | 'idle' | 'slips' | (Concept & {});
 
 /** How often a student with a misconception errs on that concept, and on any other, in percent. */
 const ERRS = { misunderstood: 80, other: 5 };

@@ -41,7 +41,7 @@ test.each([
   const notes = { number: 1, question, origin: null, votes };
   const model = { teach: vi.fn(), request: () => Promise.resolve({ ok: true, notes }) };
   const discussion = { number: 1, stage: 'first-vote', question, film: null, voted: { first: right, second: 0 } };
-  render(VoteNotes, { model, view: { students, agenda: { steps: [], at: 0 } }, discussion } as never);
+  render(VoteNotes, { model, view: { students, agenda: { steps: [], at: 0 } }, discussion });
   await screen.findByText(/^The answer is/);
   expect(screen.queryByText(/^Nearly everybody is right/) !== null).toBe(isSuggested);
   await fireEvent.click(screen.getByRole('button', { name: 'Reveal now' }));

@@ -35,7 +35,7 @@ afterEach(async () => {
 
 function session(text: string): FullSession {
   const opened = sessionFrom([paxos], text);
-  if (!opened.ok || opened.session.kind !== 'record') throw new Error('no record');
+  if (!opened.ok) throw new Error('no record');
   return opened.session;
 }
 

@@ -154,7 +154,6 @@ describe('the lobby', () => {
   });
 
   test('lets the host switch to the other protocol’s campaign, to a single game and back', async () => {
-    const commit = { protocol: 'two-phase-commit' };
     const room = await enter(hosting());
     for (const [option, settings] of [
       ['Two-phase commit', campaignSettings(twoPhaseCommit.outline)],

@@ -16,7 +16,6 @@ import { hostedRoom } from './support/board.ts';
 import { paxos } from './support/class-protocols.ts';
 import { builtIn } from './support/lessons.ts';
 import { STILL_MS } from '../../client/class/protocol-parts.ts';
-import { paxos } from '../../shared/paxos/index.ts';
 
 /** Yields the dashboard's summary whenever the students have dawdled for a minute. Then one of them moves. */
 function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {

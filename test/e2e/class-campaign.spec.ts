@@ -1,5 +1,4 @@
 /** A class's campaign on the students' phones, the dashboard and the projector. */
-import { paxos } from '../../shared/paxos/index.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';

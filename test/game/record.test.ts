@@ -93,8 +93,8 @@ describe('bytes', () => {
   const readBytes = (bytes: Uint8Array) => readRecordFile(PROTOCOLS, decodeFile(bytes));
   const noted = text({ type: 'noted', words: '\uFFFD 三军' }, { type: 'ended' });
 
-  test('of UTF-8 are read, whatever characters they hold', async () => {
-    expect(await readBytes(Buffer.from(noted))).toMatchObject({ ok: true });
+  test('of UTF-8 are read, whatever characters they hold', () => {
+    expect(readBytes(Buffer.from(noted))).toMatchObject({ ok: true });
   });
 
   test.each([
@@ -104,28 +104,28 @@ describe('bytes', () => {
     ['UTF-16 BE', Buffer.from(`\uFEFF${noted}`, 'utf16le').swap16()],
     ['UTF-16 LE without a mark', Buffer.from(noted, 'utf16le')],
     ['UTF-16 BE without a mark', Buffer.from(noted, 'utf16le').swap16()],
-  ])('of %s give the same record', async (_, bytes) => {
-    expect(await readBytes(bytes)).toMatchObject({ record: { events: [{ words: '\uFFFD 三军' }, { type: 'ended' }] } });
+  ])('of %s give the same record', (_, bytes) => {
+    expect(readBytes(bytes)).toMatchObject({ record: { events: [{ words: '\uFFFD 三军' }, { type: 'ended' }] } });
   });
 
-  test('not-utf8: UTF-32 is not mistaken for UTF-16', async () => {
-    expect(await readBytes(Buffer.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0]))).toMatchObject({
+  test('not-utf8: UTF-32 is not mistaken for UTF-16', () => {
+    expect(readBytes(Buffer.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0]))).toMatchObject({
       flaw: { code: 'not-utf8' },
     });
   });
 
-  test('too-many-objects: a small file that would fill the memory is refused', async () => {
-    expect(await readBytes(Buffer.from(`${HEADER}\n${'[{},{},{}]\n'.repeat(250_000)}`))).toEqual({
+  test('too-many-objects: a small file that would fill the memory is refused', () => {
+    expect(readBytes(Buffer.from(`${HEADER}\n${'[{},{},{}]\n'.repeat(250_000)}`))).toEqual({
       ok: false,
       flaw: { line: 0, code: 'too-many-objects', params: { limit: 1_000_000 } },
     });
   });
 
-  test('not-utf8: others are refused with their line', async () => {
+  test('not-utf8: others are refused with their line', () => {
     const bytes = Buffer.from(noted);
     bytes[bytes.length - 5] = 0xe9;
-    expect(await readBytes(bytes)).toEqual({ ok: false, flaw: { line: 3, code: 'not-utf8', params: {} } });
-    expect(await readBytes(Buffer.from([0xff]))).toMatchObject({ flaw: { line: 1 } });
+    expect(readBytes(bytes)).toEqual({ ok: false, flaw: { line: 3, code: 'not-utf8', params: {} } });
+    expect(readBytes(Buffer.from([0xff]))).toMatchObject({ flaw: { line: 1 } });
   });
 });
 

@@ -58,11 +58,11 @@ describe('what a lesson says', () => {
     blame: /^## Blame$/m,
     choosable: /\*\*choosable\*\* is the set of values/,
   };
-  test.each(sorted(LESSONS.flatMap(({ cards }) => cards.map(({ cites }) => cites))) as readonly Citation[])(
+  test.each(sorted(LESSONS.flatMap(({ cards }) => cards.map(({ cites }) => cites))))(
     'cites %s, which SPEC.md has',
     (cites) => {
       const isRule = RULES.some(({ id }) => id === cites);
-      expect(spec).toMatch(isRule ? new RegExp(`^\\| ${cites} \\|`, 'm') : places[cites as keyof typeof places]);
+      expect(spec).toMatch(isRule ? new RegExp(`^\\| ${cites} \\|`, 'm') : places[cites]);
     },
   );
 });

@@ -1,19 +1,19 @@
-/** No circle of imports between folders, nor between the files of the core's folders: types, `import()` and components included. */
+/** The shape of the import graph. Types, `import()` and components count as imports. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 
 const ROOT = path.join(import.meta.dirname, '..', '..');
-const TREES = ['client', 'server'];
 
 type Sources = ReadonlyMap<string, string>;
 type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
-function sourcesIn(tree: string): Sources {
-  const files = readdirSync(path.join(ROOT, tree), { recursive: true, encoding: 'utf8' })
-    // The registry and its entries load protocols on demand for the folders that those protocols build on.
-    .filter((file) => /\.(ts|svelte)$/.test(file) && !/^(protocols?|registry|[\w-]+[/\\]parts)\.ts$/.test(file))
-    .map((file) => path.join(tree, file));
+function sourcesIn(...trees: readonly string[]): Sources {
+  const files = trees.flatMap((tree) =>
+    readdirSync(path.join(ROOT, tree), { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\.(ts|svelte)$/.test(file))
+      .map((file) => path.join(tree, file)),
+  );
   return new Map(files.map((file) => [file, readFileSync(path.join(ROOT, file), 'utf8')]));
 }
 
@@ -43,29 +43,44 @@ function foldersOf(sources: Sources): Graph {
 
 /** Every import that leads back to where it began. */
 function circlesIn(graph: Graph): readonly string[] {
-  const reached = (from: string, seen = new Set<string>()): ReadonlySet<string> => {
-    for (const next of graph.get(from) ?? []) if (!seen.has(next)) reached(next, seen.add(next));
-    return seen;
-  };
+  const reached = new Map(
+    [...graph].map(([from, imported]) => {
+      const found = new Set(imported);
+      for (const one of found) for (const next of graph.get(one) ?? []) found.add(next);
+      return [from, found];
+    }),
+  );
   return [...graph].flatMap(([from, imported]) =>
-    [...imported].filter((to) => reached(to).has(from)).map((to) => `${from} -> ${to}`),
+    [...imported].filter((to) => reached.get(to)?.has(from)).map((to) => `${from} -> ${to}`),
   );
 }
 
-test.each(TREES)('no circle between the folders of %s/', (tree) => {
-  const graph = foldersOf(sourcesIn(tree));
+const FILES = filesOf(sourcesIn('client', 'server', 'shared'));
+
+test('no files import each other in a circle', () => {
+  expect(FILES.size).toBeGreaterThan(1000);
+  expect(circlesIn(FILES)).toEqual([]);
+});
+
+test.each([
+  ['client/registry.ts', ['client/main.ts', 'client/pages/first-screen.ts', 'client/pages/pages.ts']],
+  [
+    'shared/registry.ts',
+    ['server/commands/judge.ts', 'server/commands/site.ts', 'server/judge/judge-thread.ts', 'server/main.ts'],
+  ],
+])('only entry points import %s', (registry, entryPoints) => {
+  const importers = [...FILES].filter(([, imported]) => imported.has(path.normalize(registry))).map(([file]) => file);
+  expect(importers.sort()).toEqual(entryPoints.map((file) => path.normalize(file)));
+});
+
+/** The seam names a type from each folder that uses a part, and the past plugs into the folders that it builds on. */
+const ACROSS_FOLDERS = /^client[/\\](protocol\.ts|registry\.ts|compat\b)/;
+
+test.each(['client', 'server'])('no circle between the folders of %s/', (tree) => {
+  const graph = foldersOf(new Map([...sourcesIn(tree)].filter(([file]) => !ACROSS_FOLDERS.test(file))));
   expect(graph.size).toBeGreaterThan(5);
   expect(circlesIn(graph)).toEqual([]);
 });
-
-test.each(['shared/game', 'shared/host/room', 'shared/host/class', 'server/socket'])(
-  'no circle between the files of %s/',
-  (folder) => {
-    const graph = filesOf(sourcesIn(folder));
-    expect([...graph.values()].filter(({ size }) => size > 0).length).toBeGreaterThan(5);
-    expect(circlesIn(graph)).toEqual([]);
-  },
-);
 
 test('a circle is found, whatever kind of import closes it', () => {
   const closedBy = (text: string) =>

@@ -3,7 +3,7 @@ import { strToU8, zipSync, type Zippable } from 'fflate';
 import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import type { Teaching } from '../../../shared/class/part.ts';
 import type { Protocol } from '../../../shared/game/protocol.ts';
-import type { Verdict, Violation, RuleId } from '../../../shared/game/verdict.ts';
+import type { Verdict } from '../../../shared/game/verdict.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';
 import { protocolField } from '../../../shared/game/protocol-id.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
@@ -33,10 +33,7 @@ export function actsCsv(protocols: Exported, games: readonly JudgedGame[], stude
     protocols,
     games.map(({ game, text, verdict, players }) => {
       const read = readRecord(protocols, text);
-      return [
-        { ...game, ...protocolField(verdict), players },
-        read.ok ? actRows(read.record, verdict.violations as readonly Violation<RuleId>[]) : [],
-      ];
+      return [{ ...game, ...protocolField(verdict), players }, read.ok ? actRows(read.record, verdict.violations) : []];
     }),
     students,
   );

@@ -111,7 +111,7 @@ export function ruleBreaksOf(
     }
   }
   return outline.rules.flatMap((rule) => {
-    const id = rule.id as RuleId;
+    const { id } = rule;
     const people = byRule.get(id);
     return people === undefined ? [] : [{ rule: id, by: [...people.values()] }];
   });

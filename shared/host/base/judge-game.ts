@@ -3,7 +3,6 @@ import { ruleBreaksOf, activityIn, type RuleBreak, type GameActivity } from '../
 import { isTeachable } from '../../class/protocol.ts';
 import { protocolIn } from '../../game/protocol-id.ts';
 import { judge, readRecord, type Judged } from '../../judge/judge.ts';
-import type { Violation, RuleId } from '../../game/verdict.ts';
 import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
 import type { Upset } from '../../class/part.ts';
 import type { Protocols } from '../../full-protocol.ts';
@@ -31,7 +30,7 @@ export function judgeGame(protocols: Protocols, text: string): JudgedGame {
   if (!read.ok || !judged.ok) return { judged, summary: null };
   const protocol = protocolIn(protocols, read.record.header);
   if (!isTeachable(protocol)) return { judged, summary: null };
-  const violations = judged.verdict.violations as readonly Violation<RuleId>[];
+  const { violations } = judged.verdict;
   // A host judges only its own games, whose records have every field.
   const { header, events } = read.record as unknown as Pick<FinishedGame, 'header' | 'events'>;
   return {
