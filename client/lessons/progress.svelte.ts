@@ -93,7 +93,10 @@ export class LearnerProgress {
           ? kept
           : { ...kept, lessons: { ...kept.lessons, [lesson]: { ...before, ...score } } };
       }
-      const mistakes = [...new Set([...Object.keys(kept.mistakes), ...broken])].flatMap((rule) => {
+      const mistakes = Object.keys({
+        ...kept.mistakes,
+        ...Object.fromEntries(broken.map((rule) => [rule, 0])),
+      }).flatMap((rule) => {
         const again = broken.filter((one) => one === rule).length;
         const count = (kept.mistakes[rule] ?? 0) + (again === 0 ? -1 : again);
         return count > 0 ? [[rule, count] as const] : [];

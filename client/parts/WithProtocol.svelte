@@ -24,7 +24,7 @@
     <Later part={async () => ({ default: await lazy.load() })} />
   {:else}
     <ProtocolScope table={lazy.value} full={full === true ? offered.full.value : undefined}>
-      {@render children(lazy.value as Parameters<typeof children>[0])}
+      {@render children(lazy.value as never)}
     </ProtocolScope>
   {/if}
 {/key}

@@ -4,7 +4,7 @@
   import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { offeredProtocols, type PageProtocol } from '../protocol.ts';
   import PositionBoard from './PositionBoard.svelte';
   import { splitText } from './words.ts';
 
@@ -29,7 +29,7 @@
   </Later>
 {:else if !isOwn(question)}
   <WithProtocol of={named} full>
-    {#snippet children({ presenter })}
+    {#snippet children({ presenter }: PageProtocol)}
       {@const picture = presenter?.pictureOf(question)}
       {#if picture}<PositionBoard {picture} />{/if}
     {/snippet}

@@ -127,7 +127,7 @@
     </div>
     {@render children?.()}
     {#if whole !== null}
-      <Facts index={whole.index} seq={head.seq} />
+      {#if Facts !== undefined}<Facts index={whole.index} seq={head.seq} />{/if}
       {#if !follows || head.seq === head.last}
         <Findings {game} session={whole} {head} />
       {/if}

@@ -30,5 +30,10 @@
   }
 </script>
 
-<VerdictSheet {verdict} under={3} own={model.play?.seat ?? null} inLesson={lessonPlayed(lessons, view) !== null} />
+{#if VerdictSheet !== undefined}<VerdictSheet
+    {verdict}
+    under={3}
+    own={model.play?.seat ?? null}
+    inLesson={lessonPlayed(lessons, view) !== null}
+  />{/if}
 {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}

@@ -184,7 +184,7 @@ describe('a picture to keep', () => {
   });
 
   test('has the light theme’s colours', () => {
-    expect(svgText(paxos, picture, caption)).toContain('.a1{color:#145ba5}');
+    expect(svgText(diagramOf(paxos), picture, caption)).toContain('.a1{color:#145ba5}');
   });
 
   test('as an image it is twice as fine, unless that is more than browsers make', () => {

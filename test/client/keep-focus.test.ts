@@ -1,3 +1,4 @@
+import { render as renderBare } from '@testing-library/svelte';
 import { cleanup, fireEvent, render, screen, waitFor } from './support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -50,7 +51,7 @@ test('a place that a component has chosen is respected', async () => {
 test('a confirmed button that disappears leaves the focus nearby, even if that place disappears too', async () => {
   page();
   const props = { sure: 'Really?', onsure: () => byId('first').remove(), children };
-  render(SureButton, { target: byId('first'), props });
+  renderBare(SureButton, { target: byId('first'), props });
   const button = screen.getByRole('button', { name: 'Delete' });
   button.focus();
   await fireEvent.click(button);

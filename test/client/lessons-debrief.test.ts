@@ -59,10 +59,9 @@ describe('the debrief', () => {
     render(RoomPages, { model: made.model });
     await settled();
     await tick();
-    // The host's page shares the record.
-    if (made.line.asked[0] === 'arrange') made.line.take('arrange').answer({ ok: true });
     if (rest.record !== false) {
-      while (made.line.asked.includes('record')) made.line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
+      // The host's page shares the record, and fetches it.
+      for (const name of [...made.line.asked]) made.line.take(name).answer({ ok: true, name: 'g1.jsonl', text });
       await made.line.flush();
       await screen.findByRole('heading', { name: 'Turning points' });
     } else await screen.findByRole('heading', { name: 'Verdict' });

@@ -55,7 +55,7 @@ describe('LearnerProgress', () => {
     progress.answered('knowing', false);
     const chosen = { asked: 6, recent: [true, true, false, true, true] };
     const knowing = { asked: 2, recent: [true, true] };
-    const concepts = { chosen: { asked: 1, recent: [false] }, knowing, unheard: knowing, progress: { asked: 'x' } };
+    const concepts = { chosen: { asked: 1, recent: [false] }, knowing, 'no id': knowing, progress: { asked: 'x' } };
     progress.add(JSON.stringify({ ...NO_PROGRESS, concepts }));
     progress.add(JSON.stringify(NO_PROGRESS));
     expect(new LearnerProgress().kept.concepts).toEqual({ chosen, knowing });
@@ -187,8 +187,8 @@ describe('progressIn', () => {
         'red-army': { times: 1, best: 2, goals: 2, fewest: 6 },
         'five-armies': { times: 1, best: 1, goals: 2, fewest: -1 },
       },
-      mistakes: { G4: 2, G5: 'many', Z9: 4, O1: 1.5, O2: 0 },
-      rules: ['G4', 'Z9', 4],
+      mistakes: { G4: 2, G5: 'many', Z9: 4, 'no id': 4, O1: 1.5, O2: 0 },
+      rules: ['G4', 'Z9', 'no id', 4],
       streaks: { prepare: 2, cook: 2 },
       sessions: ['g1', 5, 'x'.repeat(200)],
       name: 'Ada',
@@ -200,8 +200,9 @@ describe('progressIn', () => {
         'red-army': { times: 1, best: 2, goals: 2, fewest: 6 },
         'five-armies': { times: 1, best: 1, goals: 2 },
       },
-      mistakes: { G4: 2 },
-      rules: ['G4'],
+      // A newer version may know the rule Z9.
+      mistakes: { G4: 2, Z9: 4 },
+      rules: ['G4', 'Z9'],
       streaks: { prepare: 2 },
       sessions: ['g1'],
     });

@@ -44,7 +44,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   ).flatMap(({ origin }) => origin ?? []);
   for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
     const { before, after } = filmAround(origin, points);
-    const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, index.protocol.words);
+    const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words);
     const later = trailsOf(index).flatMap(({ sent, letter }) => (sent > origin.seq ? letter.id : []));
     expect(lead).toMatchObject({ charge: null, beats: { length: before.length - 1 } });
     expect(lead.beats.flatMap(({ letters }) => letters).filter(({ id }) => later.includes(id))).toEqual([]);
@@ -52,7 +52,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
       /rule|chosen|know|proof|wait|warning/,
     );
 
-    const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, index.protocol.words);
+    const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, protocol.words);
     expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
     expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));
   }

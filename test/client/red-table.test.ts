@@ -1,3 +1,4 @@
+import { lessonAt } from '../../client/play/room-view.ts';
 import { cleanup, fireEvent, render, screen, within, OFFERED, paxos } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -115,7 +116,13 @@ describe('the red table', () => {
   };
 
   function open(now = () => 5000, rest: Partial<RoomView> = {}, ends: number | null = null): void {
-    const model = { red, rule: rule as RoomModel['rule'], now, ends };
+    const model = {
+      red,
+      rule: rule as RoomModel['rule'],
+      now,
+      ends,
+      lesson: lessonAt(paxos.lessons, rest.lesson ?? null),
+    };
     render(RedTable, { model, view: roomView({ seat: null, role: 'red', rest }) });
   }
 
@@ -276,7 +283,7 @@ describe('the red table', () => {
       const header = { ...gameView('g1', null).header, mission: 5, campaign: { ends: 180_000, catches: 2 } };
       const act = (command: RedCommand) => rule(command).then(() => refusal);
       const view = roomView({ seat: null, role: 'red', game: { header } });
-      render(RedTable, { model: { red, act, now: () => 5000, ends: null }, view });
+      render(RedTable, { model: { red, act, now: () => 5000, ends: null, lesson: null }, view });
     }
     const caught = (letter: string): RedEvent => ({ ...gone('captured', letter), byRed: true });
 

@@ -18,7 +18,7 @@ afterEach(() => {
 
 function opened(name: string) {
   const result = sessionFrom([paxos], exampleText(name));
-  if (!result.ok || result.session.kind !== 'record') throw new Error(`${name} is no record`);
+  if (!result.ok) throw new Error(`${name} is no record`);
   const session: FullSession = result.session;
   return { session, verdict: judgeRecord(session.record), head: new Playhead(session.index.events) };
 }

@@ -82,7 +82,7 @@ test('an officer who learns the time in a later round is told which round that w
 test('a replay numbers a scene’s events as the verdict does, although it skips the prompts', () => {
   const { record, index } = played('overtaken', 'P2');
   expect(index.seqs.length).toBeLessThan(record.events.length);
-  openDesk({ kind: 'record', text: '', record, index });
+  openDesk({ kind: 'record', text: '', protocol: paxos, record, index });
   expect(screen.getByText(`Event 0 of ${record.events.length}`)).toBeTruthy();
 });
 
