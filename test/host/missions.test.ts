@@ -4,6 +4,7 @@ import { adviceForOfficer } from '../../shared/paxos/play/help.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { newView, viewEvent } from '../../shared/paxos/play/view.ts';
 import type { Classroom } from '../../shared/host/class/classroom.ts';
+import { seatOf } from '../../shared/room/state.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import { eventsIn } from '../../shared/host/room/viewer-stream.ts';
 import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
@@ -94,7 +95,7 @@ describe('a room of friends', () => {
     });
     expect(await world.pass(60, () => !isOver())).toBe(RESULT_MS / 1000);
     expect(room.game?.header.mission).toBe(2);
-    expect(SIX.map((_, i) => room.seatOf(`m${i + 1}`))).toEqual(['A1', 'A2', 'A3', 'P2', 'P3', 'P1']);
+    expect(SIX.map((_, i) => seatOf(room.state, `m${i + 1}`))).toEqual(['A1', 'A2', 'A3', 'P2', 'P3', 'P1']);
   });
 
   it('stays on the result until the host starts the next mission', async () => {

@@ -67,7 +67,7 @@ function knock(room: Room, { name: raw, token, again }: Claiming): Answer<'claim
   if (name === null) return refused('bad-name');
   if (room.state.class !== null) return refused('class-seats');
   if (room.memberWith(token) !== null) return { ok: true, in: true };
-  const asked = room.door.knock(name, token, again);
+  const asked = room.admission.knock(name, token, again);
   return asked === 'open' ? refused('unknown-member') : answerTo(asked);
 }
 

@@ -10,13 +10,11 @@ import type { Hosting } from '../../room/hosting.ts';
 
 /** Null if this is a move of the protocol. The wire's schema has checked only that it has a type. */
 export function faultInMove(hosting: Hosting, move: Move, request: 'act' | 'arrange'): Refused | null {
-  const { issues } = v.safeParse(hosting.move, move, FIRST_FAULT);
+  const { issues } = v.safeParse(hosting.move, move, { abortEarly: true });
   if (issues === undefined) return null;
   const path = [request === 'act' ? 'command' : 'command.command', v.getDotPath(issues[0]) ?? []].flat().join('.');
   return refused('bad-request', { request, at: path.slice(0, 60) });
 }
-
-const FIRST_FAULT = { abortEarly: true };
 
 export function actorFor(room: RoomState, member: Member, command: WireCommand): Actor | Refused {
   const seat = seatOf(room, member);
@@ -53,7 +51,7 @@ function notYours({ type }: WireCommand): Refused {
 }
 
 /** A refusal must not tell a player where a letter is, or whether it exists. */
-export function toThePlayer({ code, params }: Refusal): Refused {
+export function redactRefusal({ code, params }: Refusal): Refused {
   if (code !== 'not-addressee' && code !== 'not-delivered') return refused(code, params);
   return refused('letter-unknown', { id: params['id'] ?? '' });
 }

@@ -11,8 +11,8 @@ export interface BotOptions {
   readonly view: Pick<PlayerView, 'down'>;
   readonly policy: BotPolicy;
   readonly pace: RoomSettings['pace'];
-  /** Calls `ring` after this much game time. Returns a function that cancels the timer. */
-  readonly after: (milliseconds: number, ring: () => void) => () => void;
+  /** Calls `callback` after this much game time. Returns a function that cancels the timer. */
+  readonly after: (milliseconds: number, callback: () => void) => () => void;
   /** 0 ≤ x < 1 */
   readonly chance: () => number;
   readonly now: () => number;
@@ -23,7 +23,7 @@ export interface BotOptions {
 }
 
 /** The polling interval of a bot that waits for a time-out. */
-const GLANCE_MS = 1000;
+const POLL_MS = 1000;
 
 export class Bot {
   readonly #options: BotOptions;
@@ -45,7 +45,7 @@ export class Bot {
         this.#actNow();
       });
     } else if (policy.hasTimeouts) {
-      this.#after(GLANCE_MS, () => {
+      this.#after(POLL_MS, () => {
         this.wake();
       });
     }
@@ -69,8 +69,8 @@ export class Bot {
     if (move !== null && !act(move) && policy.replan?.() === true) this.wake();
   }
 
-  #after(milliseconds: number, ring: () => void): void {
+  #after(milliseconds: number, callback: () => void): void {
     this.#stopTimer?.();
-    this.#stopTimer = this.#options.after(milliseconds, ring);
+    this.#stopTimer = this.#options.after(milliseconds, callback);
   }
 }

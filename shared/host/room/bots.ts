@@ -13,19 +13,21 @@ import { withLog } from './catch-up.ts';
 import type { Game } from './game.ts';
 import { eventsIn, type Seen } from './viewer-stream.ts';
 
-export interface BotsOwner {
-  readonly code: string;
-  readonly deps: Pick<HostDeps, 'clock' | 'chance' | 'store' | 'log'>;
+type BotsDeps = Pick<HostDeps, 'clock' | 'chance' | 'store' | 'log'>;
+
+interface BotsCallbacks {
   /** No bot may act at the moment. */
-  readonly waiting: boolean;
+  readonly isOnHold: () => boolean;
   /** Returns false if the command is refused. */
-  readonly actForBot: (game: Game, seat: Seat, move: Move) => boolean;
+  readonly act: (game: Game, seat: Seat, move: Move) => boolean;
 }
 
 type Timing = Pick<RoomState['settings'], 'valley' | 'pace'>;
 
 export class Bots {
-  readonly #owner: BotsOwner;
+  readonly #code: string;
+  readonly #deps: BotsDeps;
+  readonly #room: BotsCallbacks;
   readonly #all = new Map<Seat, Bot>();
   /** The bots that have read their log. */
   readonly #ready = new Map<Seat, { readonly bot: Bot; readonly view: PlayerView }>();
@@ -34,8 +36,10 @@ export class Bots {
   /** The recent letters of a general who plays alone. Null in a lesson, which sets its own timing. */
   #solo: PlayerView | null = null;
 
-  constructor(owner: BotsOwner) {
-    this.#owner = owner;
+  constructor(code: string, deps: BotsDeps, room: BotsCallbacks) {
+    this.#code = code;
+    this.#deps = deps;
+    this.#room = room;
   }
 
   /** Starts and stops bots, so that exactly the bots' seats have one. */
@@ -77,8 +81,7 @@ export class Bots {
   }
 
   #start(game: Game, seat: Seat, settings: Timing): void {
-    const owner = this.#owner;
-    const { clock, chance, log } = owner.deps;
+    const { clock, chance, log } = this.#deps;
     const stream = game.viewers.get(seat);
     if (stream === undefined) return;
     const view = game.newView(seat);
@@ -86,21 +89,21 @@ export class Bots {
       view,
       policy: game.hosted.newBot(view, { settings, people: () => this.#people, soloView: () => this.#solo }),
       pace: settings.pace,
-      after: (milliseconds, ring) => clock.after(milliseconds / game.speed, ring),
+      after: (milliseconds, callback) => clock.after(milliseconds / game.speed, callback),
       chance,
       now: () => game.now(),
-      running: () => !owner.waiting && !game.still,
-      act: (move) => owner.actForBot(game, seat, move),
+      running: () => !this.#room.isOnHold() && !game.still,
+      act: (move) => this.#room.act(game, seat, move),
     });
     this.#all.set(seat, bot);
-    withLog(game, stream, 0, owner.deps, (texts) => {
+    withLog(game, stream, 0, this.#deps, (texts) => {
       // Meanwhile somebody may have taken the seat.
       if (this.#all.get(seat) !== bot) return;
       this.#ready.set(seat, { bot, view });
       this.tell(game, seat, eventsIn(texts));
       bot.wake();
     }).catch((error: unknown) => {
-      log.error({ error, room: owner.code, seat }, 'a bot failed to read its log');
+      log.error({ error, room: this.#code, seat }, 'a bot failed to read its log');
     });
   }
 }

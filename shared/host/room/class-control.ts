@@ -8,29 +8,32 @@ import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { memberWith, type Sight } from '../../room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
+import type { HostDeps } from '../base/deps.ts';
 import type { Answer } from '../base/stream-writer.ts';
-import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
+import type { UncommittedRoom } from './uncommitted-room.ts';
 
-interface ControlledRoom extends Pick<PendingOwner, 'deps' | 'changed'> {
-  readonly stalled: boolean;
-  readonly presence: { readonly dismissMember: (member: Member) => void };
+interface ControlCallbacks {
+  readonly isStalled: () => boolean;
+  readonly dismiss: (member: Member) => void;
   readonly rename: (member: Member, name: string | null) => void;
   readonly arrange: (member: Member, id: string, command: RoomCommand, answer: Answer) => void;
 }
 
 export class ClassControl {
-  readonly #room: ControlledRoom;
+  readonly #deps: Pick<HostDeps, 'protocols' | 'ids'>;
   readonly #pending: UncommittedRoom;
+  readonly #room: ControlCallbacks;
 
-  constructor(room: ControlledRoom, pending: UncommittedRoom) {
-    this.#room = room;
+  constructor(deps: Pick<HostDeps, 'protocols' | 'ids'>, pending: UncommittedRoom, room: ControlCallbacks) {
+    this.#deps = deps;
     this.#pending = pending;
+    this.#room = room;
   }
 
   /** Makes these the room's only members besides the host, each in the given role and seat. */
   reconcileMembers(wanted: readonly (DesiredMember & { readonly name: string | null })[]): void {
     const before = this.#pending.state;
-    const events = reconcileMembers(this.#room.deps.protocols, before, wanted);
+    const events = reconcileMembers(this.#deps.protocols, before, wanted);
     this.#pending.add(events, null);
     for (const event of events) {
       if (event.type !== 'joined') continue;
@@ -38,7 +41,7 @@ export class ClassControl {
       if (name !== null) this.#room.rename(event.member, name);
     }
     this.#pending.seatInGame(before);
-    if (events.length > 0) this.#room.changed();
+    if (events.length > 0) this.#pending.changed();
   }
 
   /** Renames the current or pending member with this token. Null deletes the name. */
@@ -58,7 +61,7 @@ export class ClassControl {
     const before = this.#pending.state.members.get(member);
     if (before === undefined || before === tokenHash) return;
     this.#pending.runInternal({ type: 'rekey', member, token: tokenHash });
-    this.#room.presence.dismissMember(member);
+    this.#room.dismiss(member);
   }
 
   /** Fills the empty seats with bots and starts a game. `name` is the idempotency key. */
@@ -80,7 +83,7 @@ export class ClassControl {
     const { armies } = this.#pending.state.settings;
     const ladder = campaign ? undefined : hosting.missionSettings?.(number, armies);
     this.settle(ladder ?? campaignSettings(outline, armies, number));
-    await this.begin(this.#room.deps.ids.session());
+    await this.begin(this.#deps.ids.session());
   }
 
   /** Whether the room is set up for missions. */
@@ -102,7 +105,7 @@ export class ClassControl {
     const command = game.still ? ({ type: 'end' } as const) : ({ type: 'dawn', within } as const);
     // Dawn may have been called already.
     game.act(command, { role: 'host' }, null);
-    this.#room.changed();
+    this.#pending.changed();
   }
 
   /** Ends the game at once. */
@@ -120,7 +123,7 @@ export class ClassControl {
 
   /** The running game's current ground truth and log position. Null if no game is running. */
   truthNow(): { readonly truth: () => GroundTruth; readonly moment: Moment } | null {
-    if (!this.#room.stalled) this.#pending.arrive();
+    if (!this.#room.isStalled()) this.#pending.arrive();
     const { game, playing } = this.#pending;
     if (game === null || game.ended || !playing) return null;
     return { truth: () => game.truth, moment: { session: game.session, seq: game.seq } };

@@ -26,7 +26,7 @@ import { inSteps } from '../base/time-slicing.ts';
 import { ViewerStream } from './viewer-stream.ts';
 import type { FullProtocol, Protocols } from '../../full-protocol.ts';
 
-export type ViewerKey = Sight | 'spectator' | 'instructor';
+type ViewerKey = Sight | 'spectator' | 'instructor';
 
 /** The game state that everyone is shown besides the log. */
 interface Shown {
@@ -81,7 +81,7 @@ export class Game {
       state: this.#state,
       length,
       evolve: (state, event) => {
-        this.#follow(event);
+        this.#apply(event);
         return state;
       },
       show: () => ({
@@ -134,7 +134,7 @@ export class Game {
         const seen = game.#redact(event, viewer);
         if (seen !== null) logs.get(key)?.push(JSON.stringify(seen));
       }
-      game.#follow(event);
+      game.#apply(event);
     });
     for (const [key, log] of logs) game.viewers.get(key)?.restore(log);
     game.#setTime(game.#state.at);
@@ -147,7 +147,7 @@ export class Game {
     return this.header.id;
   }
 
-  /** Stops game time without a pause event, because the store cannot write or the room rests. */
+  /** Stops game time without a pause event, because the store cannot write or the room is dormant. */
   hold(): void {
     this.#heldAt ??= this.now();
   }
@@ -227,12 +227,6 @@ export class Game {
     return next === null ? null : next - this.now();
   }
 
-  /** Like `untilArrival`, but in milliseconds of clock time. */
-  untilClockRings(): number | null {
-    const due = this.untilArrival();
-    return due === null ? null : Math.ceil(due / this.#speed);
-  }
-
   /** Executes a command and any arrivals that become due at once. Returns the refusal, or null. */
   act(command: Command, actor: Actor, id: string | null): Refusal | null {
     const refusal = this.#decide(command, actor, this.now());
@@ -246,14 +240,14 @@ export class Game {
 
   /** Delivers all due messengers. A held messenger may become due only now. Returns true if any arrived. */
   arrive(): boolean {
-    let somebody = false;
+    let arrived = false;
     for (let due = this.untilArrival(); due !== null && due <= 0; due = this.untilArrival()) {
       // Uses the due time, not the current time. The later time would leak what else happened in between.
       if (this.#decide({ type: 'arrive' }, { role: 'clock' }, this.now() + due) !== null) break;
       direct(this.protocol, this.#state, this.#state.at, this.#add);
-      somebody = true;
+      arrived = true;
     }
-    return somebody;
+    return arrived;
   }
 
   get held(): HeldStream {
@@ -303,7 +297,7 @@ export class Game {
     this.#stream.add(event, line);
   };
 
-  #follow(event: GameEvent): void {
+  #apply(event: GameEvent): void {
     evolve(this.protocol, this.#state, event);
     this.hosted.follow?.(event);
   }

@@ -1,18 +1,19 @@
 /**
- * The timers of a room that plays missions: a bot covers for a player who holds up the game, a planned raid strikes, and the next mission
- * follows the result. They keep nothing durable, so after a restart both waits begin again.
+ * The timers of a room that plays missions: a bot covers for a player who holds up the game, a planned raid strikes,
+ * and the next mission follows the result. They keep nothing durable, so after a restart they begin again.
  */
 import type { Seat } from '../../game/seats.ts';
 import { FIRST_READY_MS, READY_MS } from '../../room/campaign.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import { seatOf, sightOf } from '../../room/state.ts';
+import type { Clock } from '../base/clock.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { Game } from './game.ts';
 import type { RoomPresence } from './room-presence.ts';
-import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
+import type { UncommittedRoom } from './uncommitted-room.ts';
 
-/** Milliseconds of game time that a move may be due, if its player has the room open and if not. */
+/** Milliseconds of game time until a bot takes over a due move from an idle player, and from an absent one. */
 const IDLE_MS = 60_000;
 const ABSENT_MS = 15_000;
 const CHECK_MS = 5000;
@@ -21,16 +22,20 @@ export const RESULT_MS = 15_000;
 /** The longest that a host can pause a campaign among friends, in milliseconds. */
 const PAUSE_MS = 120_000;
 
-interface TimedRoom extends Pick<PendingOwner, 'deps' | 'waiting' | 'changed'> {
-  readonly stalled: boolean;
-  readonly presence: Pick<RoomPresence, 'changed' | 'tabsOf' | 'presenter'>;
+type Presence = Pick<RoomPresence, 'changed' | 'tabsOf' | 'presenter'>;
+
+interface MissionCallbacks {
+  readonly isStalled: () => boolean;
+  readonly isOnHold: () => boolean;
   readonly tellClass: () => void;
   readonly arrange: (member: Member, id: string, command: RoomCommand, answer: Answer) => void;
 }
 
 export class MissionTimers {
-  readonly #room: TimedRoom;
+  readonly #clock: Clock;
   readonly #pending: UncommittedRoom;
+  readonly #presence: Presence;
+  readonly #room: MissionCallbacks;
   /** The game time since which each seat has had a move to make. */
   readonly #dueSince = new Map<Seat, number>();
   /** The clock's time at which the result has been shown for long enough. */
@@ -44,18 +49,20 @@ export class MissionTimers {
   #stopChecking: (() => void) | null = null;
   #stopCountdown: (() => void) | null = null;
 
-  constructor(room: TimedRoom, pending: UncommittedRoom) {
-    this.#room = room;
+  constructor(clock: Clock, pending: UncommittedRoom, presence: Presence, room: MissionCallbacks) {
+    this.#clock = clock;
     this.#pending = pending;
+    this.#presence = presence;
+    this.#room = room;
   }
 
   /** Milliseconds until the next mission. Null if none is coming. */
   get nextIn(): number | null {
-    return this.#nextAt === null ? null : Math.max(0, this.#nextAt - this.#room.deps.clock.now());
+    return this.#nextAt === null ? null : Math.max(0, this.#nextAt - this.#clock.now());
   }
 
   get sinceDawn(): number | null {
-    return this.#dawnAt === null ? null : this.#room.deps.clock.now() - this.#dawnAt;
+    return this.#dawnAt === null ? null : this.#clock.now() - this.#dawnAt;
   }
 
   /** Whether the room's class may start the next mission now. */
@@ -67,35 +74,34 @@ export class MissionTimers {
   /** Starts and stops the timers to match the room's state. */
   update(): void {
     const { playing, game, state } = this.#pending;
-    const { clock } = this.#room.deps;
-    const isLive = !this.#room.waiting;
+    const isLive = !this.#room.isOnHold();
     if (this.#wasPlaying && !playing) {
-      this.#dawnAt = clock.now();
-      this.#goneAtDawn = [...state.members.keys()].filter((member) => this.#room.presence.tabsOf(member) === 0);
+      this.#dawnAt = this.#clock.now();
+      this.#goneAtDawn = [...state.members.keys()].filter((member) => this.#presence.tabsOf(member) === 0);
     }
     this.#wasPlaying = playing;
     if (isLive && playing && game?.header.campaign !== undefined) this.#raidIfDue();
     if (isLive && playing && game?.header.mission !== undefined)
-      this.#stopChecking ??= clock.after(CHECK_MS, this.#check);
+      this.#stopChecking ??= this.#clock.after(CHECK_MS, this.#check);
     else this.#endChecks();
-    const wait = isLive && state.intermission === 'counting' ? this.#wait() : null;
+    const wait = isLive && state.intermission === 'counting' ? this.#countdownLimit() : null;
     if (wait === null) this.#endCountdown();
     else if (wait < (this.nextIn ?? Infinity)) {
       this.#endCountdown();
-      this.#nextAt = clock.now() + wait;
-      this.#stopCountdown = clock.after(wait, this.#advance);
-      this.#room.presence.changed();
+      this.#nextAt = this.#clock.now() + wait;
+      this.#stopCountdown = this.#clock.after(wait, this.#advance);
+      this.#presence.changed();
     }
   }
 
   /** The longest that the countdown to the next mission may still be. Null while there is no reason to start it. */
-  #wait(): number | null {
+  #countdownLimit(): number | null {
     const { state } = this.#pending;
     // Bots don't play on by themselves once every player has gone.
     const hasPlayer = [...state.chairs.values()].some(({ member, bot }) => member !== null && !bot);
     if (!state.settings.campaign) return hasPlayer ? RESULT_MS : null;
     const programs = new Set([...state.chairs.values()].flatMap(({ member, program }) => (program ? [member] : [])));
-    const isGone = (one: Member): boolean => this.#goneAtDawn.includes(one) && this.#room.presence.tabsOf(one) === 0;
+    const isGone = (one: Member): boolean => this.#goneAtDawn.includes(one) && this.#presence.tabsOf(one) === 0;
     const players = [...state.members.keys()].filter((one) => sightOf(state, one) !== null && !programs.has(one));
     const ready = players.filter((one) => state.ready.includes(one)).length;
     const awaited = players.filter((one) => !state.ready.includes(one) && !isGone(one)).length;
@@ -110,7 +116,7 @@ export class MissionTimers {
     const seat = state.settings.mission === undefined ? null : seatOf(state, member);
     if (seat === null) return;
     this.#dueSince.delete(seat);
-    if (state.chairs.get(seat)?.bot === true && !this.#room.stalled) this.#man(seat, false);
+    if (state.chairs.get(seat)?.bot === true && !this.#room.isStalled()) this.#setBot(seat, false);
   }
 
   /** A host who ends a mission by hand also decides when the next one starts. */
@@ -129,7 +135,7 @@ export class MissionTimers {
   readonly #check = (): void => {
     this.#stopChecking = null;
     const { game, state } = this.#pending;
-    if (game !== null && !this.#room.waiting) {
+    if (game !== null && !this.#room.isOnHold()) {
       // Nobody waits for a person who plays a campaign alone.
       const isAlone = state.settings.campaign === true && state.class === null && state.members.size === 1;
       this.#raidIfDue();
@@ -147,25 +153,25 @@ export class MissionTimers {
       }
       const since = this.#dueSince.get(seat) ?? game.now();
       this.#dueSince.set(seat, since);
-      if (game.now() - since >= (this.#room.presence.tabsOf(member) > 0 ? IDLE_MS : ABSENT_MS)) this.#man(seat, true);
+      if (game.now() - since >= (this.#presence.tabsOf(member) > 0 ? IDLE_MS : ABSENT_MS)) this.#setBot(seat, true);
     }
   }
 
   #limitPause(game: Game): void {
-    const now = this.#room.deps.clock.now();
+    const now = this.#clock.now();
     this.#pausedAt = game.still ? (this.#pausedAt ?? now) : null;
     if (this.#pausedAt === null || now - this.#pausedAt < PAUSE_MS) return;
     game.act({ type: 'resume' }, { role: 'host' }, null);
-    this.#room.changed();
+    this.#pending.changed();
   }
 
   readonly #advance = (): void => {
     const { state } = this.#pending;
     // A timer may fire a moment early.
-    this.#nextAt = this.#room.deps.clock.now();
+    this.#nextAt = this.#clock.now();
     if (state.class !== null) this.#room.tellClass();
     else if (state.host !== null && state.intermission === 'counting') {
-      const type = state.settings.campaign || this.#room.presence.presenter.cursor === null ? 'start' : 'linger';
+      const type = state.settings.campaign || this.#presence.presenter.cursor === null ? 'start' : 'linger';
       this.#room.arrange(state.host, `after-${state.session}`, { type }, () => undefined);
     }
   };
@@ -176,14 +182,14 @@ export class MissionTimers {
     if (seat === null) return;
     this.#pending.arrive();
     game?.act({ type: 'raid', seat }, { role: 'host' }, null);
-    this.#room.changed();
+    this.#pending.changed();
   }
 
-  #man(seat: Seat, bot: boolean): void {
+  #setBot(seat: Seat, bot: boolean): void {
     const before = this.#pending.state;
     this.#pending.add([{ type: 'manned', seat, bot }], null);
     this.#pending.seatInGame(before);
-    this.#room.changed();
+    this.#pending.changed();
   }
 
   #endChecks(): void {

@@ -5,19 +5,13 @@ import { isOpen, type RoomState } from '../../room/state.ts';
 import type { KnockView } from '../../wire/room-view.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
 import type { Clock } from '../base/clock.ts';
-
-/** The parts of the room that admission needs. */
-export interface AdmissionOwner {
-  readonly state: RoomState;
-  readonly names: ReadonlyMap<Member, string>;
-  readonly presence: { readonly tabsOf: (member: Member) => number; readonly changed: () => void };
-}
+import type { RoomPresence } from './room-presence.ts';
 
 /** An existing member's id, or for a newcomer: `new`, a space, and the name. */
 type Place = string;
 
 /** An admission request: the requested membership, and the hash of the token to use for it. */
-export interface Knock {
+interface Knock {
   readonly member: Member | null;
   readonly name: string;
   readonly token: string;
@@ -27,20 +21,27 @@ export interface Knock {
 const MOST_NEWCOMERS = 50;
 
 export class RoomAdmission {
-  readonly #room: AdmissionOwner;
+  readonly #presence: Pick<RoomPresence, 'tabsOf'>;
+  readonly #names: ReadonlyMap<Member, string>;
+  readonly #state: () => RoomState;
   readonly #claims: AdmissionRequests<Place>;
 
-  constructor(room: AdmissionOwner, clock: Clock) {
-    this.#room = room;
-    this.#claims = new AdmissionRequests(clock, () => {
-      room.presence.changed();
-    });
+  constructor(
+    clock: Clock,
+    presence: Pick<RoomPresence, 'tabsOf' | 'changed'>,
+    names: ReadonlyMap<Member, string>,
+    state: () => RoomState,
+  ) {
+    this.#presence = presence;
+    this.#names = names;
+    this.#state = state;
+    this.#claims = new AdmissionRequests(clock, () => presence.changed());
   }
 
   /** Returns `open` if no approval is needed. */
   knock(name: string, token: string, again: boolean): 'waits' | 'over' | 'open' {
-    const { state, names } = this.#room;
-    const member = [...names].find(([one, other]) => state.members.has(one) && sameName(other, name))?.[0];
+    const state = this.#state();
+    const member = [...this.#names].find(([one, other]) => state.members.has(one) && sameName(other, name))?.[0];
     if (member === undefined && isOpen(state)) return 'open';
     const asked = this.#claims.ask(member ?? `new ${name}`, token, again);
     const newcomers = this.#claims.places.filter((place) => place.startsWith('new '));
@@ -50,29 +51,24 @@ export class RoomAdmission {
 
   /** The host answers requests. While the host is away, any member may answer a request for the host's membership. */
   shownTo(viewer: Member): readonly KnockView[] {
-    const { state, names, presence } = this.#room;
-    const { host } = state;
-    const isAway = host !== null && presence.tabsOf(host) === 0;
+    const { host } = this.#state();
+    const isAway = host !== null && this.#presence.tabsOf(host) === 0;
     return this.#claims.waiting.flatMap(({ claim, whose }) => {
       if (viewer !== host && !(whose === host && isAway)) return [];
-      const { member, name } = personAt(whose, names);
-      return [{ claim, member, name }];
+      return [{ claim, ...this.#personAt(whose) }];
     });
   }
 
-  /** Null if the request is no longer waiting, or if this member may not answer it. */
-  find(claim: number, by: Member): Knock | null {
+  /** Turns the request down unless `admit` is set. Null if it is no longer waiting, or if `by` may not answer it. */
+  answer(claim: number, by: Member, admit: boolean): Knock | null {
     const found = this.shownTo(by).some((one) => one.claim === claim) ? this.#claims.find(claim) : null;
-    return found && { ...personAt(found.whose, this.#room.names), token: found.token };
-  }
-
-  turnDown({ member, name }: Knock): void {
-    this.#claims.turnDown(member ?? `new ${name}`);
+    if (found !== null && !admit) this.#claims.turnDown(found.whose);
+    return found && { ...this.#personAt(found.whose), token: found.token };
   }
 
   /** Drops the requests of people who are now members, and requests for memberships that no longer exist. */
   membersChanged(): void {
-    const { members } = this.#room.state;
+    const { members } = this.#state();
     for (const token of members.values()) this.#claims.withdraw(token);
     for (const { whose } of this.#claims.waiting) {
       if (!whose.startsWith('new ') && !members.has(whose)) this.#claims.drop(whose);
@@ -82,10 +78,10 @@ export class RoomAdmission {
   close(): void {
     this.#claims.close();
   }
-}
 
-function personAt(place: Place, names: ReadonlyMap<Member, string>): Omit<Knock, 'token'> {
-  return place.startsWith('new ')
-    ? { member: null, name: place.slice('new '.length) }
-    : { member: place, name: names.get(place) ?? '' };
+  #personAt(place: Place): Omit<Knock, 'token'> {
+    return place.startsWith('new ')
+      ? { member: null, name: place.slice('new '.length) }
+      : { member: place, name: this.#names.get(place) ?? '' };
+  }
 }

@@ -1,6 +1,7 @@
 /** Tracks the room's subscribers, and how much of the game each was sent. */
 import type { Member } from '../../room/events.ts';
 import type { PartView } from '../../room/hosting.ts';
+import { heldBy, sightOf } from '../../room/state.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -10,7 +11,8 @@ import { Presence, type Subscriber } from '../base/presence.ts';
 import { withLog } from './catch-up.ts';
 import type { RoomDeps } from './deps.ts';
 import type { Game } from './game.ts';
-import { partOf, type RoomViewer, type ViewedRoom } from './room-view.ts';
+import { partOf, type RoomViewer } from './room-view.ts';
+import type { DurableRoom } from './uncommitted-room.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 
 export interface RoomSubscriber extends Subscriber, RoomViewer {
@@ -20,13 +22,15 @@ export interface RoomSubscriber extends Subscriber, RoomViewer {
   verdict(frame: VerdictFrame): void;
 }
 
-interface VisitedRoom extends Pick<ViewedRoom, 'state' | 'game'> {
-  readonly code: string;
-  readonly deps: RoomDeps;
-  readonly missions: { readonly noteActivity: (member: Member) => void; readonly update: () => void };
-  readonly wake: () => void;
-  readonly streamOf: (member: Member) => ViewerStream | null;
+type PresenceDeps = Pick<RoomDeps, 'clock' | 'store' | 'log' | 'verdicts'>;
+
+interface PresenceCallbacks {
+  readonly durable: () => DurableRoom;
   readonly viewFor: (viewer: RoomViewer) => RoomView;
+  readonly wake: () => void;
+  /** The member is opening their first tab. */
+  readonly arrived: (member: Member) => void;
+  readonly left: () => void;
 }
 
 interface Sent {
@@ -40,23 +44,27 @@ interface Sent {
 }
 
 export class RoomPresence extends Presence<RoomSubscriber, Sent> {
-  readonly #room: VisitedRoom;
+  readonly #code: string;
+  readonly #deps: PresenceDeps;
+  readonly #room: PresenceCallbacks;
 
-  constructor(room: VisitedRoom) {
-    super(room.deps.clock, 0);
+  constructor(code: string, deps: PresenceDeps, room: PresenceCallbacks) {
+    super(deps.clock, 0);
+    this.#code = code;
+    this.#deps = deps;
     this.#room = room;
   }
 
   override enter(subscriber: RoomSubscriber): void {
     this.#room.wake();
-    if (this.tabsOf(subscriber.member) === 0) this.#room.missions.noteActivity(subscriber.member);
+    if (this.tabsOf(subscriber.member) === 0) this.#room.arrived(subscriber.member);
     super.enter(subscriber);
   }
 
   /** The others may have been waiting only for this member. */
   override leave(subscriber: RoomSubscriber): boolean {
     const was = super.leave(subscriber);
-    if (was && !this.closed) this.#room.missions.update();
+    if (was && !this.closed) this.#room.left();
     return was;
   }
 
@@ -77,15 +85,15 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     answer: (frame: Json | Refused | null) => void,
   ): void {
     const sent = this.sent.get(subscriber);
-    const { game, deps, code } = this.#room;
-    const stream = this.#room.streamOf(subscriber.member);
+    const { game } = this.#room.durable();
+    const stream = this.#streamOf(subscriber.member);
     if (sent === undefined || game === null || stream === null) {
       answer(null);
       return;
     }
     const from = session === game.session && have <= stream.count ? have : 0;
-    withLog(game, stream, from, deps, (texts) => {
-      if (stream !== this.#room.streamOf(subscriber.member)) {
+    withLog(game, stream, from, this.#deps, (texts) => {
+      if (stream !== this.#streamOf(subscriber.member)) {
         answer(null);
         return;
       }
@@ -96,7 +104,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
         answer(refused('damaged'));
         return;
       }
-      deps.log.error({ error, room: code }, 'failed to read a game log');
+      this.#deps.log.error({ error, room: this.#code }, 'failed to read a game log');
       answer(null);
     });
   }
@@ -108,7 +116,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   }
 
   /** Sends each subscriber the new events of its log. */
-  news(): void {
+  sendEvents(): void {
     for (const [subscriber, sent] of this.sent) {
       const frame = nextFrame(sent);
       if (frame !== null) subscriber.log(frame);
@@ -117,9 +125,9 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
 
   /** Sends the room view only to subscribers whose own part advanced. Players must not learn of each other's cues. */
   partsChanged(): void {
-    if (this.showing || this.#room.game?.shownParts.size === 0) return;
+    if (this.showing || this.#room.durable().game?.shownParts.size === 0) return;
     for (const [subscriber, sent] of this.sent) {
-      if (partOf(this.#room, subscriber.member) !== sent.part) this.#showRoom(subscriber, sent);
+      if (partOf(this.#room.durable(), subscriber.member) !== sent.part) this.#showRoom(subscriber, sent);
     }
   }
 
@@ -129,14 +137,14 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   }
 
   tellVerdict(game: Game): void {
-    const { verdicts, log } = this.#room.deps;
+    const { verdicts, log } = this.#deps;
     verdicts.of(game).then(
       (frame) => {
-        if (frame === null || this.#room.game !== game) return;
+        if (frame === null || this.#room.durable().game !== game) return;
         for (const subscriber of this.sent.keys()) subscriber.verdict(frame);
       },
       (error: unknown) => {
-        log.error({ error, room: this.#room.code }, 'failed to judge a game');
+        log.error({ error, room: this.#code }, 'failed to judge a game');
       },
     );
   }
@@ -146,11 +154,22 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   }
 
   protected override show(subscriber: RoomSubscriber, sent: Sent): boolean {
-    if (!this.#room.state.members.has(subscriber.member)) return false;
+    if (!this.#room.durable().state.members.has(subscriber.member)) return false;
     // The seat, role or game has changed. The subscriber gets no more events until it enters again.
-    if (this.#room.streamOf(subscriber.member) !== sent.stream) sent.stream = null;
+    if (this.#streamOf(subscriber.member) !== sent.stream) sent.stream = null;
     this.#showRoom(subscriber, sent);
     return true;
+  }
+
+  /** The log of the current game that this member may read. Null if there is none. */
+  #streamOf(member: Member): ViewerStream | null {
+    const { state, game } = this.#room.durable();
+    if (game === null) return null;
+    const sight = sightOf(state, member);
+    if (sight === null) return game.viewers.get(member === state.host ? 'instructor' : 'spectator') ?? null;
+    // A member who changes seats after a game did not play the new seat. They may not read its log.
+    const mayRead = state.phase !== 'over' || heldBy(state, member) === sight;
+    return game.viewers.get(mayRead ? sight : 'spectator') ?? null;
   }
 
   #showRoom(subscriber: RoomSubscriber, sent: Sent): void {

@@ -7,17 +7,19 @@ import { mayOpenNight, nightOf, nightsSoFar } from '../../room/campaign.ts';
 import type { Member } from '../../room/events.ts';
 import type { PartView } from '../../room/hosting.ts';
 import { seatOf } from '../../room/state.ts';
-import type { CampaignView, LessonView, MissionView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
+import type { CampaignView, LessonView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
 import type { HostDeps } from '../base/deps.ts';
-import type { Game } from './game.ts';
-import type { AdmissionOwner, RoomAdmission } from './room-admission-requests.ts';
+import type { DurableRoom } from './uncommitted-room.ts';
+
+type ViewDeps = Pick<HostDeps, 'protocols' | 'lan'>;
 
 /** The parts of a room that its views show. */
-export interface ViewedRoom extends AdmissionOwner {
-  readonly game: Game | null;
+interface ViewedRoom extends DurableRoom {
+  readonly names: ReadonlyMap<Member, string>;
   readonly stalled: boolean;
-  readonly deps: Pick<HostDeps, 'protocols' | 'lan'>;
-  readonly door: Pick<RoomAdmission, 'shownTo'>;
+  /** The admission requests that this viewer may answer. */
+  readonly claims: RoomView['claims'];
+  readonly presence: { readonly tabsOf: (member: Member) => number };
   readonly missions: { readonly nextIn: number | null; readonly sinceDawn: number | null };
 }
 
@@ -28,9 +30,10 @@ export interface RoomViewer {
   readonly atServer: boolean;
 }
 
-export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): RoomView {
-  const { state, game, names, presence } = room;
+export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer }: RoomViewer): RoomView {
+  const { state, game, names, presence, missions } = room;
   const { code, phase, settings, host, chairs, partners, red, members, released } = state;
+  const { mission } = settings;
   const seated = new Set<Member>(partners.keys());
   if (red !== null) seated.add(red);
   const watcher = (other: Member): WatcherView => ({
@@ -38,16 +41,16 @@ export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): Roo
     name: names.get(other) ?? null,
     here: presence.tabsOf(other) > 0,
   });
-  const seats = [...chairs].map(([seat, { member: sitter, bot, program }]): SeatView => {
-    if (sitter !== null) seated.add(sitter);
-    const name = sitter === null ? null : (names.get(sitter) ?? null);
+  const seats = [...chairs].map(([seat, { member: occupant, bot, program }]): SeatView => {
+    if (occupant !== null) seated.add(occupant);
+    const name = occupant === null ? null : (names.get(occupant) ?? null);
     return {
       seat,
-      member: sitter,
+      member: occupant,
       name,
       bot,
       ...(program && { program }),
-      here: sitter !== null && presence.tabsOf(sitter) > 0,
+      here: occupant !== null && presence.tabsOf(occupant) > 0,
       partners: [...partners].filter(([, beside]) => beside === seat).map(([partner]) => watcher(partner)),
     };
   });
@@ -57,6 +60,10 @@ export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): Roo
   const own = seatOf(state, member);
   const seat: Seat | null = own ?? partners.get(member) ?? null;
   const isHost = member === host;
+  let role: RoomView['you']['role'] = isHost ? 'instructor' : 'spectator';
+  if (own !== null) role = 'player';
+  else if (seat !== null) role = 'partner';
+  else if (member === red) role = 'red';
   return {
     code,
     class: state.class,
@@ -65,7 +72,7 @@ export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): Roo
     protocol: protocolIdOf(settings),
     armies: settings.armies,
     settings: isHost ? settings : null,
-    lan: isHost && atServer ? room.deps.lan() : null,
+    lan: isHost && atServer ? deps.lan() : null,
     host: host ?? '',
     seats,
     red: red === null ? null : watcher(red),
@@ -75,19 +82,22 @@ export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): Roo
       name: names.get(member) ?? null,
       host: isHost,
       seat,
-      role: roleOf({ own, seat, isHost, isRed: member === red }),
+      role,
       part: partOf(room, member),
       tabs: presence.tabsOf(member),
       stopped: state.aids.filter((one) => one.member === member && one.aid.type === 'stopped').length,
     },
     game: game?.view(seat) ?? null,
     lesson: lessonOf(room),
-    mission: missionOf(room),
-    campaign: campaignOf(room, member),
+    mission:
+      mission === undefined
+        ? null
+        : { number: mission, finished: state.intermission !== null, nextIn: missions.nextIn },
+    campaign: campaignOf(deps, room, member),
     fork: game?.header.parent ?? null,
     frozen: state.frozen !== null,
     stalled: room.stalled,
-    claims: room.door.shownTo(member),
+    claims: room.claims,
     record:
       phase === 'over' &&
       (isHost || released || state.attempt !== null || mayOpenNight(state, member, state.session ?? '')),
@@ -95,7 +105,7 @@ export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): Roo
 }
 
 /** A partner sees what the seat has read, but not the seat's secret lesson part. */
-export function partOf(room: Pick<ViewedRoom, 'state' | 'game'>, member: Member): PartView | null {
+export function partOf(room: DurableRoom, member: Member): PartView | null {
   const own = seatOf(room.state, member);
   return own === null ? null : (room.game?.shownParts.get(own) ?? null);
 }
@@ -114,17 +124,12 @@ function lessonOf({ state: { settings, phase }, game }: ViewedRoom): LessonView 
   return { id: lesson.id, own, played: game?.header.lesson ?? null, saboteurs: phase === 'over' ? told : [] };
 }
 
-function missionOf({ state: { settings, intermission }, missions }: ViewedRoom): MissionView | null {
-  if (settings.mission === undefined) return null;
-  return { number: settings.mission, finished: intermission !== null, nextIn: missions.nextIn };
-}
-
-function campaignOf({ state, names, missions, deps }: ViewedRoom, viewer: Member): CampaignView | null {
+function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, viewer: Member): CampaignView | null {
   const { settings, phase, ready, reactions, hunches } = state;
   if (!settings.campaign) return null;
   const { outline } = protocolIn(deps.protocols, settings);
   const { round, number, length } = nightOf(outline, settings.mission ?? 1);
-  const isOn = phase === 'playing';
+  const isPlaying = phase === 'playing';
   const nights = nightsSoFar(outline, state).map(({ session, mission, score, places, hunches: all }) => ({
     session,
     number: nightOf(outline, mission).number,
@@ -145,22 +150,8 @@ function campaignOf({ state, names, missions, deps }: ViewedRoom, viewer: Member
     reactions: Object.fromEntries(reactions),
     hunches: hunches
       .filter(({ member }) => member === viewer)
-      .map(({ yes, right }) => ({ yes, right: isOn ? null : right })),
-    next: isOn || state.class !== null ? null : (nextLineup(outline, state).places.get(viewer) ?? null),
-    sinceDawn: isOn ? null : missions.sinceDawn,
+      .map(({ yes, right }) => ({ yes, right: isPlaying ? null : right })),
+    next: isPlaying || state.class !== null ? null : (nextLineup(outline, state).places.get(viewer) ?? null),
+    sinceDawn: isPlaying ? null : missions.sinceDawn,
   };
-}
-
-interface Standing {
-  readonly own: Seat | null;
-  readonly seat: Seat | null;
-  readonly isHost: boolean;
-  readonly isRed: boolean;
-}
-
-function roleOf({ own, seat, isHost, isRed }: Standing): RoomView['you']['role'] {
-  if (own !== null) return 'player';
-  if (seat !== null) return 'partner';
-  if (isRed) return 'red';
-  return isHost ? 'instructor' : 'spectator';
 }

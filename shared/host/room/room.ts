@@ -1,12 +1,11 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
 import { roomStream } from '../base/stream-names.ts';
-import { isEngineCommand, type Move } from '../../game/commands.ts';
-import type { Seat } from '../../game/seats.ts';
+import { isEngineCommand } from '../../game/commands.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal, decideRoom } from '../../room/decide.ts';
 import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';
-import { heldBy, isOpen, memberWith, seatOf, sightOf, type RoomState } from '../../room/state.ts';
+import { isOpen, memberWith, sightOf, type RoomState } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { WireCommand } from '../../wire/schemas.ts';
@@ -14,17 +13,16 @@ import type { HeldStream } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
 import type { Running } from '../base/registry.ts';
 import type { Append } from '../base/store.ts';
-import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
-import { actorFor, faultInMove, toThePlayer } from './authorize.ts';
+import { StreamWriter, type Answer } from '../base/stream-writer.ts';
+import { actorFor, faultInMove, redactRefusal } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
 import { MissionTimers } from './mission-timers.ts';
 import { RoomAdmission } from './room-admission-requests.ts';
 import type { RoomDeps } from './deps.ts';
-import type { Game, ViewerKey } from './game.ts';
-import { UncommittedRoom, type PendingOwner, type RoomPast } from './uncommitted-room.ts';
+import type { Game } from './game.ts';
+import { UncommittedRoom, type RoomPast } from './uncommitted-room.ts';
 import { RoomPresence } from './room-presence.ts';
 import { viewFor, type RoomViewer } from './room-view.ts';
-import type { ViewerStream } from './viewer-stream.ts';
 import type { Hosting } from '../../room/hosting.ts';
 
 /** The class that a room belongs to, and the hash of its instructor's token. */
@@ -36,7 +34,7 @@ export interface OfClass {
 }
 
 /** What a room asks of the registry that holds it. */
-export interface RoomKeeper extends RoomDeps {
+export interface RegistryDeps extends RoomDeps {
   /** Evicts a room from memory after another writer has appended to its log. */
   readonly drop: (room: Room) => void;
   /** Notifies the class that one of its rooms was loaded, or that a game began or ended there. */
@@ -46,40 +44,68 @@ export interface RoomKeeper extends RoomDeps {
 /** All newcomers share one log budget. */
 const NEWCOMERS = { who: 'newcomers' };
 
-export class Room implements Running, StreamOwner, PendingOwner {
+export class Room implements Running {
   readonly code: string;
-  readonly deps: RoomKeeper;
   readonly presence: RoomPresence;
   /** The operations that the room's class performs on it. */
   readonly classControl: ClassControl;
-  readonly door: RoomAdmission;
+  readonly admission: RoomAdmission;
   readonly missions: MissionTimers;
+  readonly #deps: RegistryDeps;
   readonly #pending: UncommittedRoom;
   readonly #writer: StreamWriter;
   readonly #names: Map<Member, string>;
-  #stopClock: (() => void) | null = null;
+  #cancelArrival: (() => void) | null = null;
   /** The game whose verdict was sent to everyone. */
-  #told: string | null = null;
-  #resting = true;
+  #announced: string | null = null;
+  #dormant = true;
   readonly held = (): readonly HeldStream[] => this.#pending.held;
+  readonly outdated = (): void => this.#deps.drop(this);
+  readonly idleFor = (): number => this.presence.emptyFor();
   readonly size = (): number => this.#writer.size;
   readonly settled = (): Promise<void> => this.#writer.settled();
 
-  constructor(code: string, deps: RoomKeeper, past: RoomPast) {
+  constructor(code: string, deps: RegistryDeps, past: RoomPast) {
     this.code = code;
-    this.deps = deps;
+    this.#deps = deps;
     this.#names = new Map(past.names);
+    const isStalled = () => this.#writer.stalled;
+    const isOnHold = () => this.#isOnHold;
+    const arrange = this.arrange.bind(this);
+    const pending = new UncommittedRoom(code, deps, past, { isOnHold, changed: () => this.#writer.changed() });
+    this.#pending = pending;
+
     const { roomLog: most, members: places } = deps.limits;
-    const people = () => this.#pending.state.members;
-    const budget = new LogBudget(deps, { most, size: past.size, people, places });
-    this.#writer = new StreamWriter(this, deps, budget, past.commands);
-    this.#pending = new UncommittedRoom(this, past);
-    this.classControl = new ClassControl(this, this.#pending);
-    this.presence = new RoomPresence(this);
-    this.door = new RoomAdmission(this, deps.clock);
-    this.missions = new MissionTimers(this, this.#pending);
-    this.#pending.game?.hold();
-    this.#pending.fillBots();
+    const budget = new LogBudget(deps, { most, size: past.size, people: () => pending.state.members, places });
+    const streams = {
+      get gathered() {
+        return pending.gathered;
+      },
+      take: () => this.#take(),
+      publish: () => this.#publish(),
+      outdated: this.outdated,
+    };
+    this.#writer = new StreamWriter(streams, deps, budget, past.commands);
+
+    this.presence = new RoomPresence(code, deps, {
+      durable: () => pending.durable,
+      viewFor: (viewer) => this.viewFor(viewer),
+      wake: () => this.wake(),
+      arrived: (member) => this.missions.noteActivity(member),
+      left: () => this.missions.update(),
+    });
+    this.admission = new RoomAdmission(deps.clock, this.presence, this.#names, () => this.state);
+    const tellClass = () => deps.tellClass(this);
+    this.missions = new MissionTimers(deps.clock, pending, this.presence, { isStalled, isOnHold, arrange, tellClass });
+    this.classControl = new ClassControl(deps, pending, {
+      isStalled,
+      arrange,
+      rename: (member, name) => this.rename(member, name),
+      dismiss: (member) => this.presence.dismissMember(member),
+    });
+
+    pending.game?.hold();
+    pending.fillBots();
     this.#closeIfOver();
   }
 
@@ -97,14 +123,9 @@ export class Room implements Running, StreamOwner, PendingOwner {
     return this.#writer.closed;
   }
 
-  /** The room accepts no commands at the moment. */
-  get stalled(): boolean {
-    return this.#writer.stalled;
-  }
-
   /** Bots, messengers and game time are on hold. */
-  get waiting(): boolean {
-    return this.#resting || this.stalled;
+  get #isOnHold(): boolean {
+    return this.#dormant || this.#writer.stalled;
   }
 
   /** A game is running or about to start. */
@@ -135,12 +156,12 @@ export class Room implements Running, StreamOwner, PendingOwner {
 
   /** Null deletes the name. */
   rename(member: Member, name: string | null): void {
-    const { store, log } = this.deps;
+    const { store, log } = this.#deps;
     const stream = roomStream(this.code);
     if (name === null) this.#names.delete(member);
     else this.#names.set(member, name);
-    const kept = name === null ? store.forgetName(stream, member) : store.setName(stream, member, name);
-    kept.catch((error: unknown) => {
+    const stored = name === null ? store.forgetName(stream, member) : store.setName(stream, member, name);
+    stored.catch((error: unknown) => {
       log.error({ error, room: this.code }, 'failed to store a name');
     });
     this.presence.changed();
@@ -166,7 +187,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     const member = known ?? `m${state.joined + 1}`;
     const decide = (): boolean | Refused => {
       if (known === null) {
-        const decision = decideRoomInternal(state, { type: 'join', token: tokenHash }, this.deps.limits.members);
+        const decision = decideRoomInternal(state, { type: 'join', token: tokenHash }, this.#deps.limits.members);
         if (!decision.ok) return refused(decision.code);
         this.#pending.add(decision.events, null);
       }
@@ -181,12 +202,10 @@ export class Room implements Running, StreamOwner, PendingOwner {
 
   /** Answers an admission request: admits the person as the claimed member or as a new one, or rejects them. */
   answerKnock(by: Member, claim: number, admit: boolean, answer: Answer): void {
-    const knock = this.door.find(claim, by);
+    const knock = this.admission.answer(claim, by, admit);
     if (knock === null) answer(refused('claim-over'));
-    else if (!admit) {
-      this.door.turnDown(knock);
-      answer(null);
-    } else if (knock.member === null) {
+    else if (!admit) answer(null);
+    else if (knock.member === null) {
       this.join(knock.name, knock.token, (member) => {
         if (typeof member === 'string') this.rename(member, knock.name);
         answer(typeof member === 'string' ? null : member);
@@ -199,11 +218,11 @@ export class Room implements Running, StreamOwner, PendingOwner {
 
   /** Handles a member's room command. */
   arrange(member: Member, id: string, command: RoomCommand, answer: Answer): void {
-    const own = ownId(member, id);
+    const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = command.type === 'stopped' ? faultInMove(this.#hosting, command.command, 'arrange') : null;
       if (fault !== null) return fault;
-      const session = this.deps.ids.session();
+      const session = this.#deps.ids.session();
       const before = this.#pending.state;
       const { game } = this.#pending;
       const sight = command.type === 'hunch' ? sightOf(before, member) : null;
@@ -223,7 +242,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */
   act(member: Member, id: string, command: WireCommand, answer: Answer): void {
-    const own = ownId(member, id);
+    const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = isEngineCommand(command) ? null : faultInMove(this.#hosting, command, 'act');
       if (fault !== null) return fault;
@@ -234,9 +253,9 @@ export class Room implements Running, StreamOwner, PendingOwner {
       if (game === null || state.phase === 'lobby') return refused('no-game');
       this.#pending.arrive();
       const refusal = game.act(command, actor, own);
-      if (refusal !== null) return toThePlayer(refusal);
+      if (refusal !== null) return redactRefusal(refusal);
       if (command.type === 'end') this.missions.noteEnd();
-      this.deps.metrics.commands.add(command.type);
+      this.#deps.metrics.commands.add(command.type);
       return true;
     };
     // A game can always be ended.
@@ -248,40 +267,24 @@ export class Room implements Running, StreamOwner, PendingOwner {
     return (this.#pending.game?.protocol ?? this.#pending.protocol).hosting;
   }
 
-  /** Handles a bot's command. A bot has a seat but no membership. Returns false if the command is refused. */
-  actForBot(game: Game, seat: Seat, command: Move): boolean {
-    if (game !== this.#pending.game) return false;
-    this.#pending.arrive();
-    const refusal = game.act(command, { role: 'player', seat }, null);
-    if (refusal === null) {
-      this.deps.metrics.commands.add(command.type);
-      this.changed();
-    } else this.deps.log.warn({ room: this.code, seat, command, refusal }, 'a bot command was refused');
-    return refusal === null;
-  }
-
-  idleFor(): number {
-    return this.presence.emptyFor();
-  }
-
   /** Closes the room for eviction. Decided events are still committed. The next request loads the room again. */
   close(reason: 'moved' | null): void {
     this.#writer.close();
-    this.#stopClock?.();
+    this.#cancelArrival?.();
     this.#pending.bots.stopAll();
     this.missions.stop();
     this.presence.close();
-    this.door.close();
+    this.admission.close();
     if (reason !== null) this.presence.dismiss(reason, () => true);
   }
 
   /**
-   * A room rests until somebody enters or changes it. Its players may be on another host, and a mere read must not
+   * A room is dormant until somebody enters or changes it. Its players may be on another host, and a mere read must not
    * disturb them.
    */
   wake(): void {
-    if (!this.#resting) return;
-    this.#resting = false;
+    if (!this.#dormant) return;
+    this.#dormant = false;
     this.#holdOrRelease();
   }
 
@@ -293,68 +296,62 @@ export class Room implements Running, StreamOwner, PendingOwner {
 
   #holdOrRelease(): void {
     const { game, bots } = this.#pending;
-    if (this.waiting) game?.hold();
+    if (this.#isOnHold) game?.hold();
     else {
       game?.release();
-      this.#setClock();
+      this.#scheduleArrival();
       bots.wake();
     }
     this.missions.update();
   }
 
-  /** There is something to commit. */
-  changed(): void {
-    this.#writer.changed();
-  }
-
+  /** Characters added since the last commit. */
   get gathered(): number {
     return this.#pending.gathered;
   }
 
-  take(): readonly Append[] {
-    // Bots and messengers follow once this is published.
-    if (this.#resting && this.gathered > 0) {
-      this.#resting = false;
+  #take(): readonly Append[] {
+    // A change wakes the room. Bots and messengers start once the change is published.
+    if (this.#dormant && this.gathered > 0) {
+      this.#dormant = false;
       this.#pending.game?.release();
     }
     return this.#pending.take();
   }
 
-  publish(): () => void {
+  #publish(): () => void {
     const before = this.#pending.durable;
-    const ran = before.game?.running;
+    const wasRunning = before.game?.running;
     this.#pending.publish();
     return () => {
       const { state, game } = this.#pending.durable;
       const begun = game !== before.game;
-      this.presence.news();
+      this.presence.sendEvents();
       if (state.members !== before.state.members) {
-        this.#forgetNames();
-        this.door.membersChanged();
+        for (const member of this.#names.keys()) {
+          if (!state.members.has(member) && !this.#pending.state.members.has(member)) this.rename(member, null);
+        }
+        this.admission.membersChanged();
       }
-      if (isNews(before.state, state) || begun || ran !== game?.running) this.presence.changed();
+      if (updatesViews(before.state, state) || begun || wasRunning !== game?.running) this.presence.changed();
       else this.presence.partsChanged();
       this.#closeIfOver();
-      this.#setClock();
+      this.#scheduleArrival();
       this.#pending.bots.wake();
       this.missions.update();
       // Also dismisses connections that entered with the old token during the commit.
-      for (const member of rekeyed(before.state, state)) this.presence.dismissMember(member, state.class === null);
-      if (state.class === null) return;
-      if (begun && game !== null) this.tellClass();
+      for (const [member, token] of before.state.members) {
+        if ((state.members.get(member) ?? token) !== token) this.presence.dismissMember(member, state.class === null);
+      }
+      if (state.class !== null && begun && game !== null) this.#deps.tellClass(this);
     };
   }
 
-  outdated(): void {
-    this.deps.drop(this);
-  }
-
-  tellClass(): void {
-    this.deps.tellClass(this);
-  }
-
   viewFor(viewer: RoomViewer): RoomView {
-    return viewFor(this, viewer);
+    const { state, game, names, presence, missions } = this;
+    const { stalled } = this.#writer;
+    const claims = this.admission.shownTo(viewer.member);
+    return viewFor(this.#deps, { state, game, names, presence, missions, claims, stalled }, viewer);
   }
 
   /** The member whose token has this hash. */
@@ -362,37 +359,15 @@ export class Room implements Running, StreamOwner, PendingOwner {
     return memberWith(this.state, tokenHash);
   }
 
-  seatOf(member: Member): Seat | null {
-    return seatOf(this.state, member);
-  }
-
-  /** The log of the current game that this member may read. Null if there is none. */
-  streamOf(member: Member): ViewerStream | null {
-    return this.game?.viewers.get(this.#viewerKeyOf(member)) ?? null;
-  }
-
-  #viewerKeyOf(member: Member): ViewerKey {
-    const { state } = this;
-    const sight = sightOf(state, member);
-    // A member who changes seats after a game did not play the new seat. They may not read its log.
-    if (sight !== null) return state.phase !== 'over' || heldBy(state, member) === sight ? sight : 'spectator';
-    return member === state.host ? 'instructor' : 'spectator';
-  }
-
-  /** Deletes the names of members who have left. */
-  #forgetNames(): void {
-    const stays = (member: Member) => this.state.members.has(member) || this.#pending.state.members.has(member);
-    for (const member of this.#names.keys()) if (!stays(member)) this.rename(member, null);
-  }
-
-  #setClock(): void {
-    this.#stopClock?.();
-    this.#stopClock = null;
-    const due = this.waiting ? null : (this.#pending.game?.untilClockRings() ?? null);
-    if (due === null) return;
-    this.#stopClock = this.deps.clock.after(due, () => {
-      this.#stopClock = null;
-      if (!this.stalled && !this.#pending.arrive()) this.#setClock();
+  #scheduleArrival(): void {
+    this.#cancelArrival?.();
+    this.#cancelArrival = null;
+    const { game } = this.#pending;
+    const due = this.#isOnHold ? null : (game?.untilArrival() ?? null);
+    if (game === null || due === null) return;
+    this.#cancelArrival = this.#deps.clock.after(Math.ceil(due / game.speed), () => {
+      this.#cancelArrival = null;
+      if (!this.#writer.stalled && !this.#pending.arrive()) this.#scheduleArrival();
     });
   }
 
@@ -402,38 +377,32 @@ export class Room implements Running, StreamOwner, PendingOwner {
     const { game, playing } = this.#pending;
     if (game?.over !== true) return;
     if (playing) this.#pending.runInternal({ type: 'close' });
-    if (this.state.phase !== 'over' || this.#told === game.session) return;
-    this.#told = game.session;
+    if (this.state.phase !== 'over' || this.#announced === game.session) return;
+    this.#announced = game.session;
     this.presence.tellVerdict(game);
     if (game.header.campaign !== undefined) void this.#score(game);
-    if (this.state.class !== null) this.tellClass();
+    if (this.state.class !== null) this.#deps.tellClass(this);
   }
 
   /** `tellVerdict` reports a failure of the judge. The night then stays without stars until the room is loaded again. */
   async #score(game: Game): Promise<void> {
-    const frame = await this.deps.verdicts.of(game).catch(() => null);
+    const frame = await this.#deps.verdicts.of(game).catch(() => null);
     if (frame === null || this.gone) return;
     const score = { stars: game.protocol.stars(frame.verdict), length: game.now() };
     this.#pending.runInternal({ type: 'score', session: game.session, score });
   }
 }
 
-/** A hunch is no news. Even an unchanged view would tell the others that somebody is waiting. */
-function isNews(before: RoomState, after: RoomState): boolean {
+/** A hunch alone updates no views. Even an unchanged view would tell the others that somebody is waiting. */
+function updatesViews(before: RoomState, after: RoomState): boolean {
   if (before.hunches === after.hunches) return before !== after;
   return (Object.keys(after) as (keyof RoomState)[]).some((key) => key !== 'hunches' && before[key] !== after[key]);
-}
-
-/** The members whose token has changed. */
-function rekeyed(before: RoomState, { members }: RoomState): readonly Member[] {
-  if (members === before.members) return [];
-  return [...before.members].flatMap(([member, token]) => ((members.get(member) ?? token) === token ? [] : [member]));
 }
 
 /**
  * Clients choose command ids, so the member prefix prevents collisions between members. The ids stay in memory, and a
  * string from `join` takes less memory than a concatenated one.
  */
-function ownId(member: Member, id: string): string {
+function scopedId(member: Member, id: string): string {
   return [member, id].join(':');
 }

@@ -9,14 +9,14 @@ import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
 import { Game } from './game.ts';
 import { NO_PAST } from './uncommitted-room.ts';
-import { Room, type OfClass, type RoomKeeper } from './room.ts';
+import { Room, type OfClass, type RegistryDeps } from './room.ts';
 
 export class Rooms extends Registry<Room> {
-  readonly #deps: RoomKeeper;
+  readonly #deps: RegistryDeps;
   /** Games that cannot be resumed. Each is logged once. */
-  readonly #setAside = new Set<string>();
+  readonly #unresumable = new Set<string>();
 
-  constructor(deps: Omit<RoomKeeper, 'drop'>) {
+  constructor(deps: Omit<RegistryDeps, 'drop'>) {
     super(
       (code) => this.#load(code),
       (count) => {
@@ -36,22 +36,18 @@ export class Rooms extends Registry<Room> {
   }
 
   /** A new room under a code of its own. By default it plays the host's first protocol. */
-  async open(settings = this.#defaults(), ofClass: OfClass | null = null): Promise<Room> {
+  async open(settings?: RoomSettings, ofClass: OfClass | null = null): Promise<Room> {
+    const [first] = this.#deps.protocols;
+    if (first === undefined) throw new RangeError('a host needs a protocol');
     const code = await this.#deps.freeCode();
     const room = this.add(new Room(code, this.#deps, NO_PAST));
-    room.open(settings, ofClass);
+    room.open(settings ?? defaultSettings(first.outline), ofClass);
     return room;
   }
 
   /** The streams of the rooms in memory. They may be written to at any moment. */
   streams(): readonly string[] {
     return [...this].flatMap(({ code, state }) => [roomStream(code), sessionStream(state.session ?? '')]);
-  }
-
-  #defaults(): RoomSettings {
-    const [first] = this.#deps.protocols;
-    if (first === undefined) throw new RangeError('a host needs a protocol');
-    return defaultSettings(first.outline);
   }
 
   async #load(code: string): Promise<Room | null> {
@@ -93,8 +89,8 @@ export class Rooms extends Registry<Room> {
         red: state.class !== null || state.red !== null,
       }).catch((error: unknown) => {
         const stream = sessionStream(session);
-        if (!this.#setAside.has(stream)) log.error({ error, stream }, 'failed to resume a game; skipping it');
-        this.#setAside.add(stream);
+        if (!this.#unresumable.has(stream)) log.error({ error, stream }, 'failed to resume a game; skipping it');
+        this.#unresumable.add(stream);
         throw error;
       });
     }

@@ -3,18 +3,20 @@
  * log have one owner, so all commands are decided in one order.
  */
 import { roomStream } from '../base/stream-names.ts';
+import type { Move } from '../../game/commands.ts';
 import { Dice } from '../../game/dice.ts';
 import type { GameHeader } from '../../game/header.ts';
+import type { Seat } from '../../game/seats.ts';
 import { nightOf, redIn } from '../../room/campaign.ts';
 import type { InternalRoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal } from '../../room/decide.ts';
 import type { Member, RoomEvent } from '../../room/events.ts';
 import { gameHeader } from '../../room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
+import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
-import { Bots, type BotsOwner } from './bots.ts';
-import type { RoomDeps } from './deps.ts';
+import { Bots } from './bots.ts';
 import { Game } from './game.ts';
 import type { FullProtocol } from '../../full-protocol.ts';
 import { protocolIn } from '../../game/protocol-id.ts';
@@ -47,27 +49,31 @@ export interface DurableRoom {
   readonly game: Game | null;
 }
 
-export interface PendingOwner extends BotsOwner {
-  readonly deps: RoomDeps;
-  /** There is something to commit. */
+interface UncommittedCallbacks {
+  readonly isOnHold: () => boolean;
   readonly changed: () => void;
 }
 
 export class UncommittedRoom {
   readonly bots: Bots;
-  readonly #owner: PendingOwner;
+  /** Schedules a commit. */
+  readonly changed: () => void;
+  readonly #code: string;
+  readonly #deps: HostDeps;
   readonly #stream: EventStream<RoomState, RoomEvent, DurableRoom>;
   #game: Game | null;
 
-  constructor(owner: PendingOwner, { state, length, game }: RoomPast) {
-    this.bots = new Bots(owner);
-    this.#owner = owner;
+  constructor(code: string, deps: HostDeps, { state, length, game }: RoomPast, room: UncommittedCallbacks) {
+    this.bots = new Bots(code, deps, { isOnHold: room.isOnHold, act: this.#actForBot.bind(this) });
+    this.changed = room.changed;
+    this.#code = code;
+    this.#deps = deps;
     this.#game = game;
     this.#stream = new EventStream<RoomState, RoomEvent, DurableRoom>({
-      name: roomStream(owner.code),
+      name: roomStream(code),
       state,
       length,
-      evolve: (before, event) => evolveRoom(owner.deps.protocols, before, event),
+      evolve: (before, event) => evolveRoom(deps.protocols, before, event),
       show: (now) => ({ state: now, game: this.#game }),
     });
   }
@@ -78,7 +84,7 @@ export class UncommittedRoom {
 
   /** The protocol that the settings name. After a game, it may differ from the game's. */
   get protocol(): FullProtocol {
-    return protocolIn(this.#owner.deps.protocols, this.state.settings);
+    return protocolIn(this.#deps.protocols, this.state.settings);
   }
 
   get game(): Game | null {
@@ -101,15 +107,15 @@ export class UncommittedRoom {
 
   /** Returns true if the command changed something. */
   runInternal(command: InternalRoomCommand): boolean {
-    const decision = decideRoomInternal(this.state, command, this.#owner.deps.limits.members);
+    const decision = decideRoomInternal(this.state, command, this.#deps.limits.members);
     if (!decision.ok || decision.events.length === 0) return false;
     this.add(decision.events, null);
-    this.#owner.changed();
+    this.changed();
     return true;
   }
 
   begin(session: string): void {
-    const { clock, limits, ids } = this.#owner.deps;
+    const { clock, limits, ids } = this.#deps;
     const { settings, speed, class: ofClass, chairs, red } = this.state;
     const { protocol } = this;
     const seed = ids.seed();
@@ -139,11 +145,23 @@ export class UncommittedRoom {
     if (this.#game !== null && this.playing) this.bots.fill(this.#game, this.state);
   }
 
+  /** A bot has a seat but no membership. Returns false if the command is refused. */
+  #actForBot(game: Game, seat: Seat, command: Move): boolean {
+    if (game !== this.#game) return false;
+    this.arrive();
+    const refusal = game.act(command, { role: 'player', seat }, null);
+    if (refusal === null) {
+      this.#deps.metrics.commands.add(command.type);
+      this.changed();
+    } else this.#deps.log.warn({ room: this.#code, seat, command, refusal }, 'a bot command was refused');
+    return refusal === null;
+  }
+
   /** Delivers the due messengers before anything else happens. Returns true if any arrived. */
   arrive(): boolean {
-    const somebody = this.#game?.arrive() === true;
-    if (somebody) this.#owner.changed();
-    return somebody;
+    const arrived = this.#game?.arrive() === true;
+    if (arrived) this.changed();
+    return arrived;
   }
 
   /** Removes the game from the room because its record is deleted. */
