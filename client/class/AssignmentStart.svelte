@@ -16,8 +16,8 @@
   import { tabMemory } from '../browser/storage.ts';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';
-  import { Door, type DoorAnswer } from '../room/door.svelte.ts';
-  import DoorQuestion from '../room/DoorQuestion.svelte';
+  import { JoinQuestions, type JoinAnswer } from '../room/join-questions.svelte.ts';
+  import JoinQuestion from '../room/JoinQuestion.svelte';
   import { goToRoom } from '../browser/navigation.ts';
   import MeetingNotice from './MeetingNotice.svelte';
   import type { Identity } from './StudentIdentity.svelte';
@@ -56,18 +56,18 @@
     const isOwn = card.name === undefined ? last !== null : last === null || sameName(last, card.name);
     return isOwn ? recallAttempt(code, card.assignment) : null;
   });
-  const door = new Door(() => name);
+  const questions = new JoinQuestions(() => name);
   let error = $state.raw<(() => string) | null>(null);
   let beginning = $state(false);
 
   /** `own`: the name under which they say that they have played before. */
-  async function begin(answer?: DoorAnswer, own?: string): Promise<void> {
+  async function begin(answer?: JoinAnswer, own?: string): Promise<void> {
     if (beginning) return;
     if (as === null && name.trim() === '') error = m.assignment_name_missing;
     else {
       beginning = true;
       error = null;
-      const said = { ...door.introduce(answer), name: own ?? name };
+      const said = { ...questions.introduce(answer), name: own ?? name };
       const returning = own !== undefined || name.trim() === last;
       const wish = { code, assignment: card.assignment, ...(as === null ? { ...said, returning } : { as }) };
       const reply = await (role === null ? beginWorksheet(wish) : beginAttempt({ ...wish, role }));
@@ -78,10 +78,10 @@
         return;
       }
       if (STALE.has(reply.code)) return onstale();
-      if (!door.hear(reply)) error = () => refusalWords(reply);
+      if (!questions.take(reply)) error = () => refusalWords(reply);
     }
     await tick();
-    document.getElementById(door.field)?.focus();
+    document.getElementById(questions.field)?.focus();
   }
 
   function openWorksheet(opened: string | null): void {
@@ -159,12 +159,12 @@
           error={error?.() ?? null}
           autocomplete="off"
           maxlength={100}
-          note={door.question === null ? null : 'way-back'}
+          note={questions.current === null ? null : 'way-back'}
         />
-        <DoorQuestion
-          {door}
+        <JoinQuestion
+          {questions}
           taken={{ words: m.assignment_taken(), me: m.assignment_me() }}
-          onanswer={(answer: DoorAnswer) => void begin(answer)}
+          onanswer={(answer: JoinAnswer) => void begin(answer)}
           onme={(own: string) => void begin({}, own)}
         />
       {/if}
@@ -182,7 +182,10 @@
           <li class="item-line"><Icon name="back" />{m.homework_continue()}</li>
         {/if}
       </ul>
-      {#if door.question?.code !== 'name-taken'}<button class="button primary main-button" aria-disabled={beginning}>
+      {#if questions.current?.code !== 'name-taken'}<button
+          class="button primary main-button"
+          aria-disabled={beginning}
+        >
           {'lesson' in card ? m.assignment_begin() : m.homework_begin()}
         </button>{/if}
       <p class="no-gap" role="status">{beginning ? m.home_opening() : ''}</p>

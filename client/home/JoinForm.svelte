@@ -6,7 +6,7 @@
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
   import { comeIn, lookAt } from '../net/join-requests.ts';
-  import { Door, type DoorAnswer } from '../room/door.svelte.ts';
+  import { JoinQuestions, type JoinAnswer } from '../room/join-questions.svelte.ts';
   import { JoinBackoff } from '../net/join-backoff.svelte.ts';
   import Later from '../parts/Later.svelte';
   import ManyComing from '../parts/ManyComing.svelte';
@@ -30,15 +30,15 @@
   let nameMissing = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
   let form = $state<HTMLFormElement>();
-  const door = new Door(() => name);
-  /** The room or class that the door belongs to. */
-  let behind = $state.raw<{ readonly of: 'class' | 'room'; readonly code: string } | null>(null);
+  const questions = new JoinQuestions(() => name);
+  /** The room or class that asked the question. */
+  let target = $state.raw<{ readonly of: 'class' | 'room'; readonly code: string } | null>(null);
   /** True while the admission request waits for an answer. */
   let waiting = $state(false);
-  const atDoor = $derived(door.question !== null && codeFrom(code) === behind?.code);
-  const asked = $derived(waiting && atDoor);
-  const coming = new JoinBackoff();
-  onDestroy(() => coming.close());
+  const isQuestioned = $derived(questions.current !== null && codeFrom(code) === target?.code);
+  const asked = $derived(waiting && isQuestioned);
+  const backoff = new JoinBackoff();
+  onDestroy(() => backoff.close());
 
   const codeError = $derived(codeMissing ? m.join_code_missing() : wordsIf(OF_CODES));
   const nameError = $derived(nameMissing ? m.join_name_missing() : wordsIf(OF_NAMES));
@@ -52,13 +52,13 @@
   }
 
   /** The code may belong to a room or to a class. */
-  async function enter(wanted: string, answer?: DoorAnswer): Promise<Refusal | Inside> {
+  async function enter(wanted: string, answer?: JoinAnswer): Promise<Refusal | Inside> {
     const looked = await lookAt(wanted);
     if (!looked.ok) return looked;
     const of = 'class' in looked ? 'class' : 'room';
-    if (wanted !== behind?.code) door.reset();
-    behind = { of, code: wanted };
-    const reply = await comeIn(of, wanted, door.introduce(answer));
+    if (wanted !== target?.code) questions.reset();
+    target = { of, code: wanted };
+    const reply = await comeIn(of, wanted, questions.introduce(answer));
     return reply.ok ? { ok: true, go: () => goTo(of, reply.code) } : reply;
   }
 
@@ -71,7 +71,7 @@
     void join();
   }
 
-  async function join(answer?: DoorAnswer): Promise<void> {
+  async function join(answer?: JoinAnswer): Promise<void> {
     if (asked) return;
     const wanted = codeFrom(code);
     const secret = /\/class\//i.test(code) ? tokenIn(code) : null;
@@ -84,11 +84,11 @@
     refusal = null;
     codeMissing = wanted === null;
     nameMissing = name.trim() === '';
-    if (wanted !== null && !nameMissing && !coming.busy) {
-      const reply = await coming.ask(() => enter(codeFrom(code) ?? wanted, answer));
+    if (wanted !== null && !nameMissing && !backoff.busy) {
+      const reply = await backoff.ask(() => enter(codeFrom(code) ?? wanted, answer));
       if (reply === null) return;
       if (reply.ok) return void reply.go();
-      if (!door.hear(reply)) refusal = reply;
+      if (!questions.take(reply)) refusal = reply;
     }
     requestAnimationFrame(() => form?.querySelector<HTMLElement>('[aria-invalid=true], #identifier')?.focus());
   }
@@ -111,31 +111,31 @@
     label={m.join_name()}
     bind:value={name}
     error={nameError}
-    note={atDoor ? 'way-back' : null}
+    note={isQuestioned ? 'way-back' : null}
     maxlength={100}
     autocomplete="nickname"
     dir="auto"
   />
-  {#if atDoor && behind !== null}
-    {@const { of, code: wanted } = behind}
+  {#if isQuestioned && target !== null}
+    {@const { of, code: wanted } = target}
     <Later part={() => import('../room/WayBack.svelte')}>
       {#snippet children(WayBack)}
         <WayBack
           {of}
           code={wanted}
-          {door}
-          onanswer={(answer: DoorAnswer) => void join(answer)}
+          {questions}
+          onanswer={(answer: JoinAnswer) => void join(answer)}
           onwaiting={(now: boolean) => (waiting = now)}
           onback={() => goTo(of, wanted)}
         />
       {/snippet}
     </Later>
   {/if}
-  {#if coming.again !== null}
-    <ManyComing again={coming.again} />
-  {:else if !atDoor || door.question?.code === 'which-student'}
-    <button class="button main-button full-row" class:primary={code.trim() !== ''} aria-disabled={coming.busy}>
-      {coming.busy ? m.join_joining() : m.tidy_join()}
+  {#if backoff.again !== null}
+    <ManyComing again={backoff.again} />
+  {:else if !isQuestioned || questions.current?.code === 'which-student'}
+    <button class="button main-button full-row" class:primary={code.trim() !== ''} aria-disabled={backoff.busy}>
+      {backoff.busy ? m.join_joining() : m.tidy_join()}
     </button>
   {/if}
   {#if otherError !== null}<p class="fault-text full-row" role="alert">{otherError}</p>{/if}

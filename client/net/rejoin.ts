@@ -4,9 +4,9 @@ import type { Answer } from '../../shared/wire/wire.ts';
 import type { Connection } from './connection.svelte.ts';
 import type { Reply } from './response.ts';
 
-type Door = 'enter' | 'enterClass';
+type EnterRequest = 'enter' | 'enterClass';
 
-interface Behind<Name extends Door> {
+interface Callbacks<Name extends EnterRequest> {
   readonly ask: () => Promise<Reply<Name>>;
   readonly entered: (answer: Extract<Answer<Name>, { ok: true }>) => void;
   /** Called when the token is refused and a retry would not help. */
@@ -18,17 +18,17 @@ const PAUSE_S = 1;
 /** Refusals after which waiting helps. */
 const PASSING: ReadonlySet<string> = new Set(['store-down', 'moved', 'too-fast']);
 
-export class Rejoin<Name extends Door> {
+export class Rejoin<Name extends EnterRequest> {
   /** True while a request is pending. */
   entering = false;
   readonly #connection: Connection;
-  readonly #behind: Behind<Name>;
+  readonly #callbacks: Callbacks<Name>;
   #closed = false;
   #later: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(connection: Connection, behind: Behind<Name>) {
+  constructor(connection: Connection, callbacks: Callbacks<Name>) {
     this.#connection = connection;
-    this.#behind = behind;
+    this.#callbacks = callbacks;
   }
 
   again(): void {
@@ -48,12 +48,12 @@ export class Rejoin<Name extends Door> {
 
   async #try(): Promise<void> {
     this.entering = true;
-    const reply = await this.#behind.ask();
+    const reply = await this.#callbacks.ask();
     this.entering = false;
     if (this.#closed) return;
-    if (reply.ok) this.#behind.entered(reply);
+    if (reply.ok) this.#callbacks.entered(reply);
     // When offline, no retry is scheduled. The page enters again when it comes online.
-    else if (reply.code !== 'offline' && !PASSING.has(reply.code)) this.#behind.refused(reply);
+    else if (reply.code !== 'offline' && !PASSING.has(reply.code)) this.#callbacks.refused(reply);
     else if (this.#connection.status.state === 'online') this.soon(Number(reply.params['seconds'] ?? PAUSE_S));
   }
 }

@@ -23,8 +23,8 @@
   import Soon from '../parts/Soon.svelte';
   import { goToRoom, readyRoom } from '../browser/navigation.ts';
   import BackLinks from '../home/BackLinks.svelte';
-  import Door from '../home/Door.svelte';
-  import DoorPicture from '../home/DoorPicture.svelte';
+  import OptionCard from '../home/OptionCard.svelte';
+  import OptionPicture from '../home/OptionPicture.svelte';
   import JoinForm from '../home/JoinForm.svelte';
   import OpenClass from '../home/OpenClass.svelte';
   import Story from '../home/Story.svelte';
@@ -115,17 +115,17 @@
     <h2 class="heading-5" id="story-heading">{m.home_story()}</h2>
     <Story />
   </section>
-  <ul class="doors">
+  <ul class="options">
     <Soon>
-      <Door title={m.home_alone()} words={m.home_play_words()}>
-        {#snippet picture()}<DoorPicture door="play" />{/snippet}
+      <OptionCard title={m.home_alone()} words={m.home_play_words()}>
+        {#snippet picture()}<OptionPicture option="play" />{/snippet}
         <div class="protocol"><Choice legend={m.lobby_protocol()} options={protocols} inline /></div>
         <button class="button" aria-disabled={opening !== null} onclick={() => void play()}>{m.home_play()}</button>
         {@render said('play')}
-      </Door>
+      </OptionCard>
       {#if HAS_SERVER}
-        <Door title={m.home_open()} words={m.home_open_words()}>
-          {#snippet picture()}<DoorPicture door="open" />{/snippet}
+        <OptionCard title={m.home_open()} words={m.home_open_words()}>
+          {#snippet picture()}<OptionPicture option="open" />{/snippet}
           <form class="wrap-2" novalidate aria-label={m.home_open()} onsubmit={(event) => void open(event)}>
             {#if asksName}
               <TextField
@@ -143,18 +143,18 @@
             </button>
           </form>
           {@render said('open')}
-        </Door>
+        </OptionCard>
       {:else}
-        <Door title={m.serverless_title()} words={m.serverless_words()}>
-          {#snippet picture()}<DoorPicture door="open" />{/snippet}
+        <OptionCard title={m.serverless_title()} words={m.serverless_words()}>
+          {#snippet picture()}<OptionPicture option="open" />{/snippet}
           <NeedsServer />
-        </Door>
+        </OptionCard>
       {/if}
-      <Door title={m.library_door()} words={m.library_door_words()}>
-        {#snippet picture()}<DoorPicture door="judge" />{/snippet}
+      <OptionCard title={m.library_door()} words={m.library_door_words()}>
+        {#snippet picture()}<OptionPicture option="judge" />{/snippet}
         <a class="button" href="/replay">{m.library_door_link()}</a>
         <a class="button" href="/judge">{m.home_judge_link()}</a>
-      </Door>
+      </OptionCard>
     </Soon>
   </ul>
 </Page>
@@ -186,7 +186,7 @@
   .pitch,
   .together,
   .story,
-  .doors {
+  .options {
     max-width: 46rem;
     margin-inline: auto;
     padding-inline: var(--s-4);
@@ -201,12 +201,12 @@
     padding-block: var(--s-5) var(--s-3);
     border-top: 1px solid var(--edge);
   }
-  .doors {
+  .options {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
   }
   /* Keeps the footer out of view until the entry cards are rendered. */
-  .doors:not(:has(:global(li))) {
+  .options:not(:has(:global(li))) {
     min-height: 100vh;
   }
   .protocol,
@@ -250,7 +250,7 @@
     }
     .together,
     .story,
-    .doors {
+    .options {
       max-width: none;
       padding: var(--s-5) clamp(1.5rem, 4vw, 5rem);
     }
@@ -258,7 +258,7 @@
       grid-template-columns: 30rem minmax(0, 1fr);
     }
     .story > :global(ol),
-    .doors {
+    .options {
       grid-template-columns: repeat(3, minmax(0, 1fr));
       column-gap: var(--s-5);
     }

@@ -49,7 +49,7 @@
       <p class="head" role="alert">{m.replay_unknown()}</p>
     {:else}
       {@const rules = [...new Set(all.flatMap(rulesOf))].sort()}
-      {@const tasks = all.filter((task) => rule === 'any' || rulesOf(task).includes(rule))}
+      {@const tasks = all.filter((task) => rule === 'any' || rulesOf(task).some((one) => one === rule))}
       {#if rules.length > 1}
         <p class="head">
           <label>

@@ -72,11 +72,11 @@
       onpick={(seq) => head.go(seq)}
     />
     <Soon>
-      <Bars
-        {index}
-        scale={scaleFor(width, index.drawing.time, least)}
-        place={timeAfter(index.drawing, head.seq, head.moment)}
-      />
+      {#if Bars !== undefined}<Bars
+          {index}
+          scale={scaleFor(width, index.drawing.time, least)}
+          place={timeAfter(index.drawing, head.seq, head.moment)}
+        />{/if}
       <div class="screen-only wrap-2-4 tools">
         <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
         <ExportMenu {...game} name={name === '' ? index.header.id : name} {stretch} {filter} />

@@ -9,7 +9,7 @@
   import ManyComing from '../parts/ManyComing.svelte';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';
-  import { Door, type DoorAnswer } from './door.svelte.ts';
+  import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
   import WayBack from './WayBack.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
 
@@ -49,39 +49,39 @@
   let looked = $state.raw<Looked | null>(null);
   let name = $state(earlier.length === 0 ? recallName() : '');
   let error = $state<(() => string) | null>(null);
-  const door = new Door(() => name);
+  const questions = new JoinQuestions(() => name);
   /** True while the admission request waits for an answer. */
   let waiting = $state(false);
-  const atDoor = $derived(door.question !== null);
-  const asked = $derived(waiting && atDoor);
+  const isQuestioned = $derived(questions.current !== null);
+  const asked = $derived(waiting && isQuestioned);
   /** The question has its own buttons. */
-  const mustAsk = $derived(atDoor && door.question?.code !== 'which-student');
-  const coming = new JoinBackoff();
-  onDestroy(() => coming.close());
+  const mustAsk = $derived(isQuestioned && questions.current?.code !== 'which-student');
+  const backoff = new JoinBackoff();
+  onDestroy(() => backoff.close());
 
   const shown = $derived({ code: formatCode(code) });
 
   async function look(): Promise<void> {
     looked = null;
-    const reply = await coming.ask(() => lookAt(code));
+    const reply = await backoff.ask(() => lookAt(code));
     if (reply === null) return;
     const leave = reply.ok ? elsewhere(reply) : null;
     if (leave === null) looked = reply;
     else leave();
   }
 
-  async function enter(answer?: DoorAnswer): Promise<void> {
-    if (coming.busy || asked) return;
+  async function enter(answer?: JoinAnswer): Promise<void> {
+    if (backoff.busy || asked) return;
     if (name.trim() === '') error = m.join_name_missing;
     else {
       error = null;
-      const reply = await coming.ask(() => comeIn(of, code, door.introduce(answer)));
+      const reply = await backoff.ask(() => comeIn(of, code, questions.introduce(answer)));
       if (reply === null) return;
       if (reply.ok) return onentered();
-      if (!door.hear(reply)) error = () => refusalWords(reply);
+      if (!questions.take(reply)) error = () => refusalWords(reply);
     }
     await tick();
-    document.getElementById(door.field)?.focus();
+    document.getElementById(questions.field)?.focus();
   }
 
   function submit(event: SubmitEvent): void {
@@ -100,10 +100,10 @@
 
 <Page title={words.title(shown)}>
   {#if looked === null}
-    {#if coming.again === null}
+    {#if backoff.again === null}
       <p class="muted waiting-note" role="status">{words.looking(shown)}</p>
     {:else}
-      <section><ManyComing again={coming.again} /></section>
+      <section><ManyComing again={backoff.again} /></section>
     {/if}
   {:else if looked.ok && 'class' in looked && looked.class.rehearsal === 'ended'}
     <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
@@ -115,27 +115,27 @@
           id="name"
           label={m.join_name()}
           bind:value={name}
-          error={atDoor ? null : (error?.() ?? null)}
-          note={atDoor ? 'way-back' : null}
+          error={isQuestioned ? null : (error?.() ?? null)}
+          note={isQuestioned ? 'way-back' : null}
           maxlength={100}
           autocomplete="nickname"
           dir="auto"
         />
-        {#if atDoor}
+        {#if isQuestioned}
           <WayBack
             {of}
             {code}
-            {door}
-            onanswer={(answer: DoorAnswer) => void enter(answer)}
+            {questions}
+            onanswer={(answer: JoinAnswer) => void enter(answer)}
             onwaiting={(now: boolean) => (waiting = now)}
             onback={onentered}
           />
         {/if}
-        {#if coming.again !== null}
-          <ManyComing again={coming.again} />
+        {#if backoff.again !== null}
+          <ManyComing again={backoff.again} />
         {:else if !mustAsk}
-          <button class="button primary" aria-disabled={coming.busy}>
-            {coming.busy ? m.join_joining() : words.button()}
+          <button class="button primary" aria-disabled={backoff.busy}>
+            {backoff.busy ? m.join_joining() : words.button()}
           </button>
           <p class="quiet small">{words.then()}</p>
         {/if}

@@ -5,21 +5,21 @@
   import { claimPlace, comeIn } from '../net/join-requests.ts';
   import type { Refusal } from '../net/retry-when-busy.ts';
   import { refusalWords } from '../words/refusals.ts';
-  import type { Door, DoorAnswer } from './door.svelte.ts';
-  import DoorQuestion from './DoorQuestion.svelte';
+  import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
+  import JoinQuestion from './JoinQuestion.svelte';
 
-  /** Shows the door's question, and requests admission from the instructor of a class or the host of a room. */
+  /** Shows the server's question, and requests admission from the instructor of a class or the host of a room. */
   interface Props {
     of: 'class' | 'room';
     code: string;
-    door: Door;
-    onanswer: (answer: DoorAnswer) => void;
+    questions: JoinQuestions;
+    onanswer: (answer: JoinAnswer) => void;
     /** Reports whether the request is waiting for an answer. The user has nothing to do meanwhile. */
     onwaiting: (waiting: boolean) => void;
     /** Called after admission. This browser then holds the membership. */
     onback: () => unknown;
   }
-  let { of, code, door, onanswer, onwaiting, onback }: Props = $props();
+  let { of, code, questions, onanswer, onwaiting, onback }: Props = $props();
 
   const EVERY_MS = 3000;
   /** Temporary refusals. The request may still succeed after one of them. */
@@ -40,9 +40,9 @@
   });
 
   // Somebody who has pressed Join has nothing else to decide, so the host is asked at once.
-  const question = $derived(door.question);
+  const question = $derived(questions.current);
   $effect(() => {
-    if (question?.code === 'ask-host') untrack(() => waiting || void claim(door.said.name));
+    if (question?.code === 'ask-host') untrack(() => waiting || void claim(questions.said.name));
   });
 
   function wait(now: boolean): void {
@@ -60,7 +60,7 @@
   }
 
   async function claim(name: string): Promise<void> {
-    const said = { ...door.said, name };
+    const said = { ...questions.said, name };
     wait(true);
     refusal = null;
     let reply = await ask(said, false);
@@ -86,12 +86,12 @@
   {/if}
 {/snippet}
 
-<DoorQuestion
-  {door}
+<JoinQuestion
+  {questions}
   taken={{ words: m.class_claim_question(), me: m.class_claim() }}
   status={waiting || refusal !== null ? status : undefined}
   {waiting}
-  onanswer={(answer: DoorAnswer) => {
+  onanswer={(answer: JoinAnswer) => {
     refusal = null;
     onanswer(answer);
   }}

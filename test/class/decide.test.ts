@@ -176,7 +176,7 @@ describe('rounds', () => {
     expect(ruled(given(...TWO), { type: 'next-round', rotate: false })).toEqual([{ type: 'round', round: 2 }]);
   });
 
-  test('F17: an older log does not say when a game was begun', () => {
+  test('an older log does not say when a game was begun', () => {
     const state = given(...TWO, { type: 'played', room: 'R1', session: 'g' });
     expect(state.played).toEqual([{ round: 1, room: 'R1', session: 'g', at: null, lesson: null, gone: false }]);
   });

@@ -226,7 +226,7 @@ describe('asking the class', () => {
     return line.take('study').request;
   }
 
-  test('I2: an answer that is lost brings the same id again', async () => {
+  test('an answer that is lost brings the same id again', async () => {
     const done = vi.fn();
     const first = await guess(done);
     line.drop();
@@ -241,7 +241,7 @@ describe('asking the class', () => {
     expect(done).toHaveBeenCalledExactlyOnceWith(null);
   });
 
-  test('F4: a reload sends it once more, under the same id', async () => {
+  test('a reload sends it once more, under the same id', async () => {
     const first = await guess();
     await reload();
     await enterClass(asked);
@@ -272,7 +272,7 @@ describe('asking the class', () => {
     expect(line.take('study').request).toEqual(first);
   });
 
-  test('F14: what the instructor wants waits as long as the server asks, and goes again', async () => {
+  test('what the instructor wants waits as long as the server asks, and goes again', async () => {
     await enterClass(deskView([]));
     const done = vi.fn();
     void model.teach({ type: 'seat', all: false }).then(done);

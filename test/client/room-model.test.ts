@@ -73,7 +73,7 @@ describe('entering', () => {
     expect(prepared()).toEqual([1, 2]);
   });
 
-  test('F3: whoever comes back asks for what follows the last event held, and folds nothing twice', async () => {
+  test('whoever comes back asks for what follows the last event held, and folds nothing twice', async () => {
     await enter(roomView(), log(0, prepare(1), prepare(2)));
     line.drop();
     expect(model.status.state).toBe('offline');
@@ -201,7 +201,7 @@ describe('acting', () => {
     expect(model.pending).toEqual([]);
   });
 
-  test('F4: a reload while sending sends the same command once more, under the same id', async () => {
+  test('a reload while sending sends the same command once more, under the same id', async () => {
     await enter();
     void model.act(PREPARE);
     const first = line.take('act').request;
@@ -217,7 +217,7 @@ describe('acting', () => {
     expect(line.asked).toEqual([]);
   });
 
-  test('F4: what is sealed again after a reload, while it still waits, is one act; everyone who asked is told', async () => {
+  test('what is sealed again after a reload, while it still waits, is one act; everyone who asked is told', async () => {
     await enter();
     void model.act(PREPARE);
     line.take('act');
@@ -236,7 +236,7 @@ describe('acting', () => {
     expect(new Set(model.pending.map(({ id }) => id)).size).toBe(3);
   });
 
-  test('I2: an acknowledgement that is lost brings the same id again', async () => {
+  test('an acknowledgement that is lost brings the same id again', async () => {
     await enter();
     const done = vi.fn();
     void model.act(PREPARE).then(done);
@@ -281,7 +281,7 @@ describe('acting', () => {
   test.each([
     ['store-down', {}, 1000],
     ['too-fast', { seconds: 4 }, 4000],
-  ] as const)('F14: after %s the act waits, and goes again', async (code, params, wait) => {
+  ] as const)('after %s the act waits, and goes again', async (code, params, wait) => {
     await enter();
     const done = vi.fn();
     void model.act(PREPARE).then(done);
@@ -326,7 +326,7 @@ describe('acting', () => {
     expect(line.asked).toEqual([]);
   });
 
-  test('I2: the same act in the next game is another one', async () => {
+  test('the same act in the next game is another one', async () => {
     await enter();
     void model.act(PREPARE);
     line.send('room', roomView({ session: 'g2' }));

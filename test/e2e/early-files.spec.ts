@@ -5,8 +5,8 @@ test.use({ locale: 'zh-CN' });
 
 for (const [address, part, shared] of [
   ['/', 'HomePage', 'index.js'],
-  ['/lessons/crossing', 'LessonPage', 'rules.js'],
-  ['/replay/some-game', 'ReplayPage', 'rules.js'],
+  ['/lessons/crossing', 'LessonPage', 'paxos-table.js'],
+  ['/replay/some-game', 'ReplayPage', 'paxos-index.js'],
 ] as const) {
   test(`${address} asks early for its script and for one language's catalogue`, async ({ page }) => {
     const asked: string[] = [];

@@ -65,7 +65,7 @@ describe.each(PROTOCOLS)('fog in %s', (protocol) => {
   const games = SEEDS.map((seed) => botGame(protocol, seed));
 
   test.each(protocolIn(ALL, { protocol }).outline.seats(3))(
-    'I5: two games that differ only in what %s cannot know give it the identical log',
+    'two games that differ only in what %s cannot know give it the identical log',
     (viewer) => {
       for (const [seed, played] of games.entries()) {
         const steps = [...played.commands, ...hiddenSteps(protocol, prngOf(seed), viewer, played)];
@@ -77,7 +77,7 @@ describe.each(PROTOCOLS)('fog in %s', (protocol) => {
     },
   );
 
-  test('I5: what becomes of a messenger, by hand or in a raid on its addressee, shows nothing to its writer', () => {
+  test('what becomes of a messenger, by hand or in a raid on its addressee, shows nothing to its writer', () => {
     const logs = ['capture', 'hold', 'copy', 'raid'].map((type) => {
       const game = new AnyGame(headerOf(protocol, 'messenger'));
       game.act(prepare(['A2']), player('P1'), 0);

@@ -119,7 +119,7 @@ export function storeContract(open: () => Store | Promise<Store>): void {
   });
 
   describe('commands', () => {
-    test('I2: the ids of commands are found again', async () => {
+    test('the ids of commands are found again', async () => {
       await store.commit([append('a', 0, 1, ['m1:one']), append('b', 0, 1, ['m1:two'])]);
       await store.commit([append('a', 1, 1), append('a', 2, 2, ['m2:one', 'm3:three'])]);
       const found = (await store.read('a')).flatMap(({ commands }) => commands);
@@ -134,7 +134,7 @@ export function storeContract(open: () => Store | Promise<Store>): void {
       ['too long', 3],
       ['never reached', 1_000_000],
       ['negative', -1],
-    ])('I3: %s: it is stale and leaves nothing, the others are kept', async (_what, after) => {
+    ])('%s: it is stale and leaves nothing, the others are kept', async (_what, after) => {
       await store.commit([append('a', 0, 2)]);
       const appends = [append('b', 0, 1, ['m1:b']), append('a', after, 2, ['m1:stale']), append('c', 0)];
       expect(await store.commit(appends)).toEqual(['kept', 'stale', 'kept']);
@@ -152,7 +152,7 @@ export function storeContract(open: () => Store | Promise<Store>): void {
       ['one is gone', append('a', 2), append('gone', 2), 'stale'],
       ['one is new, the other fits', append('new', 0), append('b', 2), 'kept'],
       ['both fit', append('a', 2), append('b', 2), 'kept'],
-    ])('I3: tied appends are all kept, or none: %s', async (_what, first, second, both) => {
+    ])('tied appends are all kept, or none: %s', async (_what, first, second, both) => {
       await store.commit([append('a', 0, 2), append('b', 0, 2)]);
       const appends = [append('c', 0), first, { ...second, tied: true }, append('d', 0)];
       expect(await store.commit(appends)).toEqual(['kept', both, both, 'kept']);
@@ -160,19 +160,19 @@ export function storeContract(open: () => Store | Promise<Store>): void {
       expect([...lengths.values()].reduce((sum, length) => sum + length)).toBe(both === 'kept' ? 6 : 4);
     });
 
-    test('I3: tied appends are stale where the same commit has taken the place of one', async () => {
+    test('tied appends are stale where the same commit has taken the place of one', async () => {
       const appends = [append('a', 0), append('b', 0), { ...append('a', 0), tied: true }];
       expect(await store.commit(appends)).toEqual(['kept', 'stale', 'stale']);
       expect(await store.read('b')).toEqual([]);
     });
 
-    test('I3: a stale append does not make a stream', async () => {
+    test('a stale append does not make a stream', async () => {
       expect(await store.commit([append('a', 1)])).toEqual(['stale']);
       expect(await store.read('a')).toEqual([]);
       expect(await store.commit([append('a', 0)])).toEqual(['kept']);
     });
 
-    test('I3: of two who append at once after the same line, one is kept', async () => {
+    test('of two who append at once after the same line, one is kept', async () => {
       const results = await Promise.all([
         store.commit([append('a', 0, 1, ['m1:one'])]),
         store.commit([append('a', 0, 2, ['m2:two'])]),

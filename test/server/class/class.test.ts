@@ -29,7 +29,7 @@ afterEach(async () => {
 });
 
 describe('what lasts', () => {
-  test('I1: a class is read again, with its names, places, games and question', async () => {
+  test('a class is read again, with its names, places, games and question', async () => {
     const students = await studentsAt(server, code, 3);
     await instructor.rule({ type: 'seat', all: false });
     await instructor.request('roster', { students: listed('Student 1', 'Nobody'), only: false });
@@ -59,7 +59,7 @@ describe('what lasts', () => {
     expect(back.room?.game?.running).toBe(false);
   });
 
-  test('I2: a command that is sent again has one effect, and opening again is the same class', async () => {
+  test('a command that is sent again has one effect, and opening again is the same class', async () => {
     await studentsAt(server, code, 1);
     await instructor.rule({ type: 'seat', all: false });
     const rooms = instructor.desk.rooms;

@@ -149,28 +149,25 @@ test('the server dies right after the answers were asked for: the game ends firs
 test.each([
   ['the question', [], false],
   ['its end', [{ type: 'thawed', ask: 1 }], true],
-] as const)(
-  'I1: the server dies once %s is durable: rooms are as the class wants them',
-  async (_what, more, goesOn) => {
-    const [still, runs] = await oneStill();
-    await instructor.rule({ type: 'freeze', rooms: [still, runs] });
-    await server.close();
-    const after = (await store.read(`class/${code}`)).flatMap(({ lines }) => lines).length;
-    const lines = more.map((event) => JSON.stringify(event));
-    if (lines.length > 0) await store.commit([{ stream: `class/${code}`, after, lines, commands: [] }]);
-    server = await startServer({ store });
-    const again = instructorAt(server);
-    again.code = code;
-    await again.enterClass(instructor.token);
-    await enter(still, again);
-    await enter(runs, again);
-    if (goesOn) await again.until(() => runsIn(again, runs) === true, 'time to go on');
-    expect(await enter(runs, again)).toMatchObject({ frozen: !goesOn, game: { running: goesOn } });
-    expect(await enter(still, again)).toMatchObject({ frozen: !goesOn, game: { running: false } });
-    // Paused by hand after the question, it is not set going by whatever the class does next.
-    if (!goesOn) return;
-    expect(await host('pause', runs, again)).toMatchObject({ ok: true });
-    await again.rule({ type: 'lock', on: true });
-    expect(await enter(runs, again)).toMatchObject({ game: { running: false } });
-  },
-);
+] as const)('the server dies once %s is durable: rooms are as the class wants them', async (_what, more, goesOn) => {
+  const [still, runs] = await oneStill();
+  await instructor.rule({ type: 'freeze', rooms: [still, runs] });
+  await server.close();
+  const after = (await store.read(`class/${code}`)).flatMap(({ lines }) => lines).length;
+  const lines = more.map((event) => JSON.stringify(event));
+  if (lines.length > 0) await store.commit([{ stream: `class/${code}`, after, lines, commands: [] }]);
+  server = await startServer({ store });
+  const again = instructorAt(server);
+  again.code = code;
+  await again.enterClass(instructor.token);
+  await enter(still, again);
+  await enter(runs, again);
+  if (goesOn) await again.until(() => runsIn(again, runs) === true, 'time to go on');
+  expect(await enter(runs, again)).toMatchObject({ frozen: !goesOn, game: { running: goesOn } });
+  expect(await enter(still, again)).toMatchObject({ frozen: !goesOn, game: { running: false } });
+  // Paused by hand after the question, it is not set going by whatever the class does next.
+  if (!goesOn) return;
+  expect(await host('pause', runs, again)).toMatchObject({ ok: true });
+  await again.rule({ type: 'lock', on: true });
+  expect(await enter(runs, again)).toMatchObject({ game: { running: false } });
+});

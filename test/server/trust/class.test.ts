@@ -290,7 +290,7 @@ describe('the instructor’s link', () => {
   });
 });
 
-test('I5: a student is sent what a student may see, whatever happens at the desk', async () => {
+test('a student is sent what a student may see, whatever happens at the desk', async () => {
   const { instructor, students, room, code } = await school();
   const [one, other] = students;
   const from = one?.received.length ?? 0;

@@ -84,20 +84,17 @@ describe('what is sent as JSON', () => {
     expect(await heardByOthers()).toEqual(heard);
   });
 
-  test.each(HOSTILE.map((json) => [json.slice(0, 40), json]))(
-    'F10: %s in the place of any field',
-    async (_short, by) => {
-      const requests = WELL_FORMED.flatMap(([name, request]) =>
-        [...withEach(request, () => by)].map((json) => [name, json] as const),
-      );
-      // A record asks for nothing, a letter may be called anything, and so may a game: those pass the form.
-      const wrong = requests.filter(([, json]) => !isWellFormed(json, by));
-      expect(wrong.length).toBeGreaterThan(100);
-      await expectAllRefused('bad-request', wrong);
-    },
-  );
+  test.each(HOSTILE.map((json) => [json.slice(0, 40), json]))('%s in the place of any field', async (_short, by) => {
+    const requests = WELL_FORMED.flatMap(([name, request]) =>
+      [...withEach(request, () => by)].map((json) => [name, json] as const),
+    );
+    // A record asks for nothing, a letter may be called anything, and so may a game: those pass the form.
+    const wrong = requests.filter(([, json]) => !isWellFormed(json, by));
+    expect(wrong.length).toBeGreaterThan(100);
+    await expectAllRefused('bad-request', wrong);
+  });
 
-  test.each(ALIEN_KEYS)('F10: the key "%s" in any object', async (key) => {
+  test.each(ALIEN_KEYS)('the key "%s" in any object', async (key) => {
     const requests = WELL_FORMED.flatMap(([name, request]) =>
       [...withEach(request, (value) => extended(value, key))].map((json) => [name, json] as const),
     );
@@ -105,7 +102,7 @@ describe('what is sent as JSON', () => {
     await expectAllRefused('bad-request', requests);
   });
 
-  test('F10: nested as deep as a message may be', async () => {
+  test('nested as deep as a message may be', async () => {
     const deep = ['['.repeat(DEEP) + ']'.repeat(DEEP), '{"command":'.repeat(1300) + '1' + '}'.repeat(1300)];
     await expectAllRefused(
       'bad-request',
@@ -113,7 +110,7 @@ describe('what is sent as JSON', () => {
     );
   });
 
-  test(`F10: anything at all, to any request (seed ${SEED})`, async () => {
+  test(`anything at all, to any request (seed ${SEED})`, async () => {
     const anything = fc.oneof(
       fc.json({ maxDepth: 4, noUnicodeString: false }),
       fc.constantFrom(...HOSTILE),
@@ -128,7 +125,7 @@ describe('what is sent as JSON', () => {
     );
   });
 
-  test(`F10: names that nobody knows (seed ${SEED})`, async () => {
+  test(`names that nobody knows (seed ${SEED})`, async () => {
     const names = fc
       .sample(fc.string({ unit: 'binary', maxLength: 60 }), { seed: SEED, numRuns: 300 })
       .filter((name) => !NAMES.includes(name));
@@ -142,7 +139,7 @@ describe('what is sent as JSON', () => {
 describe('what is sent without a fitting callback', () => {
   const well = JSON.stringify({ id: 'a-command-id', command: { type: 'order', value: '06:00' } });
 
-  test.each(NAMES)('F10: %s without one is refused by a frame', async (name) => {
+  test.each(NAMES)('%s without one is refused by a frame', async (name) => {
     const socket = await entered();
     socket.send(`42["${name}",${well}]`);
     socket.send('42["nobody knows this"]');
@@ -159,11 +156,11 @@ describe('what is sent without a fitting callback', () => {
     ['two arguments', [well, well]],
     ['null as callback', [well, 'null']],
     ['many arguments', Array<string>(500).fill('1')],
-  ])('F10: %s', async (_what, args) => {
+  ])('%s', async (_what, args) => {
     expectRefusal(await fuzzer.request('act', ...args), 'act');
   });
 
-  test('F10: one number for several questions: each is answered', async () => {
+  test('one number for several questions: each is answered', async () => {
     const socket = await entered();
     for (let i = 0; i < 5; i += 1) socket.send('427["act",{}]');
     await socket.until(() => socket.answersTo(7).length === 5, 'five answers');

@@ -4,7 +4,7 @@ import type { Refusal } from '../net/retry-when-busy.ts';
 
 const QUESTIONS = ['which-student', 'name-taken', 'ask-host'] as const;
 
-export type DoorAnswer = Omit<Introduction, 'name'>;
+export type JoinAnswer = Omit<Introduction, 'name'>;
 
 interface Question {
   readonly code: (typeof QUESTIONS)[number];
@@ -14,7 +14,7 @@ interface Question {
   readonly only: boolean;
 }
 
-export class Door {
+export class JoinQuestions {
   /** The text in the field for an id or e-mail address. */
   identifier = $state('');
   /** The last identifier was missing or wrong. */
@@ -30,18 +30,18 @@ export class Door {
   }
 
   /** Null once the name has been edited. */
-  get question(): Question | null {
+  get current(): Question | null {
     return this.said.name === this.#name() ? this.#question : null;
   }
 
   /** The id of the field that needs attention after a refusal. */
   get field(): string {
-    return this.question?.code === 'which-student' ? 'identifier' : 'name';
+    return this.current?.code === 'which-student' ? 'identifier' : 'name';
   }
 
   /** The next introduction to send. It keeps the identifier as long as the name stays the same. */
-  introduce(answer: DoorAnswer = {}): Introduction {
-    const asked = this.question?.code;
+  introduce(answer: JoinAnswer = {}): Introduction {
+    const asked = this.current?.code;
     if (asked === undefined) this.reset();
     const typed = this.identifier.trim();
     const identifier = asked === 'which-student' ? typed || undefined : asked && this.said.identifier;
@@ -50,7 +50,7 @@ export class Door {
   }
 
   /** Returns false if the refusal is not a question. */
-  hear({ code, params }: Refusal): boolean {
+  take({ code, params }: Refusal): boolean {
     const asked = QUESTIONS.find((one) => one === (code === 'wrong-identifier' ? 'which-student' : code));
     if (code === 'wrong-identifier') this.fault = 'wrong';
     else this.fault = code === 'which-student' && this.#question?.code === code ? 'missing' : null;

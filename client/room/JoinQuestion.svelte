@@ -2,25 +2,25 @@
   import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
   import TextField from '../parts/TextField.svelte';
-  import type { Door, DoorAnswer } from './door.svelte.ts';
+  import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
 
   /** Asks somebody who shares a name who they are. It belongs inside the form that holds the name. */
   interface Props {
-    door: Door;
+    questions: JoinQuestions;
     /** Explains that the name is taken, and labels the button of its owner. */
     taken: { readonly words: string; readonly me: string };
     /** Replaces the explanation. */
     status?: Snippet | undefined;
     /** Hides the buttons. */
     waiting?: boolean;
-    onanswer: (answer: DoorAnswer) => void;
+    onanswer: (answer: JoinAnswer) => void;
     /** They want to come in as the person with this name. */
     onme: (name: string) => void;
   }
-  let { door, taken, status, waiting = false, onanswer, onme }: Props = $props();
+  let { questions, taken, status, waiting = false, onanswer, onme }: Props = $props();
 
   const FAULTS = { missing: m.door_identifier_missing, wrong: m.refusal_wrong_identifier };
-  const question = $derived(door.question);
+  const question = $derived(questions.current);
 </script>
 
 {#if question !== null}
@@ -39,8 +39,8 @@
       <TextField
         id="identifier"
         label={m.door_identifier()}
-        bind:value={door.identifier}
-        error={door.fault === null ? null : FAULTS[door.fault]()}
+        bind:value={questions.identifier}
+        error={questions.fault === null ? null : FAULTS[questions.fault]()}
         note="way-back"
         maxlength={200}
         autocomplete="off"

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Flag from './Flag.svelte';
 
-  let { door }: { door: 'play' | 'open' | 'judge' } = $props();
+  let { option }: { option: 'play' | 'open' | 'judge' } = $props();
 
   /** Three flags on their hills. */
   const FLAGS = [
@@ -24,12 +24,12 @@
   ];
 </script>
 
-{#if door === 'play'}
+{#if option === 'play'}
   <rect class="paper" x="8" y="14" width="84" height="56" rx="1.5" />
   <path class="fold" d="M8 14l42 33 42-33M8 70l31-31M92 70L61 39" />
   <circle class="a1 wax" cx="50" cy="44" r="17" />
   <svg class="a1 device" x="39" y="33" width="22" height="22"><use href="#emblem-1" /></svg>
-{:else if door === 'open'}
+{:else if option === 'open'}
   <path class="sketch" d="M2 76q14-14 26-10t22-10 24 8 24 10" />
   {#each FLAGS as flag (flag.army)}<Flag {...flag} />{/each}
 {:else}
