@@ -19,6 +19,8 @@ export interface LiveServer {
 }
 
 export interface LiveOptions {
+  /** Give a `judge` too, because the default one knows only the registry. */
+  readonly protocols?: ApplicationOptions['protocols'];
   readonly store?: Store;
   readonly clock?: Clock;
   /** Milliseconds since 1970. */
@@ -64,7 +66,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     host = '127.0.0.1',
   } = options;
   const application = createApplication({
-    protocols: PROTOCOLS,
+    protocols: options.protocols ?? PROTOCOLS,
     page,
     config: {
       host,

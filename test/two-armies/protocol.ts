@@ -77,7 +77,9 @@ function judge({ header, events }: SessionRecord): Verdict {
   }
   const attackers = [...attacks.values()].filter(Boolean).length;
   const outcome = attackers === 2 ? 'decided' : attackers === 1 ? 'broken' : 'undecided';
-  return { record: header.id, protocol: outline.id, outcome, quadrant: quadrantOf(outcome, violations), violations };
+  // An army can attack alone although every rule was kept, and that is no success.
+  const quadrant = attackers === 1 && violations.length === 0 ? 'stuck' : quadrantOf(outcome, violations);
+  return { record: header.id, protocol: outline.id, outcome, quadrant, violations };
 }
 
 /** Acknowledges the first letter that arrives, and then attacks. */
