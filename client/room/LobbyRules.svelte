@@ -15,7 +15,11 @@
 
 <Fold heading={m.lobby_rules()} beside={cast.title()} level={2}>
   <div class="stack-2">
-    <WithProtocol of={view}>{#snippet children({ howToPlay: HowToPlay })}<HowToPlay {armies} />{/snippet}</WithProtocol>
+    <WithProtocol of={view}>
+      {#snippet children({ howToPlay: HowToPlay })}
+        {#if HowToPlay !== undefined}<HowToPlay {armies} />{/if}
+      {/snippet}
+    </WithProtocol>
     {#if view.campaign !== null}<p>{m.lobby_rules_campaign()}</p>{/if}
   </div>
 </Fold>

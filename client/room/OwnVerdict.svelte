@@ -31,7 +31,7 @@
   kept
 >
   <div class="stack-3">
-    <p class="row-2 large"><Icon name="eye" />{words.knew(verdict, seat)}</p>
+    {#if words.knew !== undefined}<p class="row-2 large"><Icon name="eye" />{words.knew(verdict, seat)}</p>{/if}
     {#if own.length > 0}
       <p class="large">{blamed ? m.verdict_own_blamed() : m.verdict_own_charged()}</p>
       <ul class="stack-4">

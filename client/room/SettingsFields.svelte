@@ -23,12 +23,12 @@
       <Choice legend={m.lobby_captured()} options={chances(draft, 'capture')} />
       <Choice legend={m.lobby_delayed()} options={chances(draft, 'delay')} />
       <Choice legend={m.lobby_copied()} options={chances(draft, 'copy')} />
-      <OwnFields {draft} advanced={false} />
+      {#if OwnFields !== undefined}<OwnFields {draft} advanced={false} />{/if}
       <Choice legend={m.lobby_dawn()} options={dawns(draft)} />
       <details class="full-row">
         <summary class="heading-3-tight">{m.lobby_advanced()}</summary>
         <div class="settings">
-          <OwnFields {draft} advanced />
+          {#if OwnFields !== undefined}<OwnFields {draft} advanced />{/if}
           <ScriptField {protocol} {draft} />
         </div>
       </details>

@@ -19,8 +19,9 @@
 
   /** A class chooses the protocol of its rooms, and when they play a campaign. */
   const isFree = $derived(model.view?.class === null);
+  const offered = $derived(protocolIn(protocols, draft.settings));
   const summary = $derived(
-    `${protocolIn(protocols, draft.settings).cast.title()} · ${draft.isCampaign ? m.lobby_campaign() : levelWords(draft.settings.level)}`,
+    `${offered.cast.title()} · ${draft.isCampaign ? m.lobby_campaign() : levelWords(draft.settings.level)}`,
   );
   const choices = $derived(
     steps(
@@ -43,7 +44,7 @@
   <div class="stack-4">
     {#if isFree}
       <Choice legend={m.lobby_protocol()} options={choices} />
-      <Choice legend={m.lobby_mode()} options={modes} />
+      {#if offered.outline.nights !== undefined}<Choice legend={m.lobby_mode()} options={modes} />{/if}
     {/if}
     {#if !draft.isCampaign || !isFree}
       <SettingsFields {draft} />

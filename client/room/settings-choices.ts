@@ -36,10 +36,12 @@ export function levels(draft: EditableSettings): readonly ChoiceOption[] {
 }
 
 export function armyCounts(outline: Outline, draft: EditableSettings): readonly ChoiceOption[] {
+  const { least, most } = outline.armies;
+  const counts = (most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).filter((n) => n >= least && n <= most);
   return steps(
     draft.settings.armies,
     (armies) => draft.change({ armies }),
-    ...(outline.armies.most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).map((n) => [n, m.armies_count({ armies: n })] as const),
+    ...counts.map((n) => [n, m.armies_count({ armies: n })] as const),
   );
 }
 

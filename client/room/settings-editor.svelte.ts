@@ -72,10 +72,17 @@ export class SettingsEditor implements EditableSettings {
   /** Keeps the settings that mean the same in every protocol. A script names kinds of letters, so it is dropped. */
   switchTo(protocol: string): void {
     const { armies, level, valley, pace, dawn } = this.settings;
-    const { most } = this.#outline({ protocol }).armies;
-    const kept = { armies: Math.min(armies, most), level, valley: { ...valley, script: [] }, pace, dawn };
-    const single = { ...defaultSettings(this.#outline({ protocol })), ...kept };
-    this.#settle(this.isCampaign ? campaignSettings(this.#outline({ protocol }), kept.armies) : single);
+    const outline = this.#outline({ protocol });
+    const { least, most } = outline.armies;
+    const kept = {
+      armies: Math.max(least, Math.min(armies, most)),
+      level,
+      valley: { ...valley, script: [] },
+      pace,
+      dawn,
+    };
+    const staysCampaign = this.isCampaign && outline.nights !== undefined;
+    this.#settle(staysCampaign ? campaignSettings(outline, kept.armies) : { ...defaultSettings(outline), ...kept });
   }
 
   #outline(named: Named): Outline {

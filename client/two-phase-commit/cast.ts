@@ -1,12 +1,12 @@
 /** How two-phase commit and its seats are named. */
-import { armyOf, isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
+import { armyOf, isAcceptor, isProposer } from '../../shared/game/seats.ts';
 import type { PlayerHeader } from '../../shared/two-phase-commit/header.ts';
 import { outline } from '../../shared/two-phase-commit/outline.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel, seatSign } from '../words/judge.ts';
-import type { Cast } from '../words/protocol-words.ts';
+import { defineCast } from '../words/protocol-words.ts';
 
-export const cast: Cast = {
+export const cast = defineCast({
   outline,
   title: m.tpc_title,
   label(who) {
@@ -18,7 +18,6 @@ export const cast: Cast = {
   titled: (seat, name) => (isAcceptor(seat) ? m.tpc_titled_general({ name }) : m.tpc_titled_officer({ name })),
   term: (seat) => (isAcceptor(seat) ? 'participant' : 'coordinator'),
   key: (_, textbook) => (textbook ? [] : [m.terms_key_commit()]),
-  army: (seat: Seat) => (isAcceptor(seat) ? armyOf(seat) : 0),
   quadrant: (quadrant) =>
     ({
       sound: m.tpc_quadrant_sound,
@@ -38,4 +37,4 @@ export const cast: Cast = {
     storm: [m.tpc_night_storm, m.tpc_night_storm_words],
   },
   redTip: () => m.tpc_red_tip(),
-};
+});

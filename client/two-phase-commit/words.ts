@@ -1,12 +1,11 @@
 /** Two-phase commit's short texts. Each call reads the current language, so callers redraw. */
-import type { Letter as AnyLetter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Verdict } from '../../shared/two-phase-commit/judge.ts';
 import type { LetterKind, Notebook, NotebookState } from '../../shared/two-phase-commit/letters.ts';
 import type { Outcome } from '../../shared/two-phase-commit/referee.ts';
 import { fatalSlip } from '../../shared/two-phase-commit/story.ts';
 import { m } from '../i18n/generated/messages.js';
-import type { Words } from '../words/protocol-words.ts';
+import { defineWords } from '../words/protocol-words.ts';
 import { cast } from './cast.ts';
 
 type Table<Key extends string> = Readonly<Record<Key, () => string>>;
@@ -69,16 +68,13 @@ function knewWords({ decided, inDoubt }: Verdict, seat: Seat): string {
   return own.value === 'commit' ? m.tpc_you_committed() : m.tpc_you_aborted();
 }
 
-const kindOf = ({ kind }: AnyLetter): string => kind;
-
-export default {
+export default defineWords({
   cast,
-  letter: kindOf,
+  letter: ({ kind }) => kind,
   face: ({ kind }) => ({ title: kind, detail: glossWords(kind as LetterKind) }),
-  kind: kindOf,
   notebook: (notebook) => stateWords((notebook as Notebook).state),
   outcome: (outcome) => OUTCOMES[outcome as Outcome](),
   meaning: (verdict) => meaningWords(verdict as Verdict),
   knew: (verdict, seat) => knewWords(verdict as Verdict, seat),
   blames: (verdict, seat) => fatalSlip(verdict as Verdict)?.by === seat,
-} satisfies Words;
+});

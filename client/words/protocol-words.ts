@@ -1,9 +1,11 @@
 /** What a protocol says in the reader's language. Each call reads the current language, so callers redraw. */
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Outline } from '../../shared/game/outline.ts';
-import type { Seat } from '../../shared/game/seats.ts';
+import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
 import type { Quadrant, Verdict, Violation } from '../../shared/game/verdict.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
+import { m } from '../i18n/generated/messages.js';
+import { seatLabel, seatSign } from './judge.ts';
 import type { TermId } from './terms.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 
@@ -49,6 +51,28 @@ export interface Cast {
   readonly redTip: (armies: number) => string;
 }
 
+/** By default, the seats are the story's generals and officers, who try to agree on a time. */
+export function defineCast(own: Pick<Cast, 'outline' | 'title'> & Partial<Cast>): Cast {
+  return {
+    label: seatLabel,
+    sign: seatSign,
+    role: (seat) => (isAcceptor(seat) ? m.lobby_general() : m.lobby_officer()),
+    titled: (seat, name) => (isAcceptor(seat) ? m.valley_general({ name }) : m.valley_officer({ name })),
+    term: (seat) => (isAcceptor(seat) ? 'acceptor' : 'proposer'),
+    key: () => [],
+    army: (seat) => (own.outline.officerCampsAlone === true && !isAcceptor(seat) ? 0 : armyOf(seat)),
+    quadrant: (quadrant) =>
+      ({ sound: m.quadrant_sound, stuck: m.quadrant_stuck, lucky: m.quadrant_lucky, fatal: m.quadrant_fatal })[
+        quadrant
+      ](),
+    secret: () => '',
+    redGoal: m.red_goal,
+    nights: {},
+    redTip: () => m.red_night_job(),
+    ...own,
+  };
+}
+
 /** What a letter says, short enough for a card: "ok #4" over "had #2 07:00". */
 export interface Face {
   readonly title: string;
@@ -70,7 +94,21 @@ export interface Words {
   /** One sentence on how the game went, and whether the rules were kept. */
   readonly meaning: (verdict: Verdict) => string;
   /** Tells a player what they knew by the end. */
-  readonly knew: (verdict: Verdict, seat: Seat) => string;
+  readonly knew?: (verdict: Verdict, seat: Seat) => string;
   /** Whether the verdict blames this seat for a break. */
   readonly blames?: (verdict: Verdict, seat: Seat) => boolean;
+}
+
+export function defineWords(own: Pick<Words, 'cast' | 'letter'> & Partial<Words>): Words {
+  return {
+    face: (letter) => ({ title: own.letter(letter) }),
+    kind: ({ kind }) => kind,
+    notebook: (notebook) => JSON.stringify(notebook),
+    outcome(outcome) {
+      if (outcome === 'undecided') return m.outcome_short_undecided();
+      return outcome === 'broken' ? m.outcome_short_broken() : m.outcome_short_consensus();
+    },
+    meaning: ({ quadrant }) => (quadrant === 'sound' || quadrant === 'stuck' ? m.meaning_safe() : m.meaning_unsafe()),
+    ...own,
+  };
 }

@@ -3,7 +3,7 @@ import type { Letter } from '../../../shared/paxos/letters.ts';
 import type { Notebook } from '../../../shared/paxos/notebook.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { Cast, Words } from '../../words/protocol-words.ts';
+import { defineWords, type Cast } from '../../words/protocol-words.ts';
 import { meaningWords } from '../../words/quadrants.ts';
 import { cast } from '../cast.ts';
 import { faceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
@@ -17,26 +17,20 @@ function moveWords(event: GameEvent, { label }: Cast): string | null {
   return event.value === null ? m.watch_ordered_hold({ who }) : m.watch_ordered({ who, value: event.value });
 }
 
-function outcomeWords(outcome: string): string {
-  if (outcome === 'consensus') return m.outcome_short_consensus();
-  return outcome === 'broken' ? m.outcome_short_broken() : m.outcome_short_undecided();
-}
-
 function knewWords({ knows, told }: Verdict, seat: Seat): string {
   const [known, heard] = [knows[seat], told[seat]];
   if (known) return m.verdict_you_knew({ value: known.value });
   return heard ? m.verdict_you_were_told({ value: heard.value }) : m.verdict_you_never_knew();
 }
 
-export default {
+export default defineWords({
   cast,
   letter: (letter) => letterLabel(letter as Letter),
   face: (letter) => faceOf(letter as Letter),
   kind: (letter) => kindWords((letter as Letter).kind),
   notebook: (notebook) => notebookWords(notebook as Notebook),
   move: (event, named) => moveWords(event as GameEvent, named),
-  outcome: outcomeWords,
   meaning: meaningWords,
   knew: (verdict, seat) => knewWords(verdict as Verdict, seat),
   blames: (verdict, seat) => (verdict as Verdict).blame.some(({ by, world }) => by === seat && world !== true),
-} satisfies Words;
+});

@@ -97,7 +97,7 @@ export async function quiet(): Promise<void> {
 }
 
 /** Stands in for the channel between a page and the worker that runs its solo games. */
-function socketTo(deps: AloneDeps): ClientSocket {
+export function socketTo(deps: AloneDeps): ClientSocket {
   const listeners = new Map<string, (...args: readonly unknown[]) => void>();
   const answers: ((answer: never) => void)[] = [];
   const receive = (message: WorkerMessage): void => {
