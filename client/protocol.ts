@@ -13,7 +13,8 @@ import type { Kit } from './puzzles/kit.ts';
 import type { Presenter } from './questions/presenter.ts';
 import type { ReplayPanels } from './replay/replay-panels.ts';
 import type { ReplayPart } from './replay/replay-part.ts';
-import type { EndingProps, SettingsProps, StatePart, VerdictProps } from './room/protocol-parts.ts';
+import type { VerdictProps } from './judge/verdict-props.ts';
+import type { EndingProps, SettingsProps, StatePart } from './room/protocol-parts.ts';
 import type { DeskProps } from './seat/desk-props.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
 

@@ -2,7 +2,7 @@
 import { outline as paxos } from '../shared/paxos/outline.ts';
 import { outline as twoPhaseCommit } from '../shared/two-phase-commit/outline.ts';
 import { Lazy } from './browser/lazy.svelte.ts';
-import { cast as paxosCast } from './paxos/cast.ts';
+import { cast as paxosCast } from './paxos/words/cast.ts';
 import type { Offered } from './protocol.ts';
 import { cast as twoPhaseCommitCast } from './two-phase-commit/cast.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { pageProtocol } from '../protocol.ts';
-  import type { VerdictProps } from '../room/protocol-parts.ts';
+  import type { VerdictProps } from './verdict-props.ts';
   import VerdictLayout from './VerdictLayout.svelte';
 
   /** The protocol's own sheet for a verdict, or a plain one. */

@@ -30,10 +30,5 @@
   }
 </script>
 
-{#if VerdictSheet !== undefined}<VerdictSheet
-    {verdict}
-    under={3}
-    own={model.play?.seat ?? null}
-    inLesson={lessonPlayed(lessons, view) !== null}
-  />{/if}
+<VerdictSheet {verdict} under={3} own={model.play?.seat ?? null} inLesson={lessonPlayed(lessons, view) !== null} />
 {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}

@@ -25,16 +25,6 @@ export interface StateProps<R = Referee> {
   referee: () => R;
 }
 
-/** The whole verdict. */
-export interface VerdictProps<V = Verdict> {
-  verdict: V;
-  /** The level of the parent heading. */
-  under: number;
-  /** The seat whose own violations are already shown above. They are not repeated. */
-  own?: Seat | null;
-  inLesson?: boolean;
-}
-
 /** A lesson's debrief, which judges the game by the lesson's goals. */
 export interface EndingProps<V = Verdict> {
   model: RoomModel;

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { m } from '../../client/i18n/generated/messages.js';
-import { cast } from '../../client/paxos/cast.ts';
+import { cast } from '../../client/paxos/words/cast.ts';
 import { nextStepFor } from '../../client/paxos/lessons/next-step.ts';
 import { LessonContext } from '../../client/paxos/lessons/lesson-context.svelte.ts';
 import { hasCome, timesSeen } from '../../shared/compat/lessons/questions.ts';

@@ -4,7 +4,7 @@ import { timeIn } from '../../client/paxos/words/typed-time.ts';
 import { letterLabel, letterWords } from '../../client/paxos/words/letters.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import { wayWords } from '../../client/words/letters.ts';
-import { cast } from '../../client/paxos/cast.ts';
+import { cast } from '../../client/paxos/words/cast.ts';
 
 afterEach(() => {
   language.choose('en');

@@ -9,7 +9,7 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';
-import { cast } from '../../client/paxos/cast.ts';
+import { cast } from '../../client/paxos/words/cast.ts';
 import { stopWords } from '../../client/paxos/replay/stop-words.ts';
 import { tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleSession } from './support/replays.ts';

@@ -8,6 +8,7 @@ const ROOT = path.join(import.meta.dirname, '..', '..');
 const EDGES: Readonly<Record<string, string>> = {
   // Requests come in.
   'shared/wire/schemas.ts': 'accepts the commands of older clients',
+  'shared/wire/class-schemas.ts': 'accepts the class commands of older clients',
   'shared/paxos/room/settings-schema.ts': "accepts a version-1 lesson in a room's settings",
   'server/socket/handlers/assignment.ts': 'gives a version-1 client the lesson that it can play',
   'server/socket/handlers/instructor.ts': 'lets a version-1 client assign its lessons and fetch progress sheets',

@@ -91,7 +91,7 @@ describe('oxlint keeps the direction of imports', () => {
     ['nor the host', 'shared/host/base/sees-protocol.ts', 'through a registry'],
     ['nor the server', 'server/sees-protocol.ts', 'through a registry'],
     ['nor the dashboard', 'client/dashboard/sees-protocol.ts', 'through a registry'],
-    ['nor another protocol', 'shared/two-phase-commit/sees-rival.ts', 'through a registry'],
+    ['nor another protocol', 'shared/two-phase-commit/index.ts', 'through a registry'],
     ['a protocol must not see the host, even lazily', 'shared/paxos/imports-late.ts', 'Against the direction'],
     ['game must not see judge', 'shared/game/sees-judge.ts', 'Against the direction'],
     ['judge must not see diagram', 'shared/judge/sees-diagram.ts', 'Against the direction'],

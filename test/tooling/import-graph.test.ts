@@ -73,8 +73,8 @@ test.each([
   expect(importers.sort()).toEqual(entryPoints.map((file) => path.normalize(file)));
 });
 
-/** The seam names a type from each folder that uses a part, and the past plugs into the folders that it builds on. */
-const ACROSS_FOLDERS = /^client[/\\](protocol\.ts|registry\.ts|compat\b)/;
+/** The seam and each protocol's two bundles gather from many folders, and the past plugs into those that it builds on. */
+const ACROSS_FOLDERS = /^client[/\\]((protocol|registry|(paxos|two-phase-commit)[/\\](index|table))\.ts|compat\b)/;
 
 test.each(['client', 'server'])('no circle between the folders of %s/', (tree) => {
   const graph = foldersOf(new Map([...sourcesIn(tree)].filter(([file]) => !ACROSS_FOLDERS.test(file))));

@@ -35,8 +35,14 @@ test('the first script begins with the hint that lets Chromium compile it while 
   expect(text?.split('\n')[0]).toBe('//# allFunctionsCalledOnLoad');
 });
 
-test('no other script imports the home page', () => {
+test.each([
+  ['HomePage', ['paxos-table', 'RoomPage']],
+  ['LessonPage', ['RoomPage', 'paxos-index']],
+  ['RoomPage', ['ClassPage', 'paxos-index']],
+  ['StudentPages', ['paxos-index', 'DashboardPage']],
+])('%s does not wait for %s', (page, later) => {
   const scripts = [...texts.keys()].filter((name) => name.endsWith('.js'));
-  const withHome = scripts.filter((name) => withImports(name).some((other) => stem(other) === 'HomePage'));
-  expect(withHome.map(stem)).toEqual(['HomePage']);
+  expect(scripts.map(stem)).toEqual(expect.arrayContaining([page, ...later]));
+  const needed = scripts.filter((name) => stem(name) === page).flatMap(withImports);
+  expect(needed.map(stem).filter((name) => later.includes(name))).toEqual([]);
 });

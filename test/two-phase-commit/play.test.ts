@@ -187,8 +187,7 @@ describe('moves', () => {
   test('the schemas reject unknown fields and values', () => {
     const moves = [send('yes', 'P1'), send('ask', 'P2'), { ...write('aborted'), world: true }, write('ready')];
     expect(moves.filter((move) => v.is(hosted.hosting.move, move))).toEqual([]);
-    const isValid = (change) =>
-      v.is(hosted.settingsSchema, { ...defaultSettings({ protocol: 'two-phase-commit' }), ...change });
+    const isValid = (change) => v.is(hosted.settingsSchema, { ...defaultSettings(hosted.outline), ...change });
     expect([{}, { ready: READY }, { armies: 6 }, { ready: ['yes'] }].map(isValid)).toEqual([true, true, false, false]);
   });
 });

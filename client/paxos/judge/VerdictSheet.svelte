@@ -4,7 +4,7 @@
   import BlameNote from './BlameNote.svelte';
   import FourLines from './FourLines.svelte';
   import { meaningWords } from '../../words/quadrants.ts';
-  import type { VerdictProps } from '../../room/protocol-parts.ts';
+  import type { VerdictProps } from '../../judge/verdict-props.ts';
 
   let { verdict, under, own = null, inLesson = false }: VerdictProps<Verdict> = $props();
 </script>

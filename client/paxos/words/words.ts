@@ -5,7 +5,7 @@ import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { defineWords, type Cast } from '../../words/protocol-words.ts';
 import { meaningWords } from '../../words/quadrants.ts';
-import { cast } from '../cast.ts';
+import { cast } from './cast.ts';
 import { faceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Seat } from '../../../shared/game/seats.ts';

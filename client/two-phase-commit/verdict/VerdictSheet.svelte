@@ -7,7 +7,7 @@
   import words from '../words.ts';
   import Decisions from './Decisions.svelte';
   import { storyOf } from './story.ts';
-  import type { VerdictProps } from '../../room/protocol-parts.ts';
+  import type { VerdictProps } from '../../judge/verdict-props.ts';
 
   let { verdict, under, own = null }: VerdictProps<Verdict> = $props();
 

@@ -5,7 +5,7 @@
   import { m } from '../../../i18n/generated/messages.js';
   import SettingsFields from '../../../room/SettingsFields.svelte';
   import { goalWords, roleWords } from '../../../words/lessons.ts';
-  import { cast } from '../../cast.ts';
+  import { cast } from '../../words/cast.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import PlainField from '../../../lessons/form/PlainField.svelte';
   import SelectField from '../../../lessons/form/SelectField.svelte';

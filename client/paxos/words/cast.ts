@@ -1,9 +1,9 @@
 /** How Paxos and its seats are named. */
-import { quorumOf } from '../../shared/game/seats.ts';
-import { outline } from '../../shared/paxos/outline.ts';
-import { m } from '../i18n/generated/messages.js';
-import { defineCast } from '../words/protocol-words.ts';
-import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+import { quorumOf } from '../../../shared/game/seats.ts';
+import { outline } from '../../../shared/paxos/outline.ts';
+import { m } from '../../i18n/generated/messages.js';
+import { defineCast } from '../../words/protocol-words.ts';
+import type { PlayerHeader } from '../../../shared/paxos/play/header.ts';
 
 export const cast = defineCast({
   outline,
