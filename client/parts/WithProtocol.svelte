@@ -24,6 +24,7 @@
     <Later part={async () => ({ default: await lazy.load() })} />
   {:else}
     <ProtocolScope table={lazy.value} full={full === true ? offered.full.value : undefined}>
+      <!-- eslint-disable-next-line @typescript-eslint/no-unnecessary-type-assertion -- The compiler needs it: `full` chose the bundle. -->
       {@render children(lazy.value as never)}
     </ProtocolScope>
   {/if}

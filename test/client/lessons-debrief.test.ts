@@ -59,9 +59,9 @@ describe('the debrief', () => {
     render(RoomPages, { model: made.model });
     await settled();
     await tick();
+    // The host's page shares the record, and fetches it if it has been released.
+    for (const name of [...made.line.asked]) made.line.take(name).answer({ ok: true, name: 'g1.jsonl', text });
     if (rest.record !== false) {
-      // The host's page shares the record, and fetches it.
-      for (const name of [...made.line.asked]) made.line.take(name).answer({ ok: true, name: 'g1.jsonl', text });
       await made.line.flush();
       await screen.findByRole('heading', { name: 'Turning points' });
     } else await screen.findByRole('heading', { name: 'Verdict' });

@@ -8,7 +8,6 @@ import type { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import type { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
 import type { countedColumns } from '../../shared/class/marks/gradebook.ts';
 import type { ReadResult } from '../../shared/game/record.ts';
-import type { readRecord } from '../../shared/judge/judge.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
