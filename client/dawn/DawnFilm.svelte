@@ -17,7 +17,7 @@
 
   /**
    * Plays a finished game's dawn: the fog lifts, its turning points play, and the armies charge. It fills its container,
-   * and never shows the result. The protocol's `replay` part must be loaded, and it tells the `story`.
+   * and never shows the result. The protocol's `replay` tells the `story`.
    */
   interface Props {
     setting: Pick<Setting, 'protocol' | 'armies'>;

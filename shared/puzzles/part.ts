@@ -1,7 +1,7 @@
 /** What a protocol supplies for break-it puzzles: a turn-based game whose positions are small and immutable. */
 import type { SessionRecord } from '../game/record.ts';
 
-/** A protocol names narrower types, and the registry erases them. All three are plain data. */
+/** A protocol names narrower types, and `defineFullProtocol` erases them. All three are plain data. */
 export interface Types {
   /** The plan that the bots follow, and what the red army may do and has to achieve. */
   readonly challenge: object;
