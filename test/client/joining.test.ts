@@ -40,7 +40,7 @@ test.each([
   ['join', roomCredentials],
   ['attend', classCredentials],
 ] as const)(
-  'I2: whoever asks to %s again, because nobody answered, asks with the same token; the next time with another',
+  'an unanswered request to %s is retried with the same token, and a new request gets a new one',
   async (by, { recall, forget }) => {
     const first = await ask(by, 'Ann', false);
     expect(first).toMatch(/^[\w-]{32}$/);
@@ -107,18 +107,18 @@ describe.each([
     remember({ code: CODE, token: FIRST }, 'Ann');
   });
 
-  test('who types the code again under the same name has the same place, and asks for no other', async () => {
+  test('typing the code again under the same name returns to the same place', async () => {
     const { reply, joining } = await comeInAs(' ann ', ['Ann']);
     expect(joining === null).toBe(true);
     expect(await reply).toEqual({ ok: true, code: CODE, token: FIRST });
   });
 
-  test('who is called another name by now still has the place under the old one', async () => {
+  test('a player who was renamed can still return under the old name', async () => {
     const { reply } = await comeInAs('Ann', ['Ann Lee']);
     expect(await reply).toEqual({ ok: true, code: CODE, token: FIRST });
   });
 
-  test('a second person in one browser takes nobody’s place: this tab and new tabs have the new one, reloaded as well', async () => {
+  test('a second person in one browser gets a new place, which this tab and new tabs keep across reloads', async () => {
     const { reply, joining } = await comeInAs('Bea', ['Ann']);
     const token = await letIn(joining);
     expect(await reply).toMatchObject({ ok: true, token });
@@ -129,7 +129,7 @@ describe.each([
     expect(reopened.recall(CODE)?.token).toBe(token);
   });
 
-  test('who sat beside, and has closed the tab, has the place again under that name', async () => {
+  test('the second person in a browser can close the tab and return by name', async () => {
     const { joining } = await comeInAs('Bea', ['Ann']);
     const token = await letIn(joining);
     await settled();
@@ -138,7 +138,7 @@ describe.each([
     expect(await reply).toEqual({ ok: true, code: CODE, token });
   });
 
-  test('who gives up a place takes nobody else’s along', async () => {
+  test('giving up a place leaves the browser’s other places alone', async () => {
     const { joining } = await comeInAs('Bea', ['Ann']);
     await letIn(joining);
     await settled();
@@ -146,7 +146,7 @@ describe.each([
     expect((await tab(false)).recall(CODE)?.token).toBe(FIRST);
   });
 
-  test('a place that is lost stands in nobody’s way', async () => {
+  test('a place that no longer exists doesn’t block joining', async () => {
     const { reply, joining } = await comeInAs('Ann', [null]);
     const token = await letIn(joining);
     expect(await reply).toMatchObject({ ok: true, token });

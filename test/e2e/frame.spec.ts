@@ -11,7 +11,7 @@ async function followLink({ page, name }: Person, code: string): Promise<void> {
   await expect(page.getByRole('region', { name: 'Seats' })).toBeVisible();
 }
 
-test('an address inside the page that is none says so, and leads home', async ({ page }) => {
+test('an unknown address says so, and links to the home page', async ({ page }) => {
   await page.goto('/room/no');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('That isn’t a valid room code');
   await page.getByRole('link', { name: 'Go to home page' }).click();
@@ -20,7 +20,7 @@ test('an address inside the page that is none says so, and leads home', async ({
   await expect(page.locator('main')).toBeFocused();
 });
 
-test('a link to the judge opens without a reload, and back leads back', async ({ page }) => {
+test('a link to the judge opens without a reload, and Back returns', async ({ page }) => {
   await page.goto('/');
   await page.evaluate(() => {
     document.body.dataset['marked'] = 'yes';
@@ -32,7 +32,7 @@ test('a link to the judge opens without a reload, and back leads back', async ({
   await expect(page.locator('body')).toHaveAttribute('data-marked', 'yes');
 });
 
-test('what is wrong with a code or a name is said at the field', async ({ page, baseURL }) => {
+test('an error in a code or a name appears beside its field', async ({ page, baseURL }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Join' }).click();
   await expect(page.getByLabel('Room or class code')).toBeFocused();
@@ -51,7 +51,7 @@ test('what is wrong with a code or a name is said at the field', async ({ page, 
   ada.close();
 });
 
-test('a code may be typed any way, and seats fill before everyone’s eyes', async ({ page, browser }) => {
+test('a code may be typed in any form, and everyone sees the seats fill', async ({ page, browser }) => {
   const host = new Person(page, 'Ada');
   const code = await host.open();
   const guest = await Person.arrive(browser, 'Bob', {});
@@ -72,7 +72,7 @@ test('a code may be typed any way, and seats fill before everyone’s eyes', asy
   await expect(page.locator('main')).toBeFocused();
 });
 
-test('F6: a place that is open twice says so in both tabs', async ({ page, context }) => {
+test('a place that is open in two tabs says so in both', async ({ page, context }) => {
   const code = await new Person(page, 'Ada').open();
   const twin = await context.newPage();
   await twin.goto(`/room/${code}`);
@@ -83,7 +83,7 @@ test('F6: a place that is open twice says so in both tabs', async ({ page, conte
   await expect(page.getByText(words)).toHaveCount(0);
 });
 
-test('a name may hold anything, and is only ever text', async ({ page, browser }) => {
+test('a name may contain anything, and stays text', async ({ page, browser }) => {
   const code = await new Person(page, 'Ada').open();
   const guest = await Person.arrive(browser, '<b>x</b> عبد', {});
   await followLink(guest, code);
@@ -92,7 +92,7 @@ test('a name may hold anything, and is only ever text', async ({ page, browser }
   expect(await name.evaluate((element) => element.tagName)).toBe('BDI');
 });
 
-test('whoever is removed is told, and comes again once the host agrees @long', async ({ page, browser }) => {
+test('a removed player is told, and can return once the host agrees @long', async ({ page, browser }) => {
   const code = await new Person(page, 'Ada').open();
   const guest = await Person.arrive(browser, 'Bob', {});
   await followLink(guest, code);
@@ -121,7 +121,7 @@ test('two people at one browser have a place each, and the host keeps theirs @lo
   await expect(again.page.getByRole('listitem').filter({ hasText: /Bob.*general 2.*you/ })).toBeVisible();
 });
 
-test('a script that is none is refused line by line, and one that is right is kept @long', async ({ page }) => {
+test('an invalid script is refused line by line, and a valid one is kept @long', async ({ page }) => {
   await new Person(page, 'Ada').open();
   await page.getByText('Settings', { exact: true }).click();
   await page.getByText('Advanced').click();

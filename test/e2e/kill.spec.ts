@@ -64,7 +64,7 @@ const test = base.extend<{ server: Server }>({
   },
 });
 
-test('F1: killed twice in the middle, everyone goes on to consensus, each letter once @long', async ({
+test('a game reaches consensus although its server is killed twice, and no letter is repeated @long', async ({
   browser,
   server,
 }) => {

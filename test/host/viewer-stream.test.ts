@@ -17,7 +17,7 @@ function publish(feed: ViewerStream, count: number): void {
 
 const timesAfter = (feed: ViewerStream, from: number) => eventsIn(feed.after(from) ?? []).map(({ at }) => at);
 
-test('F3: a viewer may go on from any event, also within a commit or from before a restart', () => {
+test('a viewer can resume from any event, even within a commit or from before a restart', () => {
   const feed = new ViewerStream({ role: 'spectator' }, 9);
   feed.restore([0, 1].map((at) => JSON.stringify({ at, type: 'paused' })));
   for (const count of [3, 1, 3]) publish(feed, count);
@@ -25,7 +25,7 @@ test('F3: a viewer may go on from any event, also within a commit or from before
   for (const from of [...all, 9]) expect(timesAfter(feed, from)).toEqual(all.slice(from));
 });
 
-test.each([1, 2, 3, 5, 40])('F3: whoever had all before is given all %i events that come at once', (count) => {
+test.each([1, 2, 3, 5, 40])('a viewer who is up to date gets all %i events that arrive at once', (count) => {
   const feed = new ViewerStream({ role: 'spectator' }, 2);
   for (let before = 0; before < 12; before = feed.count) {
     publish(feed, count);
@@ -33,7 +33,7 @@ test.each([1, 2, 3, 5, 40])('F3: whoever had all before is given all %i events t
   }
 });
 
-test('F3: of what is old, a feed keeps no more than twice as much as it is told to', () => {
+test('a feed keeps at most twice the configured number of old events', () => {
   const feed = new ViewerStream({ role: 'spectator' }, 3);
   publish(feed, 100);
   for (let i = 0; i < 10; i += 1) publish(feed, 1);
@@ -41,7 +41,7 @@ test('F3: of what is old, a feed keeps no more than twice as much as it is told 
   expect(feed.after(feed.count - 3)).toHaveLength(3);
 });
 
-test('F3: a live page misses nothing of a commit that brings more than the tail holds', async () => {
+test('a live page misses nothing of a commit that is longer than the tail', async () => {
   server = await startServer({ limits: { tailEvents: 1 } });
   const { host, at, close } = await seatTable(server);
   for (let n = 1; n <= 5; n += 1) await at('P1').do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n });

@@ -36,20 +36,20 @@ afterAll(() => {
 });
 
 describe('the server', () => {
-  test('serves the page, to be asked for again each time', async () => {
+  test('serves the page with revalidation', async () => {
     const response = await fetch(`${origin}/`);
     expect(response.status).toBe(200);
     expect(response.headers.get('cache-control')).toBe('no-cache');
     expect(await response.text()).toContain('home');
   });
 
-  test('lets what bears a hash be kept for good, and packs it', async () => {
+  test('compresses hashed files, and lets them be cached for good', async () => {
     const response = await fetch(`${origin}/assets/index-abc.js`);
     expect(response.headers.get('cache-control')).toContain('immutable');
     expect(response.headers.get('content-encoding')).toMatch(/^(gzip|br)$/);
   });
 
-  test.each(['br', 'gzip', 'identity'])('sends the same file to whoever reads only %s', async (encoding) => {
+  test.each(['br', 'gzip', 'identity'])('sends the same file to a client that accepts only %s', async (encoding) => {
     const address = `${origin}/assets/index-abc.js`;
     const response = await fetch(address, { headers: { 'accept-encoding': encoding } });
     expect(response.headers.get('content-encoding') ?? 'identity').toBe(encoding);
@@ -66,13 +66,13 @@ describe('the server', () => {
     expect(policy).not.toMatch(/unsafe|data:|https?:|\*/);
   });
 
-  test('says that it is well', async () => {
+  test('reports that it is healthy', async () => {
     const response = await fetch(`${origin}/healthz`);
     expect(response.headers.get('cache-control')).toBe('no-store');
     expect(await response.json()).toEqual({ ok: true });
   });
 
-  test('F14: says that it is not well while the store cannot write', async () => {
+  test('reports that it is unhealthy while the store cannot write', async () => {
     healthy = false;
     const response = await fetch(`${origin}/healthz`);
     healthy = true;
@@ -80,20 +80,20 @@ describe('the server', () => {
     expect(await response.json()).toEqual({ ok: false });
   });
 
-  test('says that it is alive, though the store cannot write', async () => {
+  test('reports that it is alive while the store cannot write', async () => {
     healthy = false;
     const response = await fetch(`${origin}/livez`);
     healthy = true;
     expect(response.status).toBe(200);
   });
 
-  test('tells its metrics to this machine', async () => {
+  test('serves its metrics to this machine', async () => {
     const text = await (await fetch(`${origin}/metrics`)).text();
     for (const name of ['rooms', 'sockets', 'commands_total', 'refusals_total', 'commit_seconds', 'publish_seconds'])
       expect(text).toContain(`three_armies_${name}`);
   });
 
-  test('tells them to nobody who comes through a proxy on this machine', async () => {
+  test('refuses its metrics to requests through a proxy on this machine', async () => {
     const response = await fetch(`${origin}/metrics`, { headers: { 'X-Forwarded-For': '203.0.113.9' } });
     expect(response.status).toBe(404);
   });
@@ -123,13 +123,13 @@ describe('the server', () => {
     '/assets/..%2f..%2f..%2f..%2fetc%2fpasswd',
     '/../package.json',
     '/%2e%2e/package.json',
-  ])('finds nobody at %s', async (where) => {
+  ])('answers 404 at %s', async (where) => {
     const response = await fetch(`${origin}${where}`);
     expect(response.status).toBe(404);
     expect(await response.text()).toContain('nobody here');
   });
 
-  test('does not say what it is made with', async () => {
+  test('does not name its framework', async () => {
     expect((await fetch(`${origin}/`)).headers.get('x-powered-by')).toBeNull();
   });
 });

@@ -56,7 +56,7 @@ const TROUBLES: Readonly<Record<string, (fleet: Fleet) => Promise<() => Promise<
 const SAMPLE: ReadonlySet<string> = new Set(['a server is killed', 'PostgreSQL restarts']);
 
 test.runIf(isPossible)(
-  'F1: whatever becomes of its server, a class goes on within 5 s: nothing acknowledged is lost or done twice',
+  'a class continues within 5 s however its server fails, and nothing acknowledged is lost or repeated',
   async ({ annotate }) => {
     const slowness = measureSlowness();
     await annotate(`timeouts × ${slowness}`);

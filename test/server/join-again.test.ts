@@ -30,7 +30,7 @@ afterEach(async () => {
 
 const names = (): readonly (string | null)[] => (host.room?.watchers ?? []).map(({ name }) => name);
 
-test('I2: asked twice with one token, it is one member with the first name', async () => {
+test('joining twice with one token makes one member, with the first name', async () => {
   const token = newToken();
   const first = await guest().request('join', { code: host.code, name: 'Ann', token });
   const again = await guest().request('join', { code: host.code, name: 'Ann', token });
@@ -42,7 +42,7 @@ test('I2: asked twice with one token, it is one member with the first name', asy
   expect([...(await store.names(roomStream(host.code))).values()]).toEqual(['guest', 'Ann']);
 });
 
-test('I2: asked many times at once, before anything is durable, it is one member', async () => {
+test('many concurrent joins with one token make one member, even before anything is durable', async () => {
   const token = newToken();
   const asking = Array.from({ length: 10 }, () => guest().request('join', { code: host.code, name: 'Ann', token }));
   expect(await Promise.all(asking)).toEqual(Array(10).fill({ ok: true, code: host.code, token }));

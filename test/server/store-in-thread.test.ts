@@ -30,7 +30,7 @@ describe('the store in a thread of its own', () => {
 });
 
 describe('the thread', () => {
-  test('I1: opened again, it has what it had', async () => {
+  test('keeps its data when it is reopened', async () => {
     const before = await storeInThread(file);
     await before.commit([append('a', 0, 2)]);
     await before.close();
@@ -39,14 +39,14 @@ describe('the thread', () => {
     await after.close();
   });
 
-  test('what is no database is refused in words', async () => {
+  test('refuses a file that is not a database, and explains why', async () => {
     writeFileSync(file, 'no database, and long enough not to be taken for an empty one'.repeat(20));
     const opening = storeInThread(file);
     await expect(opening).rejects.toThrow(/is damaged/);
     await expect(opening).rejects.toMatchObject({ code: 'SQLITE_CORRUPT' });
   });
 
-  test('after the end whoever still asks is told', async () => {
+  test('rejects requests after it has closed', async () => {
     const store = await storeInThread(file);
     await store.close();
     await expect(store.read('a')).rejects.toThrow('the store worker thread has exited');

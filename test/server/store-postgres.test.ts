@@ -39,7 +39,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
   });
 
   describe('two servers', () => {
-    test('that are the first there at once both find the tables', async () => {
+    test('both find the tables when they start on an empty database at once', async () => {
       const fresh = await newDatabase();
       const stores = await Promise.all([1, 2, 3, 4].map(() => opened(fresh)));
       const kept = await Promise.all(stores.map((one) => one.commit([append('a', 0)])));
@@ -47,7 +47,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       for (const one of stores) await one.close();
     });
 
-    test('I3: that race for one of two tied streams never keep half of them', async () => {
+    test('never store half of a commit to two streams when they race', async () => {
       const other = await opened(address);
       await store.commit([append('game', 0), append('room', 0)]);
       for (let game = 1, room = 1; game < 30; game += 1) {
@@ -61,7 +61,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       await other.close();
     });
 
-    test('I3: that append to the same streams all the time lose nothing, and never the same place', async () => {
+    test('lose nothing and never share a position when they append to the same streams', async () => {
       await sql(address, EMPTY);
       const streams = ['a', 'b', 'c', 'd', 'e'];
       const write = async (writer: string, order: readonly string[]): Promise<number> => {
@@ -104,7 +104,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
     });
   });
 
-  test('F14: the database is gone for a while: what is asked then is rejected, and after that it works again', async () => {
+  test('rejects requests while the database is down, and recovers afterwards', async () => {
     await store.commit([append('gone', 0)]);
     const { pathname } = new URL(address);
     const other = address.replace(pathname, '/postgres');
@@ -118,7 +118,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
     expect(await linesOf(store, 'gone')).toHaveLength(2);
   });
 
-  test('I3: a commit whose answer was lost is kept when it is sent again; what others wrote there is not', async () => {
+  test('accepts a commit that is resent after its answer was lost, and refuses a different one at that position', async () => {
     const { port } = new URL(address);
     const line = await badLineTo(Number(port));
     const own = await opened(address.replace(port, String(line.port)));
@@ -143,7 +143,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
     line.close();
   });
 
-  test('a line that breaks within a transaction rejects what was asked, and does not end the server', async () => {
+  test('a connection that breaks in a transaction rejects the request, and the server keeps running', async () => {
     const { port } = new URL(address);
     const line = await badLineTo(Number(port));
     const own = await opened(address.replace(port, String(line.port)));
@@ -158,7 +158,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
     line.close();
   });
 
-  describe('what cannot be is said in a sentence that tells what to do', () => {
+  describe('a setup that cannot work gets an error that says what to do', () => {
     const at = (change: (url: URL) => void): string => {
       const url = new URL(address);
       change(url);
@@ -206,7 +206,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       expect(await tryToOpen(cluster.address)).toMatch(/without TLS\. Add \?sslmode=verify-full to DATABASE_URL/);
     });
 
-    test('a user who may make no tables, a newer version, texts that are not UTF-8', async () => {
+    test('a user who cannot create tables, a newer schema, and an encoding other than UTF-8', async () => {
       await sql(address, `DROP ROLE IF EXISTS student; CREATE ROLE student LOGIN`);
       const fresh = new URL(await newDatabase());
       fresh.username = 'student';

@@ -56,7 +56,7 @@ async function startWriter(file: string, writer: string, streams: number, commit
 
 const numbered = (length: number, writer: string) => Array.from({ length }, (_, at) => JSON.stringify({ at, writer }));
 
-test('F1, I1, I3: killed in the middle of commits, a file has all that was acknowledged, whole commits, no gap', async () => {
+test('a process killed while committing leaves every acknowledged commit, whole and without gaps', async () => {
   const file = path.join(temporaryFolder(), 'games.db');
   const streams = 40;
   const chance = prngOf(20260311);
@@ -85,7 +85,7 @@ test('F1, I1, I3: killed in the middle of commits, a file has all that was ackno
   }
 });
 
-test('I1, I3: two processes that append to one stream at once each lose nothing, and never the same place', async () => {
+test('two processes that append to one stream lose nothing and never share a position', async () => {
   const file = path.join(temporaryFolder(), 'games.db');
   const commits = 150;
   const writers = await Promise.all(['v', 'w'].map((writer) => startWriter(file, writer, 1, commits)));

@@ -17,7 +17,7 @@ describe('the store in SQLite', () => {
 });
 
 describe('the file', () => {
-  test('I1: opened again, it has what it had, and grows on', async () => {
+  test('keeps its data when it is reopened, and accepts more', async () => {
     const before = sqliteStore(file);
     await before.commit([append('a', 0, 2, ['m1:one']), append('b', 0)]);
     await before.setName('a', 'm1', '王小明');
@@ -36,7 +36,7 @@ describe('the file', () => {
     [2, 'ALTER TABLE log DROP COLUMN sum'],
     [3, 'DROP TABLE dropped'],
     [4, ''],
-  ])('F17: one of version %i is brought up, and nothing in it is old from one moment to the next', async (...args) => {
+  ])('is migrated from version %i, and none of its data expires at once', async (...args) => {
     const [version, sql] = args;
     const before = sqliteStore(file);
     await before.commit([append('a', 0, 2, ['m1:one'])]);
@@ -57,20 +57,20 @@ describe('the file', () => {
     await after.close();
   });
 
-  test('I1: every commit is flushed to the disk', async () => {
+  test('flushes every commit to the disk', async () => {
     const { store, db } = openWithConnection(file);
     expect(db.pragma('journal_mode', { simple: true })).toBe('wal');
     expect(db.pragma('synchronous', { simple: true })).toBe(2);
     await store.close();
   });
 
-  test('its folder is made where there is none', async () => {
+  test('gets its folder created if that is missing', async () => {
     file = path.join(path.dirname(file), 'a', 'b', 'games.db');
     await sqliteStore(file).close();
     expect(existsSync(file)).toBe(true);
   });
 
-  test('I3: of two handles that append after the same line, one is kept, and both read it', async () => {
+  test('keeps one of two appends at the same position, and both handles read it', async () => {
     const [one, two] = [sqliteStore(file), sqliteStore(file)];
     const results = await Promise.all([one.commit([append('a', 0, 1)]), two.commit([append('a', 0, 2)])]);
     expect(results).toEqual([['kept'], ['stale']]);
@@ -81,7 +81,7 @@ describe('the file', () => {
     await two.close();
   });
 
-  test('a name that was forgotten or replaced is in none of its bytes', async () => {
+  test('keeps no byte of a name that was forgotten or replaced', async () => {
     const store = sqliteStore(file);
     await store.setName('a', 'm1', 'Forgotten Name');
     await store.setName('a', 'm2', 'Replaced Name');
@@ -125,31 +125,28 @@ describe('a store that refuses to write', () => {
         code: 'SQLITE_READONLY',
       },
     ],
-  ])(
-    'F14: %s: the commit is rejected and leaves nothing; what was kept is read; then it works again',
-    async (...args) => {
-      const [, { begin, end, code }] = args;
-      const { store, db } = openWithConnection(file);
-      await store.commit([append('a', 0, 2)]);
-      begin(db);
-      const many = [append('a', 2), append('b', 0), append('c', 0, 2000)];
-      await expect(store.commit(many)).rejects.toMatchObject({ code });
-      await expect(store.commit(many)).rejects.toMatchObject({ code });
-      expect(await linesOf(store, 'a')).toEqual(append('a', 0, 2).lines);
-      expect(await store.read('b')).toEqual([]);
-      expect(await store.read('c')).toEqual([]);
-      end(db);
-      expect(await store.commit(many)).toEqual(['kept', 'kept', 'kept']);
-      await store.close();
+  ])('%s: the commit is rejected whole, stored data stays readable, and writing recovers', async (...args) => {
+    const [, { begin, end, code }] = args;
+    const { store, db } = openWithConnection(file);
+    await store.commit([append('a', 0, 2)]);
+    begin(db);
+    const many = [append('a', 2), append('b', 0), append('c', 0, 2000)];
+    await expect(store.commit(many)).rejects.toMatchObject({ code });
+    await expect(store.commit(many)).rejects.toMatchObject({ code });
+    expect(await linesOf(store, 'a')).toEqual(append('a', 0, 2).lines);
+    expect(await store.read('b')).toEqual([]);
+    expect(await store.read('c')).toEqual([]);
+    end(db);
+    expect(await store.commit(many)).toEqual(['kept', 'kept', 'kept']);
+    await store.close();
 
-      const again = sqliteStore(file);
-      expect(await linesOf(again, 'a')).toEqual(append('a', 0, 3).lines);
-      expect(await linesOf(again, 'c')).toEqual(append('c', 0, 2000).lines);
-      await again.close();
-    },
-  );
+    const again = sqliteStore(file);
+    expect(await linesOf(again, 'a')).toEqual(append('a', 0, 3).lines);
+    expect(await linesOf(again, 'c')).toEqual(append('c', 0, 2000).lines);
+    await again.close();
+  });
 
-  test('F14: somebody else holds the file: the commit is rejected, and made when the file is free', async () => {
+  test('rejects a commit while another process locks the file, and accepts it afterwards', async () => {
     const { store, db } = openWithConnection(file);
     const other = new Database(file);
     other.exec('BEGIN IMMEDIATE');

@@ -21,7 +21,7 @@ function codeOf(file: string): string {
   return readFileSync(file, 'utf8').replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
 }
 
-test('F7: nothing that decides reads the clock on the wall; only how old something is does, and when a file was made', () => {
+test('only ages and file dates depend on the wall clock, and no decision does', () => {
   const files = ['server', 'shared'].flatMap((folder) =>
     readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.(ts|mjs)$/.test(file))
@@ -77,7 +77,7 @@ async function playWith(jump: (step: number) => number): Promise<string> {
   return text.replaceAll(host.session ?? '', 'the session');
 }
 
-test('F7: a clock that jumps by a day, forward or back, changes nothing', async () => {
+test('a clock that jumps by a day, forward or back, changes nothing', async () => {
   const calm = await playWith(() => 0);
   expect(calm).toContain('"ended"');
   expect(await playWith((step) => (step % 2 === 0 ? DAY : -DAY))).toBe(calm);

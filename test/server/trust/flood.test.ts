@@ -18,7 +18,7 @@ const ACT = '{"id":"flooding","command":{"type":"end"}}';
 const TEN_MEGABYTES = 10 * 1024 * 1024;
 
 describe('a flood of requests', () => {
-  test('F11: is throttled and then cut off, and the acts of others all succeed meanwhile', async () => {
+  test('is throttled and then cut off, while other players’ moves all succeed', async () => {
     const clock = fakeClock();
     server = await startServer({ clock, limits: { requestsPerSecond, requestsAtOnce } });
     const { at, close } = await seatTable(server);
@@ -34,7 +34,7 @@ describe('a flood of requests', () => {
     close();
   });
 
-  test('F11: without callbacks is cut off as well', async () => {
+  test('is cut off even if it has no callbacks', async () => {
     server = await startServer({ clock: fakeClock(), limits: { requestsPerSecond, requestsAtOnce } });
     const flooder = await RawSocket.connect(server.origin);
     for (let i = 0; i < 1000; i += 1) flooder.send(`42["act",${ACT}]`);
@@ -42,7 +42,7 @@ describe('a flood of requests', () => {
     expect(flooder.events('refused')).toHaveLength(requestsAtOnce + hastyRequests);
   });
 
-  test('F11: who waits may go on, and whoever is only quick is never cut off', async () => {
+  test('may continue after a wait, and a merely quick client is never cut off', async () => {
     const clock = fakeClock();
     server = await startServer({ clock, limits: { requestsPerSecond: 10, requestsAtOnce: 10, hastyRequests: 5 } });
     const quick = await RawSocket.connect(server.origin);
@@ -56,7 +56,7 @@ describe('a flood of requests', () => {
   });
 });
 
-test('one address takes no more sockets than its share, and whoever is in a room keeps theirs', async () => {
+test('one address gets only its share of sockets, and players in a room keep theirs', async () => {
   server = await startServer({ limits: { socketsPerAddress: 3 } });
   const from = (address: string) => ({ headers: { 'x-forwarded-for': address } });
   const player = await new LivePlayer(server.origin, 'Ann', from('203.0.113.1')).open();
@@ -86,7 +86,7 @@ test('idle sockets that fill the server shut nobody out: the address with the mo
 });
 
 describe('10 MB at once', () => {
-  test('F9: by a websocket: only that socket is closed', async () => {
+  test('over a WebSocket, closes only that socket', async () => {
     server = await startServer();
     const { host, at, close } = await seatTable(server);
     const heard = at('A2').received.length;
@@ -100,7 +100,7 @@ describe('10 MB at once', () => {
     close();
   });
 
-  test('F9: just below the limit is read, just above is not', async () => {
+  test('is read just below the limit, and not just above it', async () => {
     server = await startServer();
     const frame = (size: number) => `421["act","${'x'.repeat(size - '421["act",""]'.length)}"]`;
     const small = await RawSocket.connect(server.origin);
@@ -114,7 +114,7 @@ describe('10 MB at once', () => {
     small.close();
   });
 
-  test('F9: by polling: refused, and the server goes on', async () => {
+  test('over polling, is refused, and the server keeps running', async () => {
     server = await startServer();
     const { at, close } = await seatTable(server);
     const url = `${server.origin}/socket.io/?EIO=4&transport=polling`;
@@ -137,7 +137,7 @@ describe('10 MB at once', () => {
   });
 });
 
-test('large games that nobody can play on: few are read, and small ones from the same school still are', async () => {
+test('only a few large uploads are read at once, and small ones from the same address still are', async () => {
   server = await startServer();
   const send = async (text: string): Promise<string> => {
     const body = JSON.stringify({ name: 'Ann', seat: null, token: 'x'.repeat(32), text });

@@ -33,7 +33,7 @@ test.each([
   ['a huge number of parts', '459999999999-["act"]'],
   ['a huge answer id', `42${'9'.repeat(400)}["act",{}]`],
   ['a wrong version', '40{"version":{"__proto__":1}}'],
-])('F10: frames that are none, %s, harm no other socket', async (_what, frame) => {
+])('malformed frames (%s) harm no other socket', async (_what, frame) => {
   const { code, token } = table.at('P1');
   const socket = await RawSocket.connect(server.origin);
   await socket.request('enter', JSON.stringify({ code, token, session: null, have: 0 }));

@@ -18,7 +18,7 @@ async function eventsIn(store: Store, session: string): Promise<readonly GameEve
   return lines.map((line) => JSON.parse(line) as GameEvent);
 }
 
-test('F14: no acknowledged act is lost, none is half there, and with more room the game goes on', async () => {
+test('a full disk loses no acknowledged move and stores none in part, and the game continues once there is space', async () => {
   const folder = temporaryFolder();
   const { store, db } = openWithConnection(path.join(folder, 'games.db'));
   const server = await startServer({ store });

@@ -12,7 +12,7 @@ import { passTime } from '../../support/pass-time.ts';
 const TEN_MINUTES = 600_000;
 
 describe.each([LIMITS.tailEvents, 4])('with the last %i events in memory', (tailEvents) => {
-  test('F3: after ten minutes offline a log is what it would have been, without a gap', async () => {
+  test('a client that was offline for ten minutes gets the same log, without a gap', async () => {
     const clock = fakeClock();
     const server = await startServer({ clock, limits: { tailEvents } });
     const host = await new LivePlayer(server.origin, 'host').open(settingsWith({ walk: [4000, 8000] }));
@@ -54,7 +54,7 @@ describe.each([LIMITS.tailEvents, 4])('with the last %i events in memory', (tail
   });
 });
 
-test('F3: who says to hold more than there is gets the whole log', async () => {
+test('a client that claims more events than exist gets the whole log', async () => {
   const server = await startServer();
   const host = await new LivePlayer(server.origin, 'host').open(settingsWith());
   await host.arrange({ type: 'fill' });
@@ -73,7 +73,7 @@ test('F3: who says to hold more than there is gets the whole log', async () => {
   await server.close();
 });
 
-test('F3: what happens while a log is being read again is in it as well', async () => {
+test('events that happen while a log is being reloaded are included in it', async () => {
   const store = moodyStore();
   const server = await startServer({ store, limits: { tailEvents: 2 } });
   const { at, close } = await seatTable(server);

@@ -101,8 +101,8 @@ async function restart(): Promise<void> {
   server = await startServer({ clock, store });
 }
 
-describe('a server that starts anew', () => {
-  test('I4: messengers under way are still under way, and every view is what it was', async () => {
+describe('a restarted server', () => {
+  test('keeps messengers under way, and restores every view', async () => {
     const { host, at } = table;
     await at('P1').do({ type: 'prepare', to: ['A1', 'A2'], n: 1 });
     await passTime(clock, 7000, [host]);
@@ -127,7 +127,7 @@ describe('a server that starts anew', () => {
     for (const player of [again, officer]) player.close();
   });
 
-  test.each(['paused', 'over'] as const)('I4: a game that is %s is so after it as well', async (how) => {
+  test.each(['paused', 'over'] as const)('keeps a game that was %s in that state', async (how) => {
     const { host, at } = table;
     await passTime(clock, 1000, [host]);
     await host.do({ type: how === 'paused' ? 'pause' : 'end' });
@@ -142,7 +142,7 @@ describe('a server that starts anew', () => {
     again.close();
   });
 
-  test('I3: an end of which the room was not told yet is told to it', async () => {
+  test('tells a room that its game has ended, if it had not been told', async () => {
     const { host } = table;
     const log = store.commit;
     // The server dies between the end of the game and the room's own line about it.
@@ -161,7 +161,7 @@ describe('a server that starts anew', () => {
     again.close();
   });
 
-  test('a room where nobody is leaves the memory, and comes back as it was', async () => {
+  test('unloads an empty room, and restores it unchanged', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     await table.at('P1').do({ type: 'prepare', to: ['A2'], n: 1 });
     await allHeard(table.host);

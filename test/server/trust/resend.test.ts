@@ -18,7 +18,7 @@ afterEach(async () => {
 });
 
 describe('a command that is sent again', () => {
-  test('I2: has one effect, and both are answered ok', async () => {
+  test('has one effect, and both requests succeed', async () => {
     const { host, at, close } = await seatTable(server);
     expect(await at('P1').act(prepare(1), ID)).toMatchObject({ ok: true });
     expect(await at('P1').act(prepare(1), ID)).toEqual({ ok: true, log: null });
@@ -26,7 +26,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test('I2: has one effect where two sockets of the place send it at once', async () => {
+  test('has one effect if two sockets of one place send it at once', async () => {
     const { host, at, close } = await seatTable(server);
     const tabs = [at('P1'), await secondTab(server.origin, at('P1'), 'other tab')];
     const answers = await Promise.all([...tabs, ...tabs].map((tab) => tab.act(prepare(1), ID)));
@@ -36,7 +36,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test('F4: happens once where the tab was reloaded before the answer came', async () => {
+  test('has one effect if the tab was reloaded before the answer came', async () => {
     const { host, at, close } = await seatTable(server);
     const officer = at('P1');
     // Nobody listens to the answer: that it happened shows only at the host's.
@@ -50,7 +50,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test('F4: is told to those who come back with what they hold', async () => {
+  test('is reported to a client that resumes its log', async () => {
     const { at, close } = await seatTable(server);
     const general = at('A1');
     const before = general.log.length;
@@ -61,7 +61,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test('I2: holds for what is asked of the room: one game begins', async () => {
+  test('starts only one game if it is a request to the room', async () => {
     const { host, close } = await seatTable(server);
     const first = host.session;
     await endAndRead(host);
@@ -75,7 +75,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test('I2: what was refused had no effect, and its id may be used again', async () => {
+  test('may reuse the id of a refused command, which had no effect', async () => {
     const { host, at, close } = await seatTable(server);
     await host.do({ type: 'pause' });
     expect(await at('P1').act(prepare(1), ID)).toMatchObject({ ok: false, code: 'paused' });
@@ -85,7 +85,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test.each(['__proto__', 'constructor', 'hasOwnProperty'])('I2: may be called %s', async (id) => {
+  test.each(['__proto__', 'constructor', 'hasOwnProperty'])('may have the id %s', async (id) => {
     const { host, at, close } = await seatTable(server);
     const answers = [await at('P1').act(prepare(1), id), await at('P1').act(prepare(1), id)];
     expect(answers).toMatchObject([{ ok: true }, { ok: true }]);
@@ -93,7 +93,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test('I1: an id is its sender’s own: nobody else’s act is lost because of it', async () => {
+  test('does not clash with another sender’s command of the same id', async () => {
     const { host, at, close } = await seatTable(server);
     expect(await at('P2').act(prepare(2), ID)).toMatchObject({ ok: true });
     expect(await at('P1').act(prepare(1), ID)).toMatchObject({ ok: true });
@@ -103,7 +103,7 @@ describe('a command that is sent again', () => {
   });
 });
 
-test.each([1, 2])('I2: a server that starts anew knows the ids of game %i of 2', async (game) => {
+test.each([1, 2])('a restarted server remembers the command ids of game %i of 2', async (game) => {
   const store = memoryStore(Date.now);
   const first = await startServer({ store });
   const { host, at, close } = await seatTable(first);

@@ -32,7 +32,7 @@ describe('a reader that has stopped reading', () => {
     table = await seatTable(server);
   });
 
-  test('F8: by polling: is cut off once too much waits for it, and gets the rest when it comes back', async () => {
+  test('is cut off over polling once too much is queued, and gets the rest when it returns', async () => {
     const { host, at } = table;
     const general = at('A1');
     const held = general.log.length;
@@ -55,13 +55,13 @@ describe('a reader that has stopped reading', () => {
   });
 });
 
-describe('a socket that asks and asks, and reads nothing', () => {
+describe('a socket that keeps asking and reads nothing', () => {
   beforeEach(async () => {
     server = await startServer({ limits: { waitingBytes: LIMITS.waitingBytes, tailEvents: 10_000 } });
     table = await seatTable(server);
   });
 
-  test('F8: by a websocket: what it is answered is capped too', async () => {
+  test('has its queued answers capped over a WebSocket too', async () => {
     const { host, at } = table;
     // A log of some hundred kilobytes, which each entering brings anew.
     for (let n = 1; n <= 800; n += 1) await at('P1').do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n });

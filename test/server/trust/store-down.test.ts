@@ -37,7 +37,7 @@ function ask(player: LivePlayer, name: 'act' | 'arrange', id: string, command: o
 }
 
 describe('a store that refuses to write', () => {
-  test('F14: nothing is acknowledged, all see it, and each act has one effect once it is back', async () => {
+  test('acknowledges nothing, everyone is told, and each move has one effect after recovery', async () => {
     const { host, at, players } = table;
     const everyone = [host, ...players.values()];
     store.down = true;
@@ -79,7 +79,7 @@ describe('a store that refuses to write', () => {
     expect(events.filter(({ type }) => type === 'ordered')).toEqual([]);
   });
 
-  test('F14: messengers and bots go on once it is back, also in rooms that had nothing to write', async () => {
+  test('lets messengers and bots continue after recovery, even in rooms that had nothing to write', async () => {
     const [withLetter, withBot] = [await seatTable(server, SETTINGS), await seatTable(server, SETTINGS)];
     await withLetter.at('P1').do({ type: 'prepare', to: ['A2'], n: 1 });
     await withBot.host.arrange({ type: 'bot', seat: 'P2', on: true });
@@ -101,7 +101,7 @@ describe('a store that refuses to write', () => {
     withBot.close();
   });
 
-  test('F14: it may go down again and again', async () => {
+  test('may fail and recover repeatedly', async () => {
     const { host, at } = table;
     for (let n = 1; n <= 5; n += 1) {
       store.down = true;
@@ -116,8 +116,8 @@ describe('a store that refuses to write', () => {
   });
 });
 
-describe('a store that takes its time', () => {
-  test('nothing is answered or shown before it is durable itself', async () => {
+describe('a slow store', () => {
+  test('nothing is answered or shown before it is durable', async () => {
     const { host, at } = table;
     store.slowCommits = true;
     const first = ask(at('P1'), 'act', 'the-first-act', { type: 'prepare', to: ['A1'], n: 1 });
@@ -148,7 +148,7 @@ describe('a store that takes its time', () => {
     expect(host.gaps + at('A1').gaps).toBe(0);
   });
 
-  test('I5: a letter arrives when it is due, whatever else takes its time', async () => {
+  test('a letter arrives when it is due, however slow other work is', async () => {
     const { host, at } = table;
     await at('P1').do({ type: 'prepare', to: ['A2'], n: 1 });
     await passTime(clock, 1000, [host]);

@@ -19,7 +19,7 @@ describe('one place in two tabs', () => {
     await server.close();
   });
 
-  test('F6: both say so, acts stay single, and both get the log', async () => {
+  test('both tabs say so and get the log, and each move happens once', async () => {
     const { host, at, close } = await seatTable(server);
     const one = at('P1');
     const two = await secondTab(server.origin, one, 'second');
@@ -46,7 +46,7 @@ describe('one place in two tabs', () => {
     close();
   });
 
-  test('F5: a seat whose last tab closes is shown away, and is kept', async () => {
+  test('a seat whose last tab closes is kept, and shown as away', async () => {
     const { host, at, close } = await seatTable(server);
     const seat = () => host.room?.seats.find((other) => other.seat === 'A1');
     const two = await secondTab(server.origin, at('A1'), 'second');
@@ -62,7 +62,7 @@ describe('one place in two tabs', () => {
   });
 });
 
-test('F6: a tab that closes while its log is still being read is not counted', async () => {
+test('a tab that closes while its log is still loading is not counted', async () => {
   const inner = memoryStore(Date.now);
   const first = await startServer({ store: inner });
   const { host, close } = await seatTable(first);
