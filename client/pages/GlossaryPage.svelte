@@ -44,7 +44,7 @@
       </p>
       <GlossaryTable />
     </section>
-    <section class="card stack-4 pad-4-5" aria-labelledby="concepts-heading">
+    <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="concepts-heading">
       <h2 class="heading-5" id="concepts-heading">{m.glossary_concepts()}</h2>
       <ul class="stack-3">
         {#each CONCEPTS as [name, means] (name)}
@@ -98,15 +98,15 @@
   .name {
     font: 700 var(--text-3) / 1.3 var(--font-display);
   }
-  /* Fits the whole glossary on one sheet, as a handout. */
+  /* Fits the terms, definitions and rules on one sheet, as a handout. */
   @media print {
     .glossary {
       display: block;
       max-width: none;
       padding: 0;
       columns: 3;
-      column-gap: 5mm;
-      font-size: 7.5pt;
+      column-gap: 4mm;
+      font-size: 7.25pt;
     }
     h1 {
       column-span: all;
