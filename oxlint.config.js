@@ -36,6 +36,11 @@ export default defineConfig({
   rules: named(RULES),
   overrides: [
     ...FENCES.map(({ files, rules }) => ({ files, rules: named(rules) })),
-    { files: ['test/**'], rules: UNTYPED },
+    // No compiler reads the tests, and the slow ones rarely run, so the linter looks for missing imports.
+    {
+      files: ['test/**'],
+      env: { builtin: true, node: true, browser: true },
+      rules: { ...UNTYPED, 'no-undef': 'error' },
+    },
   ],
 });

@@ -2,7 +2,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import Papa from 'papaparse';
-import { PROTOCOLS } from '../../shared/registry.ts';
 import { expect, test } from './fixtures.ts';
 import { optionsOn, verdictOn } from './table/lesson.ts';
 import { look, lookAround, NARROW } from './table/look.ts';
@@ -60,7 +59,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @lo
   await look(page, 'assignment-results', 'laptop-light-en');
   await page.keyboard.press('Escape');
 
-  const [cells] = await csvOf(PROTOCOLS, page);
+  const [cells] = await csvOf(page);
   expect(cells).toMatchObject({
     ...{ assignment: '1', title: 'Week 3', lesson: 'one-officer', person: 'p1', attempt: '1', best: 'yes', seat: 'P1' },
     // A name that a spreadsheet would calculate.
@@ -72,7 +71,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @lo
     ...{ broken_roots: '', questions: '1', answers_right: `${right}` },
   });
   await card.getByLabel('Leave out names').check();
-  expect(Object.keys((await csvOf(PROTOCOLS, page))[0] ?? {})).not.toContain('name');
+  expect(Object.keys((await csvOf(page))[0] ?? {})).not.toContain('name');
 
   await mark.click();
   await attempt.getByRole('button', { name: /^Replay/ }).click();
@@ -127,7 +126,7 @@ async function play(phone: Page): Promise<number> {
   return result.startsWith('答对了') ? 1 : 0;
 }
 
-async function csvOf(PROTOCOLS, page: Page): Promise<readonly Record<string, string>[]> {
+async function csvOf(page: Page): Promise<readonly Record<string, string>[]> {
   const button = page.getByRole('button', { name: /^Results \(CSV\)/ });
   const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
   const text = await readFile(await download.path(), 'utf8');

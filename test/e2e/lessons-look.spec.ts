@@ -7,8 +7,12 @@ test.use(NARROW);
 test('lessons look right @long', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: /All chapters|全部章节/ }).click();
-  await expect(page.getByText(/Chapter 1|第 1 章/).first()).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^(Course|课程)$/);
   await lookAround(page, 'lessons');
+  await page
+    .getByRole('group')
+    .getByText(/Failures and real systems|故障与真实系统/)
+    .click();
   await page.getByRole('link', { name: /The lost notebook|丢失的记录本/ }).click();
   await expect(page.getByRole('button', { name: /^(Start|开始)$/ })).toBeVisible();
   await lookAround(page, 'lesson');

@@ -61,6 +61,7 @@ test('a newcomer climbs through the first lessons @long', async ({ page }) => {
 
   await expect(page.getByRole('link', { name: /^下一步：/ })).toHaveAttribute('href', '/puzzles/accept-everything');
   await page.getByRole('link', { name: '课程', exact: true }).tap();
+  await page.getByRole('group').getByText('承诺与报告').tap();
   await page.getByRole('link', { name: '一个将军' }).tap();
   await page.getByRole('button', { name: '开始', exact: true }).tap();
   for (const taps of [
@@ -75,10 +76,10 @@ test('a newcomer climbs through the first lessons @long', async ({ page }) => {
   await answerQuestion();
   await expect(reached).toBeVisible();
 
-  await expect(page.getByRole('link', { name: /^下一步：/ })).toHaveAttribute('href', '/puzzles/first-report');
-  await page.getByRole('link', { name: '另有 1 项' }).tap();
-  await expect(page.locator('#one-officer')).toBeFocused();
-  await expect(page.getByText('完成 1/15')).toBeVisible();
+  await expect(page.getByRole('link', { name: /^下一步：/ })).toHaveAttribute('href', '/lessons/one-officer');
+  await page.getByRole('link', { name: '课程', exact: true }).tap();
+  const chapter = page.getByRole('group').filter({ hasText: '承诺与报告' });
+  await expect(chapter).toContainText('1/5');
   await page.reload();
-  await expect(page.getByText('完成 1/15')).toBeVisible();
+  await expect(chapter).toContainText('1/5');
 });

@@ -26,10 +26,13 @@ function watchForTrouble(): void {
     note(`${event.violatedDirective} blocked ${event.blockedURI}`),
   );
   console.error = console.warn = (...args) => note(args.join(' '));
+  // WebKit reports an error for a worker that is still loading when the page is left.
+  let isLeaving = false;
+  addEventListener('beforeunload', () => (isLeaving = true));
   window.Worker = class extends Worker {
     constructor(...args: ConstructorParameters<typeof Worker>) {
       super(...args);
-      this.addEventListener('error', ({ message }) => note(`worker: ${message}`));
+      this.addEventListener('error', ({ message }) => isLeaving || note(`worker: ${message}`));
     }
   };
 }

@@ -1,8 +1,13 @@
 /** Plays a class up to the moment that the README and the manual show. `npm run screens -- pictures` saves the pictures. */
+import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
+import { PLANS } from '../../shared/class/model/plan.ts';
 import { acceptorsOf, proposersOf, type Seat } from '../../shared/game/seats.ts';
-import { LiveStudent } from '../support/live-class.ts';
+import { CLASS_DEFAULTS } from '../support/class-state.ts';
+import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { preparePromise } from './table/general.ts';
+import { pick } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { IPHONE } from './table/table.ts';
 
