@@ -1,26 +1,26 @@
 /** Builds the whole server from its dependencies, without the process setup. The result can be closed. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { roomStream } from '../shared/host/base/stream-names.ts';
 import { createServer, type Server as HttpServer } from 'node:http';
 import type { Socket as NetSocket } from 'node:net';
 import { getHeapStatistics } from 'node:v8';
 import type { Logger } from 'pino';
 import type { Clock } from '../shared/host/base/clock.ts';
-import type { Ids } from '../shared/host/base/deps.ts';
+import type { Ids, Log } from '../shared/host/base/deps.ts';
 import { createHost } from '../shared/host/host.ts';
-import type { Store } from '../shared/host/base/store.ts';
+import { DamagedStream, type Store } from '../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../shared/wire/wire.ts';
 import type { Config } from './config.ts';
 import { createApp } from './http/app.ts';
 import { serveUnder } from './http/base-path.ts';
-import { linkKeyIn } from './http/link-signing-key.ts';
 import { createRoutes } from './http/fork-and-link-routes.ts';
 import { clusterReadiness } from './cluster-readiness.ts';
 import type { JudgeGame } from '../shared/host/base/judge-game.ts';
-import { clientsBehind } from './system/client-address.ts';
+import { linkKeyIn } from './http/signed-link.ts';
+import { clientAddressResolver } from './system/client-address.ts';
 import { newMetrics } from './system/metrics.ts';
 import { lanOf } from './system/network-addresses.ts';
 import { randomIds } from './system/random-ids.ts';
-import { withDamageLog } from './store/log-damaged-streams.ts';
 import { pacingReads } from './store/paced-reads.ts';
 import { HANDLERS } from './socket/handlers/all.ts';
 import type { SharedGuessCounter } from './limits/shared-guess-counter.ts';
@@ -39,7 +39,7 @@ export interface ApplicationOptions {
   /** True if other servers may use the same store. */
   readonly shared?: boolean;
   /** The guess counter that is shared with those servers. */
-  readonly together?: SharedGuessCounter | null;
+  readonly sharedCounter?: SharedGuessCounter | null;
   /** The newest wire version that this server supports. A test runs servers of two versions. */
   readonly wireVersion?: number;
   readonly store: Store;
@@ -61,7 +61,7 @@ export interface Application {
 }
 
 const SWEEP_MS = 60_000;
-const SHED_MS = 1000;
+const EVICT_MS = 1000;
 const MEASURE_DISK_MS = 1000;
 /** Bytes of memory per character of a log while it is read. */
 const READING_BYTES = 4;
@@ -69,7 +69,7 @@ const READING_BYTES = 4;
 const FIRST_DELETE_MS = 3000;
 const DELETE_OLD_MS = 60 * 60_000;
 /** Time to wait for clients to acknowledge the close. After that, their connections are destroyed. */
-const FAREWELL_MS = 1000;
+const CLOSE_TIMEOUT_MS = 1000;
 
 export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
@@ -95,8 +95,8 @@ export function createApplication(options: ApplicationOptions): Application {
     diskShare: () => disk.share,
   });
   const { rooms, classes, forks, verdicts } = host;
-  const rateLimits = newRateLimits(limits, clock, options.together);
-  const clientOf = clientsBehind(config.trustsProxy, log);
+  const rateLimits = newRateLimits(limits, clock, options.sharedCounter);
+  const clientOf = clientAddressResolver(config.trustsProxy, log);
   const routes = createRoutes({
     forks,
     share: { protocols, store, rooms, classes, limits, wallTime, clock, linkKey: linkKeyIn(store) },
@@ -108,7 +108,7 @@ export function createApplication(options: ApplicationOptions): Application {
     origins,
   });
   const healthy = () => !host.stalled();
-  const ready = () => many?.ready() ?? healthy();
+  const ready = () => cluster?.ready() ?? healthy();
   const http = createServer(
     createApp({ page, base, log, clientOf, metrics, showMetrics: config.metrics, healthy, ready, routes }),
   );
@@ -141,7 +141,7 @@ export function createApplication(options: ApplicationOptions): Application {
     tokenHash: randomIds.tokenHash,
     keepName: (code, member, name) => store.setName(roomStream(code), member, name),
   });
-  const many = shared ? clusterReadiness(host, sockets, log, { elsewhere, wireVersion }) : null;
+  const cluster = shared ? clusterReadiness(host, sockets, log, { elsewhere, wireVersion }) : null;
   serveUnder(base, http);
   const deleteOld = (): void => {
     host.deleteOld().then(
@@ -153,48 +153,51 @@ export function createApplication(options: ApplicationOptions): Application {
       },
     );
   };
-  // Also deletes soon after the start: a server that is started every morning never runs for long.
-  const first = setTimeout(deleteOld, FIRST_DELETE_MS);
-  first.unref();
-  const deleting = setInterval(deleteOld, DELETE_OLD_MS);
-  deleting.unref();
-  const sweeping = setInterval(() => {
-    host.sweep();
-    rateLimits.writes.sweep();
-  }, SWEEP_MS);
-  sweeping.unref();
-  const shedding = setInterval(() => {
-    host.evict(memory, getHeapStatistics().used_heap_size > 2 * memory);
-  }, SHED_MS);
-  shedding.unref();
   const measureDisk = (): void => {
     void disk.refresh().then(() => metrics.disk.set(disk.share));
   };
   measureDisk();
-  const measuring = setInterval(measureDisk, MEASURE_DISK_MS);
-  measuring.unref();
+  const timers = [
+    // Also deletes soon after the start: a server that is started every morning never runs for long.
+    setTimeout(deleteOld, FIRST_DELETE_MS),
+    setInterval(deleteOld, DELETE_OLD_MS),
+    setInterval(host.sweep, SWEEP_MS),
+    setInterval(() => rateLimits.writes.sweep(), SWEEP_MS),
+    setInterval(() => host.evict(memory, getHeapStatistics().used_heap_size > 2 * memory), EVICT_MS),
+    setInterval(measureDisk, MEASURE_DISK_MS),
+  ];
+  for (const timer of timers) timer.unref();
 
   return {
     http,
     close: async () => {
-      await many?.leave();
-      many?.stop();
-      clearInterval(sweeping);
-      clearInterval(shedding);
-      clearInterval(measuring);
-      clearTimeout(first);
-      clearInterval(deleting);
+      await cluster?.leave();
+      cluster?.stop();
+      for (const timer of timers) clearTimeout(timer);
       // Earlier requests become durable and are answered before any connection is closed.
       await host.stop();
-      await Promise.race([sockets.close(), later(FAREWELL_MS)]);
+      await Promise.race([sockets.close(), sleep(CLOSE_TIMEOUT_MS, null, { ref: false })]);
       for (const connection of connections) connection.destroy();
       await store.close();
     },
   };
 }
 
-function later(milliseconds: number): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, milliseconds).unref();
-  });
+/** Logs each damaged stream once. Later reads of it also fail, but are not logged. */
+function withDamageLog(store: Store, log: Pick<Log, 'error'>): Store {
+  const logged = new Set<string>();
+  return {
+    ...store,
+    read: async (stream, after) => {
+      try {
+        return await store.read(stream, after);
+      } catch (error) {
+        if (error instanceof DamagedStream && !logged.has(stream)) {
+          logged.add(stream);
+          log.error({ error, stream }, 'skipping a corrupt stream; other streams are unaffected');
+        }
+        throw error;
+      }
+    },
+  };
 }

@@ -3,6 +3,7 @@
  * log resolves conflicts between them, and the load balancer routes the clients.
  */
 import { ServerResponse, STATUS_CODES, type IncomingMessage } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Log } from '../shared/host/base/deps.ts';
 import type { Host } from '../shared/host/host.ts';
 import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
@@ -16,10 +17,10 @@ export interface ClusterReadiness {
 }
 
 /** Interval for checking the store for other servers' writes. A server that only reads would not notice them. */
-const LOOK_MS = 2000;
+const POLL_MS = 2000;
 /** After this long without the store, clients are disconnected so that they move to another server. */
-const PATIENCE_MS = 500;
-const BETWEEN_MS = 100;
+const STORE_GRACE_MS = 500;
+const HANDOVER_PAUSE_MS = 100;
 
 /** `elsewhere`: rooms and classes with logs that only a newer server version can read. */
 export function clusterReadiness(
@@ -29,18 +30,18 @@ export function clusterReadiness(
   { elsewhere, wireVersion }: Pick<SocketsOptions, 'elsewhere' | 'wireVersion'>,
 ): ClusterReadiness {
   let leaving = false;
-  /** The store did not answer when it was asked last. */
-  let silent = false;
-  let troubledSince: number | null = null;
-  const ready = (): boolean => !leaving && (troubledSince === null || performance.now() - troubledSince < PATIENCE_MS);
+  /** The store did not answer the last poll. */
+  let isUnreachable = false;
+  let failingSince: number | null = null;
+  const ready = (): boolean => !leaving && (failingSince === null || performance.now() - failingSince < STORE_GRACE_MS);
 
   /** The HTTP status that sends a client to another server. Null if the client is accepted. */
   const refusalOf = (url: string): 404 | 503 | null => {
-    const said = new URL(url, 'http://here').searchParams;
-    if (said.has('sid')) return null;
+    const query = new URL(url, 'http://here').searchParams;
+    if (query.has('sid')) return null;
     if (!ready()) return 503;
-    const isNewer = Number(said.get('version') ?? 0) > wireVersion;
-    return isNewer || elsewhere.has(said.get('home') ?? '') ? 404 : null;
+    const isNewer = Number(query.get('version') ?? 0) > wireVersion;
+    return isNewer || elsewhere.has(query.get('home') ?? '') ? 404 : null;
   };
 
   // After a refusal, the load balancer tries the next server. After a 503, it avoids this one for a while.
@@ -54,36 +55,31 @@ export function clusterReadiness(
     if (request.url?.startsWith(`${sockets.path()}/`) !== true) refuseUpgrade(request, 404);
   });
 
-  const looking = setInterval(() => {
-    host.dropBehind().then(
-      () => (silent = false),
+  const polling = setInterval(() => {
+    host.dropStale().then(
+      () => (isUnreachable = false),
       (error: unknown) => {
-        if (!silent) log.warn({ error }, 'the database is not responding');
-        silent = true;
+        if (!isUnreachable) log.warn({ error }, 'the database is not responding');
+        isUnreachable = true;
       },
     );
-  }, LOOK_MS);
-  looking.unref();
+  }, POLL_MS);
+  polling.unref();
 
   const watching = setInterval(() => {
-    troubledSince = host.stalled() || silent ? (troubledSince ?? performance.now()) : null;
+    failingSince = host.stalled() || isUnreachable ? (failingSince ?? performance.now()) : null;
     if (!ready() && !leaving) for (const { conn } of sockets.sockets.sockets.values()) conn.close();
-  }, PATIENCE_MS / 4);
+  }, STORE_GRACE_MS / 4);
   watching.unref();
 
   return {
     ready,
     leave: () => {
       leaving = true;
-      return host.handOver(
-        () =>
-          new Promise((resolve) => {
-            setTimeout(resolve, BETWEEN_MS);
-          }),
-      );
+      return host.handOver(() => sleep(HANDOVER_PAUSE_MS));
     },
     stop: () => {
-      clearInterval(looking);
+      clearInterval(polling);
       clearInterval(watching);
     },
   };

@@ -53,7 +53,7 @@ const { http, close } = createApplication({
   store: await openStore(config, log),
   judge: judgeInThread(),
   shared: config.database !== null,
-  together: config.database === null ? null : sharedGuessCounter(config.database, config.limits),
+  sharedCounter: config.database === null ? null : sharedGuessCounter(config.database, config.limits),
   log,
 });
 

@@ -2,9 +2,9 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { sha256 } from '../../shared/game/chance.ts';
 import { Dice } from '../../shared/game/dice.ts';
+import { NO_METRICS } from '../../shared/host/base/deps.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';

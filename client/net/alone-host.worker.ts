@@ -1,8 +1,8 @@
 /** A worker that runs the server's host code in the browser, for solo games. No data leaves the browser. */
 import '../browser/older-browsers.ts';
 import { sha256 } from '../../shared/game/chance.ts';
+import { NO_METRICS } from '../../shared/host/base/deps.ts';
 import { judgeText } from '../../shared/judge/judge.ts';
-import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { hosted as paxos } from '../../shared/paxos/hosted.ts';
 import { hosted as twoPhaseCommit } from '../../shared/two-phase-commit/hosted.ts';

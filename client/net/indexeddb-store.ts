@@ -1,8 +1,13 @@
 /** Stores this browser's local games in IndexedDB. All appends of one commit are one transaction. */
 import { createStore, promisifyRequest as done } from 'idb-keyval';
-import { checkAppends } from '../../shared/host/base/check-appends.ts';
-import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
-import { groupsOf } from '../../shared/host/base/atomic-appends.ts';
+import {
+  checkAppends,
+  groupsOf,
+  type Append,
+  type Kept,
+  type Store,
+  type Stretch,
+} from '../../shared/host/base/store.ts';
 
 interface Head {
   readonly stream: string;

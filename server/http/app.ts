@@ -1,15 +1,18 @@
-import { readFile } from 'node:fs/promises';
+import type { RequestHandler } from 'express';
+import { readFile, readdir } from 'node:fs/promises';
+import type { ServerResponse } from 'node:http';
 import path from 'node:path';
 import compression from 'compression';
 import express, { type Express, type Router } from 'express';
 import helmet from 'helmet';
+import { promisify } from 'node:util';
+import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { Logger, SerializedRequest } from 'pino';
 import { pinoHttp } from 'pino-http';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
-import { askerOf, type ClientOf } from '../system/client-address.ts';
+import { peerOf, type ClientOf } from '../system/client-address.ts';
 import type { Metrics } from '../system/metrics.ts';
 import { isAtServer } from '../system/network-addresses.ts';
-import { assetsIn } from './assets.ts';
 import { pageUnder } from './base-path.ts';
 
 export interface AppOptions {
@@ -61,17 +64,17 @@ export function createApp(options: AppOptions): Express {
   app.use(compression());
   app.use(routes);
   const serializers = {
-    req: (said: SerializedRequest) => ({ ...said, remoteAddress: clientOf(askerOf(said.raw)) }),
+    req: (request: SerializedRequest) => ({ ...request, remoteAddress: clientOf(peerOf(request.raw)) }),
   };
   app.use(pinoHttp({ logger: log, useLevel: 'debug', quietReqLogger: true, serializers }));
 
-  for (const [address, holds] of Object.entries({
+  for (const [address, check] of Object.entries({
     '/healthz': healthy,
     '/readyz': ready,
     '/livez': (): boolean => true,
   })) {
     app.get(address, (_request, response) => {
-      const ok = holds();
+      const ok = check();
       response
         .status(ok ? 200 : 503)
         .set('Cache-Control', 'no-store')
@@ -79,10 +82,10 @@ export function createApp(options: AppOptions): Express {
     });
   }
   app.get('/metrics', async (request, response, next) => {
-    const near = isAtServer(askerOf(request));
+    const isLocal = isAtServer(peerOf(request));
     // Express also routes /Metrics and /metrics/ here. A proxy that blocks the exact path must block them all.
     const isOtherSpelling = request.url.split('?')[0] !== '/metrics';
-    if (showMetrics === 'off' || (!near && (showMetrics === 'local' || isOtherSpelling))) next();
+    if (showMetrics === 'off' || (!isLocal && (showMetrics === 'local' || isOtherSpelling))) next();
     else
       response
         .set('Cache-Control', 'no-store')
@@ -90,7 +93,8 @@ export function createApp(options: AppOptions): Express {
         .send(await metrics.registry.metrics());
   });
 
-  app.use(express.static(page, { cacheControl: false, index: false, setHeaders: revalidate }));
+  const setHeaders = (response: ServerResponse) => response.setHeader('Cache-Control', 'no-cache');
+  app.use(express.static(page, { cacheControl: false, index: false, setHeaders }));
   const html = async (file: string) => pageUnder(base, await readFile(path.join(page, file), 'utf8'));
   app.get([...PAGE_ADDRESSES], async (request, response) => {
     response.set('Cache-Control', 'no-cache').type('html');
@@ -105,6 +109,38 @@ export function createApp(options: AppOptions): Express {
   return app;
 }
 
-function revalidate(response: { setHeader: (name: string, value: string) => unknown }): void {
-  response.setHeader('Cache-Control', 'no-cache');
+/** In order of preference. Brotli's two highest levels would delay the first request. */
+const ENCODERS = {
+  br: (content: Buffer) => promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
+  gzip: (content: Buffer) => promisify(gzip)(content, { level: 9 }),
+  identity: (content: Buffer) => Promise.resolve(content),
+};
+const ENCODINGS = Object.keys(ENCODERS) as readonly (keyof typeof ENCODERS)[];
+
+/** Names carry a hash of the content, so a file never changes. */
+const FOR_A_YEAR = 'public, max-age=31536000, immutable';
+
+/** Accepts only names that the folder lists. This prevents path traversal and duplicate cache entries. */
+async function readAsset(folder: string, name: string): Promise<Buffer> {
+  if (!(await readdir(folder)).includes(name)) throw new Error(`Asset not found: ${name}`);
+  return readFile(path.join(folder, name));
+}
+
+/** A whole class requests the assets at once, so each is compressed once and cached. Unknown files are passed on. */
+function assetsIn(folder: string): RequestHandler<{ name: string }> {
+  const cache = new Map<string, Promise<Buffer>>();
+  return async (request, response, next) => {
+    const { name } = request.params;
+    const encoding = ENCODINGS.find((one) => request.acceptsEncodings(one) !== false) ?? 'identity';
+    const key = `${encoding} ${name}`;
+    const encoded = cache.get(key) ?? readAsset(folder, name).then(ENCODERS[encoding]);
+    cache.set(key, encoded);
+    const content = await encoded.catch(() => null);
+    if (content === null) {
+      cache.delete(key);
+      return next();
+    }
+    if (encoding !== 'identity') response.set('Content-Encoding', encoding);
+    response.set({ 'Cache-Control': FOR_A_YEAR, Vary: 'Accept-Encoding' }).type(path.extname(name)).end(content);
+  };
 }

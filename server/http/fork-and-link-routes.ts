@@ -3,19 +3,18 @@ import express, { Router, type ErrorRequestHandler, type Response } from 'expres
 import type { Logger } from 'pino';
 import * as v from 'valibot';
 import { decodeFile } from '../../shared/files/text-file.ts';
-import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
+import { DamagedStream } from '../../shared/host/base/store.ts';
 import type { Forks } from '../../shared/host/room/fork.ts';
 import { tidyName } from '../../shared/room/names.ts';
-import { FORK } from '../../shared/wire/schemas.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { FIRST_FAULT } from '../../shared/wire/schemas.ts';
+import { FIRST_FAULT, FORK } from '../../shared/wire/schemas.ts';
 import { SHARES, type ShareAnswers, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { RateLimits, Tally } from '../limits/rate-limiters.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
-import { askerOf, type ClientOf } from '../system/client-address.ts';
+import { peerOf, type ClientOf } from '../system/client-address.ts';
 import { makeLink, offerTo, openLink, type Sharing } from './replay-links.ts';
 
 export interface RoutesOptions {
@@ -36,8 +35,8 @@ interface Route<Payload, Data> {
   readonly bytes: number;
   /** Seconds until this address may send a request of this size. 0 if it may now. */
   readonly waitFor: (address: string, bytes: number) => Promise<number>;
-  /** Counts a successful request, if the route's limit counts those. */
-  readonly count?: (address: string) => Promise<unknown>;
+  /** Counts a successful request. */
+  readonly count: (address: string) => Promise<unknown>;
   readonly serve: (payload: Payload, address: string) => Promise<Data | Refused>;
 }
 
@@ -47,7 +46,7 @@ const SHARE_SCHEMAS: { readonly [Name in keyof ShareRequests]: v.GenericSchema<u
 /** Characters in a game of about 250 letters. Such a game is quick to read, so the size rate limit skips it. */
 const USUAL_GAME = 128 * 1024;
 
-/** By refusal code; what is not listed is 400. */
+/** By refusal code; any other code is 400. */
 const STATUS: Readonly<Record<string, number>> = {
   'bad-token': 403,
   'record-closed': 403,
@@ -79,7 +78,7 @@ export function createRoutes(options: RoutesOptions): Router {
         else answer(response, refused('foreign-page'));
       },
       async (request, response, next) => {
-        const wait = await waitFor(clientOf(askerOf(request)), Number(request.headers['content-length'] ?? bytes));
+        const wait = await waitFor(clientOf(peerOf(request)), Number(request.headers['content-length'] ?? bytes));
         if (wait > 0) answer(response, refused('too-many', { seconds: wait }));
         else next();
       },
@@ -88,12 +87,12 @@ export function createRoutes(options: RoutesOptions): Router {
       async (request, response) => {
         const body = decodeFile(Buffer.isBuffer(request.body) ? request.body : new Uint8Array());
         if (!body.ok) return answer(response, refused('not-utf8'));
-        const address = clientOf(askerOf(request));
+        const address = clientOf(peerOf(request));
         const parsed = v.safeParse(schema, jsonIn(body.text), FIRST_FAULT);
         const result = parsed.success
           ? await serve(parsed.output, address)
           : badRequest(path, v.getDotPath(parsed.issues[0]));
-        if (!('ok' in result)) await count?.(address);
+        if (!('ok' in result)) await count(address);
         answer(response, 'ok' in result ? result : { ok: true, ...result });
       },
     );
@@ -119,17 +118,10 @@ export function createRoutes(options: RoutesOptions): Router {
   const bytes = limits.messageBytes;
   const postShare = <Name extends keyof ShareRequests>(
     name: Name,
-    tally: Tally,
+    { count, waitFor }: Tally,
     serve: (payload: ShareRequests[Name]) => Promise<ShareAnswers[Name] | Refused>,
   ): void => {
-    const { count } = tally;
-    post(`/${name}`, {
-      schema: SHARE_SCHEMAS[name],
-      bytes,
-      count,
-      waitFor: (address) => tally.waitFor(address),
-      serve,
-    });
+    post(`/${name}`, { schema: SHARE_SCHEMAS[name], bytes, count, waitFor: (address) => waitFor(address), serve });
   };
   postShare('shares/offer', rateLimits.linksMade, (payload) => offerTo(payload, share));
   postShare('shares', rateLimits.linksMade, (payload) => makeLink(payload, share));

@@ -4,6 +4,8 @@ import type { GameEvent } from '../../shared/game/events.ts';
 import type { GameHeader } from '../../shared/game/header.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import { findGame } from '../../shared/class/state/games.ts';
+import { DAY_MS } from '../../shared/host/class/retention-policy.ts';
+import { memberWith } from '../../shared/room/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { SHARE_DAYS, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { Classes } from '../../shared/host/class/classes.ts';
@@ -15,14 +17,10 @@ import { hashOf } from '../system/random-ids.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { inSteps } from '../../shared/host/base/time-slicing.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import type { LinkKey } from './link-signing-key.ts';
 import { grantIn, linkFor } from './signed-link.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
-import { mayShare } from './replay-share-rights.ts';
 import type { Protocol } from '../../shared/game/protocol.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
-
-const DAY_MS = 86_400_000;
 
 export interface Sharing {
   readonly protocols: readonly Protocol[];
@@ -33,24 +31,39 @@ export interface Sharing {
   /** Milliseconds since 1970. */
   readonly wallTime: () => number;
   readonly clock: Pick<Clock, 'soon'>;
-  readonly linkKey: () => Promise<LinkKey>;
+  readonly linkKey: () => Promise<Buffer>;
 }
 
-type Asking = ShareRequests['shares/offer'];
-type Rights = Omit<Offer, 'days'>;
+/** Returns the views of the game that this member may share. People may share only the views that they may see. */
+export async function offerTo(
+  { code, token, session }: ShareRequests['shares/offer'],
+  sharing: Sharing,
+): Promise<Offer | Refused> {
+  const tokenHash = hashOf(token);
+  const place = await placeOf(code, tokenHash, session, sharing);
+  if (place === null) return refused('bad-token');
+  const room = place.room === null ? null : await roomAsOfGame(sharing, place.room, session);
+  const [head] = (await sharing.store.read(sessionStream(session))).flatMap(({ lines }) => lines);
+  if (room === null || head === undefined) return refused('session-gone');
 
-/** Returns the views of the game that this member may share. */
-export async function offerTo(asking: Asking, sharing: Sharing): Promise<Offer | Refused> {
-  const rights = await rightsOf(asking, sharing);
-  if ('ok' in rights) return rights;
-  return { ...rights, days: SHARE_DAYS.filter((count) => count <= sharing.limits.linkDays) };
+  const header = JSON.parse(head) as GameHeader;
+  const seats = protocolIn(sharing.protocols, header).outline.seats(header.armies);
+  const days = SHARE_DAYS.filter((count) => count <= sharing.limits.linkDays);
+  const sight = room.held.get(tokenHash) ?? null;
+  // A player still belongs to the room after moving on to the next room.
+  const belongs = sight !== null || memberWith(room, tokenHash) !== null;
+  const wasNight = sight !== null && !room.withheld && room.nights.at(-1)?.session === room.session;
+  if (room.phase === 'over' && (place.host || wasNight || (room.released && belongs))) {
+    return { everything: true, seats, days };
+  }
+  return { everything: false, seats: sight === null || sight === 'red' ? [] : [sight], days };
 }
 
 /** Creates a link, if the offer allows the requested view and duration. */
-export async function makeLink(wish: ShareRequests['shares'], sharing: Sharing): Promise<Link | Refused> {
-  const offer = await offerTo(wish, sharing);
+export async function makeLink(request: ShareRequests['shares'], sharing: Sharing): Promise<Link | Refused> {
+  const offer = await offerTo(request, sharing);
   if ('ok' in offer) return offer;
-  const { session, seat, days } = wish;
+  const { session, seat, days } = request;
   if (seat === null ? !offer.everything : !offer.seats.includes(seat)) return refused('record-closed');
   if (!offer.days.includes(days)) return refused('bad-request', { request: 'shares', at: 'days' });
   const until = sharing.wallTime() + days * DAY_MS;
@@ -70,7 +83,7 @@ export async function openLink(
   const [head, ...lines] = stretches.flatMap((stretch) => stretch.lines);
   if (head === undefined) return refused('session-gone');
   // Nobody may see another view while the game is running.
-  if (!isEnd(lines.at(-1))) return refused('game-on');
+  if ((JSON.parse(lines.at(-1) ?? '{}') as Partial<GameEvent>).type !== 'ended') return refused('game-on');
   if (seat === null) {
     let text = `${head}\n`;
     await inSteps(lines, clock, (line) => (text += `${seatsOnly(line)}\n`));
@@ -82,19 +95,6 @@ export async function openLink(
   const seen = await replayFor(protocol, stretches, { role: 'player', seat }, clock);
   await inSteps(seen, clock, (line) => events.push(JSON.parse(line) as PlayerEvent));
   return { until, log: { header: protocol.playerHeader(header, seat), seat, events } };
-}
-
-async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Promise<Rights | Refused> {
-  const { store } = sharing;
-  const tokenHash = hashOf(token);
-  const place = await placeOf(code, tokenHash, session, sharing);
-  if (place === null) return refused('bad-token');
-  const room = place.room === null ? null : await roomAsOfGame(sharing, place.room, session);
-  const [head] = (await store.read(sessionStream(session))).flatMap(({ lines }) => lines);
-  if (room === null || head === undefined) return refused('session-gone');
-  const header = JSON.parse(head) as GameHeader;
-  const seats = protocolIn(sharing.protocols, header).outline.seats(header.armies);
-  return mayShare({ tokenHash, host: place.host }, room, seats);
 }
 
 /**
@@ -116,10 +116,6 @@ async function placeOf(
   const room = await rooms.find(code);
   const member = room?.memberWith(tokenHash) ?? null;
   return room === null || member === null ? null : { room: code, host: member === room.state.host };
-}
-
-function isEnd(line = '{}'): boolean {
-  return (JSON.parse(line) as Partial<GameEvent>).type === 'ended';
 }
 
 /** Replaces the player's pseudonym with the seat. Members of the room could map the pseudonym to a name. */

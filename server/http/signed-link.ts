@@ -1,7 +1,7 @@
 /** A replay link holds a grant and its signature. It names no person. Verifying it needs no lookup. */
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac, timingSafeEqual, randomBytes } from 'node:crypto';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { LinkKey } from './link-signing-key.ts';
+import type { Store } from '../../shared/host/base/store.ts';
 
 export interface Grant {
   readonly session: string;
@@ -11,13 +11,13 @@ export interface Grant {
   readonly until: number;
 }
 
-export function linkFor({ session, seat, until }: Grant, key: LinkKey): string {
+export function linkFor({ session, seat, until }: Grant, key: Buffer): string {
   const payload = Buffer.from(JSON.stringify({ session, seat, until })).toString('base64url');
   return `${payload}.${signatureOf(payload, key)}`;
 }
 
 /** Returns null if this key did not sign the link. The payload is parsed only after the signature check. */
-export function grantIn(link: string, key: LinkKey): Grant | null {
+export function grantIn(link: string, key: Buffer): Grant | null {
   const dot = link.indexOf('.');
   const payload = link.slice(0, Math.max(0, dot));
   // Compares the encoded text. Several encodings can give the same bytes, but only one was issued.
@@ -26,6 +26,30 @@ export function grantIn(link: string, key: LinkKey): Grant | null {
   return JSON.parse(Buffer.from(payload, 'base64url').toString('utf8')) as Grant;
 }
 
-function signatureOf(payload: string, key: LinkKey): string {
+function signatureOf(payload: string, key: Buffer): string {
   return createHmac('sha256', key).update(payload).digest('base64url');
+}
+
+const KEY_STREAM = 'key/links';
+
+/** The signing key is created on first use, stored, and cached. After a failure, the next call retries. */
+export function linkKeyIn(store: Pick<Store, 'read' | 'commit'>): () => Promise<Buffer> {
+  let cached: Promise<Buffer> | null = null;
+  return () => {
+    cached ??= readKey(store).catch((error: unknown) => {
+      cached = null;
+      throw error;
+    });
+    return cached;
+  };
+}
+
+async function readKey(store: Pick<Store, 'read' | 'commit'>): Promise<Buffer> {
+  for (;;) {
+    const line = (await store.read(KEY_STREAM)).flatMap(({ lines }) => lines)[0];
+    if (line !== undefined) return Buffer.from((JSON.parse(line) as { key: string }).key, 'base64url');
+    const key = randomBytes(32).toString('base64url');
+    // If another process wrote a key first, the next read returns that key.
+    await store.commit([{ stream: KEY_STREAM, after: 0, lines: [JSON.stringify({ key })], commands: [] }]);
+  }
 }

@@ -12,19 +12,18 @@
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Limits } from './limits.ts';
 import type { RateLimits } from './rate-limiters.ts';
-import type { QueueingThrottle } from './queueing-throttle.ts';
-import type { Counts, Guest } from './throttle-queue.ts';
+import type { QueueingThrottle, Counts, Client } from './queueing-throttle.ts';
 
 interface Connection {
   readonly connected: boolean;
 }
 
 /** Tracks one connection's counted operations and pending operations. */
-class Counter implements Guest {
+class Counter implements Client {
   readonly address: string;
   readonly #connection: Connection;
   readonly #most: number;
-  #done = 0;
+  #counted = 0;
   #waiting = 0;
 
   constructor(address: string, connection: Connection, most: number) {
@@ -42,7 +41,7 @@ class Counter implements Guest {
   }
 
   get counted(): number {
-    return this.#done + this.#waiting;
+    return this.#counted + this.#waiting;
   }
 
   async run<Done>(
@@ -56,7 +55,7 @@ class Counter implements Guest {
     this.#waiting += 1;
     try {
       const done = await limit.run(this, kind, work, counts);
-      if (counts(done)) this.#done += 1;
+      if (counts(done)) this.#counted += 1;
       return done;
     } finally {
       this.#waiting -= 1;
@@ -64,19 +63,19 @@ class Counter implements Guest {
   }
 }
 
-interface GuestDeps {
+interface Deps {
   readonly rateLimits: Pick<RateLimits, 'codes' | 'known' | 'passphrases' | 'openings'>;
   readonly limits: Pick<Limits, 'requestsAtOnce'>;
 }
 
 export class GuessAndOpenLimits {
   readonly address: string;
-  readonly #deps: GuestDeps;
+  readonly #deps: Deps;
   readonly #guesses: Counter;
   readonly #openings: Counter;
   #code: string | null = null;
 
-  constructor(address: string, connection: Connection, deps: GuestDeps) {
+  constructor(address: string, connection: Connection, deps: Deps) {
     this.address = address;
     this.#deps = deps;
     this.#guesses = new Counter(address, connection, deps.limits.requestsAtOnce);

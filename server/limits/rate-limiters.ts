@@ -3,7 +3,6 @@ import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { blocked, consume, TEN_MINUTES } from './consume-quota.ts';
 import type { SharedGuessCounter } from './shared-guess-counter.ts';
-import { GuessLimitExemptions } from './guess-limit-exemptions.ts';
 import type { Limits } from './limits.ts';
 import { QueueingThrottle } from './queueing-throttle.ts';
 import { WriteAllowance } from './write-allowance.ts';
@@ -16,7 +15,7 @@ const UNLIMITED = Number.MAX_SAFE_INTEGER;
 
 export interface RateLimits {
   readonly codes: QueueingThrottle;
-  readonly known: GuessLimitExemptions;
+  readonly known: KnownCodes;
   /** For class passphrases and the server password. People choose these, so the limit is stricter. */
   readonly passphrases: QueueingThrottle;
   /** For opening rooms, classes and assignment attempts. */
@@ -44,34 +43,38 @@ export interface Tally {
   readonly count: (...where: readonly string[]) => Promise<unknown>;
 }
 
-/** `together`: guesses are counted with other servers. */
-export function newRateLimits(limits: Limits, clock: Clock, together: SharedGuessCounter | null = null): RateLimits {
-  const countedAs = (name: string) => together && ((key: string) => together(`${name} ${key}`));
+/** `sharedCounter`: counts wrong guesses together with other servers. */
+export function newRateLimits(
+  limits: Limits,
+  clock: Clock,
+  sharedCounter: SharedGuessCounter | null = null,
+): RateLimits {
+  const counterFor = (name: string) => sharedCounter && ((key: string) => sharedCounter(`${name} ${key}`));
   const sent = new RateLimiterMemory({ points: FORKS_AT_ONCE * limits.forkBytes, duration: FORKS_SECONDS });
   const codes = {
     perAddress: limits.missesPerAddress,
     inAll: limits.missesInAll,
     perConnection: limits.missesPerSocket,
     pauseMs: limits.missMs,
-    together: countedAs('code'),
+    sharedCounter: counterFor('code'),
   };
   const passphrases = {
     perAddress: limits.passphrasesPerAddress,
     inAll: UNLIMITED,
     perConnection: UNLIMITED,
     pauseMs: limits.passphraseMs,
-    together: countedAs('passphrase'),
+    sharedCounter: counterFor('passphrase'),
   };
   const openings = {
     perAddress: limits.roomsPerAddress,
     inAll: UNLIMITED,
     perConnection: limits.roomsPerConnection,
     pauseMs: limits.roomMs,
-    together: null,
+    sharedCounter: null,
   };
   return {
     codes: new QueueingThrottle(codes, clock),
-    known: new GuessLimitExemptions(clock),
+    known: new KnownCodes(clock),
     passphrases: new QueueingThrottle(passphrases, clock),
     openings: new QueueingThrottle(openings, clock),
     writes: new WriteAllowance(limits, clock),
@@ -90,4 +93,41 @@ function tally(points: number, duration: number): Tally {
     waitFor: (...where) => blocked(limiter, where.join(' ')),
     count: (...where) => consume(limiter, where.join(' ')),
   };
+}
+
+/** A code stays known this long after its last use, so that a page can reconnect. */
+const LINGER_MS = 60_000;
+
+/** Tracks the codes in use at each address. Such a code is unlikely to be a guess there, so it skips the queue. */
+class KnownCodes {
+  readonly #clock: Clock;
+  /** By address and code: how many connections use it. */
+  readonly #users = new Map<string, number>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  has(address: string, code: string): boolean {
+    return this.#users.has(`${address} ${code}`);
+  }
+
+  add(address: string, code: string): void {
+    this.#count(`${address} ${code}`, 1);
+  }
+
+  release(address: string, code: string): void {
+    const key = `${address} ${code}`;
+    if (this.#users.get(key) === 1)
+      this.#clock.after(LINGER_MS, () => {
+        this.#count(key, -1);
+      });
+    else this.#count(key, -1);
+  }
+
+  #count(key: string, change: number): void {
+    const users = (this.#users.get(key) ?? 0) + change;
+    if (users > 0) this.#users.set(key, users);
+    else this.#users.delete(key);
+  }
 }

@@ -6,14 +6,14 @@ export interface Connection {
   readonly on: (event: 'close', closed: () => void) => unknown;
 }
 
-interface Place {
-  readonly isNowhere: boolean;
+interface Session {
+  readonly isIdle: boolean;
 }
 
 export class Connections {
   readonly #most: number;
   /** Oldest first. Null: the connection has no session yet. */
-  readonly #byAddress = new Map<string, Map<Connection, Place | null>>();
+  readonly #byAddress = new Map<string, Map<Connection, Session | null>>();
 
   constructor(most: number) {
     this.#most = most;
@@ -21,31 +21,31 @@ export class Connections {
 
   /** Whether this address may open another connection. On a full server, the busiest addresses lose one first. */
   makeRoom(address: string, isFull: boolean): boolean {
-    const here = this.#byAddress.get(address) ?? new Map<Connection, Place | null>();
-    if (here.size >= this.#most) return closeIdle(here);
+    const connections = this.#byAddress.get(address) ?? new Map<Connection, Session | null>();
+    if (connections.size >= this.#most) return closeIdle(connections);
     return !isFull || [...this.#byAddress.values()].sort((a, b) => b.size - a.size).some(closeIdle);
   }
 
   add(address: string, connection: Connection): void {
-    const here = this.#byAddress.get(address) ?? new Map<Connection, Place | null>();
-    this.#byAddress.set(address, here.set(connection, null));
+    const connections = this.#byAddress.get(address) ?? new Map<Connection, Session | null>();
+    this.#byAddress.set(address, connections.set(connection, null));
     connection.on('close', () => {
-      here.delete(connection);
-      if (here.size === 0 && this.#byAddress.get(address) === here) this.#byAddress.delete(address);
+      connections.delete(connection);
+      if (connections.size === 0 && this.#byAddress.get(address) === connections) this.#byAddress.delete(address);
     });
   }
 
   /** Attaches the session, which tells whether the connection is in a room or a class. */
-  place(address: string, connection: Connection, place: Place): void {
-    const here = this.#byAddress.get(address);
-    if (here?.has(connection) === true) here.set(connection, place);
+  attach(address: string, connection: Connection, session: Session): void {
+    const connections = this.#byAddress.get(address);
+    if (connections?.has(connection) === true) connections.set(connection, session);
   }
 }
 
 /** Closes the oldest connection that is in no room and no class. Returns false if there is none. */
-function closeIdle(connections: Map<Connection, Place | null>): boolean {
-  for (const [connection, place] of connections) {
-    if (place?.isNowhere === false) continue;
+function closeIdle(connections: Map<Connection, Session | null>): boolean {
+  for (const [connection, session] of connections) {
+    if (session?.isIdle === false) continue;
     connections.delete(connection);
     connection.close();
     return true;

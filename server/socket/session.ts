@@ -1,5 +1,6 @@
 /** The session of one socket. It rate-limits and dispatches requests, and tracks the entered rooms and class. */
 import * as v from 'valibot';
+import { DamagedStream } from '../../shared/host/base/store.ts';
 import { INSTRUCTOR, type ClassSubscriber, type Who } from '../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../shared/host/class/classroom.ts';
 import { Json } from '../../shared/host/base/json-text.ts';
@@ -10,13 +11,10 @@ import type { Member } from '../../shared/room/events.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT, type RequestName, type Requests, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import type { LastViews } from '../../shared/wire/view-patches.ts';
-import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
-import { canTakeMore } from './disconnect-slow-clients.ts';
 import type { SocketDeps } from './deps.ts';
-import { refuseNewerLogs } from './refuse-newer-logs.ts';
 import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
-import { classSubscriber, isTooOld, RoomSocket, type Socket } from './subscriber.ts';
+import { classSubscriber, isTooOld, RoomSocket, canTakeMore, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
@@ -60,7 +58,7 @@ export interface ClassPlace {
 
 export class Session implements RoomReader {
   readonly deps: SessionDeps;
-  readonly guest: GuessAndOpenLimits;
+  readonly throttle: GuessAndOpenLimits;
   readonly places: EnteredRooms;
   /** Null unless the client has asked for patches. */
   lastViews: LastViews | null = null;
@@ -72,7 +70,7 @@ export class Session implements RoomReader {
 
   constructor(socket: Socket, deps: SessionDeps) {
     this.deps = deps;
-    this.guest = new GuessAndOpenLimits(deps.clientOf(socket.handshake), socket, deps);
+    this.throttle = new GuessAndOpenLimits(deps.clientOf(socket.handshake), socket, deps);
     this.places = new EnteredRooms(this, deps.limits.roomsPerSocket);
     this.#socket = socket;
     this.#bucket = { tokens: deps.limits.requestsAtOnce, at: deps.clock.now(), refusedInARow: 0 };
@@ -84,7 +82,7 @@ export class Session implements RoomReader {
     deps.metrics.sockets.inc();
     socket.on('disconnect', () => {
       deps.metrics.sockets.dec();
-      this.guest.uses(null);
+      this.throttle.uses(null);
       this.places.leaveAll();
       this.#leaveClass();
     });
@@ -103,7 +101,7 @@ export class Session implements RoomReader {
     return isTooOld(this.#socket, room.state.settings, room.game?.header);
   }
 
-  get isNowhere(): boolean {
+  get isIdle(): boolean {
     return this.places.none && this.#class === null;
   }
 
@@ -113,8 +111,8 @@ export class Session implements RoomReader {
   }
 
   subscribe(code: string, member: Member): RoomSocket {
-    if (this.#class === null) this.guest.uses(code);
-    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes * this.#factor, this);
+    if (this.#class === null) this.throttle.uses(code);
+    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes * this.#limitFactor, this);
   }
 
   enterClass(classroom: Classroom, who: Who): ClassSubscriber {
@@ -126,7 +124,7 @@ export class Session implements RoomReader {
       if (this.#class?.subscriber === subscriber) this.#class = null;
     });
     this.#class = { classroom, subscriber };
-    this.guest.uses(classroom.code);
+    this.throttle.uses(classroom.code);
     classroom.presence.enter(subscriber);
     // Fills the bucket, because the instructor is about to enter many rooms.
     if (who === INSTRUCTOR && !this.#hasTaught) this.#bucket.tokens = requestsAtOnce * INSTRUCTOR_FACTOR;
@@ -152,7 +150,7 @@ export class Session implements RoomReader {
     else this.#serve(name, args, acknowledge);
   }
 
-  get #factor(): number {
+  get #limitFactor(): number {
     return this.#class?.subscriber.who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1;
   }
 
@@ -161,14 +159,18 @@ export class Session implements RoomReader {
    * size of the request is charged instead.
    */
   #write<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
-    const bucket = this.deps.rateLimits.writes.bucketFor(this.guest.address, this.#writes, this.#factor);
+    const bucket = this.deps.rateLimits.writes.bucketFor(this.throttle.address, this.#writes, this.#limitFactor);
     if (bucket === null) {
       respond(refused('too-fast', { seconds: 1 }));
       return;
     }
     const isForRoom = name === 'act' || name === 'arrange';
     const room = isForRoom ? this.places.in((payload as Requests['act' | 'arrange']).room)?.room : undefined;
-    if (this.deps.disk.isFull && room?.state.class === null && !windsDown(payload as Requests['act' | 'arrange'])) {
+    if (
+      this.deps.disk.isFull &&
+      room?.state.class === null &&
+      !isClosingCommand(payload as Requests['act' | 'arrange'])
+    ) {
       respond(refused('storage-full'));
       return;
     }
@@ -179,7 +181,7 @@ export class Session implements RoomReader {
 
   #takeTokens(cost: number): boolean {
     const { limits, clock } = this.deps;
-    const factor = this.#factor;
+    const factor = this.#limitFactor;
     const { requestsPerSecond, requestsAtOnce } = limits;
     return takeTokens(this.#bucket, cost, clock.now(), requestsPerSecond * factor, requestsAtOnce * factor);
   }
@@ -227,7 +229,7 @@ export class Session implements RoomReader {
   #answer(request: string, acknowledge: Acknowledge | null, answer: Reply<RequestName>): void {
     const refusal = answer instanceof Json || answer.ok ? null : answer;
     if (refusal !== null) this.deps.metrics.refusals.add(refusal.code);
-    if (!canTakeMore(this.#socket, this.deps.limits.waitingBytes * this.#factor)) return;
+    if (!canTakeMore(this.#socket, this.deps.limits.waitingBytes * this.#limitFactor)) return;
     if (acknowledge !== null) acknowledge(answer);
     else if (refusal !== null) {
       this.#socket.emit('refused', { request, code: refusal.code, params: refusal.params });
@@ -240,6 +242,29 @@ function isRequest(schemas: RequestSchemas, name: unknown): name is RequestName 
 }
 
 /** Even when the disk budget is spent, people can end their game, get its record and leave. */
-function windsDown({ command }: Requests['act' | 'arrange']): boolean {
+function isClosingCommand({ command }: Requests['act' | 'arrange']): boolean {
   return command.type === 'end' || command.type === 'release' || command.type === 'leave';
+}
+
+const MOST_HOMES = 10_000;
+
+/**
+ * Refuses further connections for a home whose logs a newer server version wrote, so the load balancer tries another
+ * server. A client can name any `home`, so the log that the request hit must belong to that home.
+ */
+async function refuseNewerLogs(home: string, request: object, { classes, elsewhere }: SocketDeps): Promise<void> {
+  const code = 'code' in request ? String(request.code) : null;
+  if (code !== home && !(await isNewerClass(home, code, classes))) return;
+  if (elsewhere.size >= MOST_HOMES) elsewhere.clear();
+  elsewhere.add(home);
+}
+
+/** Whether the class's own log is newer, or the class owns the room with the newer log. */
+async function isNewerClass(home: string, room: string | null, classes: SocketDeps['classes']): Promise<boolean> {
+  try {
+    const state = (await classes.find(home))?.state;
+    return state !== undefined && room !== null && (state.rooms.includes(room) || state.attempts.has(room));
+  } catch (error) {
+    return error instanceof NewerStream;
+  }
 }

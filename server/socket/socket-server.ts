@@ -3,7 +3,7 @@ import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server, type Socket } from 'socket.io';
 import { OLDEST_WIRE_VERSION, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
-import { askerOf } from '../system/client-address.ts';
+import { peerOf } from '../system/client-address.ts';
 import { BatchingServer } from './batching-websocket.ts';
 import { parser } from './packet-encoder.ts';
 import { Connections, type Connection } from './connections-per-address.ts';
@@ -19,7 +19,7 @@ export interface SocketsOptions extends SessionDeps {
 }
 
 /** An Engine.IO connection, the layer below Socket.IO. */
-interface Handshake extends Connection {
+interface EngineConnection extends Connection {
   readonly readyState: string;
   readonly transport: {
     readonly writable: boolean;
@@ -35,7 +35,7 @@ const PING_MS = 2500;
  * A load balancer must detect a dead server sooner. So each socket gets a heartbeat at this interval, however slow its
  * connection is. The page ignores it.
  */
-const SIGN_OF_LIFE_MS = 700;
+const HEARTBEAT_MS = 700;
 
 export type Sockets = Server<ClientToServer, ServerToClient>;
 
@@ -53,27 +53,27 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     allowRequest: (request, decide) => {
       const isOurs = isSameOrigin(request, origins);
       const isCrowded = sockets.engine.clientsCount >= limits.sockets;
-      const full = isOurs && !connections.makeRoom(clientOf(askerOf(request)), isCrowded);
+      const full = isOurs && !connections.makeRoom(clientOf(peerOf(request)), isCrowded);
       decide(full ? 'full' : null, isOurs && !full);
     },
   });
   sockets.use((socket, next) => {
     const version: unknown = socket.handshake.auth['version'];
-    const isSpoken = typeof version === 'number' && version >= OLDEST_WIRE_VERSION && version <= options.wireVersion;
-    next(isSpoken && !isStalePage(version, socket.handshake) ? undefined : new Error('old-version'));
+    const isSupported = typeof version === 'number' && version >= OLDEST_WIRE_VERSION && version <= options.wireVersion;
+    next(isSupported && !isStalePage(version, socket.handshake) ? undefined : new Error('old-version'));
   });
-  sockets.engine.on('connection', (connection: Handshake) => {
+  sockets.engine.on('connection', (connection: EngineConnection) => {
     const { remoteAddress, request } = connection;
     connections.add(clientOf({ address: remoteAddress, headers: request.headers }), connection);
     // The request stays in memory as long as the connection. Its headers are parsed by now.
     request.rawHeaders.length = 0;
-    if (options.shared) showLife(connection);
+    if (options.shared) startHeartbeat(connection);
   });
   sockets.on('connection', (socket) => {
     // Socket.IO keeps a room of its own for each socket. Nothing is sent to it.
     void socket.leave(socket.id);
     const session = new Session(socket, options);
-    connections.place(session.guest.address, socket.conn, session);
+    connections.attach(session.throttle.address, socket.conn, session);
   });
   return sockets;
 }
@@ -90,12 +90,12 @@ function isStalePage(version: number, { headers, query }: Socket['handshake']): 
   return headers['sec-fetch-site'] === 'same-origin' || ('home' in query && 'version' in query && /^\w/.test(language));
 }
 
-function showLife(connection: Handshake): void {
+function startHeartbeat(connection: EngineConnection): void {
   const timer = setInterval(() => {
     const { transport, readyState } = connection;
     // A closing connection gets no heartbeat. The load balancer then ends it, even if the client misses the close.
     if (readyState === 'open' && transport.writable) transport.send([{ type: 'noop' }]);
-  }, SIGN_OF_LIFE_MS);
+  }, HEARTBEAT_MS);
   connection.on('close', () => {
     clearInterval(timer);
   });

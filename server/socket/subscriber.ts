@@ -18,12 +18,32 @@ import { isAtServer } from '../system/network-addresses.ts';
 import type { Json } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { ClassSubscriber, Who } from '../../shared/host/class/class-presence.ts';
-import { canTakeMore } from './disconnect-slow-clients.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
 
+/**
+ * Whether more may be sent to this socket. Disconnects a client that has stopped reading, before its buffer fills the
+ * memory. It later resumes where it was.
+ */
+export function canTakeMore(socket: Socket, mostWaiting: number): boolean {
+  if (waitingBytes(socket) <= mostWaiting) return true;
+  socket.disconnect(true);
+  return false;
+}
+
+export function waitingBytes({ conn }: Pick<Socket, 'conn'>): number {
+  // Neither is in Socket.IO's types; polling has no socket of its own.
+  const { transport, writeBuffer } = conn as unknown as {
+    readonly transport: { readonly socket?: { readonly bufferedAmount?: number } };
+    readonly writeBuffer: readonly { readonly data?: { readonly length: number } }[];
+  };
+  let bytes = transport.socket?.bufferedAmount ?? 0;
+  for (const { data } of writeBuffer) bytes += data?.length ?? 0;
+  return bytes;
+}
+
 /** Closes the connection, and the client reconnects. In a cluster, it then reaches the same server as the others. */
-function goElsewhere({ conn }: Socket): void {
+function forceReconnect({ conn }: Socket): void {
   conn.close();
 }
 
@@ -59,8 +79,8 @@ export class RoomSocket implements RoomSubscriber {
 
   room(view: RoomView): void {
     // The client is told why when it enters again.
-    if (isTooOld(this.#socket, view, view.game?.header)) goElsewhere(this.#socket);
-    else if (this.#reads()) {
+    if (isTooOld(this.#socket, view, view.game?.header)) forceReconnect(this.#socket);
+    else if (this.#canSend()) {
       const frame = this.#owner.lastViews?.roomFrame(view) ?? null;
       if (frame === null) this.#socket.emit('room', view);
       else this.#socket.emit('patch', frame);
@@ -69,28 +89,28 @@ export class RoomSocket implements RoomSubscriber {
 
   log(frame: Json): void {
     // The frame is already JSON text. The cast gives it the type of its content.
-    if (this.#reads()) this.#socket.emit('log', frame as unknown as LogFrame);
+    if (this.#canSend()) this.#socket.emit('log', frame as unknown as LogFrame);
   }
 
   verdict(frame: VerdictFrame): void {
-    if (this.#reads()) this.#socket.emit('verdict', frame);
+    if (this.#canSend()) this.#socket.emit('verdict', frame);
   }
 
   led(cursor: DebriefCursor | null): void {
-    if (this.#reads()) this.#socket.emit('led', { room: this.#code, cursor });
+    if (this.#canSend()) this.#socket.emit('led', { room: this.#code, cursor });
   }
 
   followers(followers: Followers): void {
-    if (this.#reads()) this.#socket.emit('followers', { room: this.#code, ...followers });
+    if (this.#canSend()) this.#socket.emit('followers', { room: this.#code, ...followers });
   }
 
   out(reason: OutReason): void {
     this.#owner.places.lose(this);
     this.#socket.emit('out', reason, this.#code);
-    if (reason === 'moved') goElsewhere(this.#socket);
+    if (reason === 'moved') forceReconnect(this.#socket);
   }
 
-  #reads(): boolean {
+  #canSend(): boolean {
     return canTakeMore(this.#socket, this.#mostWaiting);
   }
 }
@@ -103,12 +123,12 @@ export function classSubscriber(
   owner: Owner,
   onOut: () => void,
 ): ClassSubscriber {
-  const reads = (): boolean => canTakeMore(socket, mostWaiting);
+  const canSend = (): boolean => canTakeMore(socket, mostWaiting);
   return {
     who,
     atServer: isAtServer(socket.handshake),
     show: (latest) => {
-      if (!reads()) return;
+      if (!canSend()) return;
       const view = viewForVersion(latest, Number(socket.handshake.auth['version']));
       if (owner.lastViews === null || view.role === 'student') socket.emit('class', view);
       else {
@@ -117,18 +137,18 @@ export function classSubscriber(
       }
     },
     nudge: () => {
-      if (reads()) socket.emit('nudged');
+      if (canSend()) socket.emit('nudged');
     },
     led: (cursor) => {
-      if (reads()) socket.emit('led', { room: null, cursor });
+      if (canSend()) socket.emit('led', { room: null, cursor });
     },
     followers: (followers) => {
-      if (reads()) socket.emit('followers', { room: null, ...followers });
+      if (canSend()) socket.emit('followers', { room: null, ...followers });
     },
     out: (reason) => {
       onOut();
       socket.emit('outOfClass', reason);
-      if (reason === 'moved') goElsewhere(socket);
+      if (reason === 'moved') forceReconnect(socket);
     },
   };
 }

@@ -11,7 +11,7 @@ export const fileIn = (folder: string): string => path.join(folder, 'three-armie
 const ELSEWHERE = 'choose another folder: --data /some/folder, or DATA=/some/folder npm start';
 
 /** Causes and advice, by the error codes of Node and SQLite. */
-const TROUBLES: readonly (readonly [RegExp, why: string, advice: string])[] = [
+const ADVICE: readonly (readonly [RegExp, why: string, advice: string])[] = [
   [/^(ENOSPC|EDQUOT|SQLITE_(FULL|IOERR_(SHM|WRITE)))/, 'the disk is full', 'Free up some space'],
   [
     /^(EACCES|EPERM|EROFS|SQLITE_(READONLY|CANTOPEN|PERM))/,
@@ -24,7 +24,7 @@ const TROUBLES: readonly (readonly [RegExp, why: string, advice: string])[] = [
 const restoreCommand = (folder: string): string => `three-armies restore BACKUP_FILE --data "${folder}"`;
 
 /** Builds the error message for the operator. */
-export function troubleWith(folder: string, error: unknown): string {
+export function openFailureMessage(folder: string, error: unknown): string {
   const { code = '', message } = error as { readonly code?: string; readonly message: string };
   if (/^(SQLITE_(CORRUPT|NOTADB)|NEWER_FILE)/.test(code)) {
     return `Cannot store games in ${folder}: ${message}.
@@ -33,7 +33,7 @@ ${code === 'NEWER_FILE' ? 'Upgrade this server, or restore' : 'Restore'} a backu
   (in a clone: npm run restore -- BACKUP_FILE --data "${folder}")
 To start without your games instead, move ${fileIn(folder)} and any -wal file beside it out of the folder.`;
   }
-  const known = TROUBLES.find(([codes]) => codes.test(code));
+  const known = ADVICE.find(([codes]) => codes.test(code));
   const [, why, advice] = known ?? [null, message, null];
   const next = advice === null ? `C${ELSEWHERE.slice(1)}` : `${advice}, or ${ELSEWHERE}`;
   return `Cannot store games in ${folder}: ${why}.\n${next}`;
@@ -60,7 +60,7 @@ export async function openFolder(folder: string, log: Pick<Log, 'warn'>): Promis
       },
     };
   } catch (error) {
-    return troubleWith(folder, error);
+    return openFailureMessage(folder, error);
   }
 }
 

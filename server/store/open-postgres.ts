@@ -1,5 +1,5 @@
 /** Opens the store in PostgreSQL. On failure, returns a message with the cause and a fix. */
-import { Pool, type PoolConfig } from 'pg';
+import { Pool } from 'pg';
 import type { Log } from '../../shared/host/base/deps.ts';
 import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
 import type { Store } from '../../shared/host/base/store.ts';
@@ -9,7 +9,7 @@ import { postgresStore, TYPES } from './postgres-store.ts';
 const READERS = 4;
 
 /** Advice for the operator. Each pattern is tried on the error's code, a space and its message. The first match wins. */
-const TROUBLES: readonly (readonly [RegExp, sentence: string])[] = [
+const ADVICE: readonly (readonly [RegExp, sentence: string])[] = [
   [
     /^E[A-Z]+ .*, (open '|read$)/,
     'A TLS certificate or key file could not be read. Check sslrootcert, sslcert and sslkey in DATABASE_URL.',
@@ -66,9 +66,9 @@ export function nameOf(address: string): string {
 }
 
 /** Builds the error message for the operator. Advice is an inference, so the original error follows it. */
-function troubleWith(address: string, error: unknown): string {
+function openFailureMessage(address: string, error: unknown): string {
   const { code = '', message } = error as { readonly code?: string; readonly message: string };
-  const known = TROUBLES.find(([signs]) => signs.test(`${code} ${message}`));
+  const known = ADVICE.find(([signs]) => signs.test(`${code} ${message}`));
   const why = known === undefined ? message : `${known[1]}\nThe error was: ${message || code}`;
   return `Cannot store games in ${nameOf(address)}.\n${why}`;
 }
@@ -86,9 +86,11 @@ export async function openDatabase(
   { version = LOG_VERSION, databaseMs }: DatabaseOptions,
 ): Promise<Store | string> {
   const poolOf = (max: number, query_timeout: number): Pool => {
-    const config: PoolConfig = { connectionString: address, max, query_timeout, types: TYPES };
     const pool = new Pool({
-      ...config,
+      connectionString: address,
+      max,
+      query_timeout,
+      types: TYPES,
       connectionTimeoutMillis: 2 * databaseMs,
       keepAlive: true,
       application_name: 'three-armies',
@@ -114,6 +116,6 @@ export async function openDatabase(
     return postgresStore({ writing, reading }, version);
   } catch (error) {
     await Promise.all([writing.end(), reading.end()]);
-    return troubleWith(address, error);
+    return openFailureMessage(address, error);
   }
 }

@@ -1,15 +1,20 @@
 /** Stores streams in PostgreSQL, which many servers may share. `postgres-schema.ts` has the layout. */
 import { types, type CustomTypesConfig, type Pool, type PoolClient } from 'pg';
-import { checkAppends } from '../../shared/host/base/check-appends.ts';
-import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
-import { LOG_VERSION, NewerStream } from '../../shared/host/base/log-version.ts';
-import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
-import { groupsOf } from '../../shared/host/base/atomic-appends.ts';
+import { NewerStream } from '../../shared/host/base/log-version.ts';
+import {
+  checkAppends,
+  groupsOf,
+  DamagedStream,
+  type Append,
+  type Kept,
+  type Store,
+  type Stretch,
+} from '../../shared/host/base/store.ts';
 import { wallTime } from '../system/system-clock.ts';
 import { HEAD_CHECKSUM, NAME_CHECKSUM } from './postgres-schema.ts';
-import { isSound, rowChecksum } from './row-checksum.ts';
+import { isIntact, rowChecksum } from './row-checksum.ts';
 
-const SOUND_HEAD = `checksum = ${HEAD_CHECKSUM}`;
+const INTACT_HEAD = `checksum = ${HEAD_CHECKSUM}`;
 
 /**
  * Each stream may appear only once. The length in its head is the only lock. A second writer waits for the first, and
@@ -45,13 +50,13 @@ const APPEND = `WITH new AS (SELECT * FROM unnest(${COLUMNS}) AS new (${NAMES}))
  * see it, and `locked` is the current head. Both must match.
  */
 const APPEND_TIED = `
-  WITH said AS (
-    SELECT * FROM unnest(${COLUMNS}, $10::integer[]) AS said (${NAMES}, tie)
+  WITH given AS (
+    SELECT * FROM unnest(${COLUMNS}, $10::integer[]) AS given (${NAMES}, tie)
   ), locked AS (
     SELECT stream, length, version FROM three_armies.heads WHERE stream = ANY($1) ORDER BY stream FOR UPDATE
   ), new AS (
-    SELECT * FROM said WHERE tie <> ALL (ARRAY(
-      SELECT tie FROM said LEFT JOIN locked USING (stream) LEFT JOIN three_armies.heads AS seen USING (stream)
+    SELECT * FROM given WHERE tie <> ALL (ARRAY(
+      SELECT tie FROM given LEFT JOIN locked USING (stream) LEFT JOIN three_armies.heads AS seen USING (stream)
         WHERE coalesce(locked.length, 0) <> after OR coalesce(seen.length, 0) <> after OR locked.version > $9::integer
     ))
   ), ${KEEP_NEW}`;
@@ -63,10 +68,10 @@ const APPEND_TIED = `
 const READ = `
   WITH head AS (
     SELECT stream, length, version, CASE WHEN $2::integer < 0 THEN greatest(0, length + $2) ELSE $2 END AS wanted,
-      ${SOUND_HEAD} AS sound
+      ${INTACT_HEAD} AS intact
       FROM three_armies.heads WHERE stream = $1
   )
-  SELECT sound, length, version, wanted, after, commands, lines, sum
+  SELECT intact, length, version, wanted, after, commands, lines, sum
     FROM head LEFT JOIN three_armies.log ON log.stream = head.stream AND wanted < length AND after >= (
       SELECT max(first.after) FROM three_armies.log AS first WHERE first.stream = head.stream AND first.after <= wanted
     )
@@ -77,9 +82,9 @@ const SET_NAMES = `
     ON CONFLICT (stream, member) DO UPDATE SET name = excluded.name`;
 
 /** Finds the appends that are already stored, with identical content, at the end of their streams. */
-const THERE = `
+const ALREADY_STORED = `
   SELECT stream FROM unnest($1::text[], $2::integer[], $3::integer[], $4::text[], $5::text[])
-      AS said (stream, after, count, commands, lines)
+      AS given (stream, after, count, commands, lines)
     JOIN three_armies.heads USING (stream) JOIN three_armies.log USING (stream, after, commands, lines)
     WHERE length = after + count`;
 
@@ -88,7 +93,7 @@ const SIZE = `
     FROM pg_class WHERE relnamespace = 'three_armies'::regnamespace AND relkind = 'r'`;
 
 interface FoundRow {
-  readonly sound: boolean;
+  readonly intact: boolean;
   readonly length: number;
   readonly version: number;
   readonly wanted: number;
@@ -100,8 +105,8 @@ interface FoundRow {
 }
 
 /** PostgreSQL error codes for corrupt data, invalid input and deadlock. */
-const SENSELESS = /^XX00[12]$/;
-const IMPOSSIBLE = /^(22|23|54)/;
+const CORRUPT = /^XX00[12]$/;
+const INVALID_INPUT = /^(22|23|54)/;
 const DEADLOCK = '40P01';
 
 /** Parses 64-bit integers as numbers instead of strings. Ours are timestamps and checksums, which fit in a number. */
@@ -112,10 +117,12 @@ export const TYPES: CustomTypesConfig = {
 const codeOf = (error: unknown): string => (error as { readonly code?: string }).code ?? '';
 
 /** The escape character for NUL, which PostgreSQL text cannot hold. JSON has no NUL, but a store must hold any line. */
-const MARK = '\u001a';
-const written = (text: string): string =>
-  text.includes('\0') || text.includes(MARK) ? text.replaceAll(MARK, `${MARK}m`).replaceAll('\0', `${MARK}0`) : text;
-const read = (text: string): string => text.replaceAll(`${MARK}0`, '\0').replaceAll(`${MARK}m`, MARK);
+const ESCAPE = '\u001a';
+const escapeNul = (text: string): string =>
+  text.includes('\0') || text.includes(ESCAPE)
+    ? text.replaceAll(ESCAPE, `${ESCAPE}m`).replaceAll('\0', `${ESCAPE}0`)
+    : text;
+const unescapeNul = (text: string): string => text.replaceAll(`${ESCAPE}0`, '\0').replaceAll(`${ESCAPE}m`, ESCAPE);
 
 const damaged = (stream: string, what: string) => new DamagedStream(stream, `stream ${stream} cannot be read: ${what}`);
 
@@ -126,7 +133,7 @@ export interface Pools {
 }
 
 /** `version`: the newest log version that this server can read. */
-export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION): Store {
+export function postgresStore({ writing, reading }: Pools, version: number): Store {
   /** Runs `work` atomically. After an error, the connection is not reused. */
   async function inTransaction<Result>(work: (client: PoolClient) => Promise<Result>): Promise<Result> {
     const client = await writing.connect();
@@ -160,19 +167,19 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
   }
 
   /** True if the last commit failed but may have been stored. Its connection may have broken before the response. */
-  let unsure = false;
+  let isInDoubt = false;
 
   async function commitOnce(appends: readonly Append[]): Promise<readonly Kept[]> {
     const streams = new Set(await append(writing, appends));
-    if (unsure && streams.size < appends.length) {
-      const { rows: there } = await writing.query<{ stream: string }>(THERE, [...columnsOf(appends)]);
-      for (const { stream } of there) streams.add(stream);
+    if (isInDoubt && streams.size < appends.length) {
+      const { rows: stored } = await writing.query<{ stream: string }>(ALREADY_STORED, [...columnsOf(appends)]);
+      for (const { stream } of stored) streams.add(stream);
     }
     return appends.map(({ stream }) => (streams.has(stream) ? 'kept' : 'stale'));
   }
 
   /** Commits group by group, because one statement can append to each stream only once. */
-  async function commitInTurn(appends: readonly Append[]): Promise<readonly Kept[]> {
+  async function commitByGroup(appends: readonly Append[]): Promise<readonly Kept[]> {
     return inTransaction(async (client) => {
       const kept: Kept[] = [];
       for (const group of groupsOf(appends)) {
@@ -186,13 +193,13 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
   async function commit(appends: readonly Append[]): Promise<readonly Kept[]> {
     const isEachOnce = new Set(appends.map(({ stream }) => stream)).size === appends.length;
     try {
-      const kept = await (isEachOnce ? commitOnce : commitInTurn)(appends);
-      unsure = false;
+      const kept = await (isEachOnce ? commitOnce : commitByGroup)(appends);
+      isInDoubt = false;
       return kept;
     } catch (error) {
       if (codeOf(error) === DEADLOCK) return commit(appends);
-      unsure = true;
-      throw IMPOSSIBLE.test(codeOf(error)) ? new RangeError((error as Error).message, { cause: error }) : error;
+      isInDoubt = true;
+      throw INVALID_INPUT.test(codeOf(error)) ? new RangeError((error as Error).message, { cause: error }) : error;
     }
   }
 
@@ -200,18 +207,18 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
     const { rows } = await reading.query<FoundRow>(READ, [stream, after]);
     const [head] = rows;
     if (head === undefined) return [];
-    if (!head.sound) throw damaged(stream, 'its head row is corrupt');
+    if (!head.intact) throw damaged(stream, 'its head row is corrupt');
     if (head.version > version) throw new NewerStream(stream);
     if (head.wanted >= head.length) return [];
     if (head.after === null) throw damaged(stream, `the chunk containing line ${head.wanted + 1} is missing`);
     let at = head.after;
     const stretches = rows.map(({ after: start, commands, lines, sum }): Stretch => {
-      if (start !== at || !isSound({ stream, after: at, commands, lines, sum })) {
+      if (start !== at || !isIntact({ stream, after: at, commands, lines, sum })) {
         throw damaged(stream, `the chunk after line ${at} is missing or corrupt`);
       }
       const stretch = {
         after: at,
-        lines: read(lines).split('\n'),
+        lines: unescapeNul(lines).split('\n'),
         commands: commands === '' ? [] : commands.split(' '),
       };
       at += stretch.lines.length;
@@ -230,12 +237,12 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
       try {
         return await readStream(stream, after);
       } catch (error) {
-        throw SENSELESS.test(codeOf(error)) ? damaged(stream, (error as Error).message) : error;
+        throw CORRUPT.test(codeOf(error)) ? damaged(stream, (error as Error).message) : error;
       }
     },
     idleSince: async (moment) => {
       const { rows } = await reading.query<{ stream: string }>(
-        `SELECT stream FROM three_armies.heads WHERE at < $1 AND ${SOUND_HEAD}`,
+        `SELECT stream FROM three_armies.heads WHERE at < $1 AND ${INTACT_HEAD}`,
         [moment],
       );
       return rows.map(({ stream }) => stream);
@@ -251,7 +258,7 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
     // A corrupt head counts as used just now, so that a corrupt date causes no deletion.
     lastAt: async (stream) => {
       const { rows } = await reading.query<{ at: number }>(
-        `SELECT CASE WHEN ${SOUND_HEAD} THEN at ELSE $2 END AS at FROM three_armies.heads WHERE stream = $1`,
+        `SELECT CASE WHEN ${INTACT_HEAD} THEN at ELSE $2 END AS at FROM three_armies.heads WHERE stream = $1`,
         [stream, wallTime()],
       );
       return rows[0]?.at ?? null;
@@ -264,19 +271,19 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
         }
       }),
     setName: async (stream, member, name) => {
-      await writing.query(SET_NAMES, [stream, [member], [written(name)]]);
+      await writing.query(SET_NAMES, [stream, [member], [escapeNul(name)]]);
     },
     setNames: (stream, names) =>
       inTransaction(async (client) => {
         await client.query('DELETE FROM three_armies.names WHERE stream = $1', [stream]);
-        await client.query(SET_NAMES, [stream, [...names.keys()], [...names.values()].map(written)]);
+        await client.query(SET_NAMES, [stream, [...names.keys()], [...names.values()].map(escapeNul)]);
       }),
     names: async (stream) => {
       const { rows } = await reading.query<{ member: string; name: string }>(
         `SELECT member, name FROM three_armies.names WHERE stream = $1 AND checksum = ${NAME_CHECKSUM}`,
         [stream],
       );
-      return new Map(rows.map(({ member, name }) => [member, read(name)]));
+      return new Map(rows.map(({ member, name }) => [member, unescapeNul(name)]));
     },
     forgetName: async (stream, member) => {
       await writing.query('DELETE FROM three_armies.names WHERE stream = $1 AND member = $2', [stream, member]);
@@ -298,7 +305,7 @@ function columnsOf(appends: readonly Append[]) {
     appends.map(({ after }) => after),
     appends.map(({ lines }) => lines.length),
     appends.map(({ commands }) => commands.join(' ')),
-    appends.map(({ lines }) => written(lines.join('\n'))),
+    appends.map(({ lines }) => escapeNul(lines.join('\n'))),
   ] as const;
 }
 

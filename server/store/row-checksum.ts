@@ -17,7 +17,7 @@ export function rowChecksum({ stream, after, commands, lines }: Omit<Row, 'sum'>
 /**
  * A text that damage turned into a blob is read as text. A row without a checksum is accepted if its lines are JSON.
  */
-export function isSound(row: Row): boolean {
+export function isIntact(row: Row): boolean {
   return row.sum === null ? String(row.lines).split('\n').every(isJson) : row.sum === rowChecksum(row);
 }
 
@@ -51,11 +51,11 @@ export const headChecksum = ({ stream, length, last, at }: Head): number =>
   crc32(`${stream}\n${length}\n${last}\n${at}`);
 export const nameChecksum = ({ stream, member, name }: Name): number => crc32(`${stream}\n${member}\n${name}`);
 
-export const isSoundHead = (head: Head): boolean => fits(head.sum, headChecksum(head), [head.stream]);
-export const isSoundName = (name: Name): boolean =>
-  fits(name.sum, nameChecksum(name), [name.stream, name.member, name.name]);
+export const isIntactHead = (head: Head): boolean => matches(head.sum, headChecksum(head), [head.stream]);
+export const isIntactName = (name: Name): boolean =>
+  matches(name.sum, nameChecksum(name), [name.stream, name.member, name.name]);
 
 /** Damage can turn a text into a blob with the same checksum, so the types are checked too. */
-function fits(kept: number | null | undefined, sum: number, texts: readonly unknown[]): boolean {
-  return (kept ?? sum) === sum && texts.every((text) => typeof text === 'string');
+function matches(stored: number | null | undefined, sum: number, texts: readonly unknown[]): boolean {
+  return (stored ?? sum) === sum && texts.every((text) => typeof text === 'string');
 }

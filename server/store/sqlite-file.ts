@@ -10,7 +10,7 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { headChecksum, isSound, nameChecksum, rowChecksum } from './row-checksum.ts';
+import { headChecksum, isIntact, nameChecksum, rowChecksum } from './row-checksum.ts';
 
 /**
  * The schema version, which is stored in the file. When you change the tables, raise it and add a migration. Also raise
@@ -80,7 +80,7 @@ function migrate(db: Database.Database, version: number): void {
   db.function('row_checksum', (stream: string, after: number, commands: string, lines: string) => {
     const row = { stream, after, commands, lines, sum: null };
     // A row that is already unreadable gets no checksum, so it is still reported as damaged.
-    return isSound(row) ? rowChecksum(row) : null;
+    return isIntact(row) ? rowChecksum(row) : null;
   });
   db.function('head_checksum', (stream: string, length: number, last: number, at: number) =>
     headChecksum({ stream, length, last, at }),

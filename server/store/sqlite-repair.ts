@@ -9,8 +9,8 @@ import { isMarkedReadOnly, isTruncated, keysInPages, PAGE_SIZE, rowsInPages } fr
 import { columnsIn, openSqliteFile, VERSION } from './sqlite-file.ts';
 import {
   headChecksum,
-  isSoundHead,
-  isSoundName,
+  isIntactHead,
+  isIntactName,
   nameChecksum,
   rowChecksum,
   type Head,
@@ -33,7 +33,7 @@ interface Keys {
   readonly isLive: (stream: string) => boolean;
 }
 
-interface Place {
+interface RowLink {
   readonly id: number;
   readonly prev: number | null;
 }
@@ -46,7 +46,7 @@ const keyOf = (stream: string, after: number, end: number): string => `${after} 
  * gigabyte.
  */
 export function repairFile(file: string): Repair | null {
-  if (!existsSync(file) || isInOrder(file)) return null;
+  if (!existsSync(file) || isFileIntact(file)) return null;
   const starts = new Map<string, Map<number, number>>();
   for (const row of rowsInPages(file)) {
     const ends = starts.get(row.stream) ?? new Map<number, number>();
@@ -57,14 +57,14 @@ export function repairFile(file: string): Repair | null {
     const what = statSync(file).size === 0 ? 'is empty' : 'is damaged, and no games could be recovered from it';
     throw Object.assign(new Error(`${file} ${what}`), { code: 'SQLITE_CORRUPT' });
   }
-  const mended = `${file}.mended`;
-  for (const part of ['', '-wal', '-shm']) rmSync(mended + part, { force: true });
-  const incomplete = write(mended, file, starts, keysOf(file));
+  const repaired = `${file}.mended`;
+  for (const part of ['', '-wal', '-shm']) rmSync(repaired + part, { force: true });
+  const incomplete = write(repaired, file, starts, keysOf(file));
   const original = `${file}.damaged-${wallDate().replaceAll(/[ :]/g, '-')}`;
   renameSync(file, original);
   if (hasWal(file)) renameSync(`${file}-wal`, `${original}-wal`);
   for (const part of ['-wal', '-shm']) rmSync(file + part, { force: true });
-  renameSync(mended, file);
+  renameSync(repaired, file);
   return { original, incomplete };
 }
 
@@ -86,7 +86,7 @@ function reading<Result>(file: string, read: (db: Database.Database) => Result):
 }
 
 /** Also true for a database without our tables, and for a newer one, which `openSqliteFile` refuses. */
-function isInOrder(file: string): boolean {
+function isFileIntact(file: string): boolean {
   // SQLite does not notice that the end of the last page is missing.
   if (statSync(file).size % PAGE_SIZE !== 0 && !hasWal(file)) return false;
   if (isMarkedReadOnly(file)) return false;
@@ -98,8 +98,8 @@ function isInOrder(file: string): boolean {
     return (
       Object.entries(columnsIn(version)).every(([table, columns]) => columnsOf.all(table).join() === columns.join()) &&
       db.pragma('quick_check(1)', { simple: true }) === 'ok' &&
-      areSound(db, 'heads', isSoundHead) &&
-      areSound(db, 'names', isSoundName)
+      areIntact(db, 'heads', isIntactHead) &&
+      areIntact(db, 'names', isIntactName)
     );
   };
   try {
@@ -112,8 +112,8 @@ function isInOrder(file: string): boolean {
 
 /** Reads the heads and names through SQLite, and searches the raw pages for those that it cannot reach. */
 function keysOf(file: string): Keys {
-  const heads = reading(file, (db) => allOf<Head>(db, 'heads', ['stream'], isSoundHead));
-  const names = reading(file, (db) => allOf<Name>(db, 'names', ['stream', 'member'], isSoundName));
+  const heads = reading(file, (db) => allOf<Head>(db, 'heads', ['stream'], isIntactHead));
+  const names = reading(file, (db) => allOf<Name>(db, 'names', ['stream', 'member'], isIntactName));
   const raw = keysInPages(file);
   return {
     heads: heads?.whole ? heads.rows : [...raw.heads, ...(heads?.rows ?? [])],
@@ -123,8 +123,8 @@ function keysOf(file: string): Keys {
   };
 }
 
-function areSound(db: Database.Database, table: string, isSound: (row: never) => boolean): boolean {
-  for (const row of db.prepare<[], never>(`SELECT * FROM ${table}`).iterate()) if (!isSound(row)) return false;
+function areIntact(db: Database.Database, table: string, isIntact: (row: never) => boolean): boolean {
+  for (const row of db.prepare<[], never>(`SELECT * FROM ${table}`).iterate()) if (!isIntact(row)) return false;
   return true;
 }
 
@@ -133,7 +133,7 @@ function allOf<T>(
   db: Database.Database,
   table: string,
   key: readonly string[],
-  isSound: (row: T) => boolean,
+  isIntact: (row: T) => boolean,
 ): { rows: readonly T[]; whole: boolean } {
   const found = new Map<string, T>();
   let whole = true;
@@ -141,7 +141,7 @@ function allOf<T>(
     try {
       const sorted = db.prepare<[], T>(`SELECT * FROM ${table} ORDER BY ${key.map((one) => `${one} ${order}`).join()}`);
       for (const row of sorted.iterate()) {
-        if (isSound(row)) found.set(JSON.stringify(row), row);
+        if (isIntact(row)) found.set(JSON.stringify(row), row);
         else whole = false;
       }
     } catch {
@@ -160,7 +160,7 @@ function intactLength(ends: ReadonlyMap<number, number> = new Map()): number {
 
 /** `starts`: the start position of each row, by stream and end position. Returns the incomplete streams. */
 function write(
-  mended: string,
+  repaired: string,
   broken: string,
   starts: ReadonlyMap<string, ReadonlyMap<number, number>>,
   keys: Keys,
@@ -175,14 +175,14 @@ function write(
     heads.set(head.stream, { ...head, length: intactLength(starts.get(head.stream)) || head.length });
   }
 
-  const db = openSqliteFile(mended);
+  const db = openSqliteFile(repaired);
   const addHead = db.prepare('INSERT INTO heads (stream, length, last, at, sum) VALUES (?, ?, ?, ?, ?)');
   const addName = db.prepare('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
   const addRow = db.prepare(
     'INSERT INTO log (id, stream, after, prev, commands, lines, sum) VALUES (?, ?, ?, ?, ?, ?, ?)',
   );
   db.transaction(() => {
-    const places = new Map<string, Place>();
+    const links = new Map<string, RowLink>();
     let id = 0;
     for (const { stream, length, at = wallTime() } of heads.values()) {
       // Walks back from the end, as a read does. If a part is missing, a read will also stop there.
@@ -195,17 +195,17 @@ function write(
       }
       parts.forEach(([after, end], i) => {
         id += 1;
-        places.set(keyOf(stream, after, end), { id, prev: i === 0 ? null : id - 1 });
+        links.set(keyOf(stream, after, end), { id, prev: i === 0 ? null : id - 1 });
       });
       const last = parts.length === 0 ? 0 : id;
       addHead.run(stream, length, last, at, headChecksum({ stream, length, last, at }));
     }
     for (const row of rowsInPages(broken)) {
       const key = keyOf(row.stream, row.after, row.after + linesIn(row));
-      const place = places.get(key);
-      if (place === undefined) continue;
-      places.delete(key);
-      addRow.run(place.id, row.stream, row.after, place.prev, row.commands, row.lines, rowChecksum(row));
+      const link = links.get(key);
+      if (link === undefined) continue;
+      links.delete(key);
+      addRow.run(link.id, row.stream, row.after, link.prev, row.commands, row.lines, rowChecksum(row));
     }
     for (const row of keys.names) addName.run(row.stream, row.member, row.name, nameChecksum(row));
   })();

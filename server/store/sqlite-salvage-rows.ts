@@ -3,7 +3,7 @@
  * format: https://sqlite.org/fileformat2.html, 1.3, 1.6, 2.1 and 4.1.
  */
 import { closeSync, existsSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
-import { isSound, isSoundHead, isSoundName, type Head, type Name, type Row } from './row-checksum.ts';
+import { isIntact, isIntactHead, isIntactName, type Head, type Name, type Row } from './row-checksum.ts';
 
 /** Page types. `log` and `dropped` are on table leaves, while `heads` and `names` are stored as indexes. */
 const TABLE_LEAF = 0x0d;
@@ -84,10 +84,10 @@ export function keysInPages(file: string): { heads: Head[]; names: Name[]; dropp
     if (shape === '-s') found.dropped.add(String(values[1]));
     else if (/^snnn[n-]?$/.test(shape)) {
       const [stream, length, last, at, sum = null] = values as [string, number, number, number, number?];
-      if (at > 0 && isSoundHead({ stream, length, last, at, sum })) found.heads.push({ stream, length, last, at });
+      if (at > 0 && isIntactHead({ stream, length, last, at, sum })) found.heads.push({ stream, length, last, at });
     } else if (/^sss[n-]?$/.test(shape)) {
       const [stream, member, name, sum = null] = values as [string, string, string, number?];
-      if (isSoundName({ stream, member, name, sum })) found.names.push({ stream, member, name });
+      if (isIntactName({ stream, member, name, sum })) found.names.push({ stream, member, name });
     }
   }
   return found;
@@ -112,7 +112,7 @@ function* rowsOn(page: Buffer, pageAt: Page): Generator<Row> {
     const start = page.readUInt16BE(at);
     if (start <= at || start >= page.length) continue;
     const row = rowFrom(page, start, pageAt);
-    if (row === null || !isSound(row) || (row.sum === null && page[0] !== TABLE_LEAF)) continue;
+    if (row === null || !isIntact(row) || (row.sum === null && page[0] !== TABLE_LEAF)) continue;
     first = Math.min(first, start);
     yield row;
   }

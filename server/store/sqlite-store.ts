@@ -1,11 +1,9 @@
 /** Stores streams in one SQLite file. Every commit is durable. `sqlite-file.ts` explains the layout. */
 import { wallTime } from '../system/system-clock.ts';
-import { checkAppends } from '../../shared/host/base/check-appends.ts';
-import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import {
-  isSound,
-  isSoundHead,
-  isSoundName,
+  isIntact,
+  isIntactHead,
+  isIntactName,
   rowChecksum,
   headChecksum,
   nameChecksum,
@@ -15,21 +13,28 @@ import {
 } from './row-checksum.ts';
 import { openSqliteFile } from './sqlite-file.ts';
 import { eraserOf } from './sqlite-erase-deleted.ts';
-import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
-import { appendInGroups } from '../../shared/host/base/atomic-appends.ts';
+import {
+  checkAppends,
+  appendInGroups,
+  DamagedStream,
+  type Append,
+  type Kept,
+  type Store,
+  type Stretch,
+} from '../../shared/host/base/store.ts';
 
 interface LinkedRow extends Row {
   readonly prev: number | null;
 }
 
 /** SQLite error codes that indicate corrupt data. */
-const SENSELESS = /^SQLITE_(CORRUPT|TOOBIG|NOMEM)/;
+const CORRUPT = /^SQLITE_(CORRUPT|TOOBIG|NOMEM)/;
 
 const damaged = (stream: string, what: string) => new DamagedStream(stream, `stream ${stream} cannot be read: ${what}`);
 
 export function sqliteStore(file: string, now: () => number = wallTime): Store {
   const db = openSqliteFile(file);
-  const sweeper = eraserOf(db);
+  const eraser = eraserOf(db);
   const head = db.prepare<[string], Required<Head>>('SELECT * FROM heads WHERE stream = ?');
   const setHead = db.prepare<[string, number, number, number, number]>(
     `INSERT INTO heads (stream, length, last, at, sum) VALUES (?, ?, ?, ?, ?)
@@ -51,19 +56,19 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   const dropNames = db.prepare<[string]>('DELETE FROM names WHERE stream = ?');
 
   /** A corrupt head counts as used just now, so that a corrupt date causes no deletion. */
-  const usedAt = (found: Required<Head>): number => (isSoundHead(found) ? found.at : now());
+  const usedAt = (found: Required<Head>): number => (isIntactHead(found) ? found.at : now());
 
   function append({ stream, after, lines, commands, quiet = false }: Append): Kept {
     const found = head.get(stream);
     if ((found?.length ?? 0) !== after) return 'stale';
-    const said = { stream, after, commands: commands.join(' '), lines: lines.join('\n') };
+    const added = { stream, after, commands: commands.join(' '), lines: lines.join('\n') };
     const { lastInsertRowid } = addRow.run(
       stream,
       after,
       found?.last ?? null,
-      said.commands,
-      said.lines,
-      rowChecksum(said),
+      added.commands,
+      added.lines,
+      rowChecksum(added),
     );
     const [length, last, at] = [after + lines.length, Number(lastInsertRowid), quiet && found ? usedAt(found) : now()];
     setHead.run(stream, length, last, at, headChecksum({ stream, length, last, at }));
@@ -80,14 +85,14 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   function read(stream: string, after: number): readonly Stretch[] {
     const stretches: Stretch[] = [];
     const top = head.get(stream);
-    if (top !== undefined && !isSoundHead(top)) throw damaged(stream, 'its head row is corrupt');
+    if (top !== undefined && !isIntactHead(top)) throw damaged(stream, 'its head row is corrupt');
     const { length: end, last } = top ?? { length: 0, last: null };
     let before = end;
     const from = after < 0 ? Math.max(0, end + after) : after;
     for (let id = last; before > from;) {
       const found = id === null ? undefined : row.get(id);
       const lines = found === undefined ? [] : String(found.lines).split('\n');
-      if (found?.stream !== stream || found.after + lines.length !== before || !isSound(found)) {
+      if (found?.stream !== stream || found.after + lines.length !== before || !isIntact(found)) {
         throw damaged(stream, `the chunk that ends after line ${before} is missing or corrupt`);
       }
       stretches.push({ after: found.after, lines, commands: found.commands === '' ? [] : found.commands.split(' ') });
@@ -111,36 +116,36 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   });
 
   // better-sqlite3 is synchronous; what it throws becomes a rejection.
-  const later = <T>(work: () => T): Promise<T> =>
+  const asPromise = <T>(work: () => T): Promise<T> =>
     new Promise((resolve) => {
       resolve(work());
     });
 
   /** Runs a write that leaves old data in the file, and schedules the erasure of that data. */
-  const forgetting = (work: () => unknown): Promise<void> =>
-    later(() => {
+  const withErasure = (work: () => unknown): Promise<void> =>
+    asPromise(() => {
       work();
-      sweeper.soon();
+      eraser.soon();
     });
 
   return {
     commit: (appends) =>
-      later(() => {
+      asPromise(() => {
         checkAppends(appends);
         return commit.immediate(appends);
       }),
     read: (stream, after = 0) =>
-      later(() => {
+      asPromise(() => {
         try {
           return read(stream, after);
         } catch (error) {
           const { code = '', message } = error as { readonly code?: string; readonly message: string };
-          throw SENSELESS.test(code) ? damaged(stream, message) : error;
+          throw CORRUPT.test(code) ? damaged(stream, message) : error;
         }
       }),
-    idleSince: (moment) => later(() => idle.all(moment).map(({ stream }) => stream)),
+    idleSince: (moment) => asPromise(() => idle.all(moment).map(({ stream }) => stream)),
     lengths: (streams) =>
-      later(
+      asPromise(
         () =>
           new Map(
             streams.flatMap((stream) => {
@@ -150,27 +155,27 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
           ),
       ),
     lastAt: (stream) =>
-      later(() => {
+      asPromise(() => {
         const found = head.get(stream);
         return found === undefined ? null : usedAt(found);
       }),
-    remove: (stream) => forgetting(() => remove.immediate(stream)),
-    setName: (stream, member, name) => forgetting(() => setName(stream, member, name)),
-    setNames: (stream, all) => forgetting(() => setNames.immediate(stream, all)),
+    remove: (stream) => withErasure(() => remove.immediate(stream)),
+    setName: (stream, member, name) => withErasure(() => setName(stream, member, name)),
+    setNames: (stream, all) => withErasure(() => setNames.immediate(stream, all)),
     names: (stream) =>
-      later(
+      asPromise(
         () =>
           new Map(
             names
               .all(stream)
-              .filter(isSoundName)
+              .filter(isIntactName)
               .map(({ member, name }) => [member, name]),
           ),
       ),
-    forgetName: (stream, member) => forgetting(() => forgetName.run(stream, member)),
+    forgetName: (stream, member) => withErasure(() => forgetName.run(stream, member)),
     close: () =>
-      later(() => {
-        sweeper.stop();
+      asPromise(() => {
+        eraser.stop();
         db.close();
       }),
   };

@@ -5,8 +5,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import { repairFile, type Repair } from './sqlite-repair.ts';
 import { sqliteStore } from './sqlite-store.ts';
-import { chunksOf, type Chunk } from './thread-chunks.ts';
-import { packed } from './thread-error.ts';
+import { chunksOf, packed, type Chunk } from './thread-messages.ts';
 
 export interface StoreThread extends Omit<Store, 'read'> {
   /** Null if the file needed no repair. */

@@ -5,8 +5,7 @@ import type { Store, Stretch } from '../../shared/host/base/store.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import type { Repair } from './sqlite-repair.ts';
 import type { StoreThread } from './sqlite-thread.ts';
-import { stretchOf } from './thread-chunks.ts';
-import { unpacked } from './thread-error.ts';
+import { stretchOf, unpacked } from './thread-messages.ts';
 
 /** Rejects if the file cannot be opened. Calls `onRepair` if the file was damaged. */
 export async function storeInThread(

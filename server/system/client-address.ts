@@ -7,7 +7,7 @@ import type { Logger } from 'pino';
 import proxyAddr from 'proxy-addr';
 
 /** The address and headers of a connection. */
-export interface Asker {
+export interface Peer {
   /** Undefined if the connection has already closed, although Socket.IO's types say otherwise. */
   readonly address: string | undefined;
   readonly headers: IncomingHttpHeaders;
@@ -17,15 +17,15 @@ export interface Asker {
 export type TrustsProxy = (address: string, hop: number) => boolean;
 
 /** Returns the client address that all rate limits use as their key. */
-export type ClientOf = (asker: Asker) => string;
+export type ClientOf = (asker: Peer) => string;
 
 /** Parses Express's format: a comma-separated list of addresses, networks and their names, or a number of proxies. */
 export function trustedProxies(text: string): TrustsProxy {
-  const wish = text.trim();
-  if (wish === 'off') return () => false;
-  if (/^\d+$/.test(wish)) return (_, hop) => hop < Number(wish);
+  const setting = text.trim();
+  if (setting === 'off') return () => false;
+  if (/^\d+$/.test(setting)) return (_, hop) => hop < Number(setting);
   try {
-    return proxyAddr.compile(wish.split(/[\s,]+/).filter((part) => part !== ''));
+    return proxyAddr.compile(setting.split(/[\s,]+/).filter((part) => part !== ''));
   } catch {
     throw new Error(
       `TRUST_PROXY must be off, a number of proxies, or addresses such as "loopback, 10.0.0.0/8", not "${text}".`,
@@ -33,16 +33,16 @@ export function trustedProxies(text: string): TrustsProxy {
   }
 }
 
-export function askerOf({ socket, headers }: Pick<IncomingMessage, 'socket' | 'headers'>): Asker {
+export function peerOf({ socket, headers }: Pick<IncomingMessage, 'socket' | 'headers'>): Peer {
   return { address: socket.remoteAddress, headers };
 }
 
 /** Logs one warning when an untrusted address first sends X-Forwarded-For. */
-export function clientsBehind(trusts: TrustsProxy, log: Pick<Logger, 'warn'>): ClientOf {
-  let told = false;
+export function clientAddressResolver(trusts: TrustsProxy, log: Pick<Logger, 'warn'>): ClientOf {
+  let hasWarned = false;
   return ({ address = '', headers }) => {
-    if (!told && headers['x-forwarded-for'] !== undefined && !trusts(address, 0)) {
-      told = true;
+    if (!hasWarned && headers['x-forwarded-for'] !== undefined && !trusts(address, 0)) {
+      hasWarned = true;
       log.warn(
         'Ignoring X-Forwarded-For from an address that is not in TRUST_PROXY. If this is your proxy, add its address to' +
           ' TRUST_PROXY. Until then, all clients behind it share the same rate limits.',

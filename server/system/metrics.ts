@@ -28,22 +28,11 @@ const SECONDS = [0.0005, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128,
 /**
  * Registered once per process, even with several servers. They start a timer and an observer that cannot be stopped.
  */
-const OF_PROCESS = new Registry();
-collectDefaultMetrics({ register: OF_PROCESS });
+const PROCESS_METRICS = new Registry();
+collectDefaultMetrics({ register: PROCESS_METRICS });
 
-export function newMetrics(): {
-  readonly registry: Registry;
-  readonly rooms: Gauge;
-  readonly sockets: Gauge;
-  readonly disk: Gauge;
-  readonly commands: Counts;
-  readonly refusals: Counts;
-  readonly commit: Histogram;
-  readonly publish: Histogram;
-  readonly storeFailures: Counter;
-  readonly outdated: Counter;
-} {
-  const registry = Registry.merge([OF_PROCESS]);
+export function newMetrics() {
+  const registry = Registry.merge([PROCESS_METRICS]);
   const registers = [registry];
   return {
     registry,

@@ -1,6 +1,6 @@
 import { networkInterfaces } from 'node:os';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import type { Asker } from './client-address.ts';
+import type { Peer } from './client-address.ts';
 
 const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
 const OWN_MACHINE = /^(localhost|127(\.\d+){3}|::1)$/;
@@ -32,20 +32,20 @@ export function lanAddresses(host: string | undefined, networks = networkInterfa
   return found.toSorted((a, b) => a.unlikely - b.unlikely).map(({ address }) => address);
 }
 
-const AGAIN_MS = 60_000;
+const CACHE_MS = 60_000;
 
 /** Caches `lanAddresses` for a minute. Otherwise, every room view would query the operating system. */
 export function lanOf(host: string | undefined, clock: Clock, look = lanAddresses): () => readonly string[] {
   let known: { readonly at: number; readonly addresses: readonly string[] } | null = null;
   return () => {
     const at = clock.now();
-    if (known === null || at - known.at >= AGAIN_MS) known = { at, addresses: look(host) };
+    if (known === null || at - known.at >= CACHE_MS) known = { at, addresses: look(host) };
     return known.addresses;
   };
 }
 
 /** Whether the client opened the page on the server's own machine, and not through a local proxy. */
-export function isAtServer({ address = '', headers }: Asker): boolean {
+export function isAtServer({ address = '', headers }: Peer): boolean {
   if (headers['x-forwarded-for'] !== undefined || headers.forwarded !== undefined) return false;
   const named = (headers.host ?? '').replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   return OWN_MACHINE.test(address.replace('::ffff:', '')) && OWN_MACHINE.test(named);

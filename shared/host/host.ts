@@ -3,13 +3,15 @@
  * the same everywhere. All differences between these environments are passed in as arguments.
  */
 import { isTeachable } from '../class/protocol.ts';
+import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';
+import type { Classroom } from './class/classroom.ts';
 import { legacyGradesOf } from './class/student-activity.ts';
 import type { HostDeps } from './base/deps.ts';
-import { handOver } from './hand-over.ts';
 import { deleteOld } from './retention.ts';
-import { evictFromMemory } from './evict-from-memory.ts';
 import { createRoomHost, type RoomHost } from './room-host.ts';
+import { Room } from './room/room.ts';
+import type { Rooms } from './room/rooms.ts';
 
 export interface Host extends RoomHost {
   readonly classes: Classes;
@@ -20,7 +22,7 @@ export interface Host extends RoomHost {
   /** Evicts rooms and classes until they need about `bytes`. Those with subscribers are evicted only if `isShort`. */
   readonly evict: (bytes: number, isShort: boolean) => void;
   /** Drops rooms and classes that another host has written to meanwhile. Their subscribers reconnect. */
-  readonly dropBehind: () => Promise<void>;
+  readonly dropStale: () => Promise<void>;
   /** Deletes the streams that are older than the retention limits. Resolves to their names. */
   readonly deleteOld: () => Promise<readonly string[]>;
   /** Hands all rooms and classes over to other hosts, in small batches with a pause between them. */
@@ -51,14 +53,12 @@ export function createHost(deps: HostDeps): Host {
       rooms.sweep(limits.idleMinutes);
       classes.sweep(limits.idleMinutes);
     },
-    evict: (bytes, isShort) => {
-      evictFromMemory(rooms, classes, bytes, isShort);
-    },
-    dropBehind: async () => {
+    evict: (bytes, isShort) => evictFromMemory([...loadOf(rooms), ...loadOf(classes)], bytes, isShort),
+    dropStale: async () => {
       const streams = [...rooms, ...classes].flatMap((one) => one.held().map(({ stream }) => stream));
       const lengths = await store.lengths(streams);
-      rooms.dropBehind(lengths);
-      classes.dropBehind(lengths);
+      rooms.dropStale(lengths);
+      classes.dropStale(lengths);
     },
     deleteOld: () =>
       deleteOld({
@@ -80,4 +80,65 @@ export function createHost(deps: HostDeps): Host {
       await Promise.all([...classes].map(({ archive }) => archive.settled()));
     },
   };
+}
+
+/** The maximum number of steps in a handover, regardless of the number of rooms and classes. */
+const HANDOVER_STEPS = 20;
+
+/** A class moves together with its rooms. Subscribers reconnect once all decided events are durable. */
+async function handOver(rooms: Rooms, classes: Classes, pause: () => Promise<void>): Promise<void> {
+  const homes = new Map<string, (() => Promise<void>)[]>();
+  const add = (home: string, move: () => Promise<void>): void => {
+    const others = homes.get(home) ?? [];
+    others.push(move);
+    homes.set(home, others);
+  };
+  for (const room of rooms) add(room.state.class ?? room.code, () => rooms.handOver(room));
+  for (const classroom of classes) add(classroom.code, () => classes.handOver(classroom));
+  const all = [...homes.values()];
+  const atOnce = Math.ceil(all.length / HANDOVER_STEPS);
+  for (let done = 0; done < all.length; done += atOnce) {
+    const next = all.slice(done, done + atOnce).flat();
+    await Promise.all(next.map((move) => move()));
+    await pause();
+  }
+}
+
+/** Estimated bytes for an empty room or class, an army in a game, a room event, and a roster line. */
+const BYTES = { empty: 16_000, army: 20_000, event: 300, listed: 600 };
+/** Of a room's earlier games only the ids of commands are in memory. */
+const COMMAND_ID_SHARE = 1 / 8;
+
+function weightOf(item: Room | Classroom): number {
+  // A class holds its snapshot both as text and as state.
+  if (!(item instanceof Room)) return BYTES.empty + 4 * item.size() + item.names.roster.length * BYTES.listed;
+  const events = item.held().reduce((sum, { length }) => sum + length, 0);
+  return (
+    BYTES.empty + (item.game?.header.armies ?? 0) * BYTES.army + events * BYTES.event + item.size() * COMMAND_ID_SHARE
+  );
+}
+
+function loadOf<Item extends Room | Classroom>(registry: Registry<Item>) {
+  return [...registry]
+    .filter(({ gone }) => !gone)
+    .map((item) => ({
+      weight: weightOf(item),
+      tabs: item.presence.tabs,
+      idle: item.idleFor(),
+      evict: () => registry.handOver(item),
+    }));
+}
+
+/**
+ * Evicted items are loaded again on request. Evicts the longest idle first. Then evicts those with the fewest subscribers, the largest first. `isShort`
+ * means that memory is really running out. An estimate alone never evicts an item with subscribers.
+ */
+function evictFromMemory(all: ReturnType<typeof loadOf>, bytes: number, isShort: boolean): void {
+  let over = all.reduce((sum, { weight }) => sum + weight, -bytes);
+  if (over <= 0) return;
+  for (const { weight, tabs, evict } of all.sort((a, b) => a.tabs - b.tabs || b.idle - a.idle || b.weight - a.weight)) {
+    if (over <= 0 || (tabs > 0 && !isShort)) return;
+    over -= weight;
+    void evict();
+  }
 }

@@ -33,7 +33,7 @@ export function createRoomHost(
     store,
     clock,
     metrics,
-    onTrouble: (error, appends) => {
+    onError: (error, appends) => {
       const stream = appends.slice(0, STREAMS_NAMED).map((append) => append.stream);
       log.error({ error, stream: stream.join(' ') }, 'commit failed; writes that the store rejected will be retried');
     },

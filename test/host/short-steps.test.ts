@@ -1,14 +1,13 @@
 /** However long logs are, and however many are read at once, others have their turn after each short step. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { linkKeyIn } from '../../server/http/link-signing-key.ts';
+import { NO_METRICS } from '../../shared/host/base/deps.ts';
 import { openLink } from '../../server/http/replay-links.ts';
-import { linkFor } from '../../server/http/signed-link.ts';
+import { linkFor, linkKeyIn } from '../../server/http/signed-link.ts';
 import { randomIds } from '../../server/system/random-ids.ts';
 import { systemClock } from '../../server/system/system-clock.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { GroupCommit } from '../../shared/host/base/group-commit.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { classIn } from '../../shared/host/class/snapshots.ts';
 import { Forks } from '../../shared/host/room/fork.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
@@ -100,7 +99,7 @@ test('a long log of a room, where somebody asks who has played', async () => {
 
 test('many forks, all at the same moment', async () => {
   const [store, clock] = [memoryStore(() => 0), systemClock];
-  const commit = new GroupCommit({ store, clock, metrics: NO_METRICS, onTrouble: () => undefined });
+  const commit = new GroupCommit({ store, clock, metrics: NO_METRICS, onError: () => undefined });
   const forks = new Forks({
     protocols: PROTOCOLS,
     store,

@@ -9,9 +9,9 @@ import { isMap } from '../../shared/class/collections.ts';
 import { scopesOf } from '../../shared/class/shelves.ts';
 import { NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';
 import { Dice } from '../../shared/game/dice.ts';
+import { NO_METRICS } from '../../shared/host/base/deps.ts';
 import { GroupCommit } from '../../shared/host/base/group-commit.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { classStream, shelfStream, snapshotStream } from '../../shared/host/base/stream-names.ts';
 import { assignmentViews } from '../../shared/host/class/assignment-views.ts';
@@ -37,7 +37,7 @@ const textOf = (value: unknown): string =>
 /** The limit is so small that a snapshot is due every few commands. */
 async function opened(store: Store): Promise<ClassLog> {
   const both = { protocols: PROTOCOLS, store, clock: systemClock, metrics: NO_METRICS };
-  const commit = new GroupCommit({ ...both, onTrouble: () => undefined });
+  const commit = new GroupCommit({ ...both, onError: () => undefined });
   const log = { warn: () => undefined, error: () => undefined };
   const deps = { ...both, commit, log, limits: { ...LIMITS, classLog: 80_000 } } as unknown as ClassDeps;
   const stored = (await readClass(deps, 'C')) ?? NO_LOG;

@@ -1,8 +1,8 @@
 /** Two hosts on one store, as two servers are. Neither knows of the other: the log decides. */
 import { expect, test } from 'vitest';
+import { NO_METRICS } from '../../shared/host/base/deps.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import type { Store } from '../../shared/host/base/store.ts';
@@ -118,11 +118,11 @@ test('whoever only reads is told as well, once somebody looks; a copy that is no
   const first = await here.rooms.open();
   await join(first, 'host');
   const told = watching(await find(there, first.code), 'm1');
-  await there.dropBehind();
+  await there.dropStale();
   expect(told).toEqual([]);
   await join(first, 'Ann');
-  await here.dropBehind();
-  await there.dropBehind();
+  await here.dropStale();
+  await there.dropStale();
   expect(told).toEqual(['moved']);
   expect(here.rooms.running(first.code)).toBe(first);
   expect(there.rooms.running(first.code)).toBeNull();

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Router } from 'express';
 import { pino } from 'pino';
 import { createApp } from '../../server/http/app.ts';
-import { clientsBehind, trustedProxies } from '../../server/system/client-address.ts';
+import { clientAddressResolver, trustedProxies } from '../../server/system/client-address.ts';
 import { newMetrics } from '../../server/system/metrics.ts';
 
 let server: Server;
@@ -23,7 +23,7 @@ beforeAll(async () => {
   writeFileSync(path.join(page, '404.html'), '<!doctype html><title>nobody here</title>');
   writeFileSync(path.join(page, 'assets', 'index-abc.js'), `// ${'long enough to be worth packing '.repeat(100)}`);
   const log = pino({ level: 'silent' });
-  const clientOf = clientsBehind(trustedProxies('loopback'), log);
+  const clientOf = clientAddressResolver(trustedProxies('loopback'), log);
   const parts = { page, base: '', log, clientOf, metrics: newMetrics(), healthy: () => healthy, ready: () => healthy };
   server = createServer(createApp({ ...parts, showMetrics: 'local', routes: Router() }));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

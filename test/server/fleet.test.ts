@@ -20,7 +20,7 @@ const LONGEST_MS = 5000 - 750;
 const LATE = 2;
 
 /** Each happens to the server that has the class. What it returns sets things right again. */
-const TROUBLES: Readonly<Record<string, (fleet: Fleet) => Promise<() => Promise<void> | void>>> = {
+const ADVICE: Readonly<Record<string, (fleet: Fleet) => Promise<() => Promise<void> | void>>> = {
   'a server is killed': async (fleet) => {
     const server = await fleet.busiest();
     await server.end('SIGKILL');
@@ -65,7 +65,7 @@ test.runIf(isPossible)(
     await playing.allActAgain();
     const waits: { readonly after: string; readonly took: number; readonly late: number }[] = [];
     for (let round = 0; round < SIZE.rounds; round += 1) {
-      for (const [name, harm] of Object.entries(TROUBLES)) {
+      for (const [name, harm] of Object.entries(ADVICE)) {
         if (!isLong && !SAMPLE.has(name)) continue;
         const since = performance.now();
         const heal = await harm(fleet);

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { configFrom } from '../../server/config.ts';
-import { troubleWith } from '../../server/store/open-data-folder.ts';
+import { openFailureMessage } from '../../server/store/open-data-folder.ts';
 import { SERVER, startProcess } from '../support/server-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -47,7 +47,7 @@ test.each([
   ['SQLITE_CANTOPEN', /the folder is not writable/],
   ['SQLITE_NOTADB', /: file is not a database\.\nRestore a backup.*\n {2}three-armies restore /],
 ])('a start on a full disk or a bad folder says what to do: %s', (code, words) => {
-  expect(troubleWith('/games', Object.assign(new Error('file is not a database'), { code }))).toMatch(words);
+  expect(openFailureMessage('/games', Object.assign(new Error('file is not a database'), { code }))).toMatch(words);
 });
 
 test('an empty DATA is refused: nobody means the folder in which they stand', () => {

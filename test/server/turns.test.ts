@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ThrottleQueue, type Guest } from '../../server/limits/throttle-queue.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
+import { ThrottleQueue, type Client } from '../../server/limits/queueing-throttle.ts';
 
 const PAUSE_MS = 200;
 
@@ -11,12 +11,12 @@ function guessing() {
   const clock = fakeClock();
   const turns = new ThrottleQueue(clock, PAUSE_MS);
   const tried: string[] = [];
-  const guess = (name: string, isRight: boolean, guest: Partial<Guest> = {}) => {
+  const guess = (name: string, isRight: boolean, client: Partial<Client> = {}) => {
     const work = () => {
       tried.push(name);
       return Promise.resolve(isRight);
     };
-    void turns.take({ address: 'school', counted: 1, gone: false, ...guest }, work, (right) => !right);
+    void turns.take({ address: 'school', counted: 1, gone: false, ...client }, work, (right) => !right);
   };
   /** What is tried in this pause after a wrong guess, and what before it. */
   const next = async () => {

@@ -26,7 +26,7 @@ const EDGES: Readonly<Record<string, string>> = {
   'shared/wire/wire.ts': 'declares the answer with progress sheets',
   'shared/host/class/class-views.ts': 'adds the old fields, and shows a stored plan as upgraded',
   'shared/host/class/class-rooms.ts': 'keeps rooms in step with a poll and with rounds',
-  'server/socket/debrief-access.ts': "adds a poll's results to a debrief",
+  'server/socket/handlers/debrief.ts': "adds a poll's results to a debrief",
   'server/socket/handlers/class.ts': "hides instructors' own questions from older clients, in answers",
   'server/socket/handlers/marks.ts': "does the same in a student's work",
   'server/socket/subscriber.ts': 'does the same in pushed views',

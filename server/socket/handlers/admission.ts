@@ -24,9 +24,9 @@ interface Claiming extends Introduction {
 
 export const ADMISSION = {
   claim: async (session, { code, token, ...said }) => {
-    const { deps, guest } = session;
+    const { deps, throttle } = session;
     const find = async () => (await deps.classes.find(code)) ?? openRoom(code, deps);
-    const found = await guest.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));
+    const found = await throttle.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));
     if ('ok' in found) return found;
     const claiming = { ...said, token: hashOf(token) };
     if (!(found instanceof Classroom)) return knock(found, claiming);

@@ -51,7 +51,7 @@ export const ASSIGNMENT = {
       return { ok: true, code: begun.room, token, number: begun.number, ...label };
     };
     // A retry after a lost response does not count as a new attempt.
-    return attemptWith(classroom.state, tokenHash) === null ? session.guest.open('attempt', begin) : begin();
+    return attemptWith(classroom.state, tokenHash) === null ? session.throttle.open('attempt', begin) : begin();
   }),
 
   beginWorksheet: withClassCode(async (classroom, { code, assignment, token, ...said }, session) => {
@@ -68,7 +68,7 @@ export const ASSIGNMENT = {
         ...numberedAs(classroom.names.of(sheet.person), 'name' in caller ? caller.name : ''),
       };
     };
-    return worksheetWith(classroom.state, assignment, tokenHash) ? begin() : session.guest.open('attempt', begin);
+    return worksheetWith(classroom.state, assignment, tokenHash) ? begin() : session.throttle.open('attempt', begin);
   }),
 
   worksheet: withClassCode(async (classroom, { assignment: number, token, command }) => {

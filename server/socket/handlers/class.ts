@@ -13,17 +13,17 @@ import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 
 export const CLASS = {
-  openClass: async ({ deps, guest }, { token, settings, plan, passphrase, password, rehearsal }) => {
+  openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, rehearsal }) => {
     const { classes, classPassword } = deps;
     if (classPassword !== null) {
       const isRight = () => Promise.resolve(isSame(password ?? '', classPassword));
-      const refusal = await guest.unlock('', isRight, refused('wrong-password'));
+      const refusal = await throttle.unlock('', isRight, refused('wrong-password'));
       if (refusal !== null) return refusal;
     }
     if (passphrase !== undefined && !isLongPassphrase(passphrase))
       return refused('short-passphrase', { least: LEAST_PASSPHRASE });
     if (deps.disk.isNearlyFull) return refused('storage-full');
-    return guest.open('class', async () => {
+    return throttle.open('class', async () => {
       const hashed = () => hashPassphrase(passphrase ?? null);
       const opened = await classes.open(hashOf(token), hashed, settings, plan, rehearsal);
       return 'ok' in opened ? opened : { ok: true, code: opened.code, token };
@@ -31,14 +31,14 @@ export const CLASS = {
   },
 
   attend: withClassCode(async (classroom, { code, token, ...said }, session) => {
-    const { deps, guest } = session;
+    const { deps, throttle } = session;
     const introduction = await introduce(classroom, said, session);
     if ('ok' in introduction) return introduction;
     const { name } = introduction;
     const { enrolment } = classroom;
     const hash = hashOf(token);
     const { arrivals } = deps.rateLimits;
-    const wait = await arrivals.waitFor(code, guest.address);
+    const wait = await arrivals.waitFor(code, throttle.address);
     if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
     const isNew = !classroom.expects(hash);
     const admitted = enrolment.admit(introduction, session.version < IDENTIFIERS_SINCE);
@@ -47,7 +47,7 @@ export const CLASS = {
     const student = await enrolment.arrive('ok' in admitted ? { name, record: null } : admitted, hash);
     if (typeof student !== 'string') return student;
     // Only admitted students count, so refused requests cannot lock others out.
-    if (isNew) await arrivals.count(code, guest.address);
+    if (isNew) await arrivals.count(code, throttle.address);
     classroom.claims.withdraw(hash);
     return { ok: true, code, token, ...numberedAs(classroom.names.of(student), name) };
   }),
@@ -80,18 +80,18 @@ export const CLASS = {
     };
   },
 
-  passphrase: asInstructor((classroom, { passphrase }, { guest }) => {
+  passphrase: asInstructor((classroom, { passphrase }, { throttle }) => {
     if (!isLongPassphrase(passphrase)) return refused('short-passphrase', { least: LEAST_PASSPHRASE });
     // Hashing is costly, so this is throttled like opening a class.
-    return guest.open('passphrase', async () => {
+    return throttle.open('passphrase', async () => {
       const hash = await hashPassphrase(passphrase);
       return (await classroom.term.record({ type: 'passphrase-set', passphrase: hash })) ?? { ok: true };
     });
   }),
 
-  recover: withClassCode(async (classroom, { code, passphrase, token }, { guest }) => {
+  recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle }) => {
     const isRight = () => isPassphrase(passphrase, classroom.state.passphrase);
-    const refusal = await guest.unlock(code, isRight, refused('wrong-passphrase'));
+    const refusal = await throttle.unlock(code, isRight, refused('wrong-passphrase'));
     if (refusal !== null) return refusal;
     return carriedOut((answer) => {
       classroom.runInternal({ type: 'relink', link: hashOf(token) }, answer);

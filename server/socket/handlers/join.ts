@@ -12,15 +12,15 @@ import type { Handlers } from '../session.ts';
 import { numberedAs } from './preconditions.ts';
 
 export const JOIN = {
-  open: async ({ deps, guest }, { name, settings }) => {
+  open: async ({ deps, throttle }, { name, settings }) => {
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');
     if (deps.disk.isNearlyFull) return refused('storage-full');
-    return guest.open('room', async () => joinRoom(tidy, newToken(), await deps.rooms.open(settings), deps));
+    return throttle.open('room', async () => joinRoom(tidy, newToken(), await deps.rooms.open(settings), deps));
   },
 
-  look: async ({ deps, guest }, { code }) => {
-    const card = await guest.lookUp(
+  look: async ({ deps, throttle }, { code }) => {
+    const card = await throttle.lookUp(
       code,
       async () => (await classCard(code, deps)) ?? roomCard(code, deps),
       refused('unknown-room', { code }),
@@ -29,8 +29,8 @@ export const JOIN = {
   },
 
   join: async (session, { code, name, token, namesake = false }) => {
-    const { deps, guest } = session;
-    const room = await guest.lookUp(code, () => openRoom(code, deps), refused('unknown-room', { code }));
+    const { deps, throttle } = session;
+    const room = await throttle.lookUp(code, () => openRoom(code, deps), refused('unknown-room', { code }));
     if ('ok' in room) return room;
     if (session.isTooOldFor(room)) return refused('old-version');
     if (room.state.class !== null) return refused('class-seats');
@@ -38,7 +38,7 @@ export const JOIN = {
     if (tidy === null) return refused('bad-name');
     const { joins } = deps.rateLimits;
     const own = token ?? newToken();
-    const wait = await joins.waitFor(code, guest.address);
+    const wait = await joins.waitFor(code, throttle.address);
     // A client that retries after a lost response is already a member.
     const isNew = room.memberToBe(deps.tokenHash(own)) === null;
     const label = namesake ? numbered(tidy, room.namesHere) : tidy;
@@ -46,7 +46,7 @@ export const JOIN = {
     if (isNew && !room.isOpen) return refused('ask-host', numberedAs(label, tidy));
     if (isNew && wait > 0) return refused('too-many', { seconds: wait });
     const joined = await joinRoom(label, own, room, deps);
-    if (isNew && joined.ok) await joins.count(code, guest.address);
+    if (isNew && joined.ok) await joins.count(code, throttle.address);
     return joined.ok && isNew ? { ...joined, ...numberedAs(label, tidy) } : joined;
   },
 } satisfies Partial<Handlers>;

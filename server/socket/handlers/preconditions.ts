@@ -25,7 +25,7 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
   return async (session: Session, payload: Payload): Promise<Given | Refused> => {
     const { code } = payload;
     const find = () => session.deps.classes.find(code);
-    const classroom = await session.guest.lookUp(code, find, refused('unknown-class', { code }));
+    const classroom = await session.throttle.lookUp(code, find, refused('unknown-class', { code }));
     if ('ok' in classroom) return classroom;
     return classroom.state.rehearsal === 'ended' ? refused('rehearsal-ended') : serve(classroom, payload, session);
   };
@@ -35,7 +35,7 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
 export async function introduce<Said extends Introduction>(
   { code, names }: Classroom,
   said: Said,
-  { guest, version }: Session,
+  { throttle, version }: Session,
 ): Promise<Said | Refused> {
   const name = tidyName(said.name);
   if (name === null) return refused('bad-name');
@@ -43,7 +43,7 @@ export async function introduce<Said extends Introduction>(
   const introduction = { ...(version < IDENTIFIERS_SINCE && { identifier: null }), ...said, name };
   if (typeof said.identifier !== 'string') return introduction;
   const isRight = () => Promise.resolve(names.identify(introduction).is !== 'mistaken');
-  return (await guest.unlock(`${code} roster`, isRight, refused('wrong-identifier'))) ?? introduction;
+  return (await throttle.unlock(`${code} roster`, isRight, refused('wrong-identifier'))) ?? introduction;
 }
 
 /** Tells the sender their numbered name. Any other label stays private, because it may be an id. */

@@ -76,3 +76,15 @@ export interface HostMetrics {
   /** Counts rooms and classes that were dropped because another writer had appended to their logs. */
   readonly outdated: { readonly inc: () => void };
 }
+
+const nothing = (): void => undefined;
+
+/** For hosts that measure nothing. */
+export const NO_METRICS: HostMetrics = {
+  rooms: { set: nothing },
+  commands: { add: nothing },
+  commit: { observe: nothing },
+  publish: { observe: nothing },
+  storeFailures: { inc: nothing },
+  outdated: { inc: nothing },
+};

@@ -5,7 +5,6 @@
 import type { Clock } from './clock.ts';
 import type { HostMetrics } from './deps.ts';
 import type { Append, Kept, Store } from './store.ts';
-import { tie } from './atomic-appends.ts';
 
 /** A writer with appends to commit. */
 export interface CommitWriter {
@@ -22,7 +21,7 @@ export interface GroupCommitOptions {
   readonly clock: Clock;
   readonly metrics: Pick<HostMetrics, 'commit' | 'storeFailures'>;
   /** Called when the store fails to write these appends, or when their writer throws. */
-  readonly onTrouble: (error: unknown, appends: readonly Append[]) => void;
+  readonly onError: (error: unknown, appends: readonly Append[]) => void;
 }
 
 const FIRST_RETRY_MS = 100;
@@ -46,9 +45,8 @@ export class GroupCommit {
   }
 
   /** Calls back whenever `stalled` changes. */
-  onStall(listener: () => void): () => void {
+  onStall(listener: () => void): void {
     this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
   }
 
   add(writer: CommitWriter): void {
@@ -56,17 +54,13 @@ export class GroupCommit {
     if (this.#busy) return;
     this.#busy = true;
     // Other requests from this event loop turn join this commit. Later ones collect while the disk is busy.
-    this.#options.clock.soon(this.#run);
+    this.#options.clock.soon(() => void this.#commitAll());
   }
 
   /** Resolves when everything that was added is durable. */
   async drained(): Promise<void> {
     if (this.#busy) await new Promise<void>((resolve) => this.#idle.push(resolve));
   }
-
-  readonly #run = (): void => {
-    void this.#commitAll();
-  };
 
   async #commitAll(): Promise<void> {
     const writers = [...this.#waiting];
@@ -78,7 +72,7 @@ export class GroupCommit {
       const count = taken[i]?.length ?? 0;
       const stale = results.slice(at, at + count).includes('stale');
       at += count;
-      this.#tell(writer, stale, taken[i] ?? []);
+      this.#notify(writer, stale, taken[i] ?? []);
     });
     this.#busy = false;
     const [next] = this.#waiting;
@@ -87,33 +81,33 @@ export class GroupCommit {
   }
 
   /** An error in one room must not stop the others. That room is reloaded from its log. */
-  #tell(writer: CommitWriter, stale: boolean, appends: readonly Append[]): void {
+  #notify(writer: CommitWriter, stale: boolean, appends: readonly Append[]): void {
     if (!stale) {
       try {
         writer.kept();
         return;
       } catch (error) {
-        this.#options.onTrouble(error, appends);
+        this.#options.onError(error, appends);
       }
     }
     writer.stale();
   }
 
   async #persist(appends: readonly Append[]): Promise<readonly Kept[]> {
-    const { store, clock, metrics, onTrouble } = this.#options;
+    const { store, clock, metrics, onError } = this.#options;
     for (let wait = FIRST_RETRY_MS; ; wait = Math.min(LONGEST_RETRY_MS, wait * 2)) {
       const start = clock.now();
       try {
         const results = await store.commit(appends);
         metrics.commit.observe((clock.now() - start) / 1000);
-        this.#stall(false);
+        this.#setStalled(false);
         return results;
       } catch (error) {
         metrics.storeFailures.inc();
-        if (!this.#stalled) onTrouble(error, appends);
+        if (!this.#stalled) onError(error, appends);
         // A retry cannot fix an invalid append. The writers are reloaded from their logs.
         if (error instanceof RangeError) return appends.map((): Kept => 'stale');
-        this.#stall(true);
+        this.#setStalled(true);
         await new Promise<void>((resolve) => {
           clock.after(wait, resolve);
         });
@@ -121,9 +115,14 @@ export class GroupCommit {
     }
   }
 
-  #stall(stalled: boolean): void {
+  #setStalled(stalled: boolean): void {
     if (this.#stalled === stalled) return;
     this.#stalled = stalled;
     for (const listener of this.#listeners) listener();
   }
+}
+
+/** A room and its game change together, so the store keeps all of one writer's appends, or none. */
+function tie(appends: readonly Append[]): readonly Append[] {
+  return appends.length < 2 ? appends : appends.map((one, i) => ({ ...one, tied: i > 0 }));
 }

@@ -1,7 +1,5 @@
 /** A store that keeps nothing beyond the process: for tests, and for trying things out. */
-import { checkAppends } from './check-appends.ts';
-import type { Append, Kept, Store, Stretch } from './store.ts';
-import { appendInGroups } from './atomic-appends.ts';
+import { checkAppends, appendInGroups, type Append, type Kept, type Store, type Stretch } from './store.ts';
 
 interface Stream {
   length: number;

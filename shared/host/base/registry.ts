@@ -86,7 +86,7 @@ export class Registry<Item extends Running> implements Iterable<Item> {
   }
 
   /** Drops each item that another writer has appended to. Its stored stream is longer than its copy in memory. */
-  dropBehind(lengths: ReadonlyMap<string, number>): void {
+  dropStale(lengths: ReadonlyMap<string, number>): void {
     for (const item of this) {
       if (item.held().some(({ stream, length }) => (lengths.get(stream) ?? 0) > length)) item.outdated();
     }

@@ -71,3 +71,48 @@ export interface Store {
   diskUse?: () => Promise<DiskUse>;
   close: () => Promise<void>;
 }
+
+/** Checks the preconditions of an append. A failure means a bug in the caller, and nothing is stored. */
+export function checkAppends(appends: readonly Append[]): void {
+  for (const { stream, lines, commands } of appends) {
+    if (lines.length === 0) throw new RangeError(`an append to ${stream} has no lines`);
+    if (lines.some((line) => line.includes('\n'))) throw new RangeError(`a line for ${stream} has a line break in it`);
+    if (commands.some((id) => id === '' || id.includes(' '))) {
+      throw new RangeError(`the id of a command for ${stream} is empty, or has a space in it`);
+    }
+  }
+}
+
+/** Splits the appends into groups, in order. An append that is tied to no other is a group of its own. */
+export function groupsOf(appends: readonly Append[]): readonly (readonly Append[])[] {
+  const groups: Append[][] = [];
+  for (const one of appends) {
+    const group = one.tied === true ? groups.at(-1) : undefined;
+    if (group === undefined) groups.push([one]);
+    else group.push(one);
+  }
+  return groups;
+}
+
+/** For a store without concurrent writers. */
+export function appendInGroups(
+  appends: readonly Append[],
+  lengthOf: (stream: string) => number,
+  append: (one: Append) => Kept,
+): readonly Kept[] {
+  return groupsOf(appends).flatMap((group) => {
+    const isStale = group.length > 1 && group.some(({ stream, after }) => lengthOf(stream) !== after);
+    return group.map((one) => (isStale ? 'stale' : append(one)));
+  });
+}
+
+/** A stream's stored content differs from the written content. All other streams stay readable. */
+export class DamagedStream extends Error {
+  readonly stream: string;
+
+  constructor(stream: string, message: string) {
+    super(message);
+    this.name = 'DamagedStream';
+    this.stream = stream;
+  }
+}

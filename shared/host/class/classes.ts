@@ -59,7 +59,7 @@ export class Classes extends Registry<Classroom> {
   /** The class, up to date with the store. A stale copy would undo other hosts' decisions in its rooms. */
   async #latest(code: string): Promise<Classroom | null> {
     const known = this.running(code);
-    if (known !== null) this.dropBehind(await this.#deps.store.lengths([classStream(code)]));
+    if (known !== null) this.dropStale(await this.#deps.store.lengths([classStream(code)]));
     return this.find(code);
   }
 

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DebriefAccess } from '../../../server/socket/debrief-access.ts';
-import { moveCursor } from '../../../server/socket/handlers/debrief.ts';
+import { moveCursor, type DebriefAccess } from '../../../server/socket/handlers/debrief.ts';
 import { Presenter } from '../../../shared/host/base/debrief-presenter.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { DebriefCursor } from '../../../shared/wire/debrief.ts';

@@ -1,7 +1,7 @@
 /** Behind a proxy each person has an address of their own. Nobody else can choose theirs. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { configFrom } from '../../../server/config.ts';
-import { clientsBehind, trustedProxies } from '../../../server/system/client-address.ts';
+import { clientAddressResolver, trustedProxies } from '../../../server/system/client-address.ts';
 import { newLog } from '../../../server/system/log.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LivePlayer } from '../../support/live-player.ts';
@@ -23,7 +23,7 @@ test.each([
   ['2', '10.0.0.7', `${BEA}, ${ANN}`, BEA],
   ['off', '127.0.0.1', ANN, '127.0.0.1'],
 ])('TRUST_PROXY=%s: who comes from %s for %s counts as %s', (text, address, forwarded, counted) => {
-  const clientOf = clientsBehind(trustedProxies(text), newLog('silent'));
+  const clientOf = clientAddressResolver(trustedProxies(text), newLog('silent'));
   expect(clientOf({ address, headers: forwarded === undefined ? {} : { 'x-forwarded-for': forwarded } })).toBe(counted);
 });
 

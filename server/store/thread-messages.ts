@@ -1,0 +1,66 @@
+/** What passes between the server and the store's thread: streams in chunks, and errors. */
+import { DamagedStream, type Stretch } from '../../shared/host/base/store.ts';
+
+/** A part of a long stream. It is a few long strings, so it unpacks fast. */
+export interface Chunk {
+  readonly after: number;
+  readonly lines: string;
+  readonly commands: string;
+  readonly isLast: boolean;
+}
+
+/** Characters. */
+const CHUNK_SIZE = 512 * 1024;
+
+export function* chunksOf(stretches: readonly Stretch[]): Generator<Chunk, undefined> {
+  for (let i = 0; i < stretches.length;) {
+    const after = stretches[i]?.after ?? 0;
+    const lines: string[] = [];
+    const commands: string[] = [];
+    for (let size = 0; size < CHUNK_SIZE && i < stretches.length; i += 1) {
+      const stretch = stretches[i];
+      const text = stretch?.lines.join('\n') ?? '';
+      lines.push(text);
+      commands.push(...(stretch?.commands ?? []));
+      size += text.length;
+    }
+    yield { after, lines: lines.join('\n'), commands: commands.join(' '), isLast: i === stretches.length };
+  }
+}
+
+export function stretchOf({ after, lines, commands }: Chunk): Stretch {
+  return { after, lines: lines.split('\n'), commands: commands === '' ? [] : commands.split(' ') };
+}
+
+interface Details {
+  readonly kind: 'damaged' | 'range' | 'other';
+  /** SQLite's own, such as SQLITE_FULL. */
+  readonly code: string | undefined;
+  /** Set if the call was about a single stream. */
+  readonly stream: string | undefined;
+}
+
+/** Only a plain Error arrives intact, with its message and cause. The second parameter is the failed call's arguments. */
+export function packed(error: unknown, [stream]: readonly unknown[]): Error {
+  const { message, code } = error as { readonly message: string; readonly code?: string };
+  const cause: Details = {
+    kind: error instanceof DamagedStream ? 'damaged' : error instanceof RangeError ? 'range' : 'other',
+    code,
+    stream: typeof stream === 'string' ? stream : undefined,
+  };
+  return new Error(message, { cause });
+}
+
+const isDetails = (cause: unknown): cause is Details => cause instanceof Object && 'kind' in cause;
+
+/** The error as it was before `packed`. Any other error stays as it is. */
+export function unpacked(error: Error): Error {
+  const { message, cause } = error;
+  if (!isDetails(cause)) return error;
+  const { kind, code, stream } = cause;
+  const original =
+    kind === 'damaged'
+      ? new DamagedStream(stream ?? '', message)
+      : new (kind === 'range' ? RangeError : Error)(message);
+  return Object.assign(original, { code, stream });
+}
