@@ -1,6 +1,5 @@
 /** Builds the whole server from its dependencies, without the process setup. The result can be closed. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { roomStream } from '../shared/host/base/stream-names.ts';
 import { createServer, type Server as HttpServer } from 'node:http';
 import type { Socket as NetSocket } from 'node:net';
 import { getHeapStatistics } from 'node:v8';
@@ -139,7 +138,6 @@ export function createApplication(options: ApplicationOptions): Application {
     shared,
     wireVersion,
     tokenHash: randomIds.tokenHash,
-    keepName: (code, member, name) => store.setName(roomStream(code), member, name),
   });
   const cluster = shared ? clusterReadiness(host, sockets, log, { elsewhere, wireVersion }) : null;
   serveUnder(base, http);

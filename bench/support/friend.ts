@@ -200,9 +200,9 @@ export class Friend {
 export async function gather(world: SimulatedHost, room: Room, count: number, habits: Habits): Promise<Friend[]> {
   const friends: Friend[] = [];
   for (let number = 1; number <= count; number += 1) {
-    room.join(`Friend ${number}`, `token ${number}`, () => undefined);
+    room.members.add(`Friend ${number}`, `token ${number}`, () => undefined);
     await world.settle();
-    room.rename(`m${number}`, `Friend ${number}`);
+    room.members.rename(`m${number}`, `Friend ${number}`);
     const friend = new Friend(world, room, `m${number}`, habits);
     friend.arrange({ type: 'sit', seat: 'needed' });
     friends.push(friend);

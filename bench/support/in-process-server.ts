@@ -18,7 +18,6 @@ import { jsonOf } from '../../shared/host/base/json-text.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
 import { requestSchemas, type RequestName, type Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
@@ -157,7 +156,6 @@ export class InProcessServer {
       clientOf: () => ADDRESS,
       elsewhere: new Set(),
       tokenHash: randomIds.tokenHash,
-      keepName: (code, member, name) => store.setName(roomStream(code), member, name),
     };
     return { host, deps };
   }

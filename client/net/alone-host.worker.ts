@@ -3,7 +3,6 @@ import '../browser/older-browsers.ts';
 import { sha256 } from '../../shared/game/chance.ts';
 import { NO_METRICS } from '../../shared/host/base/deps.ts';
 import { judgeText } from '../../shared/judge/judge.ts';
-import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { hosted as paxos } from '../../shared/paxos/hosted.ts';
 import { hosted as twoPhaseCommit } from '../../shared/two-phase-commit/hosted.ts';
 import { newToken } from './new-token.ts';
@@ -66,7 +65,7 @@ async function start(): Promise<AloneDeps> {
   });
   setInterval(() => host.rooms.sweep(LIMITS.idleMinutes), SWEEP_MS);
   setTimeout(() => void deleteOld(store, host).catch(nothing), DELETE_OLD_MS);
-  return { host, tokenHash, keepName: (code, member, name) => store.setName(roomStream(code), member, name) };
+  return { host, tokenHash };
 }
 
 const started = start();

@@ -1,6 +1,5 @@
 /** Serves the page's requests for games that run in this browser. It is the counterpart of the server's session. */
 import { Json } from '../../shared/host/base/json-text.ts';
-import { joinRoom, type JoinDeps } from '../../shared/host/requests/join-room.ts';
 import { give, type Reply, type Result } from '../../shared/host/requests/result.ts';
 import { EnteredRooms } from '../../shared/host/requests/entered-rooms.ts';
 import { ROOM, type RoomSession } from '../../shared/host/requests/room-requests.ts';
@@ -14,8 +13,9 @@ import type { Fork } from '../../shared/host/room/fork.ts';
 import type { WorkerRequest, WorkerMessage } from './alone-worker-messages.ts';
 import type { RoomHost } from '../../shared/host/room-host.ts';
 
-export interface AloneDeps extends JoinDeps {
+export interface AloneDeps {
   readonly host: RoomHost;
+  readonly tokenHash: (token: string) => string;
 }
 
 type Payloads = Pick<Requests, keyof typeof ROOM | 'open'> & { readonly fork: Fork; readonly recordOf: string };
@@ -38,15 +38,13 @@ export class AloneSession implements RoomSession {
   readonly places = new EnteredRooms(this, 1);
   readonly #port: MessagePort;
   readonly #host: RoomHost;
-  readonly #join: JoinDeps;
   connected = true;
 
-  constructor(port: MessagePort, { host, ...join }: AloneDeps) {
+  constructor(port: MessagePort, { host, tokenHash }: AloneDeps) {
     const { rooms, verdicts } = host;
-    this.deps = { rooms, verdicts, tokenHash: join.tokenHash };
+    this.deps = { rooms, verdicts, tokenHash };
     this.#port = port;
     this.#host = host;
-    this.#join = join;
     port.onmessage = ({ data }: MessageEvent<WorkerRequest | null>) => {
       if (data === null) this.#leave();
       else this.#serve(data);
@@ -105,7 +103,8 @@ export class AloneSession implements RoomSession {
   async open({ name, settings }: Requests['open']): Promise<Served> {
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');
-    return joinRoom(tidy, newToken(), await this.#host.rooms.open(settings), this.#join);
+    const room = await this.#host.rooms.open(settings);
+    return room.members.join(tidy, newToken());
   }
 
   /** Returns the game's record, even while it is running. A player can take it to a server to play with others. */

@@ -113,8 +113,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       feedback += `${text}\n`;
       console.log(text);
     };
-    const run = new Run(command, cwd, verbose === true, patienceOf(more));
-    run.timeLimit = new TimeLimit(timeLimit);
+    const run = new Run(command, cwd, verbose === true, patienceOf(more), new TimeLimit(timeLimit));
     try {
       const checked = await run.check(role, seed);
       const { games, failed, remarks, longer, isLeftover } = checked;
@@ -189,13 +188,14 @@ function save(record: string, name: string, cwd: string): string {
 class Run implements Subject {
   games = 0;
   scores = NO_SCORES;
-  timeLimit = new TimeLimit();
+  readonly #timeLimit: TimeLimit;
   #program: Program;
   readonly #start: () => Program;
   readonly #isVerbose: boolean;
   #stderr = '';
 
-  constructor(command: readonly string[], cwd: string, isVerbose: boolean, patience: Patience) {
+  constructor(command: readonly string[], cwd: string, isVerbose: boolean, patience: Patience, timeLimit: TimeLimit) {
+    this.#timeLimit = timeLimit;
     this.#isVerbose = isVerbose;
     const keep = (text: string): void => void (this.#stderr = (this.#stderr + text).slice(-LOG_LINES * 200));
     const show = (text: string): void => void process.stderr.write(text);
@@ -209,7 +209,7 @@ class Run implements Subject {
   }
 
   ask(input: Input): Promise<Output> {
-    return this.timeLimit.within(() => this.#program.ask(input));
+    return this.#timeLimit.within(() => this.#program.ask(input));
   }
 
   restart(): Promise<void> {
@@ -234,7 +234,7 @@ class Run implements Subject {
       };
       const checked = await checkProgram({ role, seed, randomGames: RANDOM_GAMES, subject: this, onGame, onFailure });
       const { failed, interruption } = checked;
-      this.timeLimit.lift();
+      this.#timeLimit.lift();
       await (interruption === undefined ? this.#program.confirmLockstep() : this.restart());
       this.scores = checked.scores;
       if (failed !== null && this.#stderr !== '') {

@@ -14,7 +14,7 @@ import { OTHER_PROTOCOL, RoomConnection, SeatError, type Destination } from './r
 import type { SeatOrders } from '../../shared/paxos/play/stage.ts';
 
 /** How often an idle proposer checks whether its round has stalled. */
-const GLANCE_MS = 250;
+const POLL_MS = 250;
 const ADVICE = 'Ask the host for another lesson or a free game.';
 
 export class LivePlay {
@@ -105,7 +105,7 @@ export class LivePlay {
 
   #idle(): Promise<void> {
     return new Promise((resolve) => {
-      const timer = setTimeout(resolve, GLANCE_MS);
+      const timer = setTimeout(resolve, POLL_MS);
       this.#wake = () => {
         clearTimeout(timer);
         resolve();

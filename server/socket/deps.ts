@@ -3,7 +3,6 @@ import type { Logger } from 'pino';
 import type { Classes } from '../../shared/host/class/classes.ts';
 import type { Rooms } from '../../shared/host/room/rooms.ts';
 import type { VerdictCache } from '../../shared/host/room/verdict-cache.ts';
-import type { JoinDeps } from '../../shared/host/requests/join-room.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { Metrics } from '../system/metrics.ts';
@@ -12,13 +11,14 @@ import type { RateLimits } from '../limits/rate-limiters.ts';
 import type { ClientOf } from '../system/client-address.ts';
 import type { Protocols } from '../../shared/full-protocol.ts';
 
-export interface SocketDeps extends JoinDeps {
+export interface SocketDeps {
   readonly protocols: Protocols;
   readonly rooms: Rooms;
   readonly classes: Classes;
   /** The password for opening a class. Null if anyone may open one. */
   readonly classPassword: string | null;
   readonly verdicts: VerdictCache;
+  readonly tokenHash: (token: string) => string;
   readonly rateLimits: RateLimits;
   readonly disk: DiskBudget;
   readonly clientOf: ClientOf;

@@ -8,8 +8,8 @@ const LONGEST = 2 ** 31 - 1;
 /** Monotonic, so that changing the system time never moves a messenger. */
 export const systemClock: Clock = {
   now: () => performance.now(),
-  after: (milliseconds, ring) => {
-    const timer = setTimeout(ring, Math.min(LONGEST, Math.max(0, milliseconds)));
+  after: (milliseconds, callback) => {
+    const timer = setTimeout(callback, Math.min(LONGEST, Math.max(0, milliseconds)));
     return () => {
       clearTimeout(timer);
     };

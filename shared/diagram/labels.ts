@@ -41,8 +41,8 @@ export interface Label extends Place {
 
 export const LINE_HEIGHT = 16;
 /** The height of the text above the baseline, and below it. */
-const RISE = 11;
-const FALL = 4;
+const ASCENT = 11;
+const DESCENT = 4;
 /** A safety factor for text width, because fonts differ. */
 const SLACK = 1.15;
 
@@ -55,8 +55,8 @@ export function widthOf(words: string): number {
 
 function boxOf(lines: readonly string[], least: number, { at, anchor }: Place, size: number): Box {
   const width = Math.max(least, ...lines.map(widthOf)) * size;
-  const height = (RISE + FALL + (lines.length - 1) * LINE_HEIGHT) * size;
-  return { x: anchor === 'start' ? at.x : at.x - width, y: at.y - RISE * size, width, height };
+  const height = (ASCENT + DESCENT + (lines.length - 1) * LINE_HEIGHT) * size;
+  return { x: anchor === 'start' ? at.x : at.x - width, y: at.y - ASCENT * size, width, height };
 }
 
 export interface Obstacles {
@@ -73,14 +73,14 @@ export function placeLabels(
   { within, lines, boxes, lanes = [] }: Obstacles,
   size = 1,
 ): readonly Label[] {
-  const inTheWay = new Squares<Line>(lines, ({ start, end }) => boxBetween(start, end), crosses);
-  const taken = new Squares<Box>(boxes, (box) => box, overlap);
+  const lineGrid = new Grid<Line>(lines, ({ start, end }) => boxBetween(start, end), crosses);
+  const taken = new Grid<Box>(boxes, (box) => box, overlap);
   return wanted.flatMap(
     ({ key, lines: words, width = 0, headroom = 0, opaque = false, needed = false, inLane = false, places }) => {
       const isFree = (onLetters: boolean) => (place: Place) => {
         const box = boxOf(words, width, place, size);
         if (!inLane && lanes.some((lane) => overlap(lane, box))) return false;
-        return contains(within, box) && !taken.meets(aired(box)) && (onLetters || !inTheWay.meets(box));
+        return contains(within, box) && !taken.meets(padded(box)) && (onLetters || !lineGrid.meets(box));
       };
       const place = places.find(isFree(opaque)) ?? (needed ? places.find(isFree(true)) : undefined);
       if (place === undefined) return [];
@@ -92,12 +92,12 @@ export function placeLabels(
 }
 
 /** Pads a box on both sides, so that adjacent labels do not read as one. */
-const aired = ({ x, width, ...rest }: Box): Box => ({ ...rest, x: x - 3, width: width + 6 });
+const padded = ({ x, width, ...rest }: Box): Box => ({ ...rest, x: x - 3, width: width + 6 });
 
 const SQUARE = 96;
 
 /** A grid of obstacles. Only nearby squares are searched, so the cost of a label does not grow with the picture. */
-class Squares<T> {
+class Grid<T> {
   readonly #squares = new Map<number, T[]>();
   readonly #boxOf: (each: T) => Box;
   readonly #meet: (each: T, box: Box) => boolean;

@@ -29,7 +29,7 @@ export interface Words {
 /** The story's step labels, such as "1" or "2a", keyed by the first event of each step. */
 export type Steps = ReadonlyMap<number, string>;
 
-interface Wish extends Wanted {
+interface LabelRequest extends Wanted {
   readonly kind: LabelKind;
   readonly army: number | null;
   readonly seq: number;
@@ -54,18 +54,18 @@ export function labelsIn(
   words: Words,
   steps: Steps,
 ): readonly PictureLabel[] {
+  const least = view.detail === 'least';
   const brightMarks = marks.filter(({ pale }) => !pale);
   const bright = flights.filter(({ pale }) => !pale);
-  const wishes = [
-    ...newlyChosen(view, brightMarks).flatMap((each) => chosenWish(view, each, words)),
-    ...brightMarks.flatMap((each) => mishapWish(view, each, words)),
-    ...(view.detail === 'least' ? [] : periods.flatMap((each) => doubtWish(view, each, words))),
-    ...stepWishes(view, bright, brightMarks, steps),
-    ...(view.detail === 'least' ? [] : bright.length === 0 ? [] : letterWishes(view, bright, words, steps)),
-    ...brightMarks.flatMap((each) => markWish(each, words)),
+  const requests = [
+    ...newlyChosen(view, brightMarks).flatMap((each) => chosenLabel(view, each, words)),
+    ...brightMarks.flatMap((each) => mishapLabel(view, each, words)),
+    ...(least ? [] : periods.flatMap((each) => doubtLabel(view, each, words))),
+    ...stepLabels(view, bright, brightMarks, steps),
+    ...(least ? [] : letterLabels(view, bright, words, steps)),
+    ...brightMarks.flatMap((each) => markLabel(each, words)),
   ];
-  const byKey = new Map(wishes.map((wish) => [wish.key, wish]));
-  const least = view.detail === 'least';
+  const byKey = new Map(requests.map((request) => [request.key, request]));
   const obstacles = {
     within: view.within,
     // At the least detail, labels have a halo and may cover the marks.
@@ -73,9 +73,9 @@ export function labelsIn(
     lanes: least ? [] : laneBoxes(view, marks),
     boxes: least ? [] : [...marks.map((each) => boxAround(view, each)), ...flights.flatMap(slipBox)],
   };
-  return placeLabels(wishes, obstacles, view.projected ? PROJECTOR_LABEL_SCALE : 1).flatMap((label) => {
-    const wish = byKey.get(label.key);
-    return wish === undefined ? [] : [{ ...label, kind: wish.kind, army: wish.army, seq: wish.seq }];
+  return placeLabels(requests, obstacles, view.projected ? PROJECTOR_LABEL_SCALE : 1).flatMap((label) => {
+    const request = byKey.get(label.key);
+    return request === undefined ? [] : [{ ...label, kind: request.kind, army: request.army, seq: request.seq }];
   });
 }
 
@@ -87,7 +87,7 @@ function newlyChosen<T extends PlacedMark>({ detail, state: { chosen } }: View, 
   return marks.filter(({ mark }) => mark.shape === 'diamond' && firsts.get(mark.value) === mark.seq);
 }
 
-function chosenWish(view: View, { key, mark, point }: PlacedMark, words: Words): readonly Wish[] {
+function chosenLabel(view: View, { key, mark, point }: PlacedMark, words: Words): readonly LabelRequest[] {
   if (mark.shape !== 'diamond') return [];
   const line = words.mark(mark);
   // This label has a larger font than the others.
@@ -97,7 +97,11 @@ function chosenWish(view: View, { key, mark, point }: PlacedMark, words: Words):
 }
 
 /** The label clears the mark and a general's wide lane, and may cover letters. */
-function mishapWish({ frame }: View, { key, mark, point: { x, y } }: PlacedMark, words: Words): readonly Wish[] {
+function mishapLabel(
+  { frame }: View,
+  { key, mark, point: { x, y } }: PlacedMark,
+  words: Words,
+): readonly LabelRequest[] {
   if (mark.shape !== 'badge') return [];
   // If time runs down, a raid's bars lie below its mark.
   const beside: readonly Place[] = [
@@ -113,7 +117,7 @@ function mishapWish({ frame }: View, { key, mark, point: { x, y } }: PlacedMark,
 }
 
 /** The label lies in the lane, at the first free place of the period. If time runs down, it is centred on the lane. */
-function doubtWish(view: View, { seat, kind, seq, start, end }: Period, words: Words): readonly Wish[] {
+function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: Words): readonly LabelRequest[] {
   if (kind !== 'doubt') return [];
   const [from, to] = [at(view, Math.max(start, view.from), seat), at(view, end ?? view.until, seat)];
   const width = widthOf(words.doubt);
@@ -131,31 +135,21 @@ function doubtWish(view: View, { seat, kind, seq, start, end }: Period, words: W
   ];
 }
 
-function markWish({ key, mark, point }: PlacedMark, words: Words): readonly Wish[] {
+function markLabel({ key, mark, point }: PlacedMark, words: Words): readonly LabelRequest[] {
   const places = aroundPlaces(point);
   const shared = { key, places, army: null, seq: mark.seq };
   if (mark.shape === 'eye') return [{ ...shared, lines: [words.mark(mark)], kind: 'knows' }];
   return mark.shape === 'pennant' ? [{ ...shared, lines: [words.mark(mark)], kind: 'order' }] : [];
 }
 
-function letterWishes(view: View, flights: readonly Drawn[], words: Words, steps: Steps): readonly Wish[] {
+function letterLabels(view: View, flights: readonly Drawn[], words: Words, steps: Steps): readonly LabelRequest[] {
   const fans = new Map<string, number>();
   const reports = new Set<string>();
-  return flights.flatMap(({ flight, line }): Wish[] => {
+  return flights.flatMap(({ flight, line }): LabelRequest[] => {
     const { letter, start, fate, sent: seq } = flight;
     const key = `letter ${flight.nth}`;
     const lines = words.letter(letter);
-    const taken: Wish[] =
-      fate === 'captured'
-        ? [
-            {
-              ...capturedLabel(`${key} x`, line.end, words.captured),
-              kind: 'captured',
-              army: null,
-              seq: flight.ended ?? seq,
-            },
-          ]
-        : [];
+    const taken = fate === 'captured' ? [capturedLabel(`${key} x`, line.end, words.captured, flight.ended ?? seq)] : [];
     const shared = { key, lines, kind: 'letter', army: flight.army, seq } as const;
     if (!isProposer(letter.from)) {
       // Of equal crucial letters, only the first has a label that may cover letters.
@@ -178,34 +172,20 @@ function letterWishes(view: View, flights: readonly Drawn[], words: Words, steps
 const pillWidth = (step: string): number => Math.max(22, widthOf(step) + 6);
 
 /** Step labels go above a mark (below for the lowest general), beyond a cross, or before a fan's label. */
-function stepWishes(
+function stepLabels(
   view: View,
   flights: readonly Drawn[],
   marks: readonly PlacedMark[],
   steps: Steps,
-): readonly Wish[] {
+): readonly LabelRequest[] {
   if (steps.size === 0 || view.detail === 'least') return [];
-  const wish = (seq: number, places: readonly Place[]): readonly Wish[] => {
-    const step = steps.get(seq);
-    if (step === undefined) return [];
-    return [
-      {
-        key: `step ${seq}`,
-        lines: [step],
-        width: pillWidth(step),
-        opaque: true,
-        places,
-        kind: 'step',
-        army: null,
-        seq,
-      },
-    ];
-  };
   const done = new Set<number>();
-  const once = (seq: number, places: () => readonly Place[]): readonly Wish[] => {
-    if (!steps.has(seq) || done.has(seq)) return [];
+  const once = (seq: number, places: () => readonly Place[]): readonly LabelRequest[] => {
+    const step = steps.get(seq);
+    if (step === undefined || done.has(seq)) return [];
     done.add(seq);
-    return wish(seq, places());
+    const pill = { key: `step ${seq}`, lines: [step], width: pillWidth(step), opaque: true };
+    return [{ ...pill, places: places(), kind: 'step', army: null, seq }];
   };
   const lowest = view.lanes.findLast(({ kind }) => kind === 'general')?.seat;
   return [
@@ -274,11 +254,11 @@ function besidePlaces(view: View, line: Line): readonly Place[] {
   });
 }
 
-const DOWN = [0.5, 0.36, 0.64, 0.24, 0.76];
+const TURNED_PARTS = [0.5, 0.36, 0.64, 0.24, 0.76];
 
 /** Where a line crosses the space between the lanes. Places near the middle of the line come first. */
 function partsOf({ frame, lanes, projected }: View, { start, end }: Line): readonly number[] {
-  if (frame.turned) return DOWN;
+  if (frame.turned) return TURNED_PARTS;
   const parts = lanes.slice(1).flatMap(({ at }, i) => {
     const gutter = (at + (lanes[i]?.at ?? at)) / 2;
     return (projected ? [0, -5, 5, -10, 10, -16] : [0, -10, 10]).map(
@@ -327,10 +307,10 @@ function aroundPlaces({ x, y }: Point): readonly Place[] {
   ];
 }
 
-function capturedLabel(key: string, { x, y }: Point, words: string): Wanted {
+function capturedLabel(key: string, { x, y }: Point, words: string, seq: number): LabelRequest {
   const places: readonly Place[] = [
     { at: { x: x + 14, y: y + 5 }, anchor: 'start' },
     { at: { x: x - 14, y: y + 5 }, anchor: 'end' },
   ];
-  return { key, lines: [words], places };
+  return { key, lines: [words], places, kind: 'captured', army: null, seq };
 }

@@ -2,6 +2,7 @@
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import { PROJECTOR_SPACING, PROJECTOR_EDGE, projectorLanes } from './projector.ts';
+import type { Flight, LineStyle, Mark, SpaceTime } from './space-time.ts';
 import { timeOf } from './time-scale.ts';
 import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';
 import { along, closed, lineTo, type Frame, type Point } from './geometry.ts';
@@ -9,7 +10,6 @@ import { lanesOf, type Lane, type Spacing } from './lanes.ts';
 import { labelsIn, type PictureLabel, type Steps, type Words } from './picture-labels.ts';
 import { binarySearch } from './binary-search.ts';
 import { smallLetters, smallMarks, type SmallLetters, type SmallMarks } from './compact.ts';
-import { marksIn, spansIn, type Flight, type LineStyle, type Mark, type SpaceTime } from './space-time.ts';
 import { IN_VIEW, type Viewport } from './viewport.ts';
 import {
   at,
@@ -18,6 +18,8 @@ import {
   hasLane,
   laneOf,
   placePeriods,
+  marksIn,
+  spansIn,
   type Detail,
   type PlacedPeriod,
   type View,

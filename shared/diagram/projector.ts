@@ -1,7 +1,8 @@
 /** The space-time diagram, readable from the back of a classroom. It shows the events before a moment on few lanes. */
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
-import { spansIn, type SpaceTime } from './space-time.ts';
+import type { SpaceTime } from './space-time.ts';
 import { timeOf } from './time-scale.ts';
+import { spansIn } from './view.ts';
 import type { Viewport } from './viewport.ts';
 
 /** The width reserved for seat names, before the time axis starts. */

@@ -10,7 +10,6 @@ import type { Outline } from '../game/outline.ts';
 import { armyOf, isProposer, type Proposer, type Seat } from '../game/seats.ts';
 import type { JudgedEvent } from '../game/verdict.ts';
 import { LONGEST_WAIT, newTimeScale, passTime, type TimeScale } from './time-scale.ts';
-import { binarySearch } from './binary-search.ts';
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
 
 /** How a letter is drawn. Phase 1 is thin, phase 2 thick, a refusal dashed, and any other letter dotted. */
@@ -170,7 +169,7 @@ export function campOf({ outline }: SpaceTime, seat: Seat): number {
 }
 
 /** The minimum distance between an event and its cause, in drawn milliseconds. */
-const ROOM = {
+const MIN_GAP = {
   /** A letter's way through the valley, and within a camp. */
   walk: 2000,
   camp: 300,
@@ -196,13 +195,13 @@ function earliest(state: SpaceTime, event: GameEvent): number {
     if (posted === undefined) return 0;
     const { from, to } = posted.letter;
     const start = underWay(posted, event.copy)?.[1].start ?? posted.start;
-    return start + (campOf(state, from) === campOf(state, to) ? ROOM.camp : ROOM.walk);
+    return start + (campOf(state, from) === campOf(state, to) ? MIN_GAP.camp : MIN_GAP.walk);
   }
-  if (mishapOf(event) !== null) return state.time + ROOM.mishap;
+  if (mishapOf(event) !== null) return state.time + MIN_GAP.mishap;
   const by = actorOf(event);
   if (by === null) return 0;
-  const read = roomAfter(state.arrived.get(by), ROOM.act);
-  return event.type === 'answered' ? Math.max(read, roomAfter(state.replied.get(by), ROOM.answers)) : read;
+  const read = roomAfter(state.arrived.get(by), MIN_GAP.act);
+  return event.type === 'answered' ? Math.max(read, roomAfter(state.replied.get(by), MIN_GAP.answers)) : read;
 }
 
 /** The drawn time that leaves this much room after an earlier one, if there is any. */
@@ -212,7 +211,7 @@ export function draw(state: SpaceTime, judged: JudgedEvent): void {
   const { event, broken } = judged;
   const { notation, marks } = state;
   passTime(state, event.seq, event.at, Math.max(earliest(state, event), notation.earliest(state, judged)));
-  happen(state, event);
+  updateSpans(state, event);
   state.longest = isLull(state) ? LONGEST_LULL : LONGEST_WAIT;
   const mishap = mishapOf(event);
   if (mishap !== null)
@@ -229,13 +228,13 @@ export function draw(state: SpaceTime, judged: JudgedEvent): void {
   });
 }
 
-function happen(state: SpaceTime, event: GameEvent): void {
+function updateSpans(state: SpaceTime, event: GameEvent): void {
   switch (event.type) {
     case 'sent':
       return post(state, event.seq, event.letter);
     case 'departed':
     case 'diverted':
-      return setOut(state, event, event.at);
+      return trackMessenger(state, event, event.at);
     case 'delivered':
       return arrive(state, event);
     case 'captured':
@@ -290,10 +289,10 @@ function post(state: SpaceTime, seq: number, letter: Letter): void {
   if (state.first === null && isProposer(from)) state.first = from;
   const posted: Posted = { letter, seq, start: state.time, flights: new Map(), wait: null, answered: false };
   state.posted.set(id, posted);
-  fly(state, posted, 0, state.time);
+  addFlight(state, posted, 0, state.time);
 }
 
-function fly(state: SpaceTime, posted: Posted, copy: number, start: number): Flight {
+function addFlight(state: SpaceTime, posted: Posted, copy: number, start: number): Flight {
   const { letter, seq: sent, flights } = posted;
   const nth = state.flights.done.length + state.flights.open.size;
   const flight: Flight = {
@@ -305,7 +304,7 @@ function fly(state: SpaceTime, posted: Posted, copy: number, start: number): Fli
   return flight;
 }
 
-function setOut(state: SpaceTime, messenger: Messenger, at: number): void {
+function trackMessenger(state: SpaceTime, messenger: Messenger, at: number): void {
   const posted = state.posted.get(messenger.letter);
   if (posted === undefined) return;
   const { letter, flights } = posted;
@@ -314,7 +313,7 @@ function setOut(state: SpaceTime, messenger: Messenger, at: number): void {
     flights.delete(0);
     flights.set(messenger.copy, unnamed);
   }
-  const flight = flights.get(messenger.copy) ?? fly(state, posted, messenger.copy, state.time);
+  const flight = flights.get(messenger.copy) ?? addFlight(state, posted, messenger.copy, state.time);
   flight.walker = walkOn(flight.walker, messenger, letter, at);
 }
 
@@ -331,7 +330,7 @@ function land(state: SpaceTime, { seq, letter, copy }: Landing, fate: 'arrived' 
   if (posted === undefined) return null;
   const { flights, start } = posted;
   // If no flight is under way, create one. Its departure was not recorded.
-  const [under, flight] = underWay(posted, copy) ?? [copy, fly(state, posted, copy, start)];
+  const [under, flight] = underWay(posted, copy) ?? [copy, addFlight(state, posted, copy, start)];
   flights.delete(under);
   flight.end = state.time;
   flight.ended = seq;
@@ -383,22 +382,4 @@ export function numberIn(any: object | null): number | null {
 /** The number that a move was about. A move without a letter may have one of its own. */
 function numberOf(event: GameEvent): number | null {
   return numberIn(event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : event);
-}
-
-interface Span {
-  readonly start: number;
-  readonly end: number | null;
-}
-
-/** Everything that overlaps a part of drawn time. The search skips the rest, except for the newest letters. */
-export function spansIn<T extends Span>({ open, done }: Spans<T>, from: number, to: number): readonly T[] {
-  const ended = done.slice(binarySearch(done, ({ end }) => (end ?? 0) >= from));
-  return [...ended, ...open].filter(({ start }) => start <= to);
-}
-
-export function marksIn({ marks }: SpaceTime, from: number, to: number): readonly Mark[] {
-  return marks.slice(
-    binarySearch(marks, ({ time }) => time >= from),
-    binarySearch(marks, ({ time }) => time > to),
-  );
 }

@@ -1,13 +1,12 @@
 /**
  * The space-time diagram as a thumbnail without words: one path for each army and kind of line. The right edge is now.
  */
-import type { Seat } from '../game/seats.ts';
+import type { SpaceTime } from './space-time.ts';
 import { timeOf } from './time-scale.ts';
 import { near, pointAt, type Frame } from './geometry.ts';
 import { fewLanesOf, type Lane } from './lanes.ts';
 import { smallLetters, smallMarks, type SmallLetters, type SmallMarks, type SmallView } from './compact.ts';
-import { marksIn, spansIn, type SpaceTime } from './space-time.ts';
-import { at, hasLane, placePeriods, type PlacedPeriod } from './view.ts';
+import { at, hasLane, placePeriods, marksIn, spansIn, type PlacedPeriod } from './view.ts';
 
 export interface Thumbnail extends SmallLetters, SmallMarks {
   readonly bands: readonly { readonly army: number; readonly y: number; readonly height: number }[];
@@ -67,14 +66,13 @@ function lanesIn({ bound }: SpaceTime, view: SmallView): Pick<Thumbnail, 'bands'
   const generals = view.lanes.filter(({ kind }) => kind === 'general');
   const height = near(Math.min(15, view.gap * 0.45));
   const whole = ({ at: y }: Lane) => `M${left} ${near(y)}H${right}`;
-  const since = new Map<Seat, number>(bound);
   return {
     bands: generals.map(({ army, at: y }) => ({ army, y: near(y - height / 2), height })),
     officers: paths(view.lanes.filter(({ kind }) => kind === 'officer').map(whole)),
     unbound: paths(generals.map(whole)),
     bound: paths(
       generals.map(({ seat, at: y }) => {
-        const time = since.get(seat);
+        const time = bound.get(seat);
         return time === undefined ? '' : `M${near(Math.max(left, pointAt(view.frame, time, y).x))} ${near(y)}H${right}`;
       }),
     ),

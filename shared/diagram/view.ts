@@ -1,9 +1,10 @@
 /** A view of a game: the visible part, the scale, and the position of a moment on a lane. */
 import type { Seat } from '../game/seats.ts';
+import { binarySearch } from './binary-search.ts';
 import { along, arrowOf, pointAt, reachOf, type Frame, type HeadSize, type Line, type Point } from './geometry.ts';
 import type { Box } from './labels.ts';
 import type { Lane } from './lanes.ts';
-import type { Flight, Mark, Period, SpaceTime } from './space-time.ts';
+import type { Flight, Mark, Period, SpaceTime, Spans } from './space-time.ts';
 
 /** The level of detail: readable stamps, small stamps, or squares as in the thumbnail. */
 export type Detail = 'full' | 'less' | 'least';
@@ -117,4 +118,22 @@ export function centreOf(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shap
   const { before, width, height } = sizeOf(view, shape);
   if (!view.frame.turned) return { x: x - before, y };
   return { x, y: y - (before > 0 ? before - width / 2 + height / 2 : 0) };
+}
+
+interface Span {
+  readonly start: number;
+  readonly end: number | null;
+}
+
+/** Everything that overlaps a part of drawn time. The search skips the rest, except for the newest letters. */
+export function spansIn<T extends Span>({ open, done }: Spans<T>, from: number, to: number): readonly T[] {
+  const ended = done.slice(binarySearch(done, ({ end }) => (end ?? 0) >= from));
+  return [...ended, ...open].filter(({ start }) => start <= to);
+}
+
+export function marksIn({ marks }: SpaceTime, from: number, to: number): readonly Mark[] {
+  return marks.slice(
+    binarySearch(marks, ({ time }) => time >= from),
+    binarySearch(marks, ({ time }) => time > to),
+  );
 }

@@ -36,7 +36,7 @@ export interface RetentionOptions {
 }
 
 /** All classes are in memory at once here, so this type omits lessons, answers and results. */
-interface Kept extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 'played'> {
+interface ClassSummary extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 'played'> {
   /** Lines of its log. */
   readonly length: number;
   /** Its grades still depend on its games. */
@@ -69,7 +69,7 @@ export async function deleteOld(options: RetentionOptions): Promise<readonly str
     if (at !== null && (await isDue(stream, now - at, ownerOf(stream), options))) due.push(stream);
   }
   const gone = new Set(due.filter((stream) => stream.startsWith('session/')));
-  for (const kept of classes) await tell(kept, gone, options);
+  for (const summary of classes) await logDeletedGames(summary, gone, options);
 
   const deleted: string[] = [];
   for (const stream of [...gone, ...due.filter((one) => !gone.has(one))]) {
@@ -106,8 +106,8 @@ async function isDue(
 async function classesIn(
   { protocols, store, clock }: RetentionOptions,
   streams: ReadonlySet<string>,
-): Promise<{ readonly classes: readonly Kept[]; readonly complete: boolean }> {
-  const classes: Kept[] = [];
+): Promise<{ readonly classes: readonly ClassSummary[]; readonly complete: boolean }> {
+  const classes: ClassSummary[] = [];
   let complete = true;
   for (const stream of streams) {
     if (!stream.startsWith('class/')) continue;
@@ -156,30 +156,30 @@ async function outsideClasses(
 }
 
 /** Maps each stream to the class that owns it. */
-function ownersOf(classes: readonly Kept[]): ReadonlyMap<string, Kept> {
-  const owners = new Map<string, Kept>();
-  for (const kept of classes) {
-    owners.set(classStream(kept.code), kept);
-    for (const room of kept.rooms) owners.set(roomStream(room), kept);
-    for (const { room, session } of kept.played) {
-      owners.set(roomStream(room), kept);
-      owners.set(sessionStream(session), kept);
+function ownersOf(classes: readonly ClassSummary[]): ReadonlyMap<string, ClassSummary> {
+  const owners = new Map<string, ClassSummary>();
+  for (const summary of classes) {
+    owners.set(classStream(summary.code), summary);
+    for (const room of summary.rooms) owners.set(roomStream(room), summary);
+    for (const { room, session } of summary.played) {
+      owners.set(roomStream(room), summary);
+      owners.set(sessionStream(session), summary);
     }
   }
   return owners;
 }
 
 /** Records the deleted games in the class's log, after any grades that depend on them. This does not reset the class's age. */
-async function tell(
-  { code, played, length, isLegacy }: Kept,
+async function logDeletedGames(
+  { code, played, length, isLegacy }: ClassSummary,
   gone: ReadonlySet<string>,
   { protocols, store, clock, expire, legacyGrades }: RetentionOptions,
 ): Promise<void> {
   const sessions: string[] = [];
-  for (const { session, gone: told } of played) {
+  for (const { session, gone: isLogged } of played) {
     // Also records games that were deleted earlier without a log entry.
     const stream = sessionStream(session);
-    if (!told && (gone.has(stream) || (await store.lastAt(stream)) === null)) sessions.push(session);
+    if (!isLogged && (gone.has(stream) || (await store.lastAt(stream)) === null)) sessions.push(session);
   }
   if (sessions.length === 0 || (await expire(code, sessions))) return;
   const events = sessions.map((session): ClassEvent => ({ type: 'erased', session, due: true }));

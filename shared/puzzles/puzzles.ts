@@ -1,7 +1,7 @@
 /** Finds, checks and solves puzzles by their ids. No two protocols share one. */
 import type { Outline, Outlined } from '../game/outline.ts';
 import { startIn, type Model } from './part.ts';
-import { search } from './search.ts';
+import { search, finish } from './search.ts';
 
 export type PuzzleId = string;
 
@@ -41,8 +41,6 @@ export function solves(protocols: PuzzleSources, id: PuzzleId, ids: readonly str
 /** The ids of the moves of a shortest solution. */
 export function shortestSolution(protocols: PuzzleSources, id: PuzzleId): readonly string[] {
   const model = modelOf(protocols, id);
-  const steps = search(model, model.puzzle(id));
-  let step = steps.next();
-  while (step.done !== true) step = steps.next();
-  return step.value.kind === 'win' ? step.value.moves.map(model.moveId) : [];
+  const found = finish(search(model, model.puzzle(id)));
+  return found.kind === 'win' ? found.moves.map(model.moveId) : [];
 }

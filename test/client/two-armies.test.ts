@@ -34,7 +34,7 @@ async function press(name: string) {
 async function openRoom() {
   const clock = fakeClock();
   const host = testHost({ PROTOCOLS: [twoArmies], createHost, memoryStore, judgeGame, sha256 }, clock, 'seed');
-  const connect = () => new Connection(socketTo({ host, tokenHash: sha256, keepName: () => Promise.resolve() }));
+  const connect = () => new Connection(socketTo({ host, tokenHash: (token) => `hash of ${token}` }));
   const opened = await connect().request('open', { name: 'Ada', settings: defaultSettings(outline) });
   const model = new RoomModel(offered, connect(), opened);
   onTestFinished(() => model.close());

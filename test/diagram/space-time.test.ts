@@ -1,17 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { notation } from '../../shared/paxos/notation.ts';
-import { LONGEST_WAIT, timeOf, timeOfSeq } from '../../shared/diagram/time-scale.ts';
-import { lanesOf } from '../../shared/diagram/lanes.ts';
 import {
   draw,
   LONGEST_LULL,
-  marksIn,
   newSpaceTime,
-  spansIn,
   type Flight,
   type Mark,
   type SpaceTime,
 } from '../../shared/diagram/space-time.ts';
+import { marksIn, spansIn } from '../../shared/diagram/view.ts';
+import { notation } from '../../shared/paxos/notation.ts';
+import { LONGEST_WAIT, timeOf, timeOfSeq } from '../../shared/diagram/time-scale.ts';
+import { lanesOf } from '../../shared/diagram/lanes.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { randomGame } from '../support/random-game.ts';
 import { drawn, exampleGame, witnessed } from '../support/witnessed-game.ts';

@@ -89,7 +89,7 @@ describe('a whole campaign', () => {
   it('of two-phase commit has four nights, and bots can finish them', async () => {
     const world = new SimulatedHost('commit');
     const room = await world.host.rooms.open(campaignSettings(twoPhaseCommit.outline));
-    room.join('Ann', 'token', () => undefined);
+    room.members.add('Ann', 'token', () => undefined);
     for (let night = 1; night <= 4; night += 1) {
       room.arrange('m1', world.id(), { type: 'start' }, () => undefined);
       await pass(world, [], 1);
@@ -333,7 +333,7 @@ it('a night’s record is open to those who were there, also during the next nig
   const first = room().state.session;
   expect(mayOpenNight(room().state, 'm2', first)).toBe(false);
   await untilDawn();
-  room().join('Late', 'late', () => undefined);
+  room().members.add('Late', 'late', () => undefined);
   await world.settle();
   expect(['m2', 'm3'].map((member) => room().viewFor({ member, atServer: false }).record)).toEqual([true, false]);
   await allReady();

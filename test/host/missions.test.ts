@@ -66,7 +66,7 @@ async function friends(seats: readonly Seat[], settings: RoomSettings = missionS
     await world.settle();
   };
   for (const [i, seat] of seats.entries()) {
-    room.join(seat, seat, nothing);
+    room.members.add(seat, seat, nothing);
     await arrange({ type: 'sit', seat }, `m${i + 1}`);
   }
   await arrange({ type: 'fill' });

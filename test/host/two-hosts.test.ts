@@ -48,7 +48,7 @@ async function settled(): Promise<void> {
 
 const join = (room: Room, name: string): Promise<unknown> =>
   new Promise((resolve) => {
-    room.join(name, name, resolve);
+    room.members.add(name, name, resolve);
   });
 const ask = (room: Room, type: 'fill' | 'start', id: string = type): Promise<unknown> =>
   new Promise((resolve) => {

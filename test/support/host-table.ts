@@ -75,7 +75,7 @@ export async function hostTable(
     });
   const join = (name: string): Promise<string> =>
     new Promise((resolve, reject) => {
-      room.join(name, `hash of ${name}`, (member) => {
+      room.members.add(name, `hash of ${name}`, (member) => {
         if (typeof member === 'string') resolve(member);
         else reject(new Error(member.code));
       });

@@ -13,25 +13,25 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
-import { openRoom } from './join.ts';
+import { findRoom } from './join.ts';
 import { asInstructor, introduce } from './preconditions.ts';
 
-interface Claiming extends Introduction {
+interface Claim extends Introduction {
   /** The hash of the token. */
   readonly token: string;
   readonly again: boolean;
 }
 
 export const ADMISSION = {
-  claim: async (session, { code, token, ...said }) => {
+  claim: async (session, { code, token, ...rest }) => {
     const { deps, throttle } = session;
-    const find = async () => (await deps.classes.find(code)) ?? openRoom(code, deps);
+    const find = async () => (await deps.classes.find(code)) ?? findRoom(code, deps);
     const found = await throttle.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));
     if ('ok' in found) return found;
-    const claiming = { ...said, token: hashOf(token) };
-    if (!(found instanceof Classroom)) return knock(found, claiming);
+    const claim = { ...rest, token: hashOf(token) };
+    if (!(found instanceof Classroom)) return claimInRoom(found, claim);
     if (found.state.rehearsal === 'ended') return refused('rehearsal-ended');
-    const introduced = await introduce(found, claiming, session);
+    const introduced = await introduce(found, claim, session);
     return 'ok' in introduced ? introduced : claimInClass(found, introduced);
   },
 
@@ -46,11 +46,11 @@ const answerAsInstructor = asInstructor((classroom, { claim, admit }: { claim: n
 
 const answerInRoom = inRoom(({ room, subscriber }, payload: { claim: number; admit: boolean; room?: string }) =>
   carriedOut((answer) => {
-    room.answerKnock(subscriber.member, payload.claim, payload.admit, answer);
+    room.members.answerRequest(subscriber.member, payload.claim, payload.admit, answer);
   }),
 );
 
-function claimInClass(classroom: Classroom, { token, again, ...introduction }: Claiming): Answer<'claim'> {
+function claimInClass(classroom: Classroom, { token, again, ...introduction }: Claim): Answer<'claim'> {
   const known = classroom.whoHas(token);
   if (known === INSTRUCTOR) return refused('not-student');
   if (known !== null) return { ok: true, in: true };
@@ -62,15 +62,15 @@ function claimInClass(classroom: Classroom, { token, again, ...introduction }: C
   return student === undefined ? refused('unknown-student') : answerTo(classroom.claims.ask(student, token, again));
 }
 
-function knock(room: Room, { name: raw, token, again }: Claiming): Answer<'claim'> {
+function claimInRoom(room: Room, { name: raw, token, again }: Claim): Answer<'claim'> {
   const name = tidyName(raw);
   if (name === null) return refused('bad-name');
   if (room.state.class !== null) return refused('class-seats');
   if (room.memberWith(token) !== null) return { ok: true, in: true };
-  const asked = room.admission.knock(name, token, again);
-  return asked === 'open' ? refused('unknown-member') : answerTo(asked);
+  const status = room.members.requestAdmission(name, token, again);
+  return status === 'open' ? refused('unknown-member') : answerTo(status);
 }
 
-function answerTo(asked: 'waits' | 'over'): Answer<'claim'> {
-  return asked === 'over' ? refused('claim-over') : { ok: true, in: false };
+function answerTo(status: 'waits' | 'over'): Answer<'claim'> {
+  return status === 'over' ? refused('claim-over') : { ok: true, in: false };
 }

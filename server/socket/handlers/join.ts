@@ -1,5 +1,4 @@
 /** Handlers for opening a room, looking it up by code, and joining it. A member gets a token, and enters with it. */
-import { isTaken, joinRoom } from '../../../shared/host/requests/join-room.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
 import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
@@ -16,7 +15,7 @@ export const JOIN = {
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');
     if (deps.disk.isNearlyFull) return refused('storage-full');
-    return throttle.open('room', async () => joinRoom(tidy, newToken(), await deps.rooms.open(settings), deps));
+    return throttle.open('room', async () => (await deps.rooms.open(settings)).members.join(tidy, newToken()));
   },
 
   look: async ({ deps, throttle }, { code }) => {
@@ -30,29 +29,30 @@ export const JOIN = {
 
   join: async (session, { code, name, token, namesake = false }) => {
     const { deps, throttle } = session;
-    const room = await throttle.lookUp(code, () => openRoom(code, deps), refused('unknown-room', { code }));
+    const room = await throttle.lookUp(code, () => findRoom(code, deps), refused('unknown-room', { code }));
     if ('ok' in room) return room;
     if (session.isTooOldFor(room)) return refused('old-version');
     if (room.state.class !== null) return refused('class-seats');
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');
+    const { members } = room;
     const { joins } = deps.rateLimits;
     const own = token ?? newToken();
     const wait = await joins.waitFor(code, throttle.address);
     // A client that retries after a lost response is already a member.
-    const isNew = room.memberToBe(deps.tokenHash(own)) === null;
-    const label = namesake ? numbered(tidy, room.namesHere) : tidy;
-    if (isNew && isTaken(room, label)) return nameTaken(label, room.namesHere);
-    if (isNew && !room.isOpen) return refused('ask-host', numberedAs(label, tidy));
+    const isNew = members.find(deps.tokenHash(own)) === null;
+    const label = namesake ? numbered(tidy, members.namesInUse) : tidy;
+    if (isNew && members.isTaken(label)) return nameTaken(label, members.namesInUse);
+    if (isNew && !members.isOpen) return refused('ask-host', numberedAs(label, tidy));
     if (isNew && wait > 0) return refused('too-many', { seconds: wait });
-    const joined = await joinRoom(label, own, room, deps);
+    const joined = await members.join(label, own);
     if (isNew && joined.ok) await joins.count(code, throttle.address);
     return joined.ok && isNew ? { ...joined, ...numberedAs(label, tidy) } : joined;
   },
 } satisfies Partial<Handlers>;
 
 /** Also returns null for a room whose first member is still joining. */
-export async function openRoom(code: string, { rooms }: SocketDeps): Promise<Room | null> {
+export async function findRoom(code: string, { rooms }: SocketDeps): Promise<Room | null> {
   const room = await rooms.find(code);
   return room !== null && room.state.host !== null ? room : null;
 }
@@ -61,7 +61,7 @@ async function roomCard(
   code: string,
   deps: SocketDeps,
 ): Promise<{ readonly room: RoomCard; readonly home: string } | null> {
-  const room = await openRoom(code, deps);
+  const room = await findRoom(code, deps);
   if (room === null) return null;
   const { phase, settings, chairs } = room.state;
   const free = [...chairs.values()].filter(({ member }) => member === null).length;

@@ -10,13 +10,12 @@ interface Claim {
   readonly token: string;
   /** Clock times of the first request and of the latest retry. */
   readonly since: number;
-  heard: number;
-  /** The request was rejected. */
-  down: boolean;
+  retriedAt: number;
+  isRejected: boolean;
 }
 
 /** A request expires after this long without a retry. A phone in a pocket may be silent for a while. */
-const SILENT_MS = 120_000;
+const EXPIRY_MS = 120_000;
 
 /** `Whose` identifies the requested membership. */
 export class AdmissionRequests<Whose extends string> {
@@ -40,8 +39,8 @@ export class AdmissionRequests<Whose extends string> {
   /** `since` is in seconds. */
   get waiting(): readonly { readonly claim: number; readonly whose: Whose; readonly since: number }[] {
     const now = this.#clock.now();
-    return [...this.#claims].flatMap(([whose, { claim, since, down }]) =>
-      down ? [] : [{ claim, whose, since: Math.floor((now - since) / 1000) }],
+    return [...this.#claims].flatMap(([whose, { claim, since, isRejected }]) =>
+      isRejected ? [] : [{ claim, whose, since: Math.floor((now - since) / 1000) }],
     );
   }
 
@@ -52,14 +51,14 @@ export class AdmissionRequests<Whose extends string> {
   ask(whose: Whose, token: string, again: boolean): 'waits' | 'over' {
     const before = this.#claims.get(whose);
     if (before?.token === token) {
-      before.heard = this.#clock.now();
-      return before.down ? 'over' : 'waits';
+      before.retriedAt = this.#clock.now();
+      return before.isRejected ? 'over' : 'waits';
     }
     if (before !== undefined && again) return 'over';
     const now = this.#clock.now();
     // Moves the entry to the end, because requests are shown in the order they were made.
     this.#claims.delete(whose);
-    this.#claims.set(whose, { claim: (this.#last += 1), token, since: now, heard: now, down: false });
+    this.#claims.set(whose, { claim: (this.#last += 1), token, since: now, retriedAt: now, isRejected: false });
     this.#setTimer();
     this.#changed();
     return 'waits';
@@ -67,15 +66,15 @@ export class AdmissionRequests<Whose extends string> {
 
   /** Null if this request is no longer waiting. */
   find(claim: number): { readonly whose: Whose; readonly token: string } | null {
-    for (const [whose, { claim: number, token, down }] of this.#claims) {
-      if (number === claim && !down) return { whose, token };
+    for (const [whose, { claim: number, token, isRejected }] of this.#claims) {
+      if (number === claim && !isRejected) return { whose, token };
     }
     return null;
   }
 
   turnDown(whose: Whose): void {
     const claim = this.#claims.get(whose);
-    if (claim !== undefined) claim.down = true;
+    if (claim !== undefined) claim.isRejected = true;
     this.#changed();
   }
 
@@ -95,10 +94,10 @@ export class AdmissionRequests<Whose extends string> {
   }
 
   #setTimer(): void {
-    this.#stopTimer ??= this.#clock.after(SILENT_MS / 4, () => {
+    this.#stopTimer ??= this.#clock.after(EXPIRY_MS / 4, () => {
       this.#stopTimer = null;
       const now = this.#clock.now();
-      for (const [whose, { heard }] of this.#claims) if (now - heard >= SILENT_MS) this.drop(whose);
+      for (const [whose, { retriedAt }] of this.#claims) if (now - retriedAt >= EXPIRY_MS) this.drop(whose);
       if (this.#claims.size > 0) this.#setTimer();
     });
   }

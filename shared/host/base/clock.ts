@@ -2,8 +2,8 @@
 export interface Clock {
   /** Monotonic milliseconds. Changing the wall clock does not move any messenger. Only differences are meaningful. */
   readonly now: () => number;
-  /** Calls `ring` once after the delay. Returns a function that cancels the timer. */
-  readonly after: (milliseconds: number, ring: () => void) => () => void;
+  /** Calls `callback` once after the delay. Returns a function that cancels the timer. */
+  readonly after: (milliseconds: number, callback: () => void) => () => void;
   /** Calls `run` in the next turn of the event loop, after the input of the current turn. */
   readonly soon: (run: () => void) => void;
 }

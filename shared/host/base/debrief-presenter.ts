@@ -12,7 +12,7 @@ export interface DebriefSubscriber {
 }
 
 /** Throttles cursor updates: all moves within this interval are sent as one. */
-const GAP_MS = 80;
+const THROTTLE_MS = 80;
 /** The debrief ends if the presenter does not return within this time. */
 const GONE_MS = 60_000;
 
@@ -28,10 +28,10 @@ export class Presenter {
   #leader: DebriefSubscriber | null = null;
   readonly #following = new Map<DebriefSubscriber, Following>();
   #closed = false;
-  #asked = 0;
-  #moved = 0;
+  #lastTurn = 0;
+  #appliedTurn = 0;
   /** The updates to send when the throttle interval ends. Null outside an interval. */
-  #gap: { readonly stop: () => void; cursor: boolean; followers: boolean } | null = null;
+  #throttle: { readonly stop: () => void; cursor: boolean; followers: boolean } | null = null;
   #stopGoneTimer: (() => void) | null = null;
   #record: { readonly session: string; readonly text: Promise<string> } | null = null;
 
@@ -55,23 +55,23 @@ export class Presenter {
 
   /** Returns a sequence number for a request. Lookups take different times, so requests may finish out of order. */
   turn(): number {
-    this.#asked += 1;
-    return this.#asked;
+    this.#lastTurn += 1;
+    return this.#lastTurn;
   }
 
   move(cursor: DebriefCursor, by: DebriefSubscriber, turn: number): void {
-    if (turn < this.#moved) return;
-    this.#moved = turn;
+    if (turn < this.#appliedTurn) return;
+    this.#appliedTurn = turn;
     if (cursor.session !== this.#record?.session) this.#record = null;
     this.#cursor = cursor;
     this.#leader = by;
     this.#cancelGoneTimer();
-    this.#show('cursor');
+    this.#update('cursor');
   }
 
   stop(turn = this.turn()): void {
-    if (turn < this.#moved) return;
-    this.#moved = turn;
+    if (turn < this.#appliedTurn) return;
+    this.#appliedTurn = turn;
     this.#cancelGoneTimer();
     if (this.#cursor === null) return;
     this.#cursor = null;
@@ -86,11 +86,11 @@ export class Presenter {
   /** Records whether a listener follows the presenter. */
   follow(listener: DebriefSubscriber, who: string, stance: Stance): void {
     this.#following.set(listener, { who, stance });
-    this.#show('followers');
+    this.#update('followers');
   }
 
   leave(listener: DebriefSubscriber): void {
-    if (this.#following.delete(listener)) this.#show('followers');
+    if (this.#following.delete(listener)) this.#update('followers');
     if (listener !== this.#leader || this.#closed) return;
     this.#cancelGoneTimer();
     this.#stopGoneTimer = this.#clock.after(GONE_MS, () => {
@@ -119,8 +119,8 @@ export class Presenter {
   }
 
   #cancelTimers(): void {
-    this.#gap?.stop();
-    this.#gap = null;
+    this.#throttle?.stop();
+    this.#throttle = null;
     this.#cancelGoneTimer();
   }
 
@@ -129,23 +129,23 @@ export class Presenter {
     this.#stopGoneTimer = null;
   }
 
-  #show(what: 'cursor' | 'followers'): void {
+  #update(what: 'cursor' | 'followers'): void {
     if (this.#cursor === null || this.#closed) return;
-    if (this.#gap !== null) {
-      this.#gap[what] = true;
+    if (this.#throttle !== null) {
+      this.#throttle[what] = true;
       return;
     }
-    this.#tell({ cursor: false, followers: false, [what]: true });
+    this.#send({ cursor: false, followers: false, [what]: true });
   }
 
-  #tell({ cursor, followers }: { readonly cursor: boolean; readonly followers: boolean }): void {
+  #send({ cursor, followers }: { readonly cursor: boolean; readonly followers: boolean }): void {
     if (cursor) for (const listener of this.#everyone()) listener.led(this.#cursor);
     if (followers) this.#leader?.followers(this.followers);
-    const stop = this.#clock.after(GAP_MS, () => {
-      const gap = this.#gap;
-      this.#gap = null;
-      if (gap !== null && (gap.cursor || gap.followers)) this.#tell(gap);
+    const stop = this.#clock.after(THROTTLE_MS, () => {
+      const throttle = this.#throttle;
+      this.#throttle = null;
+      if (throttle !== null && (throttle.cursor || throttle.followers)) this.#send(throttle);
     });
-    this.#gap = { stop, cursor: false, followers: false };
+    this.#throttle = { stop, cursor: false, followers: false };
   }
 }

@@ -30,7 +30,7 @@ export class EventStream<State, Event extends object, Shown = State> {
   #pending: State;
   #committing: Shown;
   #durable: Shown;
-  /** Lines that are durable or on their way there. */
+  /** The number of lines that are durable or being committed. */
   #length: number;
   #lines: string[] = [];
   #commands: string[] = [];
@@ -54,7 +54,7 @@ export class EventStream<State, Event extends object, Shown = State> {
     return this.#durable;
   }
 
-  /** Its name in the store, and its lines that are durable or on their way there. */
+  /** Its name in the store, and the number of its lines that are durable or being committed. */
   get held(): HeldStream {
     return { stream: this.#name, length: this.#length };
   }

@@ -3,7 +3,7 @@ import type { Refused } from '../../wire/refusal.ts';
 import type { Clock } from './clock.ts';
 
 /** How long a response is cached for retries. */
-const AGAIN_MS = 600_000;
+const CACHE_MS = 600_000;
 
 export class IdempotentRequests<Answer extends object> {
   readonly #clock: Clock;
@@ -20,7 +20,7 @@ export class IdempotentRequests<Answer extends object> {
     const answering = act();
     this.#answers.set(key, answering);
     const forget = (): boolean => this.#answers.delete(key);
-    answering.then((answer) => ('ok' in answer ? forget() : this.#clock.after(AGAIN_MS, forget)), forget);
+    answering.then((answer) => ('ok' in answer ? forget() : this.#clock.after(CACHE_MS, forget)), forget);
     return answering;
   }
 }

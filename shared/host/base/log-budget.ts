@@ -35,7 +35,7 @@ export class LogBudget {
   /** The buckets of people who have left. The next newcomer inherits the latest, so rejoining gains nothing. */
   readonly #left: TokenBucket[] = [];
   /** The unused part of each payer's reserved share. */
-  readonly #kept = new Map<string, number>();
+  readonly #reserved = new Map<string, number>();
   #people: ReadonlyMap<string, unknown> = new Map();
   #size = 0;
 
@@ -49,10 +49,10 @@ export class LogBudget {
   restart(size: number): void {
     const { most, kept = {}, places } = this.#shares;
     this.#size = size;
-    this.#kept.clear();
-    for (const [who, part] of Object.entries(kept)) this.#kept.set(who, part * Math.max(0, most - size));
-    const share = Math.max(0, this.#freeForAll(0)) / (2 * places);
-    for (const who of this.#people.keys()) this.#kept.set(who, share);
+    this.#reserved.clear();
+    for (const [who, part] of Object.entries(kept)) this.#reserved.set(who, part * Math.max(0, most - size));
+    const share = Math.max(0, this.#unreserved(0)) / (2 * places);
+    for (const who of this.#people.keys()) this.#reserved.set(who, share);
   }
 
   get size(): number {
@@ -71,9 +71,9 @@ export class LogBudget {
 
   /** Why this payer cannot append now, or null. The last append may exceed the limit. The payer then waits longer. */
   refusal({ who, times = 1, isEssential = false }: Payer, gathered: number): Refused | null {
-    this.#meet(gathered);
-    const isOwn = (this.#kept.get(who) ?? 0) > 0;
-    const isFull = this.isFull(gathered) || (!isOwn && this.#freeForAll(gathered) <= 0);
+    this.#syncPeople(gathered);
+    const hasReserve = (this.#reserved.get(who) ?? 0) > 0;
+    const isFull = this.isFull(gathered) || (!hasReserve && this.#unreserved(gathered) <= 0);
     if (isFull && !isEssential) return refused('log-full');
     const { limits, clock } = this.#deps;
     const perSecond = limits.logPerSecond * times;
@@ -84,18 +84,18 @@ export class LogBudget {
 
   pay({ who, times = 1 }: Payer, size: number): void {
     this.#bucketOf(who, times).tokens -= size;
-    const kept = this.#kept.get(who);
-    if (kept !== undefined) this.#kept.set(who, Math.max(0, kept - size));
+    const kept = this.#reserved.get(who);
+    if (kept !== undefined) this.#reserved.set(who, Math.max(0, kept - size));
   }
 
-  #freeForAll(gathered: number): number {
+  #unreserved(gathered: number): number {
     let free = this.#shares.most - this.#size - gathered;
-    for (const kept of this.#kept.values()) free -= kept;
+    for (const kept of this.#reserved.values()) free -= kept;
     return free;
   }
 
   /** Releases the shares of people who have left, and reserves shares for newcomers. */
-  #meet(gathered: number): void {
+  #syncPeople(gathered: number): void {
     const before = this.#people;
     this.#people = this.#shares.people();
     if (this.#people === before) return;
@@ -104,11 +104,11 @@ export class LogBudget {
       const bucket = this.#buckets.get(who);
       if (bucket !== undefined) this.#left.push(bucket);
       this.#buckets.delete(who);
-      this.#kept.delete(who);
+      this.#reserved.delete(who);
     }
     for (const who of this.#people.keys()) {
       if (before.has(who)) continue;
-      this.#kept.set(who, Math.max(0, this.#freeForAll(gathered)) / (2 * this.#shares.places));
+      this.#reserved.set(who, Math.max(0, this.#unreserved(gathered)) / (2 * this.#shares.places));
       const bucket = this.#left.pop();
       if (bucket !== undefined) this.#buckets.set(who, bucket);
     }

@@ -10,7 +10,7 @@ const EVENT = 400;
 /** One turn of the event loop: how much all readers have read in it, and which readers wait. */
 interface Turn {
   size: number;
-  isOn: boolean;
+  isScheduled: boolean;
   /** Characters of all logs that are being read. */
   held: number;
   readonly waiting: (() => void)[];
@@ -21,10 +21,10 @@ const turns = new WeakMap<Turns, Turn>();
 const lengthOf = (line: string | object): number => (typeof line === 'string' ? line.length : 0);
 
 function begin(turn: Turn, clock: Turns): void {
-  if (turn.isOn) return;
-  turn.isOn = true;
+  if (turn.isScheduled) return;
+  turn.isScheduled = true;
   clock.soon(() => {
-    turn.isOn = false;
+    turn.isScheduled = false;
     turn.size = 0;
     turn.waiting.shift()?.();
     if (turn.waiting.length > 0) begin(turn, clock);
@@ -37,14 +37,14 @@ export async function inSteps<Line extends string | object>(
   clock: Turns,
   take: (line: Line, i: number) => void,
 ): Promise<void> {
-  const turn = turns.get(clock) ?? { size: 0, isOn: false, held: 0, waiting: [] };
+  const turn = turns.get(clock) ?? { size: 0, isScheduled: false, held: 0, waiting: [] };
   turns.set(clock, turn);
   const held = lines.reduce((sum, line) => sum + lengthOf(line), 0);
   turn.held += held;
   try {
     for (const [i, line] of lines.entries()) {
       begin(turn, clock);
-      if (turn.size >= STEP) await new Promise<void>((goOn) => turn.waiting.push(goOn));
+      if (turn.size >= STEP) await new Promise<void>((resolve) => turn.waiting.push(resolve));
       take(line, i);
       turn.size += lengthOf(line) + EVENT;
     }

@@ -113,7 +113,7 @@ export class ClassRooms {
   /** A room has its own member ids. The class records each id's student, and keeps that after the student leaves. */
   #noteMembers(room: Room, wanted: readonly { readonly student: Student; readonly token: string }[]): void {
     const members = wanted.flatMap(({ student, token }) => {
-      const member = room.memberToBe(token);
+      const member = room.members.find(token);
       return member === null ? [] : [[member, student] as const];
     });
     const command = { type: 'enrol', room: room.code, members: Object.fromEntries(members) } as const;

@@ -37,8 +37,8 @@ export const ROOM = {
     const member = room?.memberWith(deps.tokenHash(token)) ?? null;
     if (room === null || member === null) {
       // The membership may be pending: the class has announced it, but the room has not committed it yet.
-      const coming = room !== null && room.memberToBe(deps.tokenHash(token)) !== null;
-      return refused(coming ? 'moved' : 'bad-token');
+      const isPending = room !== null && room.members.find(deps.tokenHash(token)) !== null;
+      return refused(isPending ? 'moved' : 'bad-token');
     }
     const verdict = room.game === null ? null : await deps.verdicts.of(room.game);
     // A caller that disconnected meanwhile must not count as present forever. The token may also have changed.

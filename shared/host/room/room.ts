@@ -1,11 +1,10 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
-import { roomStream } from '../base/stream-names.ts';
 import { isEngineCommand } from '../../game/commands.ts';
 import type { RoomCommand } from '../../room/commands.ts';
-import { decideRoomInternal, decideRoom } from '../../room/decide.ts';
+import { decideRoom } from '../../room/decide.ts';
 import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';
-import { isOpen, memberWith, sightOf, type RoomState } from '../../room/state.ts';
+import { memberWith, sightOf, type RoomState } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { WireCommand } from '../../wire/schemas.ts';
@@ -17,7 +16,7 @@ import { StreamWriter, type Answer } from '../base/stream-writer.ts';
 import { actorFor, faultInMove, redactRefusal } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
 import { MissionTimers } from './mission-timers.ts';
-import { RoomAdmission } from './room-admission-requests.ts';
+import { RoomMembers } from './room-members.ts';
 import type { RoomDeps } from './deps.ts';
 import type { Game } from './game.ts';
 import { UncommittedRoom, type RoomPast } from './uncommitted-room.ts';
@@ -41,20 +40,16 @@ export interface RegistryDeps extends RoomDeps {
   readonly tellClass: (room: Room) => void;
 }
 
-/** All newcomers share one log budget. */
-const NEWCOMERS = { who: 'newcomers' };
-
 export class Room implements Running {
   readonly code: string;
   readonly presence: RoomPresence;
   /** The operations that the room's class performs on it. */
   readonly classControl: ClassControl;
-  readonly admission: RoomAdmission;
+  readonly members: RoomMembers;
   readonly missions: MissionTimers;
   readonly #deps: RegistryDeps;
   readonly #pending: UncommittedRoom;
   readonly #writer: StreamWriter;
-  readonly #names: Map<Member, string>;
   #cancelArrival: (() => void) | null = null;
   /** The game whose verdict was sent to everyone. */
   #announced: string | null = null;
@@ -68,7 +63,6 @@ export class Room implements Running {
   constructor(code: string, deps: RegistryDeps, past: RoomPast) {
     this.code = code;
     this.#deps = deps;
-    this.#names = new Map(past.names);
     const isStalled = () => this.#writer.stalled;
     const isOnHold = () => this.#isOnHold;
     const arrange = this.arrange.bind(this);
@@ -94,13 +88,13 @@ export class Room implements Running {
       arrived: (member) => this.missions.noteActivity(member),
       left: () => this.missions.update(),
     });
-    this.admission = new RoomAdmission(deps.clock, this.presence, this.#names, () => this.state);
+    this.members = new RoomMembers(deps, { code, pending, writer: this.#writer, presence: this.presence }, past.names);
     const tellClass = () => deps.tellClass(this);
     this.missions = new MissionTimers(deps.clock, pending, this.presence, { isStalled, isOnHold, arrange, tellClass });
     this.classControl = new ClassControl(deps, pending, {
       isStalled,
       arrange,
-      rename: (member, name) => this.rename(member, name),
+      rename: (member, name) => this.members.rename(member, name),
       dismiss: (member) => this.presence.dismissMember(member),
     });
 
@@ -133,15 +127,6 @@ export class Room implements Running {
     return this.#pending.playing;
   }
 
-  get names(): ReadonlyMap<Member, string> {
-    return this.#names;
-  }
-
-  /** The names of current and pending members. A name is free again once its owner has left. */
-  get namesHere(): readonly string[] {
-    return [...this.#names].filter(([member]) => this.#pending.state.members.has(member)).map(([, name]) => name);
-  }
-
   /** Writes the room's first event. A class's room has the instructor as host from the start. */
   open(settings: RoomSettings, ofClass: OfClass | null): void {
     this.#pending.runInternal({
@@ -152,68 +137,6 @@ export class Room implements Running {
       attempt: ofClass?.attempt ?? null,
     });
     if (ofClass !== null) this.#pending.runInternal({ type: 'join', token: ofClass.link });
-  }
-
-  /** Null deletes the name. */
-  rename(member: Member, name: string | null): void {
-    const { store, log } = this.#deps;
-    const stream = roomStream(this.code);
-    if (name === null) this.#names.delete(member);
-    else this.#names.set(member, name);
-    const stored = name === null ? store.forgetName(stream, member) : store.setName(stream, member, name);
-    stored.catch((error: unknown) => {
-      log.error({ error, room: this.code }, 'failed to store a name');
-    });
-    this.presence.changed();
-  }
-
-  /** The current or pending member with this token. */
-  memberToBe(tokenHash: string): Member | null {
-    return memberWith(this.#pending.state, tokenHash);
-  }
-
-  /** Whether people can join without the host's approval. */
-  get isOpen(): boolean {
-    return isOpen(this.#pending.state);
-  }
-
-  /**
-   * Adds a member under an unused name. The token's hash identifies the member later. A retry after a lost response
-   * returns the same member.
-   */
-  join(name: string, tokenHash: string, answer: (member: Member | Refused) => void): void {
-    const { state } = this.#pending;
-    const known = memberWith(state, tokenHash);
-    const member = known ?? `m${state.joined + 1}`;
-    const decide = (): boolean | Refused => {
-      if (known === null) {
-        const decision = decideRoomInternal(state, { type: 'join', token: tokenHash }, this.#deps.limits.members);
-        if (!decision.ok) return refused(decision.code);
-        this.#pending.add(decision.events, null);
-      }
-      if (!this.#names.has(member)) this.#names.set(member, name);
-      return known === null;
-    };
-    this.#writer.run(null, known === null ? NEWCOMERS : null, decide, (refusal) => {
-      if (refusal !== null && known === null) this.#names.delete(member);
-      answer(refusal ?? member);
-    });
-  }
-
-  /** Answers an admission request: admits the person as the claimed member or as a new one, or rejects them. */
-  answerKnock(by: Member, claim: number, admit: boolean, answer: Answer): void {
-    const knock = this.admission.answer(claim, by, admit);
-    if (knock === null) answer(refused('claim-over'));
-    else if (!admit) answer(null);
-    else if (knock.member === null) {
-      this.join(knock.name, knock.token, (member) => {
-        if (typeof member === 'string') this.rename(member, knock.name);
-        answer(typeof member === 'string' ? null : member);
-      });
-    } else {
-      const { member, token } = knock;
-      this.#writer.run(null, { who: by }, () => this.#pending.runInternal({ type: 'rekey', member, token }), answer);
-    }
   }
 
   /** Handles a member's room command. */
@@ -274,7 +197,7 @@ export class Room implements Running {
     this.#pending.bots.stopAll();
     this.missions.stop();
     this.presence.close();
-    this.admission.close();
+    this.members.close();
     if (reason !== null) this.presence.dismiss(reason, () => true);
   }
 
@@ -327,12 +250,7 @@ export class Room implements Running {
       const { state, game } = this.#pending.durable;
       const begun = game !== before.game;
       this.presence.sendEvents();
-      if (state.members !== before.state.members) {
-        for (const member of this.#names.keys()) {
-          if (!state.members.has(member) && !this.#pending.state.members.has(member)) this.rename(member, null);
-        }
-        this.admission.membersChanged();
-      }
+      if (state.members !== before.state.members) this.members.prune();
       if (updatesViews(before.state, state) || begun || wasRunning !== game?.running) this.presence.changed();
       else this.presence.partsChanged();
       this.#closeIfOver();
@@ -348,9 +266,10 @@ export class Room implements Running {
   }
 
   viewFor(viewer: RoomViewer): RoomView {
-    const { state, game, names, presence, missions } = this;
+    const { state, game, presence, missions } = this;
+    const { names } = this.members;
     const { stalled } = this.#writer;
-    const claims = this.admission.shownTo(viewer.member);
+    const claims = this.members.requestsFor(viewer.member);
     return viewFor(this.#deps, { state, game, names, presence, missions, claims, stalled }, viewer);
   }
 

@@ -45,7 +45,7 @@ export async function soloLesson(
   const played = isOwn ? lesson : builtIn(lesson);
   const clock = fakeClock();
   const host = testHost({ PROTOCOLS, createHost, memoryStore, judgeGame, sha256 }, clock, `seed of ${played.id}`);
-  const deps: AloneDeps = { host, tokenHash: (token) => `hash of ${token}`, keepName: () => Promise.resolve() };
+  const deps: AloneDeps = { host, tokenHash: (token) => `hash of ${token}` };
   const settings = { ...settingsOf(protocolIn(PROTOCOLS, played), played, isOwn), ...further };
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });
   if (!opened.ok) throw new Error(opened.code);
