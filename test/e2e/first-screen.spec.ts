@@ -22,7 +22,9 @@ const LESSONS = [...sampleOf(LADDER), ...ALL_LESSONS.filter(({ protocol }) => pr
 
 test.use({ ...NARROW, viewport: PHONE });
 
-test('the way into each lesson is in sight, and so is the way into the course on the home page', async ({ page }) => {
+test('the way into each lesson is in sight, and so is the way into the course on the home page @long', async ({
+  page,
+}) => {
   for (const path of ['/', ...LESSONS.map(({ id }) => `/lessons/${id}`)]) {
     await page.goto(path);
     const start = page.getByRole(path === '/' ? 'link' : 'button', {

@@ -8,8 +8,8 @@ import { expect, test } from '@playwright/test';
 test.use({ locale: 'en-US' });
 
 test('a failed game opens straight in the replay, with no game server, until Ctrl+C', async ({ page }, info) => {
-  const program = [process.execPath, path.resolve('test/support/programs/paxos.mjs'), 'promise-not-raised'];
-  const args = [path.resolve('dist/server/three-armies.js'), 'check', 'acceptor', '--open', '--', ...program];
+  const program = [process.execPath, path.resolve('test/support/programs/paxos.mjs'), 'votes-one'];
+  const args = [path.resolve('dist/server/three-armies.js'), 'check', 'proposer', '--open', '--', ...program];
   mkdirSync(info.outputDir, { recursive: true });
   const child = spawn(process.execPath, args, { cwd: info.outputDir, env: { ...process.env, BROWSER: 'missing' } });
   const closed = once(child, 'close');

@@ -108,7 +108,7 @@ test('an officer’s stamps keep their places through a round', async ({ browser
   table.close();
 });
 
-test('five armies fit a small phone, and a phone on its side', async ({ browser, baseURL }) => {
+test('five armies fit a small phone, and a phone on its side @long', async ({ browser, baseURL }) => {
   const wishes = ['06:00', '07:00', '08:00', '09:00', '10:00'];
   const settings = { ...settingsWith({}, { armies: 5, level: 'coached' }), wishes };
   const table = await seatTable({ origin: baseURL ?? '' }, settings);

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { LADDER } from '../support/built-in-lessons.ts';
 import { expect, type Page, test } from '@playwright/test';
 import { isLong } from '../support/seeds.ts';
+import { CLI } from '../support/server-process.ts';
 import { violations } from './table/axe.ts';
 import { recordGame } from './table/lesson.ts';
 import { Person } from './table/person.ts';
@@ -13,10 +14,10 @@ import { judgedTwice } from './table/table.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 844 } });
 
-/** What `npm run judge` says of a record. */
+/** What `three-armies judge` says of a record. */
 function judgedByCommand(file: string, text: string): unknown {
   writeFileSync(file, text);
-  const { stdout } = spawnSync(process.execPath, ['tools/run.mjs', 'tools/judge.ts', file], { encoding: 'utf8' });
+  const { stdout } = spawnSync(process.execPath, [...CLI, 'judge', file], { encoding: 'utf8' });
   return JSON.parse(stdout);
 }
 
@@ -58,6 +59,8 @@ test('what needs a server says so; after the first visit lessons need no network
       await person.atTable(seat);
       await new RuleFollower(person, lesson).play();
       await expect(tab.getByRole('region', { name: 'All goals reached' })).toBeVisible();
+      // The two armies follow no protocol, so their page offers no verdict on its rules.
+      if (id === 'two-armies') return;
       const { text, page: verdict } = await judgedTwice(person);
       expect(judgedByCommand(info.outputPath(`${id}.jsonl`), text)).toEqual(verdict);
     }),
@@ -67,7 +70,7 @@ test('what needs a server says so; after the first visit lessons need no network
   await expect(page.getByRole('heading', { name: 'This needs a server' })).toBeVisible();
 });
 
-test('practice questions need no network after the first visit, and answers survive a reload', async ({
+test('practice questions need no network after the first visit, and answers survive a reload @long', async ({
   page,
 }, info) => {
   const { server, home } = await serveSite(info.outputPath('site'));

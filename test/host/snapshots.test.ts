@@ -25,6 +25,7 @@ import { systemClock } from '../../server/system/system-clock.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { withEvent } from '../support/class-state.ts';
 import { syntheticTerm, type TermShape } from '../support/synthetic-term.ts';
+import { isLong } from '../support/seeds.ts';
 
 const SHAPE: TermShape = {
   ...{ code: 'C', hash: String, students: 5, weeks: 6, games: 2, questions: 4 },
@@ -96,39 +97,42 @@ async function expectSame(log: ClassLog, whole: ClassState): Promise<void> {
   }
 }
 
-test.each(['a', 'b', 'c', 'd'])('with crashes, failed writes and damaged caches: seed %s', async (seed) => {
-  const dice = new Dice(seed);
-  const store = memoryStore(() => 0);
-  const written: [string, ReadonlyMap<string, string>][] = [];
-  let life = 0;
-  /** A crashed server writes nothing more, so it may leave a shelf without its snapshot. */
-  const start = (): Promise<ClassLog> => {
-    const own = (life += 1);
-    const setNames: Store['setNames'] = async (stream, names) => {
-      await new Promise(setImmediate);
-      if (own !== life || dice.below(10) === 0) throw new Error('not written');
-      written.push([stream, names]);
-      return store.setNames(stream, names);
+test.each(isLong ? ['a', 'b', 'c', 'd'] : ['a'])(
+  'with crashes, failed writes and damaged caches: seed %s',
+  async (seed) => {
+    const dice = new Dice(seed);
+    const store = memoryStore(() => 0);
+    const written: [string, ReadonlyMap<string, string>][] = [];
+    let life = 0;
+    /** A crashed server writes nothing more, so it may leave a shelf without its snapshot. */
+    const start = (): Promise<ClassLog> => {
+      const own = (life += 1);
+      const setNames: Store['setNames'] = async (stream, names) => {
+        await new Promise(setImmediate);
+        if (own !== life || dice.below(10) === 0) throw new Error('not written');
+        written.push([stream, names]);
+        return store.setNames(stream, names);
+      };
+      return opened({ ...store, setNames });
     };
-    return opened({ ...store, setNames });
-  };
-  let [log, whole] = [await start(), NO_CLASS];
-  for (const batch of syntheticTerm(seed, SHAPE)) {
-    await append(log, batch);
-    whole = batch.reduce(withEvent, whole);
-    const [stream, names] = written[dice.below(written.length || 1)] ?? ['', new Map<string, string>()];
-    const mishap = dice.below(80);
-    if (mishap === 0) await store.remove(stream);
-    if (mishap === 1) await store.forgetName(stream, [...(await store.names(stream)).keys()].at(-1) ?? '');
-    // A server that has fallen behind writes an older copy.
-    if (mishap === 2) await store.setNames(stream, names);
-    if (mishap < 8) log = await start();
-    if (dice.below(40) === 0) await expectSame(log, whole);
-  }
-  await expectSame(log, whole);
-  await expectSame(await start(), whole);
-  expect(log.state.shelves.size).toBeGreaterThan(3);
-});
+    let [log, whole] = [await start(), NO_CLASS];
+    for (const batch of syntheticTerm(seed, SHAPE)) {
+      await append(log, batch);
+      whole = batch.reduce(withEvent, whole);
+      const [stream, names] = written[dice.below(written.length || 1)] ?? ['', new Map<string, string>()];
+      const mishap = dice.below(80);
+      if (mishap === 0) await store.remove(stream);
+      if (mishap === 1) await store.forgetName(stream, [...(await store.names(stream)).keys()].at(-1) ?? '');
+      // A server that has fallen behind writes an older copy.
+      if (mishap === 2) await store.setNames(stream, names);
+      if (mishap < 8) log = await start();
+      if (dice.below(40) === 0) await expectSame(log, whole);
+    }
+    await expectSame(log, whole);
+    await expectSame(await start(), whole);
+    expect(log.state.shelves.size).toBeGreaterThan(3);
+  },
+);
 
 describe('a snapshot', () => {
   test('spares the class its past, in the store and in memory', async () => {

@@ -11,6 +11,7 @@ import { findProgram, findSubmissions } from '../../server/programs/grading/subm
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { AREAS, NO_SCORES } from '../../shared/paxos/programs/check.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
+import { CLI } from '../support/server-process.ts';
 
 const ROOT = path.join(import.meta.dirname, '..', '..');
 const scratch = mkdtempSync(path.join(tmpdir(), 'grade-'));
@@ -37,8 +38,7 @@ function folderWith(files) {
 
 function start(cwd, ...args) {
   const env = { ...process.env, PIDS: path.join(cwd, 'pids') };
-  const cli = ['tools/run.mjs', 'server/commands/cli.ts'].map((file) => path.join(ROOT, file));
-  const child = spawn(process.execPath, [...cli, ...args], { cwd, env });
+  const child = spawn(process.execPath, [...CLI, ...args], { cwd, env });
   let stderr = '';
   child.stderr.on('data', (text) => (stderr += text));
   return { child, ended: once(child, 'close').then(([code]) => ({ code, stderr })) };

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { isLong } from '../support/seeds.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { CLI } from '../support/server-process.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const source = (file) => path.join(ROOT, 'test/support/programs', file);
@@ -28,8 +29,8 @@ describe.each([
       const folder = temporaryFolder();
       const seconds = PATIENCE_MS / 1000;
       const options = [`--seed=${seed}`, '--json', `--startup=${seconds}`, `--per-line=${seconds}`];
-      const args = ['tools/run.mjs', 'tools/check-program.ts', role, ...options, '--', ...(await build(role, folder))];
-      const { stdout } = await run(process.execPath, args, { cwd: ROOT, env: { ...process.env, INIT_CWD: folder } });
+      const args = [...CLI, 'check', role, ...options, '--', ...(await build(role, folder))];
+      const { stdout } = await run(process.execPath, args, { cwd: folder });
       expect(JSON.parse(stdout.trim().split('\n').at(-1))).toMatchObject({ passed: true, seed: String(seed) });
     });
   });

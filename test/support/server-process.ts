@@ -10,6 +10,11 @@ const ROOT = path.join(import.meta.dirname, '../..');
 /** Node's arguments. The built server starts in a quarter of the time. */
 export const SERVER = isBuilt() ? [BUILT_SERVER] : ['tools/run.mjs', 'server/main.ts'];
 
+/** Node's arguments for the `three-armies` command, from any folder. */
+export const CLI = (isBuilt() ? ['dist/server/three-armies.js'] : ['tools/run.mjs', 'server/commands/cli.ts']).map(
+  (file) => path.join(ROOT, file),
+);
+
 export interface ServerProcess {
   readonly origin: string;
   readonly pid: number;

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { restore } from '../../server/store/backup.ts';
 import { secondTab } from '../support/live-return.ts';
 import { seatTable } from '../support/live-table.ts';
-import { startProcess } from '../support/server-process.ts';
+import { CLI, startProcess } from '../support/server-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -15,8 +15,8 @@ const ROOT = path.join(import.meta.dirname, '../..');
 /** The exit code, a space, and all that was said. */
 async function command(name: 'backup' | 'restore', data: string, ...args: readonly string[]): Promise<string> {
   const isAddress = data.startsWith('postgresql:');
-  const env = { ...process.env, [isAddress ? 'DATABASE_URL' : 'DATA']: data, INIT_CWD: path.dirname(data) };
-  const child = spawn(process.execPath, ['tools/run.mjs', `tools/${name}.ts`, ...args], { cwd: ROOT, env });
+  const env = { ...process.env, [isAddress ? 'DATABASE_URL' : 'DATA']: data };
+  const child = spawn(process.execPath, [...CLI, name, ...args], { cwd: isAddress ? ROOT : path.dirname(data), env });
   let said = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: Buffer) => (said += text.toString()));
   const [status] = (await once(child, 'close')) as [number];
@@ -59,7 +59,7 @@ test('what cannot be is said in a sentence, and changes nothing', async () => {
   expect(await command('restore', data, 'missing')).toMatch(/^1 .*missing does not exist\./);
   expect(await command('restore', data, 'letter.txt')).toMatch(/^1 .*letter\.txt is not a Three Armies backup/);
   expect(await command('backup', 'postgresql://ann:secret@db/games', 'a.backup')).toMatch(/^1 .*PostgreSQL.* pg_dump /);
-  expect(await command('restore', data)).toMatch(/^2 .*\nusage: npm run restore -- FILE/);
+  expect(await command('restore', data)).toMatch(/^2 .*\nusage: three-armies restore FILE/);
   expect(await command('backup', data, 'a.backup', '--data', 'other')).toContain(path.join(folder, 'other'));
   expect(readdirSync(folder)).toEqual(['letter.txt']);
 });

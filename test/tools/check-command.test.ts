@@ -9,6 +9,7 @@ import { Program } from '../../server/programs/program.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { initFor } from '../../shared/paxos/programs/lines.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
+import { CLI } from '../support/server-process.ts';
 
 const ROOT = path.join(import.meta.dirname, '..', '..');
 const SAMPLE = [process.execPath, path.join(ROOT, 'test/support/programs/paxos.mjs')];
@@ -18,8 +19,7 @@ afterAll(() => rmSync(cwd, { recursive: true }));
 const shell = (script) => ['sh', '-c', script];
 
 function start(...args) {
-  const script = ['tools/run.mjs', 'tools/check-program.ts', ...args];
-  const child = spawn(process.execPath, script, { cwd: ROOT, env: { ...process.env, INIT_CWD: cwd } });
+  const child = spawn(process.execPath, [...CLI, 'check', ...args], { cwd });
   const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr']) child[name].on('data', (text) => (output[name] += text));
   return { child, output };

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { CLI } from '../support/server-process.ts';
 
 const root = path.join(import.meta.dirname, '..', '..');
 const folder = mkdtempSync(path.join(tmpdir(), 'judge-'));
@@ -19,7 +20,7 @@ function file(name: string, content: string | Buffer): string {
 const judge = (...args: string[]) => judgeWith('', ...args);
 
 function judgeWith(input: string | Buffer, ...args: string[]) {
-  const { stdout, stderr, status } = spawnSync(process.execPath, ['tools/run.mjs', 'tools/judge.ts', ...args], {
+  const { stdout, stderr, status } = spawnSync(process.execPath, [...CLI, 'judge', ...args], {
     cwd: root,
     encoding: 'utf8',
     input,
@@ -28,7 +29,15 @@ function judgeWith(input: string | Buffer, ...args: string[]) {
   return { lines: lines.map((line) => JSON.parse(line) as Record<string, unknown>), stderr, status };
 }
 
-describe('npm run judge', () => {
+test('npm run judge reads files from the folder where it was typed, and names itself in its usage', () => {
+  const env = { ...process.env, INIT_CWD: path.dirname(good) };
+  const run = (arg) =>
+    spawnSync(process.execPath, ['tools/run.mjs', 'tools/judge.ts', arg], { cwd: root, env, encoding: 'utf8' });
+  expect(JSON.parse(run(path.basename(good)).stdout)).toMatchObject({ record: 'story-stubborn' });
+  expect(run('--help').stdout).toMatch(/^usage: npm run judge -- /);
+});
+
+describe('judge', () => {
   test('one line for each record, in order; exit 0', () => {
     const { lines, status } = judge(good, other);
     expect(lines.map(({ record }) => record)).toEqual(['story-stubborn', 'duel']);

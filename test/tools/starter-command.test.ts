@@ -4,16 +4,12 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { CLI } from '../support/server-process.ts';
 
-const root = path.join(import.meta.dirname, '../..');
 const hasPython = spawnSync('python3', ['--version']).status === 0;
 
 const starter = (cwd: string, ...args: string[]) =>
-  spawnSync(process.execPath, ['tools/run.mjs', 'tools/starter.ts', ...args], {
-    cwd: root,
-    env: { ...process.env, INIT_CWD: cwd },
-    encoding: 'utf8',
-  });
+  spawnSync(process.execPath, [...CLI, 'starter', ...args], { cwd, encoding: 'utf8' });
 
 const init = { type: 'init', acceptors: ['A1', 'A2', 'A3'], stored: null };
 const INPUT = {

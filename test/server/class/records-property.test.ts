@@ -225,7 +225,7 @@ function expectExportsToAgree(book: Gradebook): void {
 
 const COMMON = ['ticket', 'homework', 'merge', 'upload', 'ticket', 'homework'] as const;
 
-const SEEDS = isLong ? seedsFrom(1, 40) : [1, 2];
+const SEEDS = isLong ? seedsFrom(1, 40) : [1];
 
 test.each(SEEDS)('a random term keeps every mark with its student: seed %i', async (seed) => {
   vi.stubGlobal('navigator', { language: 'en' });
