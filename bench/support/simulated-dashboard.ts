@@ -55,7 +55,7 @@ export class SimulatedDashboard {
 
   /** Fetches what is in no view: the votes by name during a discussion, and the marks at the last step. */
   async refetch(now: number): Promise<void> {
-    const { discussion, plan, marking, meeting, students } = this.view;
+    const { discussion, agenda, marking, meeting, students } = this.view;
     if (discussion !== null) {
       const { number, stage, voted } = discussion;
       const quiet = roundOf(stage) === null ? 0 : Math.floor(now / NOTES_MS.quiet);
@@ -63,7 +63,7 @@ export class SimulatedDashboard {
     }
     // The page pauses for a millisecond for each cell of the gradebook.
     const pause = Math.max(1000, students.length * (2 * meeting - 1));
-    if (plan.steps[plan.at]?.kind !== 'end' || !this.#isDue('marks', marking, now, pause)) return;
+    if (agenda.steps[agenda.at]?.kind !== 'end' || !this.#isDue('marks', marking, now, pause)) return;
     await this.ask('gradebook', {});
     await this.ask('marks', { scope: { meeting } });
   }

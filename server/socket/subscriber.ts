@@ -1,6 +1,5 @@
 /** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
 import type { Socket as BareSocket } from 'socket.io';
-import { viewForVersion } from '../../shared/compat/wire/own-questions.ts';
 import { protocolField, type Named } from '../../shared/game/protocol-id.ts';
 import type { Member } from '../../shared/room/events.ts';
 import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';
@@ -127,9 +126,9 @@ export function classSubscriber(
   return {
     who,
     atServer: isAtServer(socket.handshake),
-    show: (latest) => {
+    version: Number(socket.handshake.auth['version']),
+    show: (view) => {
       if (!canSend()) return;
-      const view = viewForVersion(latest, Number(socket.handshake.auth['version']));
       if (owner.lastViews === null || view.role === 'student') socket.emit('class', view);
       else {
         const frame = owner.lastViews.deskFrame(view);

@@ -5,17 +5,11 @@ import type { GameHeader } from '../game/header.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
-import type { GameState } from '../game/state.ts';
 import type { Verdict, RuleId } from '../game/verdict.ts';
 import type { PlayerView } from '../game/view.ts';
-import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import type { Mark } from '../lessons/result.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../questions/question.ts';
-import type { Reply } from '../room/events.ts';
-import type { GroundTruth, Guess, GuessGrades } from './model/legacy.ts';
-import type { Evidence } from './model/evidence.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
 export interface Test {
@@ -103,22 +97,6 @@ export interface Playing<View = PlayerView, Command = Move, Posed = PosedQuestio
   readonly solve: (question: Posed) => string | undefined;
 }
 
-/** The pause in which every student guesses what has been chosen. */
-export interface Pause<State = GameState> {
-  /** It runs a search for every seat, so call it only when a question is asked. */
-  readonly truthOf: (state: State) => GroundTruth;
-  /** `seat`: the seat whose letters the student had. Null for a student who reads no letters. */
-  readonly gradeGuess: (guess: Guess, truth: GroundTruth, seat: Seat | null) => GuessGrades;
-}
-
-/** Marks the replies to the fixed questions of a version-1 lesson, which are in the room's log. */
-export type GradeReplies<Record = SessionRecord> = (
-  record: Record,
-  role: Role,
-  lesson: Lesson,
-  replies: readonly Reply[],
-) => { readonly marks: readonly Mark[]; readonly evidence: readonly Evidence[] };
-
 /** The protocol's own columns in the spreadsheet of moves. */
 export interface Columns<Event = GameEvent> {
   readonly names: readonly string[];
@@ -130,6 +108,4 @@ export interface Teaching {
   readonly marking: Marking;
   readonly discussing: Discussing;
   readonly playing: Playing;
-  readonly pause?: Pause;
-  readonly gradeReplies?: GradeReplies;
 }

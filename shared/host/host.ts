@@ -3,10 +3,10 @@
  * the same everywhere. All differences between these environments are passed in as arguments.
  */
 import { isTeachable } from '../class/protocol.ts';
+import { legacyGradesOf } from '../compat/grades/stored-grades.ts';
 import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';
 import type { Classroom } from './class/classroom.ts';
-import { legacyGradesOf } from './class/student-activity.ts';
 import type { HostDeps } from './base/deps.ts';
 import { deleteOld } from './retention.ts';
 import { createRoomHost, type RoomHost } from './room-host.ts';

@@ -2,13 +2,13 @@
  * Retention: deletes abandoned games, finished games, and unused classes and rooms. Their stored names are deleted too.
  * An instructor may choose how long the games of a class are kept.
  */
+import type { LegacyGrades } from '../class/model/marks.ts';
 import type { Outlined } from '../game/outline.ts';
 import { classStream, roomStream, rosterStream, sessionStream } from './base/stream-names.ts';
 import { KEEP_DAYS } from '../class/model/commands.ts';
 import type { ClassEvent } from '../class/model/events.ts';
 import type { Scope } from '../class/model/evidence.ts';
 import { hasUnstoredGrades } from '../class/state/games.ts';
-import type { LegacyGrades } from '../class/model/legacy.ts';
 import { scopesOf } from '../class/shelves.ts';
 import type { ClassState } from '../class/model/state.ts';
 import type { RoomEvent } from '../room/events.ts';

@@ -4,21 +4,13 @@ import { growCampaign, neededSeat, seatForNight } from './campaign-seating.ts';
 import { MOST_HUNCHES } from './campaign.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
-import { nextMission } from '../compat/rounds/next-mission.ts';
 import { grow, rotate, shrink } from './seating.ts';
 import { heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
 import type { Outline } from '../game/outline.ts';
-import type { Hosting } from './hosting.ts';
 
 export type RoomDecision =
   | { readonly ok: true; readonly events: readonly RoomEvent[] }
   | { readonly ok: false; readonly code: RoomRefusal };
-
-/** The protocol that the room's settings name. */
-interface RoomProtocol {
-  readonly outline: Outline;
-  readonly hosting: Hosting;
-}
 
 const done = (...events: RoomEvent[]): RoomDecision => ({ ok: true, events });
 const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });
@@ -28,7 +20,7 @@ const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });
  * answer to the sender's hunch at that moment.
  */
 export function decideRoom(
-  protocol: RoomProtocol,
+  outline: Outline,
   room: RoomState,
   command: RoomCommand,
   by: Member,
@@ -40,7 +32,7 @@ export function decideRoom(
   if (room.class !== null && isSeating(room, command)) return refuse('class-seats');
   switch (command.type) {
     case 'sit':
-      return sit(protocol.outline, room, by, command);
+      return sit(outline, room, by, command);
     case 'command':
       return takeRed(room, by);
     case 'stand':
@@ -66,7 +58,7 @@ export function decideRoom(
     case 'start':
     case 'linger':
     case 'release':
-      return by === room.host ? decideForHost(protocol, room, command, session) : refuse('not-host');
+      return by === room.host ? decideForHost(outline, room, command, session) : refuse('not-host');
   }
 }
 
@@ -83,12 +75,7 @@ type HostsCommand = Extract<
   { type: 'fill' | 'remove' | 'settle' | 'speed' | 'start' | 'linger' | 'release' }
 >;
 
-function decideForHost(
-  { outline, hosting }: RoomProtocol,
-  room: RoomState,
-  command: HostsCommand,
-  session: string,
-): RoomDecision {
+function decideForHost(outline: Outline, room: RoomState, command: HostsCommand, session: string): RoomDecision {
   switch (command.type) {
     case 'fill':
       return done(
@@ -117,8 +104,6 @@ function decideForHost(
       if (room.frozen !== null) return refuse('frozen');
       if (room.settings.campaign && room.class === null)
         return done(...seatForNight(outline, room), { type: 'begun', session });
-      if (room.intermission !== null && room.class === null)
-        return done(...nextMission(hosting, room), { type: 'begun', session });
       const empty = [...room.chairs.values()].some(({ member, bot }) => member === null && !bot);
       const reseated = empty ? shrink(outline, room) : rotate(outline, room);
       return reseated === null ? refuse('seats-empty') : done(...reseated, { type: 'begun', session });

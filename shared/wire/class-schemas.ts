@@ -1,6 +1,7 @@
 /** Schemas for the commands of a class's instructor and students. */
 import * as v from 'valibot';
-import { number, numberOrNone, some, seat } from '../game/schemas.ts';
+import { HELD_SCENES } from '../class/model/plan.ts';
+import { number, numberOrNone, seat } from '../game/schemas.ts';
 import { customLessonIn } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { lessonId, LONGEST_TITLE } from '../lessons/schema.ts';
@@ -9,25 +10,14 @@ import { MOST_NAMES, tidyText } from '../room/names.ts';
 import { protocolId, roomSettings } from '../room/settings-schema.ts';
 import { allConcepts } from '../questions/concepts.ts';
 import { MOST_SET_QUESTIONS } from '../class/model/homework.ts';
-import { MOST_MOVES, KEEP_DAYS, type ClassCommand, type StudentCommand } from '../class/model/commands.ts';
+import { MOST_MOVES, KEEP_DAYS } from '../class/model/commands.ts';
 import { MARK_KINDS } from '../class/model/marks.ts';
 import { STAGES } from '../class/model/discussion.ts';
 import { planSteps } from '../class/steps/table.ts';
-import { roundsCommands } from '../compat/rounds/rounds.ts';
-import { WALL_SCENES, type Guess } from '../class/model/legacy.ts';
 import type { ClassSettings } from '../class/model/events.ts';
 import type { SeatPlace } from '../class/model/people.ts';
-import { SHEET_COMMANDS, handIn } from '../compat/sheets/schemas.ts';
 import { column, moment, record, student } from './student-schemas.ts';
 import type { Protocols } from '../full-protocol.ts';
-
-const guess: v.GenericSchema<unknown, Guess> = v.strictObject({
-  chosen: v.nullable(v.boolean()),
-  value: v.nullable(v.pipe(v.string('time'), v.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'time'))),
-  open: v.nullable(v.boolean()),
-  known: some(seat),
-  unopened: v.exactOptional(v.literal(true)),
-});
 
 const rawTitle = v.pipe(
   v.string(),
@@ -89,7 +79,7 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
     }),
   ] as const;
 
-  const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
+  const classCommands = [
     v.strictObject({ type: v.literal('settle'), settings: classSettings }),
     v.strictObject({ type: v.literal('next-meeting'), from: number }),
     v.strictObject({ type: v.literal('count-column'), column, on: v.boolean() }),
@@ -138,7 +128,7 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
       slide: numberOrNone,
       beat: v.exactOptional(v.pipe(numberOrNone, v.maxValue(99))),
     }),
-    v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(WALL_SCENES)) }),
+    v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(HELD_SCENES)) }),
     v.strictObject({ type: v.literal('discuss'), after: numberOrNone }),
     v.strictObject({
       type: v.literal('advance-discussion'),
@@ -153,17 +143,13 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
     }),
     v.strictObject({ type: v.literal('open-moment') }),
     v.strictObject({ type: v.literal('show-shot'), discussion: number, shot: v.nullable(numberOrNone) }),
-    ...roundsCommands(code, protocolId(protocols)),
-    ...SHEET_COMMANDS,
-  ]);
+  ] as const;
 
-  const studentCommand: v.GenericSchema<unknown, StudentCommand> = v.variant('type', [
-    v.strictObject({ type: v.literal('guess'), guess }),
+  const studentCommands = [
     v.strictObject({ type: v.literal('leave'), keep: v.exactOptional(v.literal(true)) }),
     ...workCommands,
     v.strictObject({ type: v.literal('vote'), discussion: number, option: v.pipe(v.string(), v.maxLength(200)) }),
-    handIn(protocols),
-  ]);
+  ] as const;
 
-  return { classSettings, classCommand, studentCommand, workCommands };
+  return { classSettings, classCommands, studentCommands, workCommands };
 }

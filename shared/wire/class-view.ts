@@ -12,7 +12,6 @@ import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
 import type { Activity, Agenda } from '../class/model/plan.ts';
-import type { OldDeskView, OldStudentView } from '../compat/wire/views.ts';
 import type { RuleId } from '../game/verdict.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { ClassSettings, RehearsalStatus } from '../class/model/events.ts';
@@ -181,7 +180,7 @@ export interface Keeping {
 }
 
 /** The instructor's view. The instructor hosts every room, and enters each one separately with the same token. */
-export interface DeskView extends OldDeskView {
+export interface DeskView {
   readonly role: 'instructor';
   readonly code: string;
   /** The current meeting, counted from 1. */
@@ -207,8 +206,6 @@ export interface DeskView extends OldDeskView {
   readonly assignments: readonly AssignmentView[];
   readonly warmUp: WarmUpView;
   readonly ticket: TicketView;
-  /** Summarises the progress sheets. The `sheets` request returns them. */
-  readonly sheets: { readonly collecting: boolean; readonly count: number; readonly changes: number };
   /** The `marks` request returns the marks. `changes` increases whenever they may have changed. */
   readonly marking: { readonly gradeBy: MarkKind; readonly changes: number };
   readonly keeping: Keeping;
@@ -239,7 +236,7 @@ export interface DeskView extends OldDeskView {
   readonly stalled: boolean;
 }
 
-export interface StudentView extends OldStudentView {
+export interface StudentView {
   readonly role: 'student';
   readonly code: string;
   /** Missing for a real class. */
@@ -268,9 +265,6 @@ export interface StudentView extends OldStudentView {
   readonly marks: Marks & { readonly meeting: number };
   /** By meeting: how often an answer key has been corrected. */
   readonly corrections: Readonly<Record<number, number>>;
-  /** Whether the instructor is asking for progress sheets, and how this student has uploaded one. */
-  readonly collecting: boolean;
-  readonly handedIn: 'named' | 'nameless' | null;
   /** Null outside a discussion. */
   readonly discussion: StudentDiscussion | null;
   readonly stalled: boolean;

@@ -1,8 +1,5 @@
 /** A presented debrief: everybody shares one cursor in a finished game. The cursor is not written to any log. */
-import type { GroundTruth } from '../class/model/legacy.ts';
-import type { GradeCounts } from '../compat/poll/guess-grades.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Tally } from '../compat/wire/views.ts';
 
 export interface DebriefCursor {
   readonly session: string;
@@ -26,16 +23,6 @@ export type Stance = (typeof STANCES)[number];
 export interface Followers {
   readonly follow: number;
   readonly wander: number;
-}
-
-/** A question asked during a pause in this game, with the answers and the ground truth. */
-export interface DebriefAsk extends GradeCounts {
-  /** Counted from 1, in the class. */
-  readonly ask: number;
-  /** The game's last event before the question. */
-  readonly seq: number;
-  readonly truth: GroundTruth;
-  readonly tally: Tally;
 }
 
 /** `room`: the room that the cursor applies to. Null for the whole class. */

@@ -1,10 +1,9 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
 import { outcomeOf, type AttemptOutcome } from '../class/marks/marks.ts';
-import type { Marks } from '../class/model/marks.ts';
+import type { Marks, Grade } from '../class/model/marks.ts';
 import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/model/evidence.ts';
 import type { ClassQuestion } from '../class/model/questions.ts';
 import type { Difficulty } from '../class/marks/diagnosis.ts';
-import type { Grade } from '../class/model/legacy.ts';
 import type { ClassState } from '../class/model/state.ts';
 import type { OwnResult } from '../class/questions/ticket-contents.ts';
 import { marksFor } from '../class/marks/scope-marks.ts';

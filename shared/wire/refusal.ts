@@ -97,6 +97,8 @@ export type WireRefusal =
   | 'link-expired'
   /** The game of this link or share request is no longer stored. */
   | 'session-gone'
+  /** Only the poll of older clients gives these: no game runs, no poll is on, or the student's room wasn't asked. */
+  | ('nothing-runs' | 'not-frozen' | 'not-asked')
   | ClassRefusal
   | RoomRefusal
   | RefusalCode;

@@ -3,6 +3,13 @@
  * compiler checks that they match the types of the core.
  */
 import * as v from 'valibot';
+import {
+  oldClassCommands,
+  oldSteps,
+  oldStudentCommands,
+  type AnyClassCommand,
+  type AnyStudentCommand,
+} from '../compat/class/commands.ts';
 import { isEngineCommand, type Move } from '../game/commands.ts';
 import { letterId, milliseconds, number, numberOrNone, seat } from '../game/schemas.ts';
 import { lessonId, MOST_QUESTIONS } from '../lessons/schema.ts';
@@ -12,7 +19,6 @@ import type { RoomCommand } from '../room/commands.ts';
 import { roomSettings, type SettingsSchema } from '../room/settings-schema.ts';
 import { SPEEDS } from '../room/settings.ts';
 import { planSteps } from '../class/steps/table.ts';
-import { oldSteps } from '../compat/rounds/rounds.ts';
 import { SESSIONS_AT_ONCE } from '../class/marks/activity-by-person.ts';
 import { STANCES, type DebriefCursor } from './debrief.ts';
 import { identifier, namesake, person, rawName, record, recordCommand, roster, student } from './student-schemas.ts';
@@ -117,7 +123,15 @@ export const FIRST_FAULT = { abortEarly: true } as const;
 /** Build these once for each server. */
 export function requestSchemas(protocols: Protocols) {
   const settings = roomSettings(protocols);
-  const { classSettings, classCommand, studentCommand, workCommands } = classSchemas(protocols, code);
+  const { classSettings, classCommands, studentCommands, workCommands } = classSchemas(protocols, code);
+  const classCommand: v.GenericSchema<unknown, AnyClassCommand> = v.variant('type', [
+    ...classCommands,
+    ...oldClassCommands(protocols, code),
+  ]);
+  const studentCommand: v.GenericSchema<unknown, AnyStudentCommand> = v.variant('type', [
+    ...studentCommands,
+    ...oldStudentCommands(protocols),
+  ]);
   const rules = protocols.flatMap(({ outline }) => outline.rules.map(({ id }) => id));
   return {
     open: v.strictObject({ name: rawName, settings: v.exactOptional(settings) }),

@@ -35,7 +35,9 @@ export class LastViews {
     const before = aged(this.#desk, seconds);
     const [was, is] = [before.agenda.elapsed, view.agenda.elapsed];
     const elapsed = was !== null && is !== null && is >= was ? is : was;
-    const timed = { ...before, agenda: { ...before.agenda, elapsed }, plan: { ...before.plan, elapsed } };
+    // Older clients read the same time in `plan`.
+    const old = 'plan' in before && { plan: { ...(before.plan as object), elapsed } };
+    const timed = { ...before, ...old, agenda: { ...before.agenda, elapsed } };
     if (isSameJson(timed, view)) return null;
     this.#keepDesk(view);
     return { number: (this.#number += 1), ...(seconds > 0 && { seconds }), patch: patchBetween(before, view) };

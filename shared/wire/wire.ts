@@ -16,7 +16,7 @@ import type { WorksheetView } from '../class/questions/worksheets.ts';
 import type { Member } from '../room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
 import type { AssignmentCard, AttemptView, ClassCard, ClassView, WorksheetResult } from './class-view.ts';
-import type { DebriefAsk, Followers, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
+import type { Followers, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
 import type { MarksView, WorkView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
@@ -130,7 +130,7 @@ interface Data {
   readonly deleteSession: object;
   readonly lead: Followers;
   readonly follow: object;
-  readonly debrief: { readonly session: string; readonly text: string; readonly asks: readonly DebriefAsk[] };
+  readonly debrief: { readonly session: string; readonly text: string };
 }
 
 export type Answer<Name extends RequestName> = ({ readonly ok: true } & Data[Name]) | Refused;

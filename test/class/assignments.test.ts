@@ -15,7 +15,7 @@ import type { Result } from '../../shared/lessons/result.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
 const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(withEvent, NO_CLASS);
-const NOBODY = { fresh: [], playing: new Set<string>(), truths: {}, moments: {}, now: 0 };
+const NOBODY = { fresh: [], playing: new Set<string>(), now: 0 };
 const ruled = (state: ClassState, command: ClassCommand): ClassDecision =>
   decideClass(PROTOCOLS, state, command, NOBODY);
 

@@ -1,9 +1,8 @@
 /** Which night each of a class's rooms plays, and who commands the red army. */
 import { describe, expect, test } from 'vitest';
-import { decideClassInternal } from '../../shared/class/decide/internal.ts';
-import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
 import { placesIn } from '../../shared/class/state/seating.ts';
 import { quizAtStep } from '../../shared/class/questions/quiz.ts';
+import { decideClassInternal, decideClass, newRoomsFor } from '../../shared/compat/class/decide.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';

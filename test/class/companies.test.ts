@@ -1,9 +1,8 @@
 /** Seating where a room's game grows with its company. */
 import { expect, test } from 'vitest';
-import { decideClassInternal } from '../../shared/class/decide/internal.ts';
-import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
 import { placesIn, seatCompany, settingsIn } from '../../shared/class/state/seating.ts';
 import { PLANS } from '../../shared/class/model/plan.ts';
+import { decideClassInternal, decideClass, newRoomsFor } from '../../shared/compat/class/decide.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
 import { NO_CLASS } from '../../shared/class/model/state.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { ClassCommand } from '../../shared/class/model/commands.ts';
 import type { ClassRefusal, DecisionContext, ClassDecision } from '../../shared/class/model/decision.ts';
-import { decideClass, decideStudent, MOST_LESSONS, newRoomsFor } from '../../shared/class/decide/class.ts';
-import { decideClassInternal } from '../../shared/class/decide/internal.ts';
+import { MOST_LESSONS } from '../../shared/class/decide/class.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
-import type { Guess, GroundTruth } from '../../shared/class/model/legacy.ts';
 import type { SeatPlace } from '../../shared/class/model/people.ts';
+import { decideClass, decideStudent, newRoomsFor, decideClassInternal } from '../../shared/compat/class/decide.ts';
+import type { Guess, GroundTruth } from '../../shared/compat/poll/model.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
 import { NO_CLASS, type ClassState } from '../../shared/class/model/state.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Guess, GroundTruth } from '../../shared/class/model/legacy.ts';
 import { countGrades, isAllRight, QUESTIONS } from '../../shared/compat/poll/guess-grades.ts';
 import { gradeGuess as gradeAgainst } from '../../shared/compat/poll/grade-guess.ts';
+import type { Guess, GroundTruth } from '../../shared/compat/poll/model.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { withDeductions } from '../support/guesses.ts';
 

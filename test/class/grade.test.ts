@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { StudentActivity } from '../../shared/class/marks/activity-by-person.ts';
-import type { Guess, GroundTruth } from '../../shared/class/model/legacy.ts';
 import { assignmentGrade, classGrade, type Asked, type GradedGame } from '../../shared/compat/grades/grade.ts';
+import type { Guess, GroundTruth } from '../../shared/compat/poll/model.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 import { answerOf } from '../support/guesses.ts';
 

@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import { blueprint, coveringBlueprint } from '../../shared/class/questions/blueprint.ts';
-import { decideClassInternal } from '../../shared/class/decide/internal.ts';
-import { decideClass, decideStudent } from '../../shared/class/decide/class.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
 import { meetingsOf, marksFor } from '../../shared/class/marks/scope-marks.ts';
 import { quizAtStep } from '../../shared/class/questions/quiz.ts';
+import { decideClassInternal, decideClass, decideStudent } from '../../shared/compat/class/decide.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';
 import { NO_CLASS } from '../../shared/class/model/state.ts';

@@ -1,7 +1,7 @@
 /** The expected grades were produced by each release's own code. Never change them. */
 import { expect, test } from 'vitest';
-import type { GroundTruth, Guess } from '../../shared/class/model/legacy.ts';
 import { legacyGrades } from '../../shared/compat/poll/legacy-grades.ts';
+import type { GroundTruth, Guess } from '../../shared/compat/poll/model.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 
 const TRUTHS = {

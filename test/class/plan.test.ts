@@ -1,11 +1,10 @@
 /** The plan of a class: a step brings about what the instructor could do one by one. */
 import { describe, expect, test } from 'vitest';
 import type { ClassCommand } from '../../shared/class/model/commands.ts';
-import { decideClass, newRoomsFor } from '../../shared/class/decide/class.ts';
-import { decideClassInternal } from '../../shared/class/decide/internal.ts';
 import type { DecisionContext } from '../../shared/class/model/decision.ts';
 import type { ClassEvent } from '../../shared/class/model/events.ts';
 import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../shared/class/model/plan.ts';
+import { decideClass, newRoomsFor, decideClassInternal } from '../../shared/compat/class/decide.ts';
 import { sceneOf } from '../../shared/compat/wire/views.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../support/class-state.ts';

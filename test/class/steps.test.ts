@@ -30,7 +30,7 @@ function given(steps, students = 6) {
 }
 
 function decided(state, command, playing = []) {
-  const context = { fresh: [], playing: new Set(playing), truths: {}, moments: {}, now: 5000 };
+  const context = { fresh: [], playing: new Set(playing), now: 5000 };
   const fresh = Array.from(
     { length: newRoomsFor(PROTOCOLS, state, command, context) },
     (_, i) => `R${state.rooms.length + i}`,
@@ -239,7 +239,7 @@ describe('a stored plan of rounds', () => {
 test('a class refuses a meeting or homework on a protocol without teaching', () => {
   const protocols = [paxos, { ...twoPhaseCommit, teaching: undefined }].filter(isTeachable);
   const state = { ...NO_CLASS, settings: CLASS_DEFAULTS };
-  const context = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 0 };
+  const context = { fresh: [], playing: new Set(), now: 0 };
   for (const command of [
     { type: 'set-steps', steps: PLANS[50], protocol: 'two-phase-commit' },
     { type: 'settle', settings: { ...CLASS_DEFAULTS, room: defaultSettings(twoPhaseCommit.outline) } },

@@ -8,7 +8,7 @@ import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts
 import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
 import { byAlias } from '../../client/dashboard/gradebook/students.ts';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import { sheetsCsv } from '../../client/dashboard/lessons/sheets-csv.ts';
+import { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
 import { withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import { progressIn } from '../../client/lessons/stored-progress.ts';

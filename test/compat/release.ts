@@ -7,7 +7,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import type { sheetsCsv } from '../../client/dashboard/lessons/sheets-csv.ts';
+import type { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
 import type { configFrom } from '../../server/config.ts';
 import type { backUp } from '../../server/store/backup.ts';
 import type { openDatabase } from '../../server/store/open-postgres.ts';
@@ -40,6 +40,7 @@ const MODULES = [
     'shared/class/gradebook.ts',
   ],
   ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
+  'client/compat/dashboard/sheets-csv.ts',
   ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
   ...['shared/registry.ts', 'shared/puzzles/puzzles.ts', 'shared/course/course.ts'],
 ];

@@ -7,8 +7,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import type { ClassEvent } from '../../shared/class/model/events.ts';
 import { NO_CLASS } from '../../shared/class/model/state.ts';
+import type { StoredEvent } from '../../shared/compat/class/log.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
@@ -41,7 +41,7 @@ test.each(['room', 'attempt', 'campaign'])('the log of a room still loads: %s', 
 });
 
 test.each(['class', 'term'])('the log of a class still loads: %s', async (name) => {
-  const state = eventsOf<ClassEvent>(name).reduce(withEvent, NO_CLASS);
+  const state = eventsOf<StoredEvent>(name).reduce(withEvent, NO_CLASS);
   await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
@@ -87,7 +87,7 @@ const ROOM: Readonly<Record<RoomEvent['type'], true>> = {
   reacted: true,
   withheld: true,
 };
-const CLASS: Readonly<Record<ClassEvent['type'], true>> = {
+const CLASS: Readonly<Record<StoredEvent['type'], true>> = {
   opened: true,
   relinked: true,
   settled: true,

@@ -71,7 +71,10 @@ describe('an attempt', () => {
   const replied: RoomEvent = { ...reply, type: 'replied', seq: 9 };
 
   test('an answer is noted with how far the game has come, and the first one counts', () => {
-    expect(decideRoom(paxos, given(...ATTEMPT), reply, 'm2', 'next', 9)).toEqual({ ok: true, events: [replied] });
+    expect(decideRoom(paxos.outline, given(...ATTEMPT), reply, 'm2', 'next', 9)).toEqual({
+      ok: true,
+      events: [replied],
+    });
     expect(given(...ATTEMPT, replied).replies).toEqual([{ question: 0, answer: true, seq: 9 }]);
     refused(given(...ATTEMPT, replied), 'm2', reply, 'no-question');
     done(

@@ -31,7 +31,7 @@ const EXAMPLES: Readonly<Record<Exclude<RoomRefusal, 'room-full'>, Example>> = {
 };
 
 test.each(Object.entries(EXAMPLES))('%s', (code, [room, by, command]) => {
-  expect(decideRoom(paxos, given(...room), command, by, 'next')).toEqual({ ok: false, code });
+  expect(decideRoom(paxos.outline, given(...room), command, by, 'next')).toEqual({ ok: false, code });
 });
 
 test('room-full', () => {

@@ -19,7 +19,7 @@ function roomOf(people, settings = {}, named = COMMIT) {
     }),
     /** Returns the code of the refusal, or null. */
     send(by, command) {
-      const decision = decideRoom(protocolIn(PROTOCOLS, room.state.settings), room.state, command, by, 'game');
+      const decision = decideRoom(protocolIn(PROTOCOLS, room.state.settings).outline, room.state, command, by, 'game');
       if (decision.ok)
         room.state = decision.events.reduce((state, event) => evolveRoom(PROTOCOLS, state, event), room.state);
       return decision.ok ? null : decision.code;

@@ -1,8 +1,7 @@
 /** The state of a class, for tests of its decisions and its fold. */
-import type { ClassEvent, ClassSettings } from '../../shared/class/model/events.ts';
-import type { ClassState } from '../../shared/class/model/state.ts';
+import type { ClassSettings } from '../../shared/class/model/events.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
-import { evolveClass } from '../../shared/class/state/evolve.ts';
+import { evolveStored, type StoredClass, type StoredEvent } from '../../shared/compat/class/log.ts';
 import { outline } from '../../shared/paxos/outline.ts';
 import { conceptsOf } from '../../shared/questions/concepts.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
@@ -13,5 +12,5 @@ export const CLASS_DEFAULTS: ClassSettings = { room: defaultSettings(outline), l
 /** Homework on every concept of Paxos. */
 export const PAXOS_QUESTIONS = questionSet(conceptsOf(outline));
 
-export const withEvent = (state: ClassState, event: ClassEvent): ClassState =>
-  evolveClass([{ outline }, { outline: twoPhaseCommit }], state, event);
+export const withEvent = (state: StoredClass, event: StoredEvent): StoredClass =>
+  evolveStored([{ outline }, { outline: twoPhaseCommit }], state, event);

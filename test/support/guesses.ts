@@ -1,5 +1,5 @@
-import type { GroundTruth, Guess, SeatDeduction } from '../../shared/class/model/legacy.ts';
 import { gradeGuess } from '../../shared/compat/poll/grade-guess.ts';
+import type { GroundTruth, Guess, SeatDeduction } from '../../shared/compat/poll/model.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { AskView } from '../../shared/wire/class-view.ts';
 

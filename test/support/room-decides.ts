@@ -1,7 +1,7 @@
 /** When somebody in a room commands something, then … */
 import { expect } from 'vitest';
+import { decideRoom } from '../../shared/compat/rounds/next-mission.ts';
 import type { RoomCommand, RoomRefusal } from '../../shared/room/commands.ts';
-import { decideRoom } from '../../shared/room/decide.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import type { RoomState } from '../../shared/room/state.ts';
 import { paxos } from '../../shared/paxos/index.ts';

@@ -10,17 +10,14 @@
   import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import StoredSheets from '../../compat/dashboard/StoredSheets.svelte';
   import { m } from '../../i18n/generated/messages.js';
-  import { withRetry } from '../../net/retry-when-busy.ts';
   import Fold from '../../parts/Fold.svelte';
-  import { offeredProtocols } from '../../protocol.ts';
   import { homeworkTitle } from '../../words/homework.ts';
-  import CsvButton from '../gradebook/CsvButton.svelte';
   import Gradebook from '../gradebook/Gradebook.svelte';
   import AssignDialog from '../lessons/AssignDialog.svelte';
   import AssignmentCard from '../lessons/AssignmentCard.svelte';
   import ClassLessons from '../lessons/ClassLessons.svelte';
-  import { sheetsCsv } from '../lessons/sheets-csv.ts';
   import SessionsBoard from '../sessions/SessionsBoard.svelte';
   import Diagnosis from './Diagnosis.svelte';
   import NextMeeting from './NextMeeting.svelte';
@@ -34,8 +31,6 @@
     onstarted: () => void;
   }
   let { model, view, onlead, onstarted }: Props = $props();
-
-  const protocols = offeredProtocols();
 
   const uid = $props.id();
   /** Later assignments unfold as they appear, to show their links. */
@@ -63,11 +58,6 @@
   async function drop(one: AssignmentView): Promise<void> {
     const refusal = await model.teach({ type: 'drop-assignment', assignment: one.assignment });
     if (refusal === null) said = () => m.assign_dropped({ title: homeworkTitle(one) });
-  }
-
-  async function sheets() {
-    const reply = await withRetry(() => model.request('sheets', {}));
-    return reply.ok ? sheetsCsv(protocols, reply.sheets) : reply;
   }
 </script>
 
@@ -104,9 +94,4 @@
 <Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}>
   <ClassLessons {model} {view} />
 </Fold>
-{#if view.sheets.count > 0}
-  <p class="line-2">
-    {m.sheets_stored(view.sheets)}
-    <CsvButton name="progress.csv" label={m.sheets_csv()} text={sheets} />
-  </p>
-{/if}
+<StoredSheets {model} {view} />

@@ -7,6 +7,7 @@ import { DEBRIEF } from './debrief.ts';
 import { INSTRUCTOR_ONLY } from './instructor.ts';
 import { JOIN } from './join.ts';
 import { MARKS } from './marks.ts';
+import { OLDER_CLIENTS } from './older-clients.ts';
 import { RECORDS } from './records.ts';
 import { ROOM } from '../../../shared/host/requests/room-requests.ts';
 
@@ -20,4 +21,5 @@ export const HANDLERS: Handlers = {
   ...MARKS,
   ...RECORDS,
   ...DEBRIEF,
+  ...OLDER_CLIENTS,
 };

@@ -6,25 +6,22 @@ import { type Caller } from '../../../shared/host/class/attempts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
 import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/host/class/assignment-views.ts';
-import { scriptAt } from '../../../shared/compat/lessons/built-in.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
-import { SCENES_SINCE, type Answer } from '../../../shared/wire/wire.ts';
+import type { Answer } from '../../../shared/wire/wire.ts';
 import type { Handlers, Session } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 
 export const ASSIGNMENT = {
-  assignment: withClassCode((classroom, { assignment: number, as }, { version }) => {
+  assignment: withClassCode((classroom, { assignment: number, as }) => {
     const { state, names } = classroom;
     const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
     const found = as === undefined ? null : classroom.enrolment.holderOf(as);
     const holder = found === null || 'ok' in found ? null : found;
     const now = classroom.now();
-    const script = scriptAt(version, assignment);
-    const shown = script ? { ...assignment, lesson: script } : assignment;
-    const card = assignmentCard(state, number, shown, now, extensionOf(holder?.record ?? null, number));
+    const card = assignmentCard(state, number, assignment, now, extensionOf(holder?.record ?? null, number));
     const isExtended = (one: StudentRecord): boolean => now < (extensionOf(one, number) ?? 0);
     return {
       ok: true,
@@ -43,9 +40,7 @@ export const ASSIGNMENT = {
     if ('ok' in caller) return caller;
     const tokenHash = hashOf(token);
     const begin = async (): Promise<Answer<'attempt'>> => {
-      const script = scriptAt(session.version, assignmentIn(classroom.state, assignment));
-      const knowsScenes = session.version >= SCENES_SINCE;
-      const begun = await classroom.attempts.begin({ assignment, caller, role, tokenHash, script, knowsScenes });
+      const begun = await classroom.attempts.begin({ assignment, caller, role, tokenHash, version: session.version });
       if ('ok' in begun) return begun;
       const label = numberedAs(classroom.names.of(begun.person), 'name' in caller ? caller.name : '');
       return { ok: true, code: begun.room, token, number: begun.number, ...label };

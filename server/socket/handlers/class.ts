@@ -1,7 +1,6 @@
 /** Handlers for entering a class as instructor or student, and for students' requests in a class. */
 import { timingSafeEqual } from 'node:crypto';
 import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../shared/class/model/people.ts';
-import { needsUpgrade, viewForVersion } from '../../../shared/compat/wire/own-questions.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
@@ -63,8 +62,7 @@ export const CLASS = {
         return;
       }
       const subscriber = session.enterClass(classroom, who);
-      const latest = classroom.viewFor(subscriber);
-      const view = latest && viewForVersion(latest, session.version);
+      const view = classroom.viewFor(subscriber);
       session.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
       const { cursor } = classroom.presence.presenter;
       respond(view === null ? refused('bad-token') : { ok: true, class: view, ...(cursor && { led: cursor }) });
@@ -98,13 +96,11 @@ export const CLASS = {
     });
   }),
 
-  study: ({ class: place, version }, { id, command }) => {
+  study: ({ class: place }, { id, command }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     const { who } = subscriber;
     if (who === INSTRUCTOR) return refused('not-student');
-    if (command.type === 'pose' && needsUpgrade(() => classroom.viewFor(subscriber), version))
-      return refused('old-version');
     return carriedOut((answer) => {
       classroom.study(who, id, command, answer);
     });

@@ -1,11 +1,9 @@
 /** Handlers for a debrief that a presenter leads. Members of the class or room send these requests. */
 import { isAnswerSecret } from '../../../shared/class/state/discussion.ts';
 import { findGame } from '../../../shared/class/state/games.ts';
-import { questionResults } from '../../../shared/compat/poll/question-results.ts';
 import type { DebriefSubscriber, Presenter } from '../../../shared/host/base/debrief-presenter.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { RoomPlace } from '../../../shared/host/requests/entered-rooms.ts';
-import type { DebriefAsk } from '../../../shared/wire/debrief.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { SocketDeps } from '../deps.ts';
@@ -22,8 +20,6 @@ export interface DebriefAccess {
   /** Why this game cannot be shown, or null. */
   readonly whyNotShown: (session: string) => Promise<Refused | null>;
   readonly readRecord: (session: string) => Promise<string>;
-  /** The questions asked in the game, as far as this member may see them. */
-  readonly questions: (session: string) => Promise<readonly DebriefAsk[]>;
 }
 
 export const DEBRIEF = {
@@ -38,11 +34,11 @@ export const DEBRIEF = {
     return { ok: true };
   }),
 
-  debrief: inAudience(async ({ presenter, readRecord, questions }) => {
+  debrief: inAudience(async ({ presenter, readRecord }) => {
     const session = presenter.cursor?.session;
     const text = await presenter.record(readRecord);
     if (session === undefined || text === null) return refused('not-led');
-    return { ok: true, session, text, asks: await questions(session) };
+    return { ok: true, session, text };
   }),
 } satisfies Partial<Handlers>;
 
@@ -76,7 +72,7 @@ export async function moveCursor(
 }
 
 /** In a room, the host can present the last game. */
-function accessInRoom({ room, subscriber }: RoomPlace, { classes, verdicts }: SocketDeps): DebriefAccess {
+function accessInRoom({ room, subscriber }: RoomPlace, { verdicts }: SocketDeps): DebriefAccess {
   const { member } = subscriber;
   const hosts = member === room.state.host;
   return {
@@ -90,11 +86,6 @@ function accessInRoom({ room, subscriber }: RoomPlace, { classes, verdicts }: So
       return Promise.resolve(state.phase === 'over' ? null : refused('game-on'));
     },
     readRecord: (session) => verdicts.record(session),
-    questions: async (session) => {
-      const code = room.state.class;
-      const classroom = code === null ? null : await classes.find(code);
-      return classroom === null ? [] : questionResults(classroom.state, session, hosts);
-    },
   };
 }
 
@@ -113,6 +104,5 @@ function accessInClass({ classroom, subscriber }: ClassPlace, { verdicts }: Sock
       return isAnswerSecret(classroom.decided) ? refused('answer-hidden') : null;
     },
     readRecord: (session) => verdicts.record(session),
-    questions: (session) => Promise.resolve(questionResults(classroom.state, session, teaches)),
   };
 }

@@ -1,21 +1,18 @@
 /** Handlers for requests that only the instructor of a class may send. */
 import { discussionNotes } from '../../../shared/class/questions/discussion-views.ts';
-import { sheetViews } from '../../../shared/compat/sheets/sheets.ts';
 import { findGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
-import { scriptFor } from '../../../shared/compat/lessons/built-in.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
 
 export const INSTRUCTOR_ONLY = {
-  teach: asInstructor((classroom, { id, command }, { version }) => {
+  teach: asInstructor((classroom, { id, command }) => {
     const chosen = command.type === 'assign' ? (command.records ?? []) : [];
     if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
-    const script = command.type === 'assign' && 'lesson' in command && scriptFor(version, command.lesson);
-    return carriedOut((answer) => classroom.teach(id, script ? { ...command, script } : command, answer));
+    return carriedOut((answer) => classroom.teach(id, command, answer));
   }),
 
   relink: asInstructor((classroom, { token }) =>
@@ -66,11 +63,6 @@ export const INSTRUCTOR_ONLY = {
   discussion: asInstructor(({ state }) => ({ ok: true, notes: discussionNotes(state) })),
 
   shortlist: asInstructor((classroom) => classroom.shortlist()),
-
-  sheets: asInstructor(({ state, names }) => ({
-    ok: true,
-    sheets: sheetViews(state.sheets, (student) => names.of(student)),
-  })),
 
   deleteSession: asInstructor((classroom, { session }) => carriedOut((answer) => classroom.erase(session, answer))),
 } satisfies Partial<Handlers>;

@@ -7,7 +7,6 @@ import { recordsIn } from '../../../shared/class/students/records.ts';
 import type { RecordId } from '../../../shared/class/model/people.ts';
 import { countedIn, gradebookOf } from '../../../shared/class/marks/term-marks.ts';
 import { ownResults } from '../../../shared/class/questions/ticket-contents.ts';
-import { workForVersion } from '../../../shared/compat/wire/own-questions.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
 import { marksIn } from '../../../shared/class/marks/scope-marks.ts';
@@ -65,7 +64,7 @@ export const MARKS = {
     return { ok: true, gradebook: { ...book, rows } };
   },
 
-  evidence: async ({ class: place, version }, { scope, who: handle }) => {
+  evidence: async ({ class: place }, { scope, who: handle }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     const { protocols, names } = classroom;
@@ -77,7 +76,7 @@ export const MARKS = {
       record && handle.startsWith('r')
         ? (countedIn(protocols, state, scope, marksIn(protocols, state, scope), record) ?? '')
         : handle;
-    return { ok: true, ...workForVersion(workView(protocols, state, scope, who), version) };
+    return { ok: true, ...workView(protocols, state, scope, who) };
   },
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {
@@ -99,6 +98,6 @@ async function gradebookIn(classroom: Classroom, only?: RecordId): Promise<Grade
   const { marker, attempts, term, names } = classroom;
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);
-  const legacy = await term.legacyGrades();
-  return gradebookOf(classroom.protocols, classroom.state, legacy, names, classroom.now(), only);
+  const earlier = await term.earlierGrades();
+  return gradebookOf(classroom.protocols, classroom.state, earlier, names, classroom.now(), only);
 }

@@ -1,7 +1,4 @@
 /** Turns a command from the instructor or a student into events of the class's log, or a refusal code. */
-import { decideGuess } from '../../compat/poll/poll.ts';
-import { decideRounds, oldChangeFor } from '../../compat/rounds/rounds.ts';
-import { upgradedSteps, withoutRounds } from '../../compat/rounds/stored-plans.ts';
 import type { Outlined } from '../../game/outline.ts';
 import { protocolIdOf, findProtocol } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
@@ -14,28 +11,19 @@ import { done, refuse, type ClassDecision, type DecisionContext } from '../model
 import type { ClassEvent, ClassSettings } from '../model/events.ts';
 import { MOST_ASSIGNMENTS, type Homework } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
+import { withIds } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
-import { decideHandIn, decideSheets, sheetKey } from '../../compat/sheets/sheets.ts';
-import { meetingProtocol, type ClassProtocol, type ClassProtocols } from '../protocol.ts';
+import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { decideQuiz, quizAtStep } from '../questions/quiz.ts';
 import { assignmentIn } from '../state/assignments.ts';
 import { afterEvents } from '../state/evolve.ts';
 import { sessionsIn } from '../state/games.ts';
 import { isStudent } from '../state/students.ts';
 import { decideShowSolution, decideWarmUp } from '../steps/warm-up.ts';
-import { decideDiscussion, decideVote, opening } from './discussion.ts';
+import { decideDiscussion, decideVote } from './discussion.ts';
 import { adoptTickets, correctKey, decideMarking, endMeeting } from './marks.ts';
-import {
-  beforeSeating,
-  changeFor,
-  leaveStep,
-  repeatedPlan,
-  setSteps,
-  showSlide,
-  takeStep,
-  type StepChange,
-} from './plan.ts';
+import { changeFor, leaveStep, repeatedPlan, setSteps, showSlide, takeStep, roomsForStep } from './plan.ts';
 import { deleting, leaving, move, roomsToSeat, seat, swap } from './seats.ts';
 
 /** Each is up to 12 KiB, and the class is held in memory. */
@@ -48,12 +36,9 @@ export function newRoomsFor(
   command: ClassCommand,
   context: DecisionContext,
 ): number {
-  if (command.type === 'go' || command.type === 'step') {
-    const change = stepChange(meetingProtocol(protocols, state), state, command, context);
-    const prepared = change && beforeSeating(meetingProtocol(protocols, state), state, change);
-    return prepared === null ? 0 : roomsToSeat(meetingProtocol(protocols, state).outline, prepared, false);
-  }
-  return command.type === 'seat' ? roomsToSeat(meetingProtocol(protocols, state).outline, state, command.all) : 0;
+  const protocol = meetingProtocol(protocols, state);
+  if (command.type === 'go') return roomsForStep(protocol, state, changeFor(protocol, state, command, context));
+  return command.type === 'seat' ? roomsToSeat(protocol.outline, state, command.all) : 0;
 }
 
 export function decideClass(
@@ -62,7 +47,7 @@ export function decideClass(
   command: ClassCommand,
   context: DecisionContext,
 ): ClassDecision {
-  const { playing } = context;
+  const protocol = meetingProtocol(protocols, state);
   switch (command.type) {
     case 'settle':
       return settle(protocols, state, command.settings, context);
@@ -75,9 +60,9 @@ export function decideClass(
     case 'keep':
       return done(...(state.keepDays === command.days ? [] : [{ type: 'kept', days: command.days } as const]));
     case 'seat':
-      return seat(meetingProtocol(protocols, state).outline, state, command.all, context);
+      return seat(protocol.outline, state, command.all, context);
     case 'move':
-      return move(meetingProtocol(protocols, state).outline, state, command.student, command.place);
+      return move(protocol.outline, state, command.student, command.place);
     case 'swap':
       return swap(state, command.students);
     case 'dismiss':
@@ -86,7 +71,7 @@ export function decideClass(
     case 'require-links':
       return requireLinks(state, command.on);
     case 'close':
-      if (playing.has(command.room)) return refuse('game-on');
+      if (context.playing.has(command.room)) return refuse('game-on');
       return state.rooms.includes(command.room)
         ? done({ type: 'unroomed', room: command.room })
         : refuse('not-in-class');
@@ -121,45 +106,20 @@ export function decideClass(
     }
     case 'show-solution':
       return decideShowSolution(state, command);
-    case 'collect':
-    case 'drop-sheets':
-      return done(...decideSheets(state.sheets, command));
     case 'discuss':
     case 'advance-discussion':
     case 'show-shortlist':
     case 'open-moment':
     case 'show-shot':
       return decideDiscussion(state, command, context.subject);
-    case 'next-round':
-    case 'freeze':
-    case 'show':
-    case 'thaw':
-      return decideRounds(meetingProtocol(protocols, state), state, command, context);
-    case 'plan':
-      return withProtocol(
-        protocols,
-        state,
-        command.protocol,
-        decideRounds(meetingProtocol(protocols, state), state, command, context),
-        context,
-      );
     case 'set-steps':
-      if (command.replaces !== undefined && command.replaces !== digestOf(upgradedSteps(state.plan.steps)))
+      if (command.replaces !== undefined && command.replaces !== digestOf(withIds(state.plan.steps)))
         return refuse('unknown-step');
-      return withProtocol(
-        protocols,
-        state,
-        command.protocol,
-        setSteps(meetingProtocol(protocols, state), state, command.steps),
-        context,
-      );
-    case 'go':
-    case 'step': {
+      return withProtocol(protocols, state, command.protocol, setSteps(protocol, state, command.steps), context);
+    case 'go': {
       if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
-      const change = stepChange(meetingProtocol(protocols, state), state, command, context);
-      return change === null
-        ? done()
-        : done(...takeStep(meetingProtocol(protocols, state), state, change, context), ...opening(context.subject));
+      const change = changeFor(protocol, state, command, context);
+      return change === null ? done() : done(...takeStep(protocol, state, change, context));
     }
     case 'slide':
       return showSlide(state, command);
@@ -179,21 +139,19 @@ export function decideStudent(
   now: number,
   aliases: readonly string[] = [],
 ): ClassDecision {
-  const enrolled = state.students.get(by);
-  if (!enrolled) return refuse('unknown-student');
-  if (command.type === 'leave') return done(...leaving(state, by, command.keep !== true));
-  if (command.type === 'pose' || command.type === 'pick')
-    return decideQuiz(
-      protocols,
-      state,
-      quizAtStep(meetingProtocol(protocols, state).outline, state, by, now, aliases),
-      command,
-    );
-  if (command.type === 'solve') return decideWarmUp(meetingProtocol(protocols, state), state, command, by);
-  if (command.type === 'vote') return decideVote(state, command, by);
-  if (command.type === 'hand-in')
-    return done(...decideHandIn(state.sheets, command, by, sheetKey(state.code, enrolled.token)));
-  return decideGuess(meetingProtocol(protocols, state), state, command.guess, by);
+  if (!state.students.has(by)) return refuse('unknown-student');
+  const protocol = meetingProtocol(protocols, state);
+  switch (command.type) {
+    case 'leave':
+      return done(...leaving(state, by, command.keep !== true));
+    case 'pose':
+    case 'pick':
+      return decideQuiz(protocols, state, quizAtStep(protocol.outline, state, by, now, aliases), command);
+    case 'solve':
+      return decideWarmUp(protocol, state, command, by);
+    case 'vote':
+      return decideVote(state, command, by);
+  }
 }
 
 function putOut(
@@ -228,7 +186,7 @@ function settle(
 }
 
 /** Changes the meeting's protocol together with its plan. */
-function withProtocol(
+export function withProtocol(
   protocols: Outlined,
   state: ClassState,
   protocol: string | undefined,
@@ -242,20 +200,9 @@ function withProtocol(
   return settled.ok ? done(...settled.events, ...planned.events) : settled;
 }
 
-function stepChange(
-  protocol: ClassProtocol,
-  state: ClassState,
-  command: Extract<ClassCommand, { type: 'go' | 'step' }>,
-  context: DecisionContext,
-): StepChange | null {
-  return command.type === 'go'
-    ? changeFor(protocol, state, command, context)
-    : oldChangeFor(protocol, state, command, context);
-}
-
 function nextMeeting(protocols: ClassProtocols, state: ClassState, from: number): ClassDecision {
   if (from !== state.meeting) return done();
-  const steps = repeatedPlan(withoutRounds(state.plan.steps));
+  const steps = repeatedPlan(state.plan.steps);
   const closing = leaveStep(meetingProtocol(protocols, state).outline, state);
   return done(
     ...closing,

@@ -20,8 +20,6 @@ import {
 
 /** Whether the command opens a question, so that the host has to find a subject first. */
 export function wantsSubject(state: ClassState, command: ClassCommand): boolean {
-  const { steps, at } = state.plan;
-  if (command.type === 'step') return at === command.from && steps[command.to]?.kind === 'discuss';
   const open = isDiscussStep(state) ? (currentDiscussion(state)?.number ?? 0) : null;
   return command.type === 'open-moment' ? open === 0 : command.type === 'discuss' && open === command.after;
 }

@@ -1,5 +1,4 @@
 /** Decides the commands that the server issues itself. */
-import { upgrade } from '../../compat/rounds/stored-plans.ts';
 import type { Outline } from '../../game/outline.ts';
 import type { InternalClassCommand } from '../model/commands.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
@@ -86,13 +85,6 @@ export function decideClassInternal(
     }
     case 'begin-worksheet':
       return decideBeginWorksheet(state, command);
-    case 'reveal': {
-      const ask = state.asks.at(-1);
-      const isDue = ask?.closed === true && !ask.shown;
-      return done(...(isDue ? [{ type: 'shown', ask: state.asks.length } as const] : []));
-    }
-    case 'upgrade':
-      return done(...upgrade(state));
     case 'score': {
       const { room, result } = command;
       const attempt = state.attempts.get(room);

@@ -1,6 +1,6 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
 import type { Outline } from '../../game/outline.ts';
-import type { Go, ShowSlide } from '../model/commands.ts';
+import type { Go, ShowSlide, ClassCommand } from '../model/commands.ts';
 import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { workIn } from '../model/evidence.ts';
@@ -23,7 +23,7 @@ import { inTurn, afterEvents } from '../state/evolve.ts';
 import { sessionsIn } from '../state/games.ts';
 import { rulesOf } from '../steps/table.ts';
 import { adoptTickets } from './marks.ts';
-import { newRound, seat } from './seats.ts';
+import { newRound, seat, roomsToSeat } from './seats.ts';
 
 /** A change of step, before the waiting students are seated. */
 export interface StepChange {
@@ -107,14 +107,21 @@ function isUntouched(outline: Outline, state: ClassState): boolean {
   );
 }
 
-/** The class as it will be when the waiting students are seated. Null if the change seats nobody. */
-export function beforeSeating(
-  protocol: ClassProtocol,
-  state: ClassState,
-  { prepare, seats }: StepChange,
-): ClassState | null {
-  const prepared = afterEvents(protocol, state, prepare(state));
-  return seats(prepared) ? prepared : null;
+/** Whether a step of this kind calls last orders in the games that are still running. */
+export function callsLastOrders(kind: StoredStep['kind'] | undefined): boolean {
+  return kind === 'discuss' || kind === 'ticket' || kind === 'end';
+}
+
+export function endsGames({ plan }: ClassState, command: ClassCommand, isPlaying: boolean): boolean {
+  const effect = command.type === 'go' ? effectOf(plan, command, isPlaying) : null;
+  return effect === 'start' || effect === 'end';
+}
+
+/** The number of new rooms that it takes to seat the waiting students at this change. */
+export function roomsForStep(protocol: ClassProtocol, state: ClassState, change: StepChange | null): number {
+  if (change === null) return 0;
+  const prepared = afterEvents(protocol, state, change.prepare(state));
+  return change.seats(prepared) ? roomsToSeat(protocol.outline, prepared, false) : 0;
 }
 
 export function takeStep(

@@ -1,5 +1,4 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
-import { askThatIsOn } from '../../compat/poll/poll.ts';
 import type { Outline } from '../../game/outline.ts';
 import type { Seat } from '../../game/seats.ts';
 import { placeAfter } from '../../room/seating.ts';
@@ -33,7 +32,7 @@ export function arrive(
   const arrived: ClassEvent = { type: 'arrived', student, token };
   const beside = isOnMissions(state) ? latecomerPlace(outline, state) : null;
   if (beside !== null) return done(arrived, { type: 'placed', student, place: beside });
-  if (state.plan.steps[gamesAt(state.plan)]?.kind !== 'play' || askThatIsOn(state) !== null) return done(arrived);
+  if (state.plan.steps[gamesAt(state.plan)]?.kind !== 'play') return done(arrived);
   const boards = boardsOf(outline, state, false).filter(({ free }) => free.length > 0);
   const place = boards.length === 0 ? undefined : spread([student], boards, seatingRules(outline, state)).get(student);
   return place === undefined ? done(arrived) : done(arrived, { type: 'placed', student, place });
@@ -77,7 +76,6 @@ export function seat(
   all: boolean,
   { fresh, playing }: DecisionContext,
 ): ClassDecision {
-  if (askThatIsOn(state)) return refuse('frozen');
   if (all && playing.size > 0) return refuse('game-on');
   const students = toSeat(state, all);
   if (students.length === 0) return refuse('nobody-waits');

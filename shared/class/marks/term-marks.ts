@@ -1,14 +1,12 @@
 /** Fills the gradebook from the log and the register. */
 import type { Outlined } from '../../game/outline.ts';
-import { isBetter, type Result } from '../../lessons/result.ts';
 import { memo } from '../collections.ts';
 import { scopeKey, type Scope } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';
-import type { LegacyGrades } from '../model/legacy.ts';
-import type { MarkPair, Meeting } from '../model/marks.ts';
+import type { MarkPair, Meeting, LegacyGrades } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
-import { assignmentIn, attemptsAt, isAssignedTo, isTaking, questionCount } from '../state/assignments.ts';
+import { assignmentIn, isAssignedTo, isTaking } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { askingIn } from '../state/students.ts';
 import {
@@ -19,7 +17,6 @@ import {
   type Register,
   type StudentRecord,
 } from '../students/records.ts';
-import { assignmentGrade } from '../../compat/grades/grade.ts';
 import { homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from './gradebook.ts';
 import { marksIn, meetingsOf, worksheetScore } from './scope-marks.ts';
 
@@ -28,6 +25,12 @@ interface Column {
   readonly marksOf: (record: StudentRecord) => MarkPair | null;
   readonly isPending: (record: StudentRecord, marks: MarkPair | null) => boolean;
   readonly isAssigned?: (record: StudentRecord) => boolean;
+}
+
+/** The single grades that an earlier release gave. They stand for both marks. */
+export interface EarlierGrades {
+  readonly firstMeeting: LegacyGrades;
+  readonly homework: (assignment: number, pseudonyms: readonly string[]) => number | null;
 }
 
 interface Names {
@@ -39,14 +42,17 @@ interface Names {
 export function gradebookOf(
   protocols: Outlined,
   state: ClassState,
-  legacy: LegacyGrades,
+  earlier: EarlierGrades,
   names: Names,
   now: number,
   only?: RecordId,
 ): Gradebook {
   const records = recordsIn(names.register);
   const own = records.find(({ id }) => id === only);
-  const columns = [...meetingColumns(protocols, state, legacy), ...homeworkColumns(protocols, state, now)].filter(
+  const columns = [
+    ...meetingColumns(protocols, state, earlier.firstMeeting),
+    ...homeworkColumns(protocols, state, earlier, now),
+  ].filter(
     ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
   );
   const rows = recordViews(names.register, names.of, askingIn(state)).flatMap((view, i) => {
@@ -157,7 +163,12 @@ function meetingColumns(protocols: Outlined, state: ClassState, legacy: LegacyGr
   });
 }
 
-function homeworkColumns(protocols: Outlined, state: ClassState, now: number): readonly Column[] {
+function homeworkColumns(
+  protocols: Outlined,
+  state: ClassState,
+  earlier: EarlierGrades,
+  now: number,
+): readonly Column[] {
   return state.assignments.flatMap((assignment, i): Column[] => {
     if (assignment.gone) return [];
     const { title, until } = assignment;
@@ -173,7 +184,12 @@ function homeworkColumns(protocols: Outlined, state: ClassState, now: number): r
     };
     const heading = { id: homeworkColumn(i + 1), assignment: i + 1, title, what, until, ...open };
     const isAssigned = (record: StudentRecord): boolean => isAssignedTo(state, i + 1, record);
-    return [{ heading, marksOf: homeworkMarks(protocols, state, assignment, i + 1, isLegacy), isPending, isAssigned }];
+    const earlierMarks: Column['marksOf'] = ({ pseudonyms }) => {
+      const grade = earlier.homework(i + 1, pseudonyms);
+      return grade === null ? null : both(grade);
+    };
+    const marksOf = isLegacy ? earlierMarks : homeworkMarks(protocols, state, assignment, i + 1);
+    return [{ heading, marksOf, isPending, isAssigned }];
   });
 }
 
@@ -185,27 +201,13 @@ function homeworkMarks(
   state: ClassState,
   assignment: Assignment,
   number: number,
-  isLegacy: boolean,
 ): Column['marksOf'] {
   const scope = { assignment: number };
-  if ('task' in assignment || !isLegacy) {
-    const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
-    const all = HOMEWORK(inputs, () => marksIn(protocols, state, scope));
-    return (record) => {
-      const own = all[countedIn(protocols, state, scope, all, record) ?? ''];
-      return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
-    };
-  }
-  const attempts = attemptsAt(state, number);
-  return ({ pseudonyms }) => {
-    const own = attempts.filter(({ person }) => pseudonyms.includes(person));
-    if (own.length === 0) return null;
-    const results = own.flatMap(({ result }) => result ?? []);
-    const best = results.reduce<Result | null>(
-      (one, other) => (one === null || isBetter(other, one) ? other : one),
-      null,
-    );
-    return both(assignmentGrade(results.length, best, questionCount(assignment.lesson), 0).grade);
+  const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
+  const all = HOMEWORK(inputs, () => marksIn(protocols, state, scope));
+  return (record) => {
+    const own = all[countedIn(protocols, state, scope, all, record) ?? ''];
+    return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
   };
 }
 

@@ -6,10 +6,9 @@ import type { Member } from '../../room/events.ts';
 import type { DiscussionStage } from './discussion.ts';
 import type { ClassSettings, Correction, DepartureEvent, EvidenceEvent, TermRecord } from './events.ts';
 import type { Attempting, Beginning, Task } from './homework.ts';
-import type { Guess, HandIn, RoundsCommand, SheetCommand, WallScene } from './legacy.ts';
 import type { ColumnId, MarkKind } from './marks.ts';
 import type { SeatPlace, Student } from './people.ts';
-import type { Step, StoredStep } from './plan.ts';
+import type { Step, StoredStep, HeldScene } from './plan.ts';
 
 /** Commands from the instructor. */
 export type ClassCommand =
@@ -66,7 +65,6 @@ export type ClassCommand =
     }
   /** Removes the assignment and its results. */
   | { readonly type: 'drop-assignment'; readonly assignment: number }
-  | SheetCommand
   | ShowSolution
   | DiscussionCommand
   | Go
@@ -74,19 +72,13 @@ export type ClassCommand =
   | SetSteps
   /** While it is on, and until the next step, no room starts its next night. */
   | { readonly type: 'hold-nights'; readonly on: boolean }
-  | RoundsCommand
   /** Null: the wall follows the plan again. */
-  | { readonly type: 'hold-wall'; readonly scene: WallScene | null };
+  | { readonly type: 'hold-wall'; readonly scene: HeldScene | null };
 
 /** Commands from a student. */
 export type StudentCommand =
-  | { readonly type: 'guess'; readonly guess: Guess }
   /** Without `keep`, the student also asks to be deleted. */
-  | { readonly type: 'leave'; readonly keep?: true }
-  | QuizCommand
-  | Solve
-  | Vote
-  | HandIn;
+  { readonly type: 'leave'; readonly keep?: true } | QuizCommand | Solve | Vote;
 
 /** Commands that the server issues itself. */
 export type InternalClassCommand =
@@ -120,10 +112,6 @@ export type InternalClassCommand =
       readonly script?: Lesson | undefined;
     })
   | BeginWorksheet
-  /** The games that the last question was about are over. */
-  | { readonly type: 'reveal' }
-  /** Today's pages take over a plan that an earlier release stored. */
-  | { readonly type: 'upgrade' }
   | { readonly type: 'score'; readonly room: string; readonly result: Result }
   | {
       readonly type: 'play';

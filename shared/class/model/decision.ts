@@ -1,7 +1,6 @@
 /** What a class's commands are decided from, and what a decision is. */
 import type { Opening } from './discussion.ts';
 import type { ClassEvent } from './events.ts';
-import type { GroundTruth, Moment } from './legacy.ts';
 import type { ClassState } from './state.ts';
 
 export type ClassDecision =
@@ -19,10 +18,6 @@ export interface DecisionContext {
   readonly fresh: readonly string[];
   /** Rooms where a game is on. */
   readonly playing: ReadonlySet<string>;
-  /** The ground truth of each of these rooms. It is costly, so it is computed on demand. */
-  readonly truths: Readonly<Record<string, () => GroundTruth>>;
-  /** The current position of each of these games. */
-  readonly moments: Readonly<Record<string, Moment>>;
   /** The subject of the next discussion, for a command that opens one. */
   readonly subject?: Opening;
   /** For `remove`: the student's pseudonyms in homework. */
@@ -56,14 +51,6 @@ export type ClassRefusal =
   | 'nobody-waits'
   /** A game is running in one of the affected rooms. */
   | 'game-on'
-  /** No game is on in these rooms. */
-  | 'nothing-runs'
-  /** The class is paused for a question. */
-  | 'frozen'
-  /** No question is active. */
-  | 'not-frozen'
-  /** This student's room was not asked. */
-  | 'not-asked'
   /** This question, option or puzzle is not on offer now. */
   | 'not-offered'
   /** The moves don't solve the puzzle, or there is no solution to show. */

@@ -8,8 +8,7 @@ import type { RoomSettings } from '../../room/settings.ts';
 import type { DiscussionStage, Film, Subject } from './discussion.ts';
 import type { Activity, Evidence, Scope } from './evidence.ts';
 import type { Beginning, Homework } from './homework.ts';
-import type { LegacyGrades, PollEvent, SheetEvent, WallScene } from './legacy.ts';
-import type { ColumnId, MarkKind, Meeting } from './marks.ts';
+import type { ColumnId, MarkKind, Meeting, LegacyGrades } from './marks.ts';
 import type { Leftovers, Person, SeatPlace, Student } from './people.ts';
 import type { Plan, StoredStep } from './plan.ts';
 import type { ClassQuestion, KeyedOwn, Posed } from './questions.ts';
@@ -106,11 +105,9 @@ export type ClassEvent =
   | { readonly type: 'scored'; readonly room: string; readonly result: Result }
   | EvidenceEvent
   | MarkingEvent
-  | SheetEvent
   | DiscussionEvent
   /** Days to keep finished games. Null: the server's setting applies. */
   | { readonly type: 'kept'; readonly days: number | null }
-  | PollEvent
   | PlanEvent;
 
 export type DepartureEvent =
@@ -160,7 +157,7 @@ export type PlanEvent =
     })
   | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
   | { readonly type: 'nights-held'; readonly on: boolean }
-  | { readonly type: 'wall-held'; readonly scene: WallScene | null };
+  | { readonly type: 'wall-held'; readonly scene: Plan['held'] };
 
 /** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
 export interface MissionSet {

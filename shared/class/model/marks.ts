@@ -2,7 +2,6 @@
 import type { Named } from '../../game/protocol-id.ts';
 import type { Concept } from '../../questions/concepts.ts';
 import type { Scope } from './evidence.ts';
-import type { LegacyGrades } from './legacy.ts';
 import type { Student } from './people.ts';
 import type { KeyedOwn } from './questions.ts';
 
@@ -65,6 +64,32 @@ export interface Meeting extends Named {
    */
   readonly ticket?: 'none' | 'open' | 'closed';
 }
+
+/**
+ * `absent`: never came, or never tried. `unseated`: had no seat in any game. `open`: has finished no attempt. `idle`: did
+ * nothing. All but the last one have a grade of 0.
+ */
+export type Standing = 'absent' | 'unseated' | 'open' | 'idle' | 'active';
+
+/** One part of a grade: `count` out of `all`, and the points earned. For `rules`, `count` is the broken rules. */
+export interface Part {
+  readonly what: 'part' | 'answers' | 'rules' | 'goals';
+  readonly count: number;
+  readonly all: number;
+  readonly points: number;
+}
+
+export interface Grade {
+  readonly standing: Standing;
+  /** The sum of its parts, as they are shown. */
+  readonly grade: number;
+  readonly parts: readonly Part[];
+  /** Milliseconds of game time. */
+  readonly lasted: number;
+}
+
+/** The grades that an earlier release gave for the first meeting, by student. */
+export type LegacyGrades = Readonly<Record<Student, Grade>>;
 
 export interface Term {
   /** The meetings that have ended, with their marks as they stood then. */

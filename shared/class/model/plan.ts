@@ -1,7 +1,6 @@
 /** A meeting is a list of steps. This is the list, and the class's position in it. `steps/` has the rules of each kind of step. */
 import type { Outline } from '../../game/outline.ts';
 import type { RoomSettings } from '../../room/settings.ts';
-import type { WallScene } from './legacy.ts';
 import type { OwnQuestion } from './questions.ts';
 
 export interface StepBase<Kind extends string> {
@@ -74,6 +73,7 @@ export const SLIDE_LIMITS = { slides: 30, text: 2000 } as const;
 
 /** What the instructor can put on the projector instead of the step's own view. */
 export const HELD_SCENES = ['code', 'seats'] as const;
+export type HeldScene = (typeof HELD_SCENES)[number];
 
 export interface Plan {
   readonly steps: readonly StoredStep[];
@@ -87,7 +87,7 @@ export interface Plan {
   /** The round that is played at this step. */
   readonly round: number;
   /** The scene that the instructor holds on the projector until the next step. */
-  readonly held: WallScene | null;
+  readonly held: string | null;
   /** The missions of this step are the nights of a campaign. */
   readonly campaign?: true;
   /** The current step has games, but the class has only returned to it, so none is started. */
@@ -110,13 +110,16 @@ export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat' | 'finished'>
   readonly steps: readonly (Step & { readonly id: string })[];
   /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
   readonly elapsed: number | null;
-  readonly held: (typeof HELD_SCENES)[number] | null;
+  readonly held: HeldScene | null;
   readonly games: Games;
   readonly nightsHeld: boolean;
   /** The index of the step whose games are on or paused. Null if there is none. */
   readonly gamesAt: number | null;
   readonly previous: readonly Step[] | null;
 }
+
+/** A plan with only today's kinds of step, each with its id. */
+export type ShownPlan = Omit<Plan, 'steps' | 'previous'> & Pick<Agenda, 'steps' | 'previous'>;
 
 /** The current step as a student sees it. */
 export interface Activity {
@@ -175,6 +178,10 @@ export function newPlan(steps: readonly StoredStep[], round = 1, previous: Plan[
 /** A step keeps its id when the plan is edited. One that has none is known by its index. */
 export function stepId({ steps, at }: Pick<Plan, 'steps' | 'at'>, index = at): string {
   return steps[index]?.id ?? String(index);
+}
+
+export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {
+  return steps.map((step, at) => ({ ...step, id: stepId({ steps, at }) }));
 }
 
 /** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */

@@ -6,7 +6,6 @@ import type { Discussion } from './discussion.ts';
 import type { ClassSettings, MissionSet, RehearsalStatus } from './events.ts';
 import type { Portfolio } from './evidence.ts';
 import type { Assignment, Attempt, Worksheet } from './homework.ts';
-import { NO_SHEETS, type Ask, type Sheets } from './legacy.ts';
 import { NO_MARKING, NO_TERM, type Marking, type Term } from './marks.ts';
 import type { Person, SeatPlace, Student } from './people.ts';
 import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
@@ -101,13 +100,10 @@ export interface ClassState {
   readonly marking: Marking;
   /** Days to keep finished games. Null: the server's setting applies. */
   readonly keepDays: number | null;
-  /** The first one is number 1. */
-  readonly asks: readonly Ask[];
   readonly discussions: readonly Discussion[];
   /** The entry of a discussion's shortlist that the instructor last highlighted. */
   readonly highlight?: { readonly meeting: number; readonly step: string; readonly moment: string | null };
   readonly plan: Plan;
-  readonly sheets: Sheets;
 }
 
 /** The state before the first event, which replaces these settings. */
@@ -146,8 +142,6 @@ export const NO_CLASS: ClassState = {
   shelves: new Map(),
   marking: NO_MARKING,
   keepDays: null,
-  asks: [],
   discussions: [],
   plan: newPlan(FIRST_STEPS),
-  sheets: NO_SHEETS,
 };

@@ -1,5 +1,4 @@
 /** The fold of a class's log into its state. */
-import { evolvePolls } from '../../compat/poll/poll.ts';
 import type { Outlined } from '../../game/outline.ts';
 import { protocolIn } from '../../game/protocol-id.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
@@ -10,7 +9,6 @@ import { NO_WORK, firstAttempts, scopeKey, workIn, type Portfolio } from '../mod
 import type { AssignmentTerms } from '../model/homework.ts';
 import type { Quizzes } from '../model/questions.ts';
 import type { ClassState, WarmUp } from '../model/state.ts';
-import { evolveSheets } from '../../compat/sheets/sheets.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { evolveKeys } from './answer-keys.ts';
 import { evolveAttempts, evolveWorksheets } from './assignments.ts';
@@ -138,10 +136,6 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'column-counted':
     case 'marked':
       return { ...state, marking: evolveMarking(state.marking, event) };
-    case 'collecting':
-    case 'handed-in':
-    case 'sheets-dropped':
-      return { ...state, sheets: evolveSheets(state.sheets, event) };
     case 'discussion-opened':
     case 'discussion-advanced':
     case 'discussion-voted':
@@ -152,12 +146,6 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
       return evolveDiscussions(state, event);
     case 'kept':
       return { ...state, keepDays: event.days };
-    case 'frozen':
-    case 'guessed':
-    case 'closed':
-    case 'shown':
-    case 'thawed':
-      return evolvePolls(state, event);
     case 'stepped': {
       const term = { ...state.term, began: event.afresh ? null : (state.term.began ?? event.at) };
       const { discussions } = event.afresh ? withoutDiscussions(state) : state;

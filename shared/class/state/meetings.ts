@@ -44,7 +44,6 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
           began: null,
         },
         rooms: [],
-        asks: [],
         warmUp: NO_WARM_UP,
         round,
         plan: newPlan(event.steps, round, state.plan.steps),

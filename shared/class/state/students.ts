@@ -47,11 +47,10 @@ function withoutStudent(state: ClassState, student: Student): ClassState {
 
 /** Games in meetings belong to everyone who played, so they stay. */
 function withoutWork(state: ClassState, who: readonly string[]): ClassState {
-  const { term, sheets, warmUp } = state;
+  const { term, warmUp } = state;
   const rooms = [...state.attempts.values()].filter(({ person }) => who.includes(person)).map(({ room }) => room);
   const others = <Value>(all: Readonly<Record<string, Value>>) =>
     Object.fromEntries(Object.entries(all).filter(([one]) => !who.includes(one)));
-  const theirs = [...sheets.byKey].filter(([, { student }]) => who.includes(student ?? '')).map(([key]) => key);
   return {
     ...state,
     deleted: new Set([...state.deleted, ...who]),
@@ -59,7 +58,6 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
     worksheets: mapped(state.worksheets, (all) => without(all, who)),
     attempts: without(state.attempts, rooms),
     members: without(state.members, rooms),
-    asks: state.asks.map((ask) => ({ ...ask, asked: without(ask.asked, who), guesses: without(ask.guesses, who) })),
     discussions: state.discussions.map(({ first, second, origin, ...rest }) => ({
       ...rest,
       first: without(first, who),
@@ -71,7 +69,6 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
       shown: who.includes(warmUp.shown?.student ?? '') ? null : warmUp.shown,
     },
     played: state.played.filter(({ room }) => !rooms.includes(room)),
-    sheets: { ...sheets, byKey: without(sheets.byKey, theirs) },
     term: {
       ...term,
       ended: term.ended.map((meeting) => ({ ...meeting, marks: others(meeting.marks) })),

@@ -1,9 +1,10 @@
 /** The single grade from 0 to 100 that earlier releases gave, with its breakdown. Exports still have its columns. */
+import type { Grade, Part, Standing } from '../../class/model/marks.ts';
 import type { Result } from '../../lessons/result.ts';
-import type { Grade, GuessGrades, Part, Standing } from '../../class/model/legacy.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { StudentActivity } from '../../class/marks/activity-by-person.ts';
 import { QUESTIONS } from '../poll/guess-grades.ts';
+import type { GuessGrades } from '../poll/model.ts';
 
 /** What each part of a class's grade is worth. */
 export const WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;

@@ -1,4 +1,6 @@
 /** Grades the answers to a lesson's in-game questions. Each grade depends on what the player had read by then. */
+import type { SessionRecord as AnyRecord } from '../../game/record.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
 import type { GameEvent } from '../../paxos/play/events.ts';
 import { playerHeader, type GameHeader } from '../../paxos/play/header.ts';
 import { isProtocolEvent, type SessionRecord } from '../../paxos/play/record.ts';
@@ -11,11 +13,17 @@ import type { Mark } from '../../lessons/result.ts';
 import { advance, newReferee } from '../../paxos/referee.ts';
 import type { Reply } from '../../room/events.ts';
 import type { Evidence } from '../../class/model/evidence.ts';
-import type { GradeReplies } from '../../class/part.ts';
 
-/** The fixed questions are all about what the player can know in their own game. */
-export const gradeReplies: GradeReplies<SessionRecord> = (record, role, lesson, replies) => {
-  const marks = gradeAnswers(record, role, (lesson.questions ?? []) as readonly Question[], replies);
+/** The fixed questions are all about what the player can know in their own game. Only Paxos's lessons have any. */
+export function gradeReplies(
+  played: AnyRecord,
+  role: Role,
+  { questions = [] }: Lesson,
+  replies: readonly Reply[],
+): { readonly marks: readonly Mark[]; readonly evidence: readonly Evidence[] } {
+  if (questions.length === 0) return { marks: [], evidence: [] };
+  const record = played as SessionRecord;
+  const marks = gradeAnswers(record, role, questions as readonly Question[], replies);
   const evidence = replies.flatMap(({ question, answer }): Evidence[] => {
     const mark = marks[question] ?? null;
     const seed = `${record.header.id} ${question}`;
@@ -23,7 +31,7 @@ export const gradeReplies: GradeReplies<SessionRecord> = (record, role, lesson, 
     return mark === null ? [] : [{ concept: 'knowing', right: mark === 'right', helped: false, source }];
   });
   return { marks, evidence };
-};
+}
 
 /** One mark for each question. An answer counts if the question's moment had come in this player's view. */
 export function gradeAnswers(

@@ -1,7 +1,7 @@
 /** Grades a student's guess during a pause, against the room's ground truth and what the student could know. */
 import type { Seat } from '../../game/seats.ts';
-import type { Guess, GuessGrade, GuessGrades, GroundTruth, SeatDeduction } from '../../class/model/legacy.ts';
 import { legacyGrades } from './legacy-grades.ts';
+import type { Guess, GuessGrade, GuessGrades, GroundTruth, SeatDeduction } from './model.ts';
 
 const NOTHING: SeatDeduction = { chosen: null, open: null, value: null, toldBy: [] };
 

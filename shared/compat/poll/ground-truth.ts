@@ -6,7 +6,7 @@ import { knowledgeOf, roundsIn, type Referee } from '../../paxos/referee.ts';
 import { seatsOf, type Seat } from '../../game/seats.ts';
 import { deduce } from '../../paxos/questions/deductions.ts';
 import { positionFrom } from '../../paxos/questions/knowledge.ts';
-import type { GroundTruth, SeatDeduction } from '../../class/model/legacy.ts';
+import type { GroundTruth, SeatDeduction } from './model.ts';
 
 /** Runs a search for every seat, so call it only when a question is asked. */
 export function groundTruthOf(referee: Referee, header: GameHeader): GroundTruth {

@@ -1,5 +1,5 @@
 /** The questions of a pause, and counts of their grades. */
-import type { GuessGrade, GuessGrades } from '../../class/model/legacy.ts';
+import type { GuessGrade, GuessGrades } from './model.ts';
 
 export const QUESTIONS = ['chosen', 'value', 'open', 'known'] as const;
 export type Question = (typeof QUESTIONS)[number];

@@ -3,7 +3,7 @@
  * rules or share code with `gradeGuess`: instructors have already handed out the grades.
  */
 import type { Seat } from '../../game/seats.ts';
-import type { GroundTruth, Guess, GuessGrade, GuessGrades } from '../../class/model/legacy.ts';
+import type { GroundTruth, Guess, GuessGrade, GuessGrades } from './model.ts';
 
 export function legacyGrades(guess: Guess, truth: GroundTruth, seat: Seat | null): GuessGrades {
   // The first release had neither `ruledOut` nor the answer "cannot tell".

@@ -1,11 +1,20 @@
 /** Compares a class's answers to the questions in one game with the ground truth. The results are anonymous. */
-import { countGrades } from './guess-grades.ts';
-import type { ClassState } from '../../class/model/state.ts';
-import type { DebriefAsk } from '../../wire/debrief.ts';
-import { tallyOf } from '../wire/views.ts';
+import { countGrades, type GradeCounts } from './guess-grades.ts';
+import { tallyOf, type Tally } from '../wire/views.ts';
+import type { ClassWithPolls, GroundTruth } from './model.ts';
+
+/** A question asked during a pause in this game, with the answers and the ground truth. */
+export interface DebriefAsk extends GradeCounts {
+  /** Counted from 1, in the class. */
+  readonly ask: number;
+  /** The game's last event before the question. */
+  readonly seq: number;
+  readonly truth: GroundTruth;
+  readonly tally: Tally;
+}
 
 /** `all` includes results that the class was not shown. Questions that nobody answered are left out. */
-export function questionResults({ asks }: ClassState, session: string, all: boolean): readonly DebriefAsk[] {
+export function questionResults({ asks = [] }: ClassWithPolls, session: string, all: boolean): readonly DebriefAsk[] {
   return asks.flatMap((ask, i) => {
     const [room, moment] = Object.entries(ask.moments).find(([, one]) => one.session === session) ?? [];
     const truth = room === undefined ? undefined : ask.truths[room];

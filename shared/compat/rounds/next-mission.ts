@@ -1,10 +1,32 @@
-import type { RoomEvent } from '../../room/events.ts';
+import type { Outline } from '../../game/outline.ts';
+import type { RoomCommand } from '../../room/commands.ts';
+import * as today from '../../room/decide.ts';
+import type { Member, RoomEvent } from '../../room/events.ts';
 import type { Hosting } from '../../room/hosting.ts';
 import { rotatedSeat } from '../../room/seating.ts';
 import type { RoomState } from '../../room/state.ts';
 
-/** Prepares the next mission in a room without a class: harder settings, rotated seats, and bots on the empty ones. */
-export function nextMission(hosting: Hosting, { settings, chairs }: RoomState): readonly RoomEvent[] {
+/** Like today's `decideRoom`, except that `start` after a mission of the ladder begins the next one. */
+export function decideRoom(
+  { outline, hosting }: { readonly outline: Outline; readonly hosting: Hosting },
+  room: RoomState,
+  command: RoomCommand,
+  by: Member,
+  session: string,
+  seq?: number,
+  fact?: boolean,
+): today.RoomDecision {
+  const decision = today.decideRoom(outline, room, command, by, session, seq, fact);
+  const isOnLadder = room.intermission !== null && room.class === null && !room.settings.campaign;
+  // Bots take the empty seats of a mission.
+  const mayStart = command.type === 'start' && (decision.ok || decision.code === 'seats-empty');
+  return isOnLadder && mayStart
+    ? { ok: true, events: [...nextMission(hosting, room), { type: 'begun', session }] }
+    : decision;
+}
+
+/** Harder settings, rotated seats, and bots on the empty ones. */
+function nextMission(hosting: Hosting, { settings, chairs }: RoomState): readonly RoomEvent[] {
   const { mission = 0, armies } = settings;
   const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
   const moves = [...chairs].map(([from, { member, program }]): RoomEvent => {

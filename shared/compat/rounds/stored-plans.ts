@@ -3,8 +3,6 @@
  * is stored for as long as older clients run it. Today's pages see it upgraded, and their first command stores the upgrade.
  */
 import { memo } from '../../class/collections.ts';
-import type { ClassCommand } from '../../class/model/commands.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
 import {
   PLANS,
   minutesOf,
@@ -14,8 +12,11 @@ import {
   type RetiredStep,
   type Step,
   type StoredStep,
+  type ShownPlan,
 } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
+import type { StoredEvent } from '../class/log.ts';
+import type { ClassWithPolls } from '../poll/model.ts';
 
 const isRetired = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
 
@@ -23,8 +24,9 @@ const isRetired = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'loo
 const isDropped = ({ kind }: StoredStep, at: number): boolean => at > 0 && (kind === 'sit' || kind === 'ask');
 
 const UPGRADED = memo<Agenda['steps']>();
+const PLAN = memo<ShownPlan>();
 
-export function upgradedSteps(steps: readonly StoredStep[]): Agenda['steps'] {
+function upgradedSteps(steps: readonly StoredStep[]): Agenda['steps'] {
   return UPGRADED([steps], () =>
     steps.flatMap((step, at): Agenda['steps'] => {
       const [id, { minutes }] = [stepId({ steps, at }), step];
@@ -38,13 +40,15 @@ export function upgradedSteps(steps: readonly StoredStep[]): Agenda['steps'] {
 }
 
 /** A class at a dropped step is at the one before it. */
-export function upgradedPlan(plan: Plan): Plan & Pick<Agenda, 'steps'> {
-  const at = plan.steps.filter((step, index) => index <= plan.at && !isDropped(step, index)).length - 1;
-  return { ...plan, steps: upgradedSteps(plan.steps), at };
+export function upgradedPlan(plan: Plan): ShownPlan {
+  return PLAN([plan], () => {
+    const at = plan.steps.filter((step, index) => index <= plan.at && !isDropped(step, index)).length - 1;
+    return { ...plan, steps: upgradedSteps(plan.steps), at, previous: plan.previous && upgradedSteps(plan.previous) };
+  });
 }
 
 /** Whether the command comes from today's pages, and finds the class in the middle of rounds. */
-export function needsUpgrade(state: ClassState, { type }: ClassCommand): boolean {
+export function needsUpgrade(state: ClassState, { type }: { readonly type: string }): boolean {
   const { steps, at } = state.plan;
   const step = steps[at];
   // Older clients turn slides too, but not at a step that today's pages take for the briefing before it.
@@ -56,7 +60,7 @@ export function needsUpgrade(state: ClassState, { type }: ClassCommand): boolean
 }
 
 /** Stores the upgrade, and ends any poll, because today's pages can't. */
-export function upgrade({ plan, asks }: ClassState): readonly ClassEvent[] {
+export function upgrade({ plan, asks = [] }: ClassWithPolls): readonly StoredEvent[] {
   const { steps, at } = upgradedPlan(plan);
   return [
     ...(asks.at(-1)?.on === true ? [{ type: 'thawed', ask: asks.length } as const] : []),

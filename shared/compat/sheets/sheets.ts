@@ -4,7 +4,54 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { HandIn, Sheet, SheetCommand, SheetEvent, Sheets } from '../../class/model/legacy.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import type { RuleId } from '../../game/verdict.ts';
+
+export interface SheetLesson {
+  /** How often the lesson was played to the end. */
+  readonly times: number;
+  /** The most goals reached in one game, out of `goals`. */
+  readonly best: number;
+  readonly goals: number;
+  /** When all goals were first reached, in milliseconds since 1970. */
+  readonly done?: number;
+}
+
+export interface Sheet {
+  /** By lesson id. */
+  readonly lessons: Readonly<Record<string, SheetLesson>>;
+  readonly mistakes: Readonly<Partial<Record<RuleId, number>>>;
+}
+
+export interface Sheets {
+  /** The instructor is asking everyone for a sheet. */
+  readonly collecting: boolean;
+  /** By `sheetKey`. `student` is null unless the student chose to be named. */
+  readonly byKey: ReadonlyMap<string, { readonly sheet: Sheet; readonly student: string | null }>;
+  /** Increases whenever a sheet is uploaded, withdrawn or deleted. */
+  readonly changes: number;
+}
+
+export interface ClassWithSheets extends ClassState {
+  /** Missing if the class has never collected any. */
+  readonly sheets?: Sheets;
+}
+
+export const NO_SHEETS: Sheets = { collecting: false, byKey: new Map(), changes: 0 };
+
+export type SheetCommand = { readonly type: 'collect'; readonly on: boolean } | { readonly type: 'drop-sheets' };
+
+/** Replaces the student's previous sheet. Null withdraws it. */
+export interface HandIn {
+  readonly type: 'hand-in';
+  readonly sheet: Sheet | null;
+  readonly named: boolean;
+}
+
+export type SheetEvent =
+  | { readonly type: 'collecting'; readonly on: boolean }
+  | { readonly type: 'handed-in'; readonly key: string; readonly student: string | null; readonly sheet: Sheet | null }
+  | { readonly type: 'sheets-dropped' };
 
 /** A sheet as the instructor sees it. */
 export interface SheetView {
@@ -39,8 +86,15 @@ export function evolveSheets(sheets: Sheets, event: SheetEvent): Sheets {
   return { ...sheets, byKey, changes: sheets.changes + 1 };
 }
 
+export function withoutSheetsOf(sheets: Sheets, who: readonly string[]): Sheets {
+  return { ...sheets, byKey: new Map([...sheets.byKey].filter(([, { student }]) => !who.includes(student ?? ''))) };
+}
+
 /** Sorted by key, because the order of arrival could reveal whose sheet is whose. */
-export function sheetViews({ byKey }: Sheets, nameOf: (student: string) => string | null): readonly SheetView[] {
+export function sheetViews(
+  { sheets: { byKey } = NO_SHEETS }: ClassWithSheets,
+  nameOf: (student: string) => string | null,
+): readonly SheetView[] {
   return [...byKey]
     .map(([key, { sheet, student }]) => ({ key: key.slice(0, 8), name: student && nameOf(student), sheet }))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));

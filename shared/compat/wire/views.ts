@@ -1,26 +1,21 @@
 /** The fields of a class's views that only older clients read. They name only the kinds of step that those clients know. */
 import { memo } from '../../class/collections.ts';
-import {
-  OLD_KINDS,
-  SCENES,
-  type Ask,
-  type GroundTruth,
-  type Guess,
-  type GuessGrades,
-  type OldKind,
-  type OldStep,
-  type WallScene,
-} from '../../class/model/legacy.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { Plan, StoredStep } from '../../class/model/plan.ts';
-import type { ClassState } from '../../class/model/state.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Seat } from '../../game/seats.ts';
+import type { ClassView } from '../../wire/class-view.ts';
+import type { StoredClass } from '../class/log.ts';
+import type { Ask, GroundTruth, Guess, GuessGrades } from '../poll/model.ts';
+import { OLD_KINDS, SCENES, WALL_SCENES, type OldKind, type OldStep, type WallScene } from '../rounds/model.ts';
+import { handedIn, NO_SHEETS } from '../sheets/sheets.ts';
 
 export interface OldDeskView {
   readonly round: number;
   readonly asks: readonly AskView[];
   readonly plan: PlanView;
+  /** Summarises the progress sheets. The `sheets` request returns them. */
+  readonly sheets: { readonly collecting: boolean; readonly count: number; readonly changes: number };
 }
 
 export interface OldStudentView {
@@ -29,6 +24,9 @@ export interface OldStudentView {
   readonly step: OldKind;
   /** The last question that this student was asked, as long as it is on or shown. */
   readonly ask: StudentAsk | null;
+  /** Whether the instructor is asking for progress sheets, and how this student has uploaded one. */
+  readonly collecting: boolean;
+  readonly handedIn: 'named' | 'nameless' | null;
 }
 
 export interface AskView {
@@ -101,11 +99,21 @@ export interface StudentAsk {
 const STEPS = memo<readonly OldStep[]>();
 const TALLIES = memo<Tally>();
 
-export function oldDeskView(state: ClassState, elapsed: number | null): OldDeskView {
+/** Adds the old fields to a view that has just been built. Every client gets them, whatever its version. */
+export function withOldFields(view: ClassView, state: StoredClass): ClassView {
+  const old =
+    view.role === 'instructor' ? oldDeskView(state, view.agenda.elapsed) : oldStudentView(state, view.student);
+  // Every change rebuilds every view, and `assign` is several times faster than a spread.
+  return Object.assign(view, old);
+}
+
+export function oldDeskView(state: StoredClass, elapsed: number | null): OldDeskView {
+  const { asks = [], sheets = NO_SHEETS } = state;
   const { steps, at, slide, round, held } = state.plan;
   return {
     round: state.round,
-    asks: state.asks.map((ask, i): AskView => ({
+    sheets: { collecting: sheets.collecting, count: sheets.byKey.size, changes: sheets.changes },
+    asks: asks.map((ask, i): AskView => ({
       ask: i + 1,
       rooms: ask.rooms,
       on: ask.on,
@@ -122,14 +130,22 @@ export function oldDeskView(state: ClassState, elapsed: number | null): OldDeskV
       elapsed,
       round,
       // Other scenes show games, which could give the answer away.
-      scene: isAnswerSecret(state) ? 'discuss' : sceneOf(state.plan, state.asks.at(-1) ?? null),
+      scene: isAnswerSecret(state) ? 'discuss' : sceneOf(state.plan, asks.at(-1) ?? null),
       held: held !== null,
     },
   };
 }
 
-export function oldStudentView(state: ClassState, student: Student): OldStudentView {
-  return { round: state.round, step: oldKind(state.plan.steps[state.plan.at]), ask: askOf(state, student) };
+function oldStudentView(state: StoredClass, student: Student): OldStudentView {
+  const { code, round, plan, sheets = NO_SHEETS } = state;
+  const token = state.absent.get(student) ?? state.students.get(student)?.token ?? '';
+  return {
+    round,
+    step: oldKind(plan.steps[plan.at]),
+    ask: askOf(state, student),
+    collecting: sheets.collecting,
+    handedIn: handedIn(sheets, code, token),
+  };
 }
 
 /** During a kind of step that it doesn't know, an older client waits as it does while students arrive. */
@@ -144,12 +160,12 @@ function oldStep(step: StoredStep): OldStep {
 /** The projector's scene. It never reveals the answer to the last question before the ground truth is shown. */
 export function sceneOf({ steps, at, held }: Plan, ask: Pick<Ask, 'on' | 'closed' | 'shown'> | null): WallScene {
   if (ask?.on === true) return ask.shown ? 'result' : ask.closed ? 'game' : 'question';
-  const scene = held ?? SCENES[oldKind(steps[at])];
+  const scene = WALL_SCENES.find((one) => one === held) ?? SCENES[oldKind(steps[at])];
   return scene === 'result' && ask?.shown !== true ? 'game' : scene;
 }
 
 /** The last question, if this student was asked. */
-function askOf({ asks, students, settings }: ClassState, student: Student): StudentAsk | null {
+function askOf({ asks = [], students, settings }: StoredClass, student: Student): StudentAsk | null {
   const ask = asks.at(-1);
   const place = ask?.asked.get(student) ?? students.get(student)?.place ?? null;
   const truth = place === null ? undefined : ask?.truths[place.room];

@@ -98,14 +98,12 @@ export function assignmentCard(
     ...leftOutIn(state, number),
     ...(isMeetingOn(state, now) && ({ meetingOn: true } as const)),
   };
-  if ('task' in assignment) return { ...terms, task: assignment.task };
-  const { lesson } = assignment;
+  return { ...terms, ...('task' in assignment ? { task: assignment.task } : lessonCard(assignment.lesson)) };
+}
+
+export function lessonCard(lesson: Lesson) {
   // Version-1 clients expect `questions` in every lesson.
-  return {
-    ...terms,
-    lesson: { questions: [], ...forPlayers(examOf(lesson)) },
-    seats: lesson.seats,
-  };
+  return { lesson: { questions: [], ...forPlayers(examOf(lesson)) }, seats: lesson.seats };
 }
 
 /** From the first step to the wrap-up. Instructors don't always get that far, so a step that is an hour overdue is over too. */

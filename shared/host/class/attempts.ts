@@ -21,7 +21,10 @@ import {
 import { findGame } from '../../class/state/games.ts';
 import type { Introduction } from '../../class/students/identify.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
+import { scriptAt } from '../../compat/lessons/built-in.ts';
 import { withoutScript } from '../../compat/lessons/format.ts';
+import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
+import { SCENES_SINCE } from '../../wire/wire.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames, Newcomer } from './class-names.ts';
@@ -32,7 +35,6 @@ import { readRecord } from '../../judge/judge.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import type { Role } from '../../lessons/goals.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
 import { resultOf } from '../../lessons/result.ts';
 import { markScene } from '../../lessons/scene-questions.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
@@ -56,10 +58,8 @@ export interface AttemptRequest {
   readonly caller: Caller;
   readonly role: Role;
   readonly tokenHash: string;
-  /** The version-1 lesson to play instead of the assigned one. */
-  readonly script?: Lesson | undefined;
-  /** The client has today's built-in lessons, so it must be sent an earlier one like a custom lesson. */
-  readonly knowsScenes?: boolean;
+  /** The client's wire version. */
+  readonly version: number;
 }
 
 export class Attempts {
@@ -79,7 +79,7 @@ export class Attempts {
 
   /** A retry with the same token, after a lost response, returns the same attempt. */
   async begin(request: AttemptRequest): Promise<Attempt | Refused> {
-    const { assignment: number, caller, role, tokenHash: token, script, knowsScenes = true } = request;
+    const { assignment: number, caller, role, tokenHash: token, version } = request;
     const { rooms, wallTime } = this.#deps;
     if (attemptWith(this.#log.state, token) === null) {
       const expected = this.#whoIs(caller, number);
@@ -92,12 +92,14 @@ export class Attempts {
       if (reason !== null || assignment === null || 'task' in assignment)
         return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
+      const script = scriptAt(version, assignment);
       const lesson = script ?? assignment.lesson;
+      // A client that has today's built-in lessons must be sent an earlier one like a custom lesson.
       const protocol = protocolIn(this.#deps.protocols, lesson);
       const settings = settingsOf(
         protocol,
         examOf(withoutScript(lesson, role)),
-        assignment.own || (knowsScenes && lesson.scene === undefined),
+        assignment.own || (version >= SCENES_SINCE && lesson.scene === undefined),
       );
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
@@ -130,7 +132,7 @@ export class Attempts {
     assignment,
     caller,
     tokenHash: token,
-  }: Omit<AttemptRequest, 'role'>): Promise<Worksheet | Refused> {
+  }: Omit<AttemptRequest, 'role' | 'version'>): Promise<Worksheet | Refused> {
     if (worksheetWith(this.#log.state, assignment, token) === null) {
       const found = this.#whoIs(caller, assignment);
       if ('ok' in found) return found;
@@ -288,7 +290,7 @@ export class Attempts {
     const answers =
       'scene' in lesson
         ? markScene(protocol, read.record, attempt.role)
-        : (protocol.teaching.gradeReplies?.(read.record, attempt.role, lesson, replies).marks ?? []);
+        : gradeReplies(read.record, attempt.role, lesson, replies).marks;
     const result = {
       ...resultOf(protocol, lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),

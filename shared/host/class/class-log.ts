@@ -1,10 +1,9 @@
 /** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
-import { decideClassInternal } from '../../class/decide/internal.ts';
-import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
-import type { ClassDecision } from '../../class/model/decision.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
-import { evolveClass } from '../../class/state/evolve.ts';
+import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { ClassState } from '../../class/model/state.ts';
+import type { AnyClassCommand, AnyInternalCommand, AnyStudentCommand } from '../../compat/class/commands.ts';
+import { decideClassInternal } from '../../compat/class/decide.ts';
+import { evolveStored, type StoredDecision, type StoredEvent } from '../../compat/class/log.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { LogBudget, type Payer } from '../base/log-budget.ts';
@@ -15,8 +14,6 @@ import { ClassArchive } from './class-archive.ts';
 import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
 
-export type Decision = ClassDecision | { readonly ok: false; readonly code: 'seen-too-much' };
-
 interface Listeners {
   /** Called after a change has become durable. */
   readonly changed: (before: ClassState) => void;
@@ -24,7 +21,7 @@ interface Listeners {
   readonly outdated: () => void;
 }
 
-type Asked = ClassCommand | InternalClassCommand | StudentCommand;
+type Asked = AnyClassCommand | AnyInternalCommand | AnyStudentCommand;
 
 /** These commands are free: each ends, once, something that was already paid for. They work even if the log is full. */
 const ENDS: ReadonlySet<Asked['type']> = new Set([
@@ -80,7 +77,7 @@ export class ClassLog implements StreamOwner {
   readonly outdated: () => void;
   readonly #changed: Listeners['changed'];
   readonly #deps: Pick<ClassDeps, 'protocols' | 'limits'>;
-  readonly #stream: EventStream<ClassState, ClassEvent>;
+  readonly #stream: EventStream<ClassState, StoredEvent>;
   readonly #budget: LogBudget;
   #committing: readonly Append[] = [];
 
@@ -92,7 +89,7 @@ export class ClassLog implements StreamOwner {
     this.outdated = listeners.outdated;
     this.#changed = listeners.changed;
     this.#deps = deps;
-    const evolve = (now: ClassState, event: ClassEvent): ClassState => evolveClass(deps.protocols, now, event);
+    const evolve = (now: ClassState, event: StoredEvent): ClassState => evolveStored(deps.protocols, now, event);
     this.#stream = new EventStream({ name: classStream(code), state, length, evolve, show: (now) => now });
     this.archive = new ClassArchive(this, deps, stored);
     this.#budget = new LogBudget(deps, { most, size: this.archive.size, people, places, kept: KEPT_FOR_TEACHING });
@@ -146,7 +143,7 @@ export class ClassLog implements StreamOwner {
   }
 
   /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
-  runInternal(command: InternalClassCommand, answer: Answer = () => undefined): void {
+  runInternal(command: AnyInternalCommand, answer: Answer = () => undefined): void {
     // Many people cause these commands, and some are not in the class yet. All commands of one type share a budget.
     const payer = payerOf(command, { who: command.type });
     this.run(
@@ -164,7 +161,7 @@ export class ClassLog implements StreamOwner {
     });
   }
 
-  run(id: string | null, payer: Payer | null, decide: () => Decision, answer: Answer): void {
+  run(id: string | null, payer: Payer | null, decide: () => StoredDecision, answer: Answer): void {
     const carryOut = (): boolean | Refused => {
       const decision = decide();
       if (!decision.ok) return refused(decision.code);

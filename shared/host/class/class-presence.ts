@@ -13,6 +13,8 @@ export const INSTRUCTOR: Who = 'instructor';
 export interface ClassViewer {
   readonly who: Who;
   readonly atServer: boolean;
+  /** The client's wire version. */
+  readonly version: number;
 }
 
 export interface ClassSubscriber extends Subscriber, ClassViewer {

@@ -1,13 +1,12 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
 import { decideClassInternal } from '../../class/decide/internal.ts';
+import { callsLastOrders } from '../../class/decide/plan.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
 import { decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
 import { isPaused } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import { isStill } from '../../compat/poll/poll.ts';
-import { isAfterPlay } from '../../compat/rounds/rounds.ts';
 import type { Outline } from '../../game/outline.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
@@ -24,45 +23,10 @@ import type { RoomSettings } from '../../room/settings.ts';
 const NOBODY = '';
 
 /** Milliseconds for the last orders, if a game is still running when the class moves on. */
-const LAST_ORDERS = 30_000;
+export const LAST_ORDERS = 30_000;
 
 export function settingsFor(outline: Outline, state: ClassState, room: string): RoomSettings {
   return settingsIn(outline, state.settings.room, placesOf(state).byRoom.get(room) ?? [], room);
-}
-
-/** Whether a replay could give away the answer to a discussion's vote or to a pause's question. */
-function isQuestionOpen(state: ClassState): boolean {
-  const ask = state.asks.at(-1);
-  return isAnswerSecret(state) || (ask !== undefined && ask.on && !ask.shown);
-}
-
-/** Everything that `settle` reads from the class's state, apart from a room's students. */
-function inputsOf(state: ClassState, room: string): readonly unknown[] {
-  const { link, settings, plan, round, rooms, asks, missions } = state;
-  const { on, closed, shown } = asks.at(-1) ?? {};
-  return [
-    link,
-    settings,
-    plan,
-    round,
-    rooms,
-    asks.length,
-    on,
-    closed,
-    shown,
-    isAnswerSecret(state),
-    missions.get(room),
-  ];
-}
-
-/** Most changes are answers and votes, which concern no room. */
-function concerns(room: string, before: ClassState, after: ClassState): boolean {
-  const inputs = inputsOf(before, room);
-  return (
-    inputsOf(after, room).some((input, i) => input !== inputs[i]) ||
-    !isSameJson(placesOf(before).byRoom.get(room), placesOf(after).byRoom.get(room)) ||
-    after.played.slice(before.played.length).some((game) => game.room === room)
-  );
 }
 
 export class ClassRooms {
@@ -125,7 +89,7 @@ export class ClassRooms {
   async settleAll(before: ClassState): Promise<void> {
     const { state } = this.#log;
     for (const code of new Set([...before.rooms, ...state.rooms])) {
-      if (this.unreadable.has(code) || concerns(code, before, state)) await this.settle(code);
+      if (this.unreadable.has(code) || this.#concerns(code, before, state)) await this.settle(code);
     }
   }
 
@@ -167,10 +131,43 @@ export class ClassRooms {
     room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(one.student) })));
     this.#noteMembers(room, wanted);
     // Time stops as soon as that is decided, and goes on only once that is durable.
-    if ([state, decided].some((one) => isPaused(one.plan) || isStill(one, code))) room.classControl.freeze();
+    if ([state, decided].some((one) => this.isPaused(one, code))) room.classControl.freeze();
     else room.classControl.thaw();
-    room.classControl.withhold(isQuestionOpen(state) || isQuestionOpen(decided));
-    await this.#followQuestion(room, state);
+    room.classControl.withhold(this.hidesReplays(state) || this.hidesReplays(decided));
+    await this.followStep(room, state);
+  }
+
+  /** Most changes are answers and votes, which concern no room. */
+  #concerns(room: string, before: ClassState, after: ClassState): boolean {
+    const inputs = this.inputsOf(before, room);
+    return (
+      this.inputsOf(after, room).some((input, i) => input !== inputs[i]) ||
+      !isSameJson(placesOf(before).byRoom.get(room), placesOf(after).byRoom.get(room)) ||
+      after.played.slice(before.played.length).some((game) => game.room === room)
+    );
+  }
+
+  /** Everything that `settle` reads from the class's state, apart from a room's students. */
+  protected inputsOf(state: ClassState, room: string): readonly unknown[] {
+    const { link, settings, plan, round, rooms, missions } = state;
+    return [link, settings, plan, round, rooms, isAnswerSecret(state), missions.get(room)];
+  }
+
+  protected isPaused({ plan }: ClassState, _room: string): boolean {
+    return isPaused(plan);
+  }
+
+  /** Whether a replay could give away the answer to an open question. */
+  protected hidesReplays(state: ClassState): boolean {
+    return isAnswerSecret(state);
+  }
+
+  protected callsLastOrders({ plan }: ClassState): boolean {
+    return callsLastOrders(plan.steps[plan.at]?.kind);
+  }
+
+  /** Starts and ends the room's games as the current step requires. */
+  protected async followStep(room: Room, state: ClassState): Promise<void> {
     await this.#followMissions(room, state);
     await this.#followPlan(room, state);
   }
@@ -209,25 +206,16 @@ export class ClassRooms {
     if (decideNextMission(outline, decided, command).length > 0) this.#log.runInternal(command);
   }
 
-  /** Ends each game that the question is about before the true answer is revealed. */
-  async #followQuestion(room: Room, { asks }: ClassState): Promise<void> {
-    const ask = asks.at(-1);
-    if (ask?.closed !== true || ask.shown) return;
-    if (ask.moments[room.code]?.session === room.state.session) room.classControl.callDawn(LAST_ORDERS);
-    const rooms = await this.all();
-    if (rooms.some(({ code, playing }) => playing && ask.rooms.includes(code))) return;
-    this.#log.runInternal({ type: 'reveal' });
-  }
-
   /**
    * A round's game starts with its plan step and ends with a later step. A game started manually meanwhile continues.
    */
-  async #followPlan(room: Room, { plan, played, round }: ClassState): Promise<void> {
+  async #followPlan(room: Room, state: ClassState): Promise<void> {
+    const { plan, played, round } = state;
     const { steps, at, since } = plan;
     const kind = steps[at]?.kind;
     const last = played.findLast((one) => one.room === room.code);
     if (since === null || plan.round !== round || plan.idle || isPaused(plan)) return;
     if (kind === 'play' && last?.round !== round) await room.classControl.begin(`round-${round}`);
-    if (isAfterPlay(kind) && (last?.at ?? since) < since) room.classControl.callDawn(LAST_ORDERS);
+    if (this.callsLastOrders(state) && (last?.at ?? since) < since) room.classControl.callDawn(LAST_ORDERS);
   }
 }

@@ -10,11 +10,8 @@ import { meetingMarks } from '../../class/marks/scope-marks.ts';
 import { scopeOfGame } from '../../class/state/games.ts';
 import { memo } from '../../class/collections.ts';
 import { gamesOf } from '../../class/decide/plan.ts';
-import { gamesAt, HELD_SCENES, type Activity, type Agenda, type Plan } from '../../class/model/plan.ts';
+import { gamesAt, HELD_SCENES, type Activity, type Agenda, type ShownPlan } from '../../class/model/plan.ts';
 import { rulesOf } from '../../class/steps/table.ts';
-import { upgradedPlan, upgradedSteps } from '../../compat/rounds/stored-plans.ts';
-import { oldDeskView, oldStudentView } from '../../compat/wire/views.ts';
-import { handedIn } from '../../compat/sheets/sheets.ts';
 import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { DeskView, StudentView } from '../../wire/class-view.ts';
@@ -32,6 +29,7 @@ import { protocolField } from '../../game/protocol-id.ts';
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
   readonly state: ClassState;
+  readonly plan: ShownPlan;
   readonly names: ClassNames;
   readonly presence: ClassPresence;
   readonly claims: AdmissionRequests<Student>;
@@ -79,14 +77,12 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     assignments: assignmentViews(protocols, state),
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
     ticket: ticketView(outline, state),
-    sheets: { collecting: state.sheets.collecting, count: state.sheets.byKey.size, changes: state.sheets.changes },
     marking: { gradeBy: state.marking.gradeBy, changes: state.marking.changes },
     keeping,
     warnings: classroom.warnings,
     discussion: deskDiscussion(state),
     highlight: highlightedMoment(state),
-    agenda: agendaOf(state, elapsed),
-    ...oldDeskView(state, elapsed),
+    agenda: agendaOf(classroom.plan, elapsed),
     roster: names.roster,
     records: { changes: names.changes, requests: askingIn(state).size, unlisted },
     linksOnly: state.linksOnly,
@@ -97,8 +93,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   };
 }
 
-function agendaOf(state: ClassState, elapsed: number | null): Agenda {
-  const plan = upgradedPlan(state.plan);
+function agendaOf(plan: ShownPlan, elapsed: number | null): Agenda {
   const { steps, at, slide, beat, finished, previous } = plan;
   const held = HELD_SCENES.find((scene) => scene === plan.held) ?? null;
   const games = gamesOf(plan);
@@ -106,15 +101,14 @@ function agendaOf(state: ClassState, elapsed: number | null): Agenda {
     ...{ steps, at, slide, beat, finished, elapsed, held, games },
     nightsHeld: plan.nightsHeld ?? false,
     gamesAt: games === 'none' ? null : gamesAt(plan),
-    previous: previous && upgradedSteps(previous),
+    previous,
   };
 }
 
 const ACTIVITY = memo<Activity>();
 
-function activityOf(stored: Plan): Activity {
-  return ACTIVITY([stored], () => {
-    const plan = upgradedPlan(stored);
+function activityOf(plan: ShownPlan): Activity {
+  return ACTIVITY([plan], () => {
     const step = plan.steps[plan.at];
     const slide = step && rulesOf(step).slideText?.(step, plan.slide);
     return { kind: step?.kind ?? 'arrive', games: gamesOf(plan), ...(slide !== undefined && { slide }) };
@@ -151,8 +145,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     student,
     name: names.of(student),
     ...protocolField(state.settings.room),
-    activity: activityOf(state.plan),
-    ...oldStudentView(state, student),
+    activity: activityOf(classroom.plan),
     more: state.plan.steps.slice(state.plan.at + 1).some((step) => rulesOf(step).games !== undefined),
     place,
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
@@ -166,8 +159,6 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
       ...meetingMarks(protocols, state, state.meeting, work),
     })),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state.term)),
-    collecting: state.sheets.collecting,
-    handedIn: handedIn(state.sheets, code, enrolled.token),
     discussion: studentDiscussion(state, student),
     stalled,
   };

@@ -3,17 +3,18 @@
  * reconciled. They are reconciled again whenever the class or a room is loaded. So no change is lost between the two
  * logs.
  */
+import type { ShownPlan } from '../../class/model/plan.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
+import type { AnyClassCommand, AnyStudentCommand } from '../../compat/class/commands.ts';
+import { decideStudent } from '../../compat/class/decide.ts';
+import { RoomsWithPolls } from '../../compat/poll/rooms.ts';
+import { upgradedPlan } from '../../compat/rounds/stored-plans.ts';
+import { viewForVersion } from '../../compat/wire/own-questions.ts';
+import { withOldFields } from '../../compat/wire/views.ts';
 import { sessionStream } from '../base/stream-names.ts';
-import type {
-  ClassCommand,
-  InternalClassCommand,
-  StudentCommand,
-  WorksheetCommand,
-} from '../../class/model/commands.ts';
+import type { InternalClassCommand, WorksheetCommand } from '../../class/model/commands.ts';
 import { peopleIn } from '../../class/state/assignments.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
-import { decideStudent } from '../../class/decide/class.ts';
 import type { Student } from '../../class/model/people.ts';
 import { everyStudent, studentWith } from '../../class/state/students.ts';
 import { findGame } from '../../class/state/games.ts';
@@ -30,7 +31,7 @@ import { Attempts } from './attempts.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
 import { ClassNames, type StoredNames } from './class-names.ts';
-import { ClassRooms } from './class-rooms.ts';
+import type { ClassRooms } from './class-rooms.ts';
 import { limitWarnings } from './limit-warnings.ts';
 import { retentionOf } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
@@ -39,7 +40,7 @@ import { GameMarker } from './game-marker.ts';
 import { activityByGame } from './student-activity.ts';
 import { TermKeeper } from './term-keeper.ts';
 import { deskView, studentView } from './class-views.ts';
-import { ClassLog, payerOf, type Decision } from './class-log.ts';
+import { ClassLog, payerOf } from './class-log.ts';
 import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
 import { Teaching } from './teaching.ts';
@@ -83,7 +84,7 @@ export class Classroom implements Running {
     this.#deps = deps;
     this.#log = log;
     this.names = new ClassNames(log, presence, deps, past);
-    this.#rooms = new ClassRooms(log, this.names, presence, deps);
+    this.#rooms = new RoomsWithPolls(log, this.names, presence, deps);
     this.attempts = new Attempts(log, this.names, this.#rooms, deps);
     this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
     this.marker = new GameMarker(log, deps);
@@ -141,8 +142,13 @@ export class Classroom implements Running {
     return this.#log.writer.stalled;
   }
 
-  viewFor({ who, atServer }: ClassViewer): ClassView | null {
-    return who === INSTRUCTOR ? deskView(this, atServer) : studentView(this, who);
+  get plan(): ShownPlan {
+    return upgradedPlan(this.state.plan);
+  }
+
+  viewFor({ who, atServer, version }: ClassViewer): ClassView | null {
+    const view = who === INSTRUCTOR ? deskView(this, atServer) : studentView(this, who);
+    return view && viewForVersion(withOldFields(view, this.state), version);
   }
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */
@@ -171,7 +177,7 @@ export class Classroom implements Running {
     }
   }
 
-  teach(id: string, command: ClassCommand, answer: Answer): Promise<void> {
+  teach(id: string, command: AnyClassCommand, answer: Answer): Promise<void> {
     return this.#teaching.run(id, command, answer);
   }
 
@@ -179,10 +185,10 @@ export class Classroom implements Running {
     return this.#teaching.shortlist();
   }
 
-  study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
+  study(student: Student, id: string, command: AnyStudentCommand, answer: Answer): void {
     const own = `${student}:${id}`;
     const aliases = this.names.recordOf(student)?.pseudonyms;
-    const decide = (): Decision => decideStudent(this.protocols, this.decided, command, student, this.now(), aliases);
+    const decide = () => decideStudent(this.protocols, this.decided, command, student, this.now(), aliases);
     this.#log.run(own, payerOf(command, { who: student }), decide, answer);
   }
 

@@ -4,6 +4,7 @@ import { hasEvidence, workIn, type Scope } from '../../class/model/evidence.ts';
 import type { EvidenceEvent } from '../../class/model/events.ts';
 import { evidenceIn, type PersonInGame } from '../../class/marks/game-evidence.ts';
 import { isGradedByTicket } from '../../class/state/meetings.ts';
+import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
 import type { SessionRecord } from '../../game/record.ts';
 import { readRecord } from '../../judge/judge.ts';
 import type { Played } from '../../class/model/state.ts';
@@ -114,8 +115,7 @@ export class GameMarker {
     const { person: who, role } = attempt;
     const protocol = protocolIn(this.#deps.protocols, lesson);
     const [own = NOBODY] = evidenceIn(protocol, record, room.aids, lesson.decisions ?? []).values();
-    const replied = protocol.teaching.gradeReplies?.(record, role, lesson, room.replies);
-    const evidence = [...own.evidence, ...(replied?.evidence ?? [])];
+    const evidence = [...own.evidence, ...gradeReplies(record, role, lesson, room.replies).evidence];
     const acted = hasActed(protocol, role, record);
     const isFirst = !hasEvidence(workIn(portfolio, scope).get(who));
     return [

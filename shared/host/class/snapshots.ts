@@ -4,11 +4,10 @@
  */
 import { peopleIn } from '../../class/state/assignments.ts';
 import type { Person } from '../../class/model/people.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
 import { scopeKey, type Scope } from '../../class/model/evidence.ts';
 import type { Shelf } from '../../class/shelves.ts';
-import { evolveClass } from '../../class/state/evolve.ts';
 import { NO_CLASS, type ClassState } from '../../class/model/state.ts';
+import { evolveStored, type StoredEvent } from '../../compat/class/log.ts';
 import type { Outlined } from '../../game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
@@ -73,7 +72,7 @@ export async function classIn(
 ): Promise<ClassState> {
   let now = state;
   await inSteps(lines, clock, (line) => {
-    now = evolveClass(protocols, now, JSON.parse(line) as ClassEvent);
+    now = evolveStored(protocols, now, JSON.parse(line) as StoredEvent);
   });
   return now;
 }

@@ -1,18 +1,15 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
-import type { ClassCommand } from '../../class/model/commands.ts';
-import { decideClass, newRoomsFor } from '../../class/decide/class.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import { isDiscussStep } from '../../class/state/discussion.ts';
-import { wantsSubject } from '../../class/decide/discussion.ts';
 import type { Opening } from '../../class/model/discussion.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
-import type { Moment, GroundTruth } from '../../class/model/legacy.ts';
-import { effectOf, gamesStep } from '../../class/decide/plan.ts';
+import { gamesStep } from '../../class/decide/plan.ts';
 import { isPaused, stepId } from '../../class/model/plan.ts';
 import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import { askThatIsOn } from '../../compat/poll/poll.ts';
-import { oldStepEndsGames } from '../../compat/rounds/rounds.ts';
+import type { AnyClassCommand } from '../../compat/class/commands.ts';
+import { decideClass, endsGames, newRoomsFor, wantsSubject } from '../../compat/class/decide.ts';
+import type { StoredDecision, StoredEvent } from '../../compat/class/log.ts';
+import { pauseForPoll, polledGames } from '../../compat/poll/rooms.ts';
 import { needsUpgrade, upgradedPlan } from '../../compat/rounds/stored-plans.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Room } from '../room/room.ts';
@@ -24,8 +21,7 @@ import type { ClassDeps } from './deps.ts';
 import { GameMarker } from './game-marker.ts';
 import { bestSubject, chosenSubject, shortlistOf } from './discussion-subject.ts';
 import { TermKeeper } from './term-keeper.ts';
-import type { DecisionContext, ClassDecision } from '../../class/model/decision.ts';
-import { payerOf, type ClassLog, type Decision } from './class-log.ts';
+import { payerOf, type ClassLog } from './class-log.ts';
 
 /** An instructor acts for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };
@@ -58,7 +54,7 @@ export class Teaching {
     this.#deps = deps;
   }
 
-  async run(id: string, command: ClassCommand, answer: Answer): Promise<void> {
+  async run(id: string, command: AnyClassCommand, answer: Answer): Promise<void> {
     const { protocols } = this.#deps;
     const own = `instructor:${id}`;
     const payer = payerOf(command, PAYER);
@@ -76,7 +72,14 @@ export class Teaching {
     // Other commands may have run during the await.
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
     this.#term.callRoll();
-    if (endsMeeting || endsGames(this.#log.decided, command, rooms)) {
+    if (
+      endsMeeting ||
+      endsGames(
+        this.#log.decided,
+        command,
+        rooms.some(({ playing }) => playing),
+      )
+    ) {
       for (const room of rooms) room.classControl.end();
     }
     // Decides once in advance, so that a refused command creates no room.
@@ -96,7 +99,7 @@ export class Teaching {
       fresh.push(await this.#rooms.open());
     const before = this.#log.decided;
     const { gathered } = this.#log;
-    const decide = (): Decision => {
+    const decide = (): StoredDecision => {
       const decision = decideClass(protocols, this.#log.decided, command, {
         ...decisionContext(rooms, fresh, this.#deps.wallTime()),
         ...subject,
@@ -123,10 +126,7 @@ export class Teaching {
       for (const room of [...rooms, ...fresh])
         room.classControl.settle(settingsFor(outline, this.#log.decided, room.code));
     }
-    const ask = askThatIsOn(this.#log.decided);
-    if (ask === null || ask.number === askThatIsOn(before)?.number) return;
-    // Freezes the rooms now, so that the recorded ground truth stays true.
-    for (const room of rooms) if (ask.rooms.includes(room.code)) room.classControl.freeze();
+    pauseForPoll(rooms, before, this.#log.decided);
   }
 
   /** The homework stays if the student is also in the class under another name. */
@@ -143,7 +143,7 @@ export class Teaching {
       : refused('no-discussion');
   }
 
-  async #subject({ type }: ClassCommand, rooms: readonly Room[]): Promise<Opening> {
+  async #subject({ type }: AnyClassCommand, rooms: readonly Room[]): Promise<Opening> {
     // An older client's question covers every phone at once, so nobody could give last orders.
     if (type !== 'open-moment' && !isPaused(this.#log.decided.plan)) for (const room of rooms) room.classControl.end();
     await this.#markGames(rooms);
@@ -163,13 +163,6 @@ export class Teaching {
   }
 }
 
-function endsGames({ plan }: ClassState, command: ClassCommand, rooms: readonly Room[]): boolean {
-  if (command.type === 'step') return oldStepEndsGames(plan, command);
-  const isPlaying = rooms.some(({ playing }) => playing);
-  const effect = command.type === 'go' ? effectOf(plan, command, isPlaying) : null;
-  return effect === 'start' || effect === 'end';
-}
-
 /** Resolves once the games' ends are durable. */
 async function endGames(rooms: readonly Room[]): Promise<void> {
   for (const room of rooms) room.classControl.end();
@@ -177,20 +170,11 @@ async function endGames(rooms: readonly Room[]): Promise<void> {
 }
 
 /** `now`: in milliseconds since 1970. */
-function decisionContext(rooms: readonly Room[], fresh: readonly Room[], now: number): DecisionContext {
-  const truths: Record<string, () => GroundTruth> = {};
-  const moments: Record<string, Moment> = {};
-  for (const room of rooms) {
-    const now = room.classControl.truthNow();
-    if (now === null) continue;
-    truths[room.code] = now.truth;
-    moments[room.code] = now.moment;
-  }
+function decisionContext(rooms: readonly Room[], fresh: readonly Room[], now: number) {
   return {
+    ...polledGames(rooms),
     fresh: fresh.map(({ code }) => code),
     playing: new Set(rooms.filter(({ playing }) => playing).map(({ code }) => code)),
-    truths,
-    moments,
     now,
   };
 }
@@ -200,13 +184,13 @@ function decisionContext(rooms: readonly Room[], fresh: readonly Room[], now: nu
  * only the blocked ones keep waiting.
  */
 function withoutBarred(
-  command: ClassCommand,
-  decision: ClassDecision,
+  command: AnyClassCommand,
+  decision: StoredDecision,
   { students }: ClassState,
   rooms: readonly Room[],
-): Decision {
+): StoredDecision {
   if (!decision.ok) return decision;
-  const barred = (event: ClassEvent): boolean => {
+  const barred = (event: StoredEvent): boolean => {
     if (event.type !== 'placed' || event.place === null) return false;
     const { place } = event;
     const token = students.get(event.student)?.token;
@@ -216,9 +200,6 @@ function withoutBarred(
   };
   if (!decision.events.some(barred)) return decision;
   const rest = decision.events.filter((event) => !barred(event));
-  const some =
-    command.type === 'go' ||
-    command.type === 'step' ||
-    (command.type === 'seat' && rest.some(({ type }) => type === 'placed'));
+  const some = rest.some(({ type }) => type === 'stepped' || (type === 'placed' && command.type === 'seat'));
   return some ? { ok: true, events: rest } : { ok: false, code: 'seen-too-much' };
 }

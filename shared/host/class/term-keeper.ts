@@ -1,8 +1,10 @@
 /** Carries a class from one meeting to the next: who is present, its last use, and the grades of an earlier release. */
+import type { EarlierGrades } from '../../class/marks/term-marks.ts';
+import type { LegacyGrades } from '../../class/model/marks.ts';
 import type { Student } from '../../class/model/people.ts';
 import { hasUnstoredGrades } from '../../class/state/games.ts';
-import type { LegacyGrades } from '../../class/model/legacy.ts';
 import type { TermRecord } from '../../class/model/events.ts';
+import { homeworkGrade, legacyGradesOf } from '../../compat/grades/stored-grades.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
@@ -11,7 +13,6 @@ import type { ClassPresence } from './class-presence.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from './deps.ts';
 import { DAY_MS } from './retention-policy.ts';
-import { legacyGradesOf } from './student-activity.ts';
 
 export class TermKeeper {
   readonly #log: ClassLog;
@@ -62,6 +63,11 @@ export class TermKeeper {
   async legacyGrades(): Promise<LegacyGrades> {
     const { state } = this.#log;
     return state.term.legacyGrades ?? legacyGradesOf(this.#deps, state);
+  }
+
+  async earlierGrades(): Promise<EarlierGrades> {
+    const homework: EarlierGrades['homework'] = (assignment, who) => homeworkGrade(this.#log.state, assignment, who);
+    return { firstMeeting: await this.legacyGrades(), homework };
   }
 
   /** Makes the marks independent of the finished games. It runs before a meeting ends or a game is deleted. */

@@ -1,5 +1,5 @@
 /** The operations that a class performs on one of its rooms. They are idempotent. */
-import type { Moment, GroundTruth } from '../../class/model/legacy.ts';
+import type { GameState } from '../../game/state.ts';
 import { reconcileMembers, type DesiredMember } from '../../room/reconcile-members.ts';
 import { campaignSettings } from '../../room/campaign.ts';
 import type { MissionSet } from '../../class/model/events.ts';
@@ -121,12 +121,11 @@ export class ClassControl {
     this.#pending.runInternal({ type: 'settle', settings });
   }
 
-  /** The running game's current ground truth and log position. Null if no game is running. */
-  truthNow(): { readonly truth: () => GroundTruth; readonly moment: Moment } | null {
+  /** Delivers the letters that are due first. Null if no game is running. */
+  runningGame(): { readonly session: string; readonly state: GameState } | null {
     if (!this.#room.isStalled()) this.#pending.arrive();
     const { game, playing } = this.#pending;
-    if (game === null || game.ended || !playing) return null;
-    return { truth: () => game.truth, moment: { session: game.session, seq: game.seq } };
+    return game === null || game.ended || !playing ? null : game;
   }
 
   /** Pauses the game for a question. */

@@ -1,6 +1,5 @@
 /** One running game: its log, its game time, and each viewer's stream. */
 import { sessionStream } from '../base/stream-names.ts';
-import type { GroundTruth } from '../../class/model/legacy.ts';
 import type { Sha256 } from '../../game/chance.ts';
 import type { Actor, Command } from '../../game/commands.ts';
 import { decide } from '../../game/decide.ts';
@@ -65,7 +64,6 @@ export class Game {
   #speed: number;
   #heldAt: number | null = null;
   /** Cached because a class decides each command twice. */
-  #truth: { readonly seq: number; readonly truth: GroundTruth } | null = null;
 
   /** `length`: how many lines the store has. */
   private constructor({ protocol, header, clock, sha256, keep, speed, red }: GameOptions, length: number) {
@@ -205,13 +203,9 @@ export class Game {
     return this.#state.seq;
   }
 
-  /** The current ground truth, whether or not any player knows it. */
-  get truth(): GroundTruth {
-    const { seq } = this.#state;
-    const pause = this.protocol.teaching?.pause;
-    if (pause === undefined) throw new RangeError(`${this.protocol.outline.id} has no pause`);
-    if (this.#truth?.seq !== seq) this.#truth = { seq, truth: pause.truthOf(this.#state) };
-    return this.#truth.truth;
+  /** The decided state, which changes in place. */
+  get state(): GameState {
+    return this.#state;
   }
 
   /** A seat's view before its first event. */

@@ -1,7 +1,7 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
+import { decideRoom } from '../../compat/rounds/next-mission.ts';
 import { isEngineCommand } from '../../game/commands.ts';
 import type { RoomCommand } from '../../room/commands.ts';
-import { decideRoom } from '../../room/decide.ts';
 import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { memberWith, sightOf, type RoomState } from '../../room/state.ts';

@@ -1,5 +1,5 @@
 /** Paxos in a class. */
-import type { Columns, Pause, Playing } from '../../class/part.ts';
+import type { Columns, Playing } from '../../class/part.ts';
 import { isAcceptor } from '../../game/seats.ts';
 import { isRequest } from '../letters.ts';
 import { generalBot } from '../play/bots/general-bot.ts';
@@ -7,13 +7,9 @@ import type { PlayerCommand } from '../play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../play/help.ts';
 import { dueInCampaign } from '../play/night.ts';
 import { patienceOf } from '../play/patience.ts';
-import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import { TIMES, type PosedQuestion } from '../questions/question.ts';
 import { discussing } from './discussing.ts';
-import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
-import { gradeGuess } from '../../compat/poll/grade-guess.ts';
-import { groundTruthOf } from '../../compat/poll/ground-truth.ts';
 import { marking } from './marking.ts';
 import { solve } from './solve.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
@@ -27,8 +23,6 @@ const playing: Playing<PlayerView, PlayerCommand, PosedQuestion> = {
   warningOn: (view, move) => hintsOn(view, move)[0]?.rule ?? null,
   solve: (question) => solve(question)?.id,
 };
-
-const pause: Pause<GameState> = { truthOf: ({ referee, header }) => groundTruthOf(referee, header), gradeGuess };
 
 const columns: Columns<GameEvent> = {
   names: [
@@ -54,7 +48,7 @@ const columns: Columns<GameEvent> = {
   },
 };
 
-export const teaching = { columns, marking, discussing, playing, pause, gradeReplies };
+export const teaching = { columns, marking, discussing, playing };
 
 function variantsOf(view: PlayerView, move: PlayerCommand): readonly PlayerCommand[] {
   if (move.type === 'accept') return TIMES.slice(2, 5).map((value) => ({ ...move, value }));

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { NO_CLASS } from '../../../shared/class/model/state.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import { NO_SHEETS, type Sheet } from '../../../shared/class/model/legacy.ts';
-import { sheetViews, type SheetView } from '../../../shared/compat/sheets/sheets.ts';
+import { sheetViews, NO_SHEETS, type SheetView, type Sheet } from '../../../shared/compat/sheets/sheets.ts';
 import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 
@@ -54,7 +54,7 @@ describe('progress sheets', () => {
 
   test('sheets are listed by key, not in order of arrival', () => {
     const kept = new Map(['b', 'c', 'a'].map((key) => [key, { sheet: SHEET, student: null }]));
-    const keys = sheetViews({ ...NO_SHEETS, byKey: kept }, () => null).map(({ key }) => key);
+    const keys = sheetViews({ ...NO_CLASS, sheets: { ...NO_SHEETS, byKey: kept } }, () => null).map(({ key }) => key);
     expect(keys).toEqual(['a', 'b', 'c']);
   });
 

@@ -1,8 +1,8 @@
 /** Time stands still for a question of the class. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Guess } from '../../../shared/compat/poll/model.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import type { Guess } from '../../../shared/class/model/legacy.ts';
 import type { StudentView } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { instructorAt, studentsAt, type LiveInstructor } from '../../support/live-class.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { Guess } from '../../../shared/compat/poll/model.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import type { Guess } from '../../../shared/class/model/legacy.ts';
 import type { FollowersFrame, DebriefCursor, DebriefFrame } from '../../../shared/wire/debrief.ts';
 import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
 import { instructorAt, LiveStudent, QUICK, studentsAt, type LiveInstructor } from '../../support/live-class.ts';

@@ -19,7 +19,6 @@ function leader() {
     mayNotLead: null,
     whyNotShown: (session) => new Promise((resolve) => lookups.set(session, resolve)),
     readRecord: () => Promise.resolve(''),
-    questions: () => Promise.resolve([]),
   };
   const move = (cursor: DebriefCursor | null) => moveCursor(audience, cursor);
   const found = (session: string): void => lookups.get(session)?.(null);

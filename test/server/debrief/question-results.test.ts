@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Guess, GroundTruth } from '../../../shared/compat/poll/model.ts';
 import { questionResults } from '../../../shared/compat/poll/question-results.ts';
 import type { ClassEvent } from '../../../shared/class/model/events.ts';
-import type { Guess, GroundTruth } from '../../../shared/class/model/legacy.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '../../../shared/class/model/state.ts';
 import type { Proposer } from '../../../shared/game/seats.ts';

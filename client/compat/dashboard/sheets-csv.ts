@@ -1,7 +1,7 @@
 /** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/grades.md lists the columns. */
 import type { SheetView } from '../../../shared/compat/sheets/sheets.ts';
 import type { Outlined } from '../../../shared/game/outline.ts';
-import { csvText } from '../csv-text.ts';
+import { csvText } from '../../dashboard/csv-text.ts';
 
 const COLUMNS = ['sheet', 'name', 'what', 'id', 'step', 'times', 'goals_reached', 'goals', 'done', 'done_at'] as const;
 type Cells = Readonly<Record<(typeof COLUMNS)[number], string | number>>;

@@ -1,53 +1,12 @@
-/** What only the logs and clients of earlier releases contain: rounds, the poll, single grades and progress sheets. */
+/** The poll's questions, answers and events, and its part of a class's state. */
+import type { SeatPlace, Student } from '../../class/model/people.ts';
+import type { ClassState } from '../../class/model/state.ts';
 import type { Seat } from '../../game/seats.ts';
-import type { RuleId } from '../../game/verdict.ts';
-import type { SeatPlace, Student } from './people.ts';
 
-/** Each kind's scene on the projector. `result`: the poll's answers and the ground truth. */
-export const SCENES = {
-  arrive: 'code',
-  brief: 'brief',
-  'warm-up': 'warm-up',
-  missions: 'missions',
-  discuss: 'discuss',
-  ticket: 'ticket',
-  end: 'end',
-  sit: 'seats',
-  play: 'game',
-  ask: 'result',
-  'look-back': 'replay',
-} as const;
-
-export type OldKind = keyof typeof SCENES;
-export const OLD_KINDS = Object.keys(SCENES) as readonly OldKind[];
-
-export const WALL_SCENES = [...Object.values(SCENES), 'question', 'rooms'] as const;
-export type WallScene = (typeof WALL_SCENES)[number];
-
-export interface OldStep {
-  readonly kind: OldKind;
-  readonly minutes: number | null;
-  readonly lesson?: string | null;
+export interface ClassWithPolls extends ClassState {
+  /** The current meeting's polls, counted from 1. Missing if the class has never had one. */
+  readonly asks?: readonly Ask[];
 }
-
-/** A `missions` step plays the campaign only with `campaign`, because older clients expect the ladder of missions. */
-export interface OldGo {
-  readonly type: 'step';
-  readonly from: number;
-  readonly to: number;
-  readonly campaign?: true;
-}
-
-export type RoundsCommand =
-  | OldGo
-  /** With a `protocol`, the meeting also changes to that protocol. */
-  | { readonly type: 'plan'; readonly steps: readonly OldStep[]; readonly protocol?: string }
-  /** With `rotate`, everyone changes seats within their room. */
-  | { readonly type: 'next-round'; readonly rotate: boolean }
-  /** Pauses the games of these rooms, and asks everyone in them. */
-  | { readonly type: 'freeze'; readonly rooms: readonly string[] }
-  | { readonly type: 'show' }
-  | { readonly type: 'thaw' };
 
 /** A student's answers to the questions asked during a pause. Students answer from their own knowledge. */
 export interface Guess {
@@ -145,69 +104,9 @@ export type PollEvent =
   | { readonly type: 'shown'; readonly ask: number }
   | { readonly type: 'thawed'; readonly ask: number };
 
-/**
- * `absent`: never came, or never tried. `unseated`: had no seat in any game. `open`: has finished no attempt. `idle`: did
- * nothing. All but the last one have a grade of 0.
- */
-export type Standing = 'absent' | 'unseated' | 'open' | 'idle' | 'active';
-
-/** One part of a grade: `count` out of `all`, and the points earned. For `rules`, `count` is the broken rules. */
-export interface Part {
-  readonly what: 'part' | 'answers' | 'rules' | 'goals';
-  readonly count: number;
-  readonly all: number;
-  readonly points: number;
+/** The running games, by room. */
+export interface PolledGames {
+  /** The ground truth is costly, so it is computed on demand. */
+  readonly truths: Readonly<Record<string, () => GroundTruth>>;
+  readonly moments: Readonly<Record<string, Moment>>;
 }
-
-export interface Grade {
-  readonly standing: Standing;
-  /** The sum of its parts, as they are shown. */
-  readonly grade: number;
-  readonly parts: readonly Part[];
-  /** Milliseconds of game time. */
-  readonly lasted: number;
-}
-
-/** The grades that an earlier release gave for the first meeting, by student. */
-export type LegacyGrades = Readonly<Record<Student, Grade>>;
-
-export interface SheetLesson {
-  /** How often the lesson was played to the end. */
-  readonly times: number;
-  /** The most goals reached in one game, out of `goals`. */
-  readonly best: number;
-  readonly goals: number;
-  /** When all goals were first reached, in milliseconds since 1970. */
-  readonly done?: number;
-}
-
-export interface Sheet {
-  /** By lesson id. */
-  readonly lessons: Readonly<Record<string, SheetLesson>>;
-  readonly mistakes: Readonly<Partial<Record<RuleId, number>>>;
-}
-
-export interface Sheets {
-  /** The instructor is asking everyone for a sheet. */
-  readonly collecting: boolean;
-  /** By `sheetKey`. `student` is null unless the student chose to be named. */
-  readonly byKey: ReadonlyMap<string, { readonly sheet: Sheet; readonly student: string | null }>;
-  /** Increases whenever a sheet is uploaded, withdrawn or deleted. */
-  readonly changes: number;
-}
-
-export const NO_SHEETS: Sheets = { collecting: false, byKey: new Map(), changes: 0 };
-
-export type SheetCommand = { readonly type: 'collect'; readonly on: boolean } | { readonly type: 'drop-sheets' };
-
-/** Replaces the student's previous sheet. Null withdraws it. */
-export interface HandIn {
-  readonly type: 'hand-in';
-  readonly sheet: Sheet | null;
-  readonly named: boolean;
-}
-
-export type SheetEvent =
-  | { readonly type: 'collecting'; readonly on: boolean }
-  | { readonly type: 'handed-in'; readonly key: string; readonly student: string | null; readonly sheet: Sheet | null }
-  | { readonly type: 'sheets-dropped' };

@@ -1,0 +1,28 @@
+<script lang="ts">
+  import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import CsvButton from '../../dashboard/gradebook/CsvButton.svelte';
+  import { m } from '../../i18n/generated/messages.js';
+  import { withRetry } from '../../net/retry-when-busy.ts';
+  import { offeredProtocols } from '../../protocol.ts';
+  import { sheetsCsv } from './sheets-csv.ts';
+
+  /** Offers the progress sheets that the class collected under an earlier release, if there are any. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const protocols = offeredProtocols();
+  const stored = $derived((view as DeskView & OldDeskView).sheets);
+
+  async function sheets() {
+    const reply = await withRetry(() => model.request('sheets', {}));
+    return reply.ok ? sheetsCsv(protocols, reply.sheets) : reply;
+  }
+</script>
+
+{#if stored.count > 0}
+  <p class="line-2">
+    {m.sheets_stored(stored)}
+    <CsvButton name="progress.csv" label={m.sheets_csv()} text={sheets} />
+  </p>
+{/if}

@@ -1,0 +1,119 @@
+/** Wraps today's decisions, under the same names, with the commands of older clients and the limits that a poll sets. */
+import * as today from '../../class/decide/class.ts';
+import * as discussion from '../../class/decide/discussion.ts';
+import * as internal from '../../class/decide/internal.ts';
+import * as plan from '../../class/decide/plan.ts';
+import { nextRound } from '../../class/decide/seats.ts';
+import type { ClassCommand } from '../../class/model/commands.ts';
+import type { DecisionContext } from '../../class/model/decision.ts';
+import type { Student } from '../../class/model/people.ts';
+import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
+import { isOnMissions } from '../../class/steps/missions.ts';
+import type { PolledGames } from '../poll/model.ts';
+import { askThatIsOn, decideGuess, freeze, reveal, show, thaw } from '../poll/poll.ts';
+import { oldChangeFor, oldStepEndsGames, takeOldStep } from '../rounds/rounds.ts';
+import { upgrade, upgradedPlan, withoutRounds } from '../rounds/stored-plans.ts';
+import { decideHandIn, decideSheets, NO_SHEETS, sheetKey } from '../sheets/sheets.ts';
+import type { AnyClassCommand, AnyInternalCommand, AnyStudentCommand } from './commands.ts';
+import { done, refuse, type StoredClass, type StoredDecision } from './log.ts';
+
+export function decideClass(
+  protocols: ClassProtocols,
+  state: StoredClass,
+  command: AnyClassCommand,
+  context: DecisionContext & PolledGames,
+): StoredDecision {
+  const protocol = meetingProtocol(protocols, state);
+  switch (command.type) {
+    case 'step':
+      return takeOldStep(protocol, state, command, context);
+    case 'plan': {
+      if (!(state.plan.at in command.steps)) return refuse('unknown-step');
+      const events = [{ type: 'planned', steps: command.steps }] as const;
+      return today.withProtocol(protocols, state, command.protocol, { ok: true, events }, context);
+    }
+    case 'next-round':
+      if (context.playing.size > 0) return refuse('game-on');
+      return askThatIsOn(state) ? refuse('frozen') : done(...nextRound(protocol.outline, state, command.rotate));
+    case 'freeze':
+      return freeze(state, command.rooms, context);
+    case 'show':
+      return show(state, context);
+    case 'thaw':
+      return thaw(state, context);
+    case 'collect':
+    case 'drop-sheets':
+      return done(...decideSheets(state.sheets ?? NO_SHEETS, command));
+    case 'hold-wall':
+      // Older clients have more scenes, and a plan stores any scene's name.
+      return today.decideClass(protocols, state, command as ClassCommand, context);
+    case 'seat':
+      return askThatIsOn(state) ? refuse('frozen') : today.decideClass(protocols, state, command, context);
+    case 'set-steps':
+      // The steps that were edited are those that the page was shown.
+      return today.decideClass(protocols, { ...state, plan: upgradedPlan(state.plan) }, command, context);
+    case 'next-meeting': {
+      const decision = today.decideClass(protocols, state, command, context);
+      if (!decision.ok) return decision;
+      const steps = plan.repeatedPlan(withoutRounds(state.plan.steps));
+      return done(...decision.events.map((event) => (event.type === 'meeting-ended' ? { ...event, steps } : event)));
+    }
+    default:
+      return today.decideClass(protocols, state, command, context);
+  }
+}
+
+export function newRoomsFor(
+  protocols: ClassProtocols,
+  state: StoredClass,
+  command: AnyClassCommand,
+  context: DecisionContext,
+): number {
+  if (command.type !== 'step') return isToday(command) ? today.newRoomsFor(protocols, state, command, context) : 0;
+  const protocol = meetingProtocol(protocols, state);
+  return plan.roomsForStep(protocol, state, oldChangeFor(protocol, state, command, context));
+}
+
+export function endsGames(state: StoredClass, command: AnyClassCommand, isPlaying: boolean): boolean {
+  if (command.type === 'step') return oldStepEndsGames(state.plan, command);
+  return isToday(command) && plan.endsGames(state, command, isPlaying);
+}
+
+export function wantsSubject(state: StoredClass, command: AnyClassCommand): boolean {
+  const { steps, at } = state.plan;
+  if (command.type === 'step') return at === command.from && steps[command.to]?.kind === 'discuss';
+  return isToday(command) && discussion.wantsSubject(state, command);
+}
+
+const OLD_TYPES = new Set(['step', 'plan', 'next-round', 'freeze', 'show', 'thaw', 'collect', 'drop-sheets']);
+const isToday = (command: AnyClassCommand): command is ClassCommand => !OLD_TYPES.has(command.type);
+
+export function decideStudent(
+  protocols: ClassProtocols,
+  state: StoredClass,
+  command: AnyStudentCommand,
+  by: Student,
+  now: number,
+  aliases: readonly string[] = [],
+): StoredDecision {
+  if (command.type !== 'guess' && command.type !== 'hand-in')
+    return today.decideStudent(protocols, state, command, by, now, aliases);
+  const enrolled = state.students.get(by);
+  if (enrolled === undefined) return refuse('unknown-student');
+  if (command.type === 'guess') return decideGuess(state, command.guess, by);
+  return done(...decideHandIn(state.sheets ?? NO_SHEETS, command, by, sheetKey(state.code, enrolled.token)));
+}
+
+export function decideClassInternal(
+  protocols: ClassProtocols,
+  state: StoredClass,
+  command: AnyInternalCommand,
+  mostStudents: number,
+): StoredDecision {
+  if (command.type === 'reveal') return reveal(state);
+  if (command.type === 'upgrade') return done(...upgrade(state));
+  const decision = internal.decideClassInternal(protocols, state, command, mostStudents);
+  // A student who arrives during a poll doesn't take a bot's seat.
+  const waits = (command.type === 'arrive' || command.type === 'return') && askThatIsOn(state) && !isOnMissions(state);
+  return decision.ok && waits ? done(...decision.events.filter(({ type }) => type !== 'placed')) : decision;
+}

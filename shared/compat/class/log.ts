@@ -1,0 +1,44 @@
+/** A class's log may have the events of polls and progress sheets. Their fold wraps today's, which keeps their fields. */
+import type { ClassEvent } from '../../class/model/events.ts';
+import { evolveClass } from '../../class/state/evolve.ts';
+import type { Outlined } from '../../game/outline.ts';
+import type { WireRefusal } from '../../wire/refusal.ts';
+import type { ClassWithPolls, PollEvent } from '../poll/model.ts';
+import { evolvePolls, withoutGuessesOf } from '../poll/evolve.ts';
+import { evolveSheets, NO_SHEETS, withoutSheetsOf, type ClassWithSheets, type SheetEvent } from '../sheets/sheets.ts';
+
+export type StoredClass = ClassWithPolls & ClassWithSheets;
+export type StoredEvent = ClassEvent | PollEvent | SheetEvent;
+
+export type StoredDecision =
+  | { readonly ok: true; readonly events: readonly StoredEvent[] }
+  | { readonly ok: false; readonly code: WireRefusal };
+
+export const done = (...events: StoredEvent[]): StoredDecision => ({ ok: true, events });
+export const refuse = (code: WireRefusal): StoredDecision => ({ ok: false, code });
+
+export function evolveStored(protocols: Outlined, state: StoredClass, event: StoredEvent): StoredClass {
+  const { asks, sheets } = state;
+  switch (event.type) {
+    case 'frozen':
+    case 'guessed':
+    case 'closed':
+    case 'shown':
+    case 'thawed':
+      return evolvePolls(state, event);
+    case 'collecting':
+    case 'handed-in':
+    case 'sheets-dropped':
+      return { ...state, sheets: evolveSheets(sheets ?? NO_SHEETS, event) };
+    case 'meeting-ended':
+      return { ...evolveClass(protocols, state, event), ...(asks && { asks: [] }) };
+    case 'deleted':
+      return {
+        ...evolveClass(protocols, state, event),
+        ...(asks && { asks: withoutGuessesOf(asks, event.who) }),
+        ...(sheets && { sheets: withoutSheetsOf(sheets, event.who) }),
+      };
+    default:
+      return evolveClass(protocols, state, event);
+  }
+}

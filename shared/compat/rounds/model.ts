@@ -1,0 +1,48 @@
+/** The steps and commands of a class that is run in rounds. */
+
+/** Each kind's scene on the projector. `result`: the poll's answers and the ground truth. */
+export const SCENES = {
+  arrive: 'code',
+  brief: 'brief',
+  'warm-up': 'warm-up',
+  missions: 'missions',
+  discuss: 'discuss',
+  ticket: 'ticket',
+  end: 'end',
+  sit: 'seats',
+  play: 'game',
+  ask: 'result',
+  'look-back': 'replay',
+} as const;
+
+export type OldKind = keyof typeof SCENES;
+export const OLD_KINDS = Object.keys(SCENES) as readonly OldKind[];
+
+export const WALL_SCENES = [...Object.values(SCENES), 'question', 'rooms'] as const;
+export type WallScene = (typeof WALL_SCENES)[number];
+
+export interface OldStep {
+  readonly kind: OldKind;
+  readonly minutes: number | null;
+  readonly lesson?: string | null;
+}
+
+/** A `missions` step plays the campaign only with `campaign`, because older clients expect the ladder of missions. */
+export interface OldGo {
+  readonly type: 'step';
+  readonly from: number;
+  readonly to: number;
+  readonly campaign?: true;
+}
+
+export type RoundsCommand =
+  | OldGo
+  /** With a `protocol`, the meeting also changes to that protocol. */
+  | { readonly type: 'plan'; readonly steps: readonly OldStep[]; readonly protocol?: string }
+  /** With `rotate`, everyone changes seats within their room. */
+  | { readonly type: 'next-round'; readonly rotate: boolean }
+  /** Pauses the games of these rooms, and asks everyone in them. */
+  | { readonly type: 'freeze'; readonly rooms: readonly string[] }
+  | { readonly type: 'show' }
+  | { readonly type: 'thaw' }
+  | { readonly type: 'hold-wall'; readonly scene: WallScene | null };
