@@ -26,7 +26,7 @@ const isDropped = ({ kind }: StoredStep, at: number): boolean => at > 0 && (kind
 const UPGRADED = memo<Agenda['steps']>();
 const PLAN = memo<ShownPlan>();
 
-function upgradedSteps(steps: readonly StoredStep[]): Agenda['steps'] {
+export function upgradedSteps(steps: readonly StoredStep[]): Agenda['steps'] {
   return UPGRADED([steps], () =>
     steps.flatMap((step, at): Agenda['steps'] => {
       const [id, { minutes }] = [stepId({ steps, at }), step];
