@@ -7,7 +7,7 @@ import { pick } from './table/officer.ts';
 import type { Person } from './table/person.ts';
 import { takeOver } from './table/table.ts';
 
-const NAMES = { P1: 'Olga', P3: 'Otto', A1: 'Ann', A2: 'Bo', A3: 'Cem' };
+const NAMES = { P1: 'Olga', P2: 'Omar', P3: 'Otto', A1: 'Ann', A2: 'Bo', A3: 'Cem' };
 
 let visits = 0;
 
@@ -34,15 +34,15 @@ test('the desks, from the first letter to a broken agreement @long', async ({ br
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const host = await new LivePlayer(origin, 'Ms Wu').open(settingsWith({}, { level: 'coached', dawn: 3_600_000 }));
-  const seats = ['P1', 'P3', 'A1', 'A2', 'A3'] as const;
-  const [p1, p3, a1, a2, a3] = await Promise.all(
+  const seats = ['P1', 'P2', 'P3', 'A1', 'A2', 'A3'] as const;
+  // Officer 2 stays idle. A bot's letters would come first on a slow machine.
+  const [p1, p2, p3, a1, a2, a3] = await Promise.all(
     seats.map((seat) => new LivePlayer(origin, NAMES[seat]).join(host.code)),
   );
-  if (!p1 || !p3 || !a1 || !a2 || !a3) throw new Error('nobody came');
-  for (const [i, player] of [p1, p3, a1, a2, a3].entries()) await player.sit(seats[i] ?? 'P1');
-  expect(await host.arrange({ type: 'bot', seat: 'P2', on: true })).toEqual({ ok: true });
+  if (!p1 || !p2 || !p3 || !a1 || !a2 || !a3) throw new Error('nobody came');
+  const players = [p1, p2, p3, a1, a2, a3];
+  for (const [i, player] of players.entries()) await player.sit(seats[i] ?? 'P1');
   expect(await host.arrange({ type: 'start' })).toEqual({ ok: true });
-  const players = [p1, p3, a1, a2, a3];
   for (const player of players) {
     await player.until(() => player.room?.phase === 'playing', 'the game to begin');
     await player.enter(true);
