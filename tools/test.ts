@@ -96,7 +96,9 @@ const args = process.argv.slice(2);
 // Both runners have tests that start the built server, and they must not both build it.
 if (args.length === 0) await buildIfStale();
 const runners = runnersFor(args);
-await runAll(runners);
+// The long run's browser tests would leave the unit tests too little of the processor to finish in time.
+if (process.env['SEEDS'] === 'all') for (const runner of runners) await runAll([runner]);
+else await runAll(runners);
 
 const summaries = runners.map(summaryOf);
 const failures = summaries.flatMap((summary) => summary.failures);
