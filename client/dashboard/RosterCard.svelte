@@ -46,10 +46,6 @@
   const change = $derived(rosterChange(JSON.parse(stored) as DeskView['roster'], roster.students, mode));
   const tooMany = $derived(roster.tooMany || change.roster.length > MOST_NAMES);
   const ready = $derived(roster.students.length > 0 && !tooMany);
-  const modes = $derived([
-    { label: m.roster_mode_add(), hint: null, chosen: !replaces, choose: () => (replaces = false) },
-    { label: m.roster_mode_replace(), hint: null, chosen: replaces, choose: () => (replaces = true) },
-  ]);
 
   /** Limits the columns shown, because a gradebook has a column for each assignment. */
   const MOST_COLUMNS = 8;
@@ -220,7 +216,17 @@
         </table>
       </div>
     {/if}
-    {#if view.roster.length > 0 && roster.students.length > 0}<Choice legend={m.roster_mode()} options={modes} />{/if}
+    {#if view.roster.length > 0 && roster.students.length > 0}
+      <Choice
+        legend={m.roster_mode()}
+        options={[
+          [false, m.roster_mode_add()],
+          [true, m.roster_mode_replace()],
+        ]}
+        value={replaces}
+        onchange={(value) => (replaces = value)}
+      />
+    {/if}
     <div class="stack-2" role="status">
       {#if sent}<p>{m.desk_roster_sent()}</p>{/if}
       {#if refusal !== null}

@@ -4,7 +4,6 @@
   import { EVERYTHING, type Filter } from '../../shared/diagram/filter.ts';
   import { along } from '../../shared/diagram/geometry.ts';
   import { pictureOf, sheetOf, TURNED_BELOW, unitsFor } from '../../shared/diagram/picture.ts';
-  import type { Steps } from '../../shared/diagram/picture-labels.ts';
   import { binarySearch } from '../../shared/diagram/binary-search.ts';
   import {
     IN_VIEW,
@@ -52,7 +51,6 @@
     /** The picture's least length in units while time runs across. A longer picture is drawn smaller and lower. */
     least?: number;
     filter?: Filter;
-    steps?: Steps;
     /** Called with the event of a letter or mark that the user picked. */
     onpick?: (seq: number) => void;
   }
@@ -66,7 +64,6 @@
     scrubbing = false,
     least = 0,
     filter = EVERYTHING,
-    steps,
     onpick,
     stretch = $bindable(null),
   }: Props = $props();
@@ -96,7 +93,7 @@
   const whole = $derived(live ? wholeSoFar(total) : wholeOf(total));
   const shown = $derived(within(stretch ?? { start: live ? total - followed : 0, length: followed }, whole));
   const size = $derived(turned ? { breadth: width } : { units: unitsFor(width, least) });
-  const look = $derived({ moment: now, viewport: shown, turned, filter, steps, rough, ...size });
+  const look = $derived({ moment: now, viewport: shown, turned, filter, rough, ...size });
   const sheet = $derived(sheetOf(drawn.state, look));
   const picture = $derived(pictureOf(drawn.state, look, pictureWords(part)));
   // It is laid out one frame before it is drawn.

@@ -3,7 +3,6 @@
   import { EVERYTHING, type Filter } from '../../shared/diagram/filter.ts';
   import { mermaidText } from '../../shared/diagram/mermaid.ts';
   import { pictureOf, unitsOf, type Picture } from '../../shared/diagram/picture.ts';
-  import type { Steps } from '../../shared/diagram/picture-labels.ts';
   import type { SpaceTime } from '../../shared/diagram/space-time.ts';
   import { wholeOf, type Viewport } from '../../shared/diagram/viewport.ts';
   import type { Setting } from '../../shared/game/header.ts';
@@ -31,10 +30,9 @@
     /** The viewport. Null if the whole game is in view. */
     stretch?: Viewport | null;
     filter?: Filter;
-    steps?: Steps;
   }
   /** Exports the diagram as SVG, PNG or Mermaid text. */
-  let { setting, session, seen, now, name, stretch = null, filter = EVERYTHING, steps }: Props = $props();
+  let { setting, session, seen, now, name, stretch = null, filter = EVERYTHING }: Props = $props();
 
   /** The name without the record's file extension. */
   const stem = $derived(name.replace(/\.(jsonl|json|txt)$/i, ''));
@@ -53,7 +51,7 @@
   function drawing(): { readonly picture: Picture; readonly svg: string } {
     const game = gameDrawn();
     const viewport = range === 'stretch' && stretch !== null ? stretch : wholeOf(timeOf(game, now));
-    const look = { moment: now, viewport, turned: false, units: unitsOf(viewport), filter, steps };
+    const look = { moment: now, viewport, turned: false, units: unitsOf(viewport), filter };
     const picture = pictureOf(game, look, pictureWords(part));
     const caption = { title: `${m.diagram_title()}: ${name}`, words: summaryWords(part, game), lang: language.tag };
     return { picture, svg: svgText(part, picture, caption) };

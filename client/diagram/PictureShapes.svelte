@@ -152,21 +152,16 @@
           />
         </g>
       {/each}
-      {#each picture.labels as { key, lines, at, anchor, kind, army, seq, box } (key)}
-        {#if kind === 'step'}
-          <rect class="pill" class:later={later(seq)} x={box.x} y={box.y - 1} width={box.width} height="17" rx="8.5" />
-          <text class="label step" class:later={later(seq)} x={box.x + box.width / 2} y={at.y + 1}>{lines[0]}</text>
-        {:else}
-          <text class="label {kind}" class:end={anchor === 'end'} class:later={later(seq)}>
-            {#each lines as line, i (i)}<tspan
-                class={army === null ? '' : `army a${army}`}
-                x={at.x}
-                y={at.y + i * lineHeight}
-              >
-                {line}
-              </tspan>{/each}
-          </text>
-        {/if}
+      {#each picture.labels as { key, lines, at, anchor, kind, army, seq } (key)}
+        <text class="label {kind}" class:end={anchor === 'end'} class:later={later(seq)}>
+          {#each lines as line, i (i)}<tspan
+              class={army === null ? '' : `army a${army}`}
+              x={at.x}
+              y={at.y + i * lineHeight}
+            >
+              {line}
+            </tspan>{/each}
+        </text>
       {/each}
     </Soon>
   </svg>

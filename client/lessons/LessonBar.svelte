@@ -28,7 +28,7 @@
     </div>
   </section>
   {#if telling}
-    <Dialog title={m.lesson_story()} close={m.lesson_close()} onclose={() => (telling = false)}>
+    <Dialog title={m.lesson_story()} onclose={() => (telling = false)}>
       {#each lesson.before as paragraph, i (i)}<p><Said text={paragraph} /></p>{/each}
       {#if role === 'red'}<p class="muted">{m.lesson_red()}</p>{/if}
     </Dialog>

@@ -37,6 +37,8 @@
   /** Only a wide page shows the map. The CSS uses the same width. */
   const wide = new MediaQuery('min-width: 1241px', true);
 
+  const offered = offeredProtocols();
+
   let name = $state(recallName());
   let code = $state(typed);
   $effect(() => {
@@ -67,16 +69,6 @@
         campaignSettings(protocolIn(offered, { protocol }).outline),
       ),
     );
-
-  const offered = offeredProtocols();
-  const protocols = $derived(
-    offered.map(({ outline: { id }, cast }) => ({
-      label: cast.title(),
-      hint: null,
-      chosen: id === protocol,
-      choose: () => (protocol = id),
-    })),
-  );
 
   async function open(event: SubmitEvent): Promise<void> {
     event.preventDefault();
@@ -119,7 +111,15 @@
     <Soon>
       <OptionCard title={m.home_alone()} words={m.home_play_words()}>
         {#snippet picture()}<OptionPicture option="play" />{/snippet}
-        <div class="protocol"><Choice legend={m.lobby_protocol()} options={protocols} inline /></div>
+        <div class="protocol">
+          <Choice
+            inline
+            legend={m.lobby_protocol()}
+            options={offered.map(({ outline, cast }) => [outline.id, cast.title()])}
+            value={protocol}
+            onchange={(id) => (protocol = id)}
+          />
+        </div>
         <button class="button" aria-disabled={opening !== null} onclick={() => void play()}>{m.home_play()}</button>
         {@render said('play')}
       </OptionCard>

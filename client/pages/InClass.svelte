@@ -74,7 +74,7 @@
       {/snippet}
     </Later>
     {#if showsMarks}
-      <Dialog title={m.own_term()} close={m.lesson_close()} onclose={() => (showsMarks = false)} low>
+      <Dialog title={m.own_term()} onclose={() => (showsMarks = false)} low>
         <OwnTerm {model} {view} />
       </Dialog>
     {/if}

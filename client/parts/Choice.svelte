@@ -1,26 +1,33 @@
-<script lang="ts">
-  import type { ChoiceOption } from './choice-option.ts';
-
-  /** `inline`: shares a row with other elements, so there is no room for the legend. */
-  let {
-    legend,
-    options,
-    inline = false,
-  }: { legend: string; options: readonly ChoiceOption[]; inline?: boolean } = $props();
+<script lang="ts" generics="const Value">
+  /** A group of radio buttons. None is checked if `value` isn't among the options. */
+  interface Props {
+    legend: string;
+    options: readonly (readonly [value: Value, label: string, hint?: string])[];
+    value: Value;
+    onchange: (value: Value) => void;
+    /** Shares a row with other elements, so there is no room for the legend. */
+    inline?: boolean;
+  }
+  let { legend, options, value, onchange, inline = false }: Props = $props();
 
   const uid = $props.id();
 
-  const hint = $derived(options.find(({ chosen }) => chosen)?.hint ?? null);
+  const isChecked = (option: Value): boolean => JSON.stringify(option) === JSON.stringify(value);
+  const hint = $derived(options.find(([option]) => isChecked(option))?.[2] ?? null);
 </script>
 
 <fieldset class:inline aria-describedby={hint === null ? null : `${uid}-hint`}>
   <legend class="legend" class:hidden={inline}>{legend}</legend>
   <div class="options">
-    {#each options as { label, chosen, choose } (label)}
+    {#each options as [option, label] (label)}
       <label>
-        <input class="hidden" type="radio" name={uid} checked={chosen} onchange={choose} /><span
-          class="tap-line framed"
-        >
+        <input
+          class="hidden"
+          type="radio"
+          name={uid}
+          checked={isChecked(option)}
+          onchange={() => onchange(option)}
+        /><span class="tap-line framed">
           {label}
         </span>
       </label>

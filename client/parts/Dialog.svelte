@@ -2,12 +2,13 @@
   import { onMount, type Snippet } from 'svelte';
   import { rememberPlace } from '../browser/keep-focus.ts';
   import { stayOpenWhileComposing } from '../browser/keyboard.ts';
+  import { m } from '../i18n/generated/messages.js';
   import Icon from './Icon.svelte';
 
   interface Props {
     title: string;
     /** The label of the close button. */
-    close: string;
+    close?: string;
     onclose: () => void;
     /** Asked on Escape and by the close button. The dialog stays open if it returns false. */
     mayClose?: () => boolean;
@@ -18,7 +19,15 @@
     children: Snippet;
   }
   /** A modal dialog. It opens when it is mounted. */
-  let { title, close, onclose, mayClose = () => true, low = false, roomy = false, children }: Props = $props();
+  let {
+    title,
+    close = m.dialog_close(),
+    onclose,
+    mayClose = () => true,
+    low = false,
+    roomy = false,
+    children,
+  }: Props = $props();
 
   const uid = $props.id();
   let dialog = $state<HTMLDialogElement>();

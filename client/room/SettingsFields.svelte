@@ -1,30 +1,69 @@
 <script lang="ts">
+  import type { Outline } from '../../shared/game/outline.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import ScriptField from './ScriptField.svelte';
-  import { armyCounts, chances, dawns, levels, walks } from './settings-choices.ts';
   import type { EditableSettings } from './settings-editor.svelte.ts';
 
-  interface Props {
-    draft: EditableSettings;
-    /** True if the number of armies can be chosen here. For a room of a class, the class sets it. */
-    armies?: boolean;
-  }
-  let { draft, armies = true }: Props = $props();
+  let { draft }: { draft: EditableSettings } = $props();
+
+  const armyCounts = ({ armies: { least, most } }: Outline): readonly number[] =>
+    (most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).filter((n) => n >= least && n <= most);
 </script>
+
+{#snippet chance(legend: string, of: 'capture' | 'delay' | 'copy')}
+  <Choice
+    {legend}
+    options={[
+      [0, m.lobby_chance_none()],
+      [0.15, m.lobby_chance_some()],
+      [0.4, m.lobby_chance_many()],
+    ]}
+    value={draft.settings.valley[of]}
+    onchange={(share) => draft.changeValley({ [of]: share })}
+  />
+{/snippet}
 
 <WithProtocol of={draft.settings} full>
   {#snippet children(protocol)}{@const { outline, settingsFields: OwnFields } = protocol}
     <div class="settings">
-      <Choice legend={m.lobby_level()} options={levels(draft)} />
-      {#if armies}<Choice legend={m.lobby_armies()} options={armyCounts(outline, draft)} />{/if}
-      <Choice legend={m.lobby_walk()} options={walks(draft)} />
-      <Choice legend={m.lobby_captured()} options={chances(draft, 'capture')} />
-      <Choice legend={m.lobby_delayed()} options={chances(draft, 'delay')} />
-      <Choice legend={m.lobby_copied()} options={chances(draft, 'copy')} />
+      <Choice
+        legend={m.lobby_level()}
+        options={[
+          ['guided', m.lobby_level_guided(), m.lobby_level_guided_hint()],
+          ['coached', m.lobby_level_coached(), m.lobby_level_coached_hint()],
+          ['exam', m.lobby_level_exam(), m.lobby_level_exam_hint()],
+        ]}
+        value={draft.settings.level}
+        onchange={(level) => draft.change({ level })}
+      />
+      <Choice
+        legend={m.lobby_armies()}
+        options={armyCounts(outline).map((armies) => [armies, m.armies_count({ armies })])}
+        value={draft.settings.armies}
+        onchange={(armies) => draft.change({ armies })}
+      />
+      <Choice
+        legend={m.lobby_walk()}
+        options={[
+          [[0, 0], m.lobby_walk_at_once()],
+          [[1000, 2000], m.lobby_walk_quick()],
+          [[4000, 8000], m.lobby_walk_slow()],
+        ]}
+        value={draft.settings.valley.walk}
+        onchange={(walk) => draft.changeValley({ walk })}
+      />
+      {@render chance(m.lobby_captured(), 'capture')}
+      {@render chance(m.lobby_delayed(), 'delay')}
+      {@render chance(m.lobby_copied(), 'copy')}
       {#if OwnFields !== undefined}<OwnFields {draft} advanced={false} />{/if}
-      <Choice legend={m.lobby_dawn()} options={dawns(draft)} />
+      <Choice
+        legend={m.lobby_dawn()}
+        options={[30, 60, 180].map((seconds) => [seconds * 1000, m.room_seconds({ seconds })])}
+        value={draft.settings.dawn}
+        onchange={(dawn) => draft.change({ dawn })}
+      />
       <details class="full-row">
         <summary class="heading-3-tight">{m.lobby_advanced()}</summary>
         <div class="settings">

@@ -6,11 +6,12 @@
   import Fold from '../parts/Fold.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { offeredProtocols } from '../protocol.ts';
-  import { levelWords, steps } from './settings-choices.ts';
   import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
   import SettingsFields from './SettingsFields.svelte';
 
   let { model }: { model: RoomModel } = $props();
+
+  const LEVELS = { guided: m.lobby_level_guided, coached: m.lobby_level_coached, exam: m.lobby_level_exam };
 
   const protocols = offeredProtocols();
 
@@ -21,30 +22,30 @@
   const isFree = $derived(model.view?.class === null);
   const offered = $derived(protocolIn(protocols, draft.settings));
   const summary = $derived(
-    `${offered.cast.title()} · ${draft.isCampaign ? m.lobby_campaign() : levelWords(draft.settings.level)}`,
-  );
-  const choices = $derived(
-    steps(
-      protocolIdOf(draft.settings),
-      (id) => draft.switchTo(id),
-      ...protocols.map(({ outline, cast }) => [outline.id, cast.title()] as const),
-    ),
-  );
-  const modes = $derived(
-    steps(
-      draft.isCampaign,
-      (isCampaign) => (isCampaign ? draft.playCampaign() : draft.change({})),
-      [true, m.lobby_campaign(), m.lobby_campaign_hint()],
-      [false, m.lobby_single(), m.lobby_single_hint()],
-    ),
+    `${offered.cast.title()} · ${draft.isCampaign ? m.lobby_campaign() : LEVELS[draft.settings.level]()}`,
   );
 </script>
 
 <Fold heading={m.host_settings()} beside={summary} kept>
   <div class="stack-4">
     {#if isFree}
-      <Choice legend={m.lobby_protocol()} options={choices} />
-      {#if offered.outline.nights !== undefined}<Choice legend={m.lobby_mode()} options={modes} />{/if}
+      <Choice
+        legend={m.lobby_protocol()}
+        options={protocols.map(({ outline, cast }) => [outline.id, cast.title()])}
+        value={protocolIdOf(draft.settings)}
+        onchange={(id: string) => draft.switchTo(id)}
+      />
+      {#if offered.outline.nights !== undefined}
+        <Choice
+          legend={m.lobby_mode()}
+          options={[
+            [true, m.lobby_campaign(), m.lobby_campaign_hint()],
+            [false, m.lobby_single(), m.lobby_single_hint()],
+          ]}
+          value={draft.isCampaign}
+          onchange={(isCampaign) => (isCampaign ? draft.playCampaign() : draft.change({}))}
+        />
+      {/if}
     {/if}
     {#if !draft.isCampaign || !isFree}
       <SettingsFields {draft} />

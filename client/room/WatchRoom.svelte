@@ -134,7 +134,7 @@
 {:else}
   {@render board()}
   {#if showsDetails}
-    <Dialog title={m.red_more()} close={m.lesson_close()} onclose={() => (showsDetails = false)}>
+    <Dialog title={m.red_more()} onclose={() => (showsDetails = false)}>
       <div class="stack-1"><Board {...sidesOf(cast.outline, watch.header.armies)} camp={pinned} /></div>
       {@render history()}{@render panels()}
     </Dialog>

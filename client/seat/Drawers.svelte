@@ -37,7 +37,7 @@
   {/each}
 </nav>
 {#if drawn}
-  <Dialog title={drawn.name} close={m.lesson_close()} onclose={() => (open = null)} low>
+  <Dialog title={drawn.name} onclose={() => (open = null)} low>
     {@render drawn.content()}
     {@render children()}
   </Dialog>

@@ -3,22 +3,22 @@
   import { outline } from '../../shared/two-phase-commit/outline.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
-  import { steps } from '../room/settings-choices.ts';
   import type { SettingsProps } from '../room/protocol-parts.ts';
 
   let { draft, advanced }: SettingsProps<Settings> = $props();
 
   const ALL: readonly boolean[] = Array.from({ length: outline.armies.most }, () => true);
+</script>
 
-  const options = $derived(
-    steps<readonly boolean[]>(
-      draft.settings.ready ?? [],
-      (ready) => draft.change({ ready }),
+{#if !advanced}
+  <Choice
+    legend={m.tpc_ready()}
+    options={[
       [[], m.tpc_ready_dealt(), m.tpc_ready_dealt_hint()],
       [ALL, m.tpc_ready_all()],
       [ALL.with(1, false), m.tpc_ready_not_second()],
-    ),
-  );
-</script>
-
-{#if !advanced}<Choice legend={m.tpc_ready()} {options} />{/if}
+    ]}
+    value={draft.settings.ready ?? []}
+    onchange={(ready) => draft.change({ ready })}
+  />
+{/if}

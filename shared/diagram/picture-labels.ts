@@ -7,7 +7,7 @@ import { placeLabels, widthOf, type Box, type Label, type Place, type Wanted } f
 import type { Mark, Mishap, Period, ProtocolMark } from './space-time.ts';
 import { at, sizeOf, type Drawn, type View } from './view.ts';
 
-type LabelKind = 'letter' | 'captured' | 'knows' | 'order' | 'mishap' | 'chosen' | 'doubt' | 'step';
+type LabelKind = 'letter' | 'captured' | 'knows' | 'order' | 'mishap' | 'chosen' | 'doubt';
 
 export interface PictureLabel extends Label {
   readonly army: number | null;
@@ -25,9 +25,6 @@ export interface Words {
   readonly mark: (mark: ProtocolMark) => string;
   readonly mishap: (what: Mishap['what']) => string;
 }
-
-/** The story's step labels, such as "1" or "2a", keyed by the first event of each step. */
-export type Steps = ReadonlyMap<number, string>;
 
 interface LabelRequest extends Wanted {
   readonly kind: LabelKind;
@@ -52,7 +49,6 @@ export function labelsIn(
   marks: readonly (PlacedMark & { readonly pale: boolean })[],
   periods: readonly Period[],
   words: Words,
-  steps: Steps,
 ): readonly PictureLabel[] {
   const least = view.detail === 'least';
   const brightMarks = marks.filter(({ pale }) => !pale);
@@ -61,8 +57,7 @@ export function labelsIn(
     ...newlyChosen(view, brightMarks).flatMap((each) => chosenLabel(view, each, words)),
     ...brightMarks.flatMap((each) => mishapLabel(view, each, words)),
     ...(least ? [] : periods.flatMap((each) => doubtLabel(view, each, words))),
-    ...stepLabels(view, bright, brightMarks, steps),
-    ...(least ? [] : letterLabels(view, bright, words, steps)),
+    ...(least ? [] : letterLabels(view, bright, words)),
     ...brightMarks.flatMap((each) => markLabel(each, words)),
   ];
   const byKey = new Map(requests.map((request) => [request.key, request]));
@@ -142,7 +137,7 @@ function markLabel({ key, mark, point }: PlacedMark, words: Words): readonly Lab
   return mark.shape === 'pennant' ? [{ ...shared, lines: [words.mark(mark)], kind: 'order' }] : [];
 }
 
-function letterLabels(view: View, flights: readonly Drawn[], words: Words, steps: Steps): readonly LabelRequest[] {
+function letterLabels(view: View, flights: readonly Drawn[], words: Words): readonly LabelRequest[] {
   const fans = new Map<string, number>();
   const reports = new Set<string>();
   return flights.flatMap(({ flight, line }): LabelRequest[] => {
@@ -162,59 +157,8 @@ function letterLabels(view: View, flights: readonly Drawn[], words: Words, steps
     const before = fans.get(fan);
     fans.set(fan, start);
     if (before !== undefined && Math.abs(start - before) <= FAN_MS) return taken;
-    const step = steps.get(seq);
-    const shift = step === undefined ? 0 : pillWidth(step) + 8;
-    return [...taken, { ...shared, places: fanPlaces(view, letter.from, line.start, shift) }];
+    return [...taken, { ...shared, places: fanPlaces(view, letter.from, line.start) }];
   });
-}
-
-/** A pill is wider than its words. */
-const pillWidth = (step: string): number => Math.max(22, widthOf(step) + 6);
-
-/** Step labels go above a mark (below for the lowest general), beyond a cross, or before a fan's label. */
-function stepLabels(
-  view: View,
-  flights: readonly Drawn[],
-  marks: readonly PlacedMark[],
-  steps: Steps,
-): readonly LabelRequest[] {
-  if (steps.size === 0 || view.detail === 'least') return [];
-  const done = new Set<number>();
-  const once = (seq: number, places: () => readonly Place[]): readonly LabelRequest[] => {
-    const step = steps.get(seq);
-    if (step === undefined || done.has(seq)) return [];
-    done.add(seq);
-    const pill = { key: `step ${seq}`, lines: [step], width: pillWidth(step), opaque: true };
-    return [{ ...pill, places: places(), kind: 'step', army: null, seq }];
-  };
-  const lowest = view.lanes.findLast(({ kind }) => kind === 'general')?.seat;
-  return [
-    ...flights.flatMap(({ flight: { sent, letter }, line }) =>
-      isProposer(letter.from) ? once(sent, () => fanPlaces(view, letter.from, line.start, 0)) : [],
-    ),
-    ...flights.flatMap(({ flight: { ended, fate }, line }) =>
-      fate === 'captured' && ended !== null ? once(ended, () => crossPlaces(view, line)) : [],
-    ),
-    ...marks.flatMap(({ mark, centre }) =>
-      once(mark.seq, () => besideMark(view, mark, centre, steps.get(mark.seq) ?? '', mark.seat === lowest)),
-    ),
-  ];
-}
-
-function besideMark(view: View, mark: Mark, { x, y }: Point, step: string, below: boolean): readonly Place[] {
-  const { width, height } = sizeOf(view, mark.shape);
-  const left = x - pillWidth(step) / 2;
-  const over = { at: { x: left, y: y - height / 2 - 6 }, anchor: 'start' as const };
-  const under = { at: { x: left, y: y + height / 2 + 15 }, anchor: 'start' as const };
-  const right = { at: { x: x + width / 2 + 4, y: y + 5 }, anchor: 'start' as const };
-  if (view.frame.turned) return [right, over, under];
-  return below ? [under, over] : [over, under];
-}
-
-function crossPlaces({ frame }: View, { start, end }: Line): readonly Place[] {
-  if (frame.turned) return [{ at: { x: end.x + 12, y: end.y + 5 }, anchor: 'start' }];
-  const on = end.y > start.y ? 23 : -13;
-  return [{ at: { x: end.x - 11, y: end.y + on }, anchor: 'start' }];
 }
 
 function boxAround(view: View, { mark, centre }: PlacedMark): Box {
@@ -231,13 +175,13 @@ function slipBox({ flight, line: { end } }: Drawn): readonly Box[] {
  * One label for an officer's letters, where they leave. It stands outside the outer lane, or right of it if time runs
  * down.
  */
-function fanPlaces({ frame, lanes }: View, seat: Seat, { x, y }: Point, shift: number): readonly Place[] {
+function fanPlaces({ frame, lanes }: View, seat: Seat, { x, y }: Point): readonly Place[] {
   if (frame.turned) {
-    return [-6, 12, 26, -20].map((dy) => ({ at: { x: x + 9 + shift, y: y + dy }, anchor: 'start' as const }));
+    return [-6, 12, 26, -20].map((dy) => ({ at: { x: x + 9, y: y + dy }, anchor: 'start' as const }));
   }
   const above = lanes[0]?.seat === seat;
   const rows = above ? [-14, -32] : [22, 40];
-  return rows.map((dy) => ({ at: { x: x - 6 + shift, y: y + dy }, anchor: 'start' }));
+  return rows.map((dy) => ({ at: { x: x - 6, y: y + dy }, anchor: 'start' }));
 }
 
 /** Positions 9 units beside the line. Those near the middle come first, and right comes before left. */

@@ -7,7 +7,7 @@ import { timeOf } from './time-scale.ts';
 import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';
 import { along, closed, lineTo, type Frame, type Point } from './geometry.ts';
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
-import { labelsIn, type PictureLabel, type Steps, type Words } from './picture-labels.ts';
+import { labelsIn, type PictureLabel, type Words } from './picture-labels.ts';
 import { binarySearch } from './binary-search.ts';
 import { smallLetters, smallMarks, type SmallLetters, type SmallMarks } from './compact.ts';
 import { IN_VIEW, type Viewport } from './viewport.ts';
@@ -100,7 +100,6 @@ export interface Look {
   readonly units?: number;
   readonly breadth?: number;
   readonly filter?: Filter;
-  readonly steps?: Steps | undefined;
   /** Forces the least detail, even if there are few letters. */
   readonly rough?: boolean;
   /** Selects the view for the back of a classroom. The value is the ratio of width to height. */
@@ -147,7 +146,6 @@ const HEAD = { length: 10, half: 4.2, gap: 2, eyeGap: 15 };
 const SMALL_HEAD = { length: 7, half: 3, gap: 2, eyeGap: 9 };
 /** Milliseconds. A shorter skipped time gets no label. */
 const LEAST_SKIPPED = 10_000;
-const NO_STEPS: Steps = new Map();
 
 /** How many letters can be read in a picture of the usual length, with large labels and with small ones. */
 const READABLE = { full: 70, less: 260 };
@@ -185,7 +183,7 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
     knows: since(state.knowing),
     // The wall does not need to show the skipped time between letters.
     folds: projected ? [] : foldsIn(view, to),
-    ...contents(view, to, filter, words, look.steps ?? NO_STEPS, across),
+    ...contents(view, to, filter, words, across),
   };
 }
 
@@ -250,7 +248,6 @@ function contents(
   to: number,
   filter: Filter,
   words: Words,
-  steps: Steps,
   [first, last]: readonly [number, number],
 ): Contents {
   const { state, frame, from, until, detail } = view;
@@ -315,7 +312,7 @@ function contents(
             rule: along(frame, mark.time),
           })),
     small,
-    labels: labelsIn(view, flights, marks, periods, words, steps),
+    labels: labelsIn(view, flights, marks, periods, words),
   };
 }
 

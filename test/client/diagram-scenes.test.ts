@@ -10,36 +10,12 @@ import { armyOf } from '../../shared/game/seats.ts';
 import { drawn, exampleGame } from '../support/witnessed-game.ts';
 import { paxos } from './support/render.ts';
 
-const STEPS = {
-  'story-sequential': new Map<number, string>(),
-  'story-crossing': new Map<number, string>([
-    ...([
-      [1, '1'],
-      [6, '2a'],
-      [7, '2a'],
-      [8, '2b'],
-      [9, '3'],
-      [14, '4a'],
-      [15, '4a'],
-      [16, '4b'],
-    ] as const),
-    ...([
-      [19, '5'],
-      [23, '6a'],
-      [24, '6b'],
-      [27, '7'],
-      [31, '8'],
-      [32, '8'],
-    ] as const),
-  ]),
-};
+type Scene = 'story-sequential' | 'story-crossing';
 
-type Scene = keyof typeof STEPS;
-
-function pictureIn(scene: Scene, turned: boolean, steps = false): Picture {
+function pictureIn(scene: Scene, turned: boolean): Picture {
   const state = drawn(exampleGame(scene));
   const look = { moment: state.at, viewport: wholeSoFar(state.time), turned, breadth: 336 };
-  return pictureOf(state, steps ? { ...look, steps: STEPS[scene] } : look, pictureWords(diagramOf(paxos)));
+  return pictureOf(state, look, pictureWords(diagramOf(paxos)));
 }
 
 afterEach(() => language.choose('en'));
@@ -128,13 +104,12 @@ for (const scene of ['story-sequential', 'story-crossing'] as const) {
       for (const locale of ['en', 'zh'] as const) {
         test(`no words lie on words, and none on a letter (turned: ${turned}, ${locale})`, () => {
           language.choose(locale);
-          const picture = pictureIn(scene, turned, true);
-          const words = picture.labels.filter(({ kind }) => kind !== 'step');
-          expect(words.length).toBeGreaterThan(turned ? 6 : 11);
+          const picture = pictureIn(scene, turned);
+          expect(picture.labels.length).toBeGreaterThan(turned ? 6 : 11);
           picture.labels.forEach(({ box }, i) => {
             for (const other of picture.labels.slice(i + 1)) expect(overlap(box, other.box)).toBe(false);
           });
-          for (const { box, lines } of words) {
+          for (const { box, lines } of picture.labels) {
             for (const letter of picture.letters)
               expect(crosses(shaftOf(letter), smaller(box)), lines.join(' ')).toBe(false);
           }
@@ -143,21 +118,6 @@ for (const scene of ['story-sequential', 'story-crossing'] as const) {
     }
   });
 }
-
-test('the steps of the crossing scene stand where they happened', () => {
-  const picture = pictureIn('story-crossing', false, true);
-  const pills = picture.labels.filter(({ kind }) => kind === 'step');
-  expect(pills.length).toBeGreaterThanOrEqual(STEPS['story-crossing'].size - 1);
-  for (const { seq, lines, box } of pills) {
-    expect(lines).toEqual([STEPS['story-crossing'].get(seq)]);
-    const near = [
-      ...picture.marks.filter(({ mark }) => mark.seq === seq).map(({ centre }) => centre),
-      ...picture.letters.filter(({ sent }) => sent === seq).map(({ start }) => start),
-      ...picture.letters.filter(({ ended }) => ended === seq).map(({ end }) => end),
-    ];
-    expect(near.some(({ x }) => Math.abs(x - box.x - box.width / 2) < 30)).toBe(true);
-  }
-});
 
 test('an army’s letters have its colour', () => {
   for (const { letter, army } of pictureIn('story-crossing', false).letters) expect(army).toBe(armyOf(letter.from));

@@ -38,7 +38,7 @@ describe.each(names)('the setting %s', (name) => {
 });
 
 test.each(names.filter((name) => !WITHOUT_CHOICE.includes(name)))('the host can choose the setting %s', (name) => {
-  const forms = ['client/room/settings-choices.ts', 'client/paxos/SettingsFields.svelte'].map(textOf).join('\n');
+  const forms = ['client/room/SettingsFields.svelte', 'client/paxos/SettingsFields.svelte'].map(textOf).join('\n');
   expect(forms).toContain(`draft.change({ ${name} })`);
 });
 

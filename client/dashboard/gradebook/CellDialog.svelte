@@ -204,7 +204,6 @@
 
 <Dialog
   title={m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) })}
-  close={m.desk_close()}
   {onclose}
   {mayClose}
 >

@@ -104,13 +104,12 @@
   }
 </script>
 
-<Dialog title={m.grades_save()} close={m.desk_close()} {onclose}>
+<Dialog title={m.grades_save()} {onclose}>
   <Choice
     legend={m.book_format()}
-    options={FORMATS.map(([one, label]) => ({
-      ...{ label: label(), hint: null, chosen: one === format },
-      choose: () => ([format, isSaved] = [one, false]),
-    }))}
+    options={FORMATS.map(([one, label]) => [one, label()])}
+    value={format}
+    onchange={(one) => ([format, isSaved] = [one, false])}
   />
   {#if !isSheet && !hasRoster}
     <p role="alert">{m.book_needs_roster()}</p>

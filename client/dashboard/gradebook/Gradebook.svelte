@@ -111,10 +111,9 @@
         <Choice
           inline
           legend={m.marks_grade_by()}
-          options={MARK_KINDS.map((mark) => ({
-            ...{ label: markWords(mark), hint: null, chosen: mark === book.gradeBy },
-            choose: () => void teach({ type: 'grade-by', mark }),
-          }))}
+          options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
+          value={book.gradeBy}
+          onchange={(mark) => void teach({ type: 'grade-by', mark })}
         />
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>

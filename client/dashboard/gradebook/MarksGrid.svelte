@@ -85,10 +85,9 @@
   <Choice
     inline
     legend={m.book_rows()}
-    options={starts.map((first, page) => ({
-      ...{ label: `${first + 1}–${Math.min(first + PAGE, rows.length)}`, hint: null, chosen: first === start },
-      choose: () => (chosenPage = page),
-    }))}
+    options={starts.map((first, page) => [page, `${first + 1}–${Math.min(first + PAGE, rows.length)}`])}
+    value={starts.indexOf(start)}
+    onchange={(page) => (chosenPage = page)}
   />
 {/if}
 <div

@@ -107,11 +107,7 @@
   }
 </script>
 
-<Dialog
-  title={practice ? m.diagnosis_assign() : m.assign_new()}
-  close={m.desk_close()}
-  onclose={() => onclose(stage === 'assigned')}
->
+<Dialog title={practice ? m.diagnosis_assign() : m.assign_new()} onclose={() => onclose(stage === 'assigned')}>
   <form class="stack-3" onsubmit={(event) => void submit(event)} novalidate>
     {#if !practice}
       <div class="wrap-0-3" role="radiogroup" aria-label={m.assign_kind()}>
@@ -148,14 +144,11 @@
     <Choice
       legend={m.assign_to()}
       options={[
-        { label: m.assign_to_all(), hint: null, chosen: !isForSome, choose: () => (isForSome = false) },
-        {
-          label: m.assign_to_some(),
-          hint: m.assign_to_count({ count: chosen.length }),
-          chosen: isForSome,
-          choose: () => (isForSome = true),
-        },
+        [false, m.assign_to_all()],
+        [true, m.assign_to_some(), m.assign_to_count({ count: chosen.length })],
       ]}
+      value={isForSome}
+      onchange={(value) => (isForSome = value)}
     />
     {#if isForSome}
       <div class="tick-columns" role="group" aria-label={m.assign_to_some()}>

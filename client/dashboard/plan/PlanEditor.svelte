@@ -109,7 +109,7 @@
   }
 </script>
 
-<Dialog title={m.plan_edit()} close={m.lesson_close()} {onclose} low roomy>
+<Dialog title={m.plan_edit()} {onclose} low roomy>
   <div class="stack-3 breaks" bind:this={root}>
     <p class="line-1">
       <button class="button" type="button" aria-expanded={place !== null} onclick={offer}>{m.plan_edit_add()}</button>

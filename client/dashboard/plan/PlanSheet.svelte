@@ -25,7 +25,7 @@
   );
 </script>
 
-<Dialog title={m.notes_sheet({ code: formatCode(view.code) })} close={m.lesson_close()} {onclose} low>
+<Dialog title={m.notes_sheet({ code: formatCode(view.code) })} {onclose} low>
   <div class="plan-sheet stack-4 breaks" class:long={steps.length > PLANS[90].length}>
     <p class="screen-only"><PrintButton /></p>
     <ol>

@@ -103,17 +103,10 @@
   const { keeping } = $derived(view);
   const period = $derived(wanted === undefined ? keeping.chosen : wanted);
   const days = $derived(period === null ? keeping.byItself : Math.min(period, keeping.most));
-  const periods = $derived(
-    [null, ...KEEP_DAYS.filter((one) => one <= keeping.most)].map((one) => ({
-      label: one === null ? m.keep_long_default({ days: keeping.byItself }) : m.keep_long_days({ days: one }),
-      hint: null,
-      chosen: one === period,
-      choose: () => {
-        wanted = one === keeping.chosen ? undefined : one;
-        saved = false;
-      },
-    })),
-  );
+  function choosePeriod(chosen: number | null): void {
+    wanted = chosen === keeping.chosen ? undefined : chosen;
+    saved = false;
+  }
 
   async function savePeriod(): Promise<void> {
     if (wanted === undefined) return;
@@ -178,7 +171,15 @@
   {/if}
   <section class="stack-2 ruled" aria-labelledby="keep-long-heading">
     <h3 class="heading-4" id="keep-long-heading">{m.keep_long_heading()}</h3>
-    <Choice legend={m.keep_long_legend()} options={periods} />
+    <Choice
+      legend={m.keep_long_legend()}
+      options={[
+        [null, m.keep_long_default({ days: keeping.byItself })],
+        ...KEEP_DAYS.filter((days) => days <= keeping.most).map((days) => [days, m.keep_long_days({ days })] as const),
+      ]}
+      value={period}
+      onchange={choosePeriod}
+    />
     {#if wanted !== undefined}<p><b>{m.keep_long_pending()}</b></p>{/if}
     <ul class="small quiet">
       <li>{m.keep_long_over({ days })}</li>

@@ -67,7 +67,7 @@
   }
 </script>
 
-<Dialog title={(student ?? present) === undefined ? m.student_record() : name} close={m.lesson_close()} {onclose} low>
+<Dialog title={(student ?? present) === undefined ? m.student_record() : name} {onclose} low>
   <div class="outcome no-outline" tabindex="-1" role="status" bind:this={outcome}>
     {#if failure !== null}
       <p class="fault-text">{refusalWords(failure)}</p>

@@ -26,30 +26,6 @@
   let days = $state<ShareDays>(USUAL);
   let made = $state.raw<Link | null>(null);
 
-  const nothing = $derived(offer !== null && !offer.everything && offer.seats.length === 0);
-  const whose = $derived(
-    [...(offer?.everything === true ? [null] : []), ...(offer?.seats ?? [])].map((one) => ({
-      label: one === null ? m.share_everything() : m.share_view({ who: seatLabel(one) }),
-      hint: one === null ? m.share_hint_everything() : m.share_hint_view(),
-      chosen: one === seat,
-      choose: () => {
-        seat = one;
-        made = null;
-      },
-    })),
-  );
-  const spans = $derived(
-    (offer?.days ?? []).map((one) => ({
-      label: m.keep_long_days({ days: one }),
-      hint: null,
-      chosen: one === days,
-      choose: () => {
-        days = one;
-        made = null;
-      },
-    })),
-  );
-
   async function ask(): Promise<void> {
     busy = true;
     const reply = await askOffer(asking);
@@ -72,18 +48,31 @@
   }
 </script>
 
-<Dialog title={m.share_title()} close={m.share_close()} {onclose}>
+<Dialog title={m.share_title()} {onclose}>
   {#if offer === null}
     {#if busy}<p role="status">{m.share_asking()}</p>
     {:else}<button class="button" onclick={() => void ask()}>{m.share_again()}</button>{/if}
-  {:else if nothing}
+  {:else if !offer.everything && offer.seats.length === 0}
     <p role="status">{m.share_nothing()}</p>
-  {:else if spans.length === 0}
+  {:else if offer.days.length === 0}
     <p role="status">{m.share_off()}</p>
   {:else}
     <p>{m.share_words()}</p>
-    <Choice legend={m.share_what()} options={whose} />
-    <Choice legend={m.share_days()} options={spans} />
+    <Choice
+      legend={m.share_what()}
+      options={[
+        ...(offer.everything ? [[null, m.share_everything(), m.share_hint_everything()] as const] : []),
+        ...offer.seats.map((one) => [one, m.share_view({ who: seatLabel(one) }), m.share_hint_view()] as const),
+      ]}
+      value={seat}
+      onchange={(one) => ([seat, made] = [one, null])}
+    />
+    <Choice
+      legend={m.share_days()}
+      options={offer.days.map((one) => [one, m.keep_long_days({ days: one })])}
+      value={days}
+      onchange={(one) => ([days, made] = [one, null])}
+    />
     {#if made === null}
       <button class="button primary" aria-disabled={busy} onclick={() => void make()}>{m.share_make()}</button>
     {:else}

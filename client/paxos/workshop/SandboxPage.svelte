@@ -55,14 +55,6 @@
     attempt = new Attempt(kit, challengeOf(sandbox));
   }
 
-  const counts = (name: 'generals' | 'officers', allowed: readonly number[]) =>
-    allowed.map((count) => ({
-      label: String(count),
-      hint: null,
-      chosen: sandbox[name] === count,
-      choose: () => change({ [name]: count }),
-    }));
-
   function share(): void {
     copying.done = null;
     isSharing = true;
@@ -110,8 +102,18 @@
         onchange={(design) => change({ design })}
       />
       <div class="wrap-2-4">
-        <Choice legend={m.sandbox_generals()} options={counts('generals', GENERALS)} />
-        <Choice legend={m.sandbox_officers()} options={counts('officers', OFFICERS)} />
+        <Choice
+          legend={m.sandbox_generals()}
+          options={GENERALS.map((n) => [n, String(n)])}
+          value={sandbox.generals}
+          onchange={(generals) => change({ generals })}
+        />
+        <Choice
+          legend={m.sandbox_officers()}
+          options={OFFICERS.map((n) => [n, String(n)])}
+          value={sandbox.officers}
+          onchange={(officers) => change({ officers })}
+        />
       </div>
       {#if progress.isDone('sandbox')}<NextInCourse after="sandbox" primary={false} />{/if}
       {#snippet actions()}
@@ -143,7 +145,7 @@
   {/if}
 
   {#if isSharing}
-    <Dialog title={m.sandbox_share()} close={m.sandbox_close()} onclose={() => (isSharing = false)} low>
+    <Dialog title={m.sandbox_share()} onclose={() => (isSharing = false)} low>
       <label class="stack-1">
         {m.sandbox_share_words()}<input class="link-text" readonly value={link} bind:this={field} />
       </label>

@@ -33,14 +33,6 @@
   let opening = $state(false);
   let refusal = $state.raw<Exclude<ForkReply, { ok: true }> | null>(null);
 
-  const optionsFor = ({ record }: FullSession) =>
-    [null, ...seatsOf(record.header.armies)].map((one) => ({
-      label: one === null ? m.fork_watch() : cast.label(one),
-      hint: one === null ? m.fork_hint_watch() : m.fork_hint_seat(),
-      chosen: one === seat,
-      choose: () => (seat = one),
-    }));
-
   function ask(): void {
     [asked, seat, refusal] = [seq, as === 'all' ? null : as, null];
   }
@@ -76,13 +68,17 @@
   <button class="button" onclick={ask}><Icon name="fork" />{m.retry_title()}</button>
   {#if asked !== null}
     {@const from = asked}
-    <Dialog
-      title={from === 0 ? m.fork_title_start() : m.fork_title({ seq: from })}
-      close={m.fork_close()}
-      onclose={() => (asked = null)}
-    >
+    <Dialog title={from === 0 ? m.fork_title_start() : m.fork_title({ seq: from })} onclose={() => (asked = null)}>
       <p>{m.fork_words()}</p>
-      <Choice legend={m.fork_seat()} options={optionsFor(session)} />
+      <Choice
+        legend={m.fork_seat()}
+        options={[
+          [null, m.fork_watch(), m.fork_hint_watch()],
+          ...seatsOf(session.record.header.armies).map((one) => [one, cast.label(one), m.fork_hint_seat()] as const),
+        ]}
+        value={seat}
+        onchange={(one) => (seat = one)}
+      />
       <p class="small quiet">{m.fork_words_bots()}</p>
       <p class="wrap-2">
         <button class="button primary" aria-disabled={opening} onclick={() => void go(session, from)}>
