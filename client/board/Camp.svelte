@@ -40,28 +40,6 @@
   }
   .device {
     color: var(--on-army);
-    --emblem-ink: var(--flag-ink);
-  }
-  .a1 {
-    --flag-ink: var(--army-1);
-  }
-  .a2 {
-    --flag-ink: var(--army-2);
-  }
-  .a3 {
-    --flag-ink: var(--army-3);
-  }
-  .a4 {
-    --flag-ink: var(--army-4);
-  }
-  .a5 {
-    --flag-ink: var(--army-5);
-  }
-  .a0,
-  .a6,
-  .a7,
-  .a8,
-  .a9 {
-    --flag-ink: var(--ink-2);
+    --emblem-ink: var(--army);
   }
 </style>

@@ -2,6 +2,7 @@
  * A browser drops the focus when its element leaves the page, which sends users of a keyboard or a screen reader back to the
  * top. This puts it near where it was, unless a component has already chosen a better place.
  */
+import { tick } from 'svelte';
 let observer: MutationObserver | undefined;
 
 /** Notes where an element is. The returned function, called after the element may have gone, restores a lost focus. */
@@ -41,6 +42,17 @@ export function keepFocusNear(element: Element): void {
 /** Focuses a part of the page that has just loaded, unless the user is on a control by now. */
 export function takeIdleFocus(element: HTMLElement): void {
   if (!(document.activeElement instanceof HTMLElement) || document.activeElement.tabIndex < 0) element.focus();
+}
+
+export function focusContent(): void {
+  document.getElementById('content')?.focus({ preventScroll: true });
+}
+
+/** Call it when the page shows another screen. Scrolls to the top, and restores a focus that is gone or hidden. */
+export async function showNewScreen(): Promise<void> {
+  await tick();
+  scrollTo({ top: 0 });
+  if (document.activeElement?.matches('body, [hidden], [hidden] *') === true) focusContent();
 }
 
 function focus(element: Element | null): boolean {

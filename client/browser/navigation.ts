@@ -4,6 +4,7 @@ import { createRouter, serializeSearch, type HooksContext, type RouterApi } from
 import type { PageAddress } from '../../shared/wire/page-addresses.ts';
 import { BASE } from './base.ts';
 import { nextTask } from './frame-queue.ts';
+import { focusContent } from './keep-focus.ts';
 import { latePage } from './late-page.svelte.ts';
 
 /** Each page is a file of its own. It is fetched when its address is opened. */
@@ -26,7 +27,7 @@ export function startRouter(pages: Pages, onshown: (pathname: string) => void = 
   const afterLoad = async (at: { readonly pathname: string }): Promise<void> => {
     latePage.want(null);
     onshown(at.pathname);
-    await focusContent(at);
+    await focusNewPage(at);
   };
   router = createRouter({ ...pages, hooks: { beforeLoad, afterLoad } });
 }
@@ -38,7 +39,7 @@ function loadWhole({ pathname, search, hash = '' }: HooksContext): void {
 }
 
 /** Moves the focus to the new page, for users of a keyboard or a screen reader. */
-async function focusContent({ pathname }: { readonly pathname: string }): Promise<void> {
+async function focusNewPage({ pathname }: { readonly pathname: string }): Promise<void> {
   // Removes the prerendered home page, now that the real page is here.
   document.getElementById('first')?.remove();
   const before = shown;
@@ -47,7 +48,7 @@ async function focusContent({ pathname }: { readonly pathname: string }): Promis
   await tick();
   // The element that the fragment names may have the focus already.
   if (document.getElementById(location.hash.slice(1))?.matches(':focus') === true) return;
-  document.getElementById('content')?.focus({ preventScroll: true });
+  focusContent();
 }
 
 /** Scrolls to the URL fragment. A page renders after navigation, so the browser cannot do this itself. */

@@ -3,7 +3,8 @@ export function measureTop(node: HTMLElement): () => void {
   let frame = 0;
   // A change of layout inside the observer's callback would be reported as a loop.
   const observer = new ResizeObserver(() => (frame = requestAnimationFrame(measure)));
-  const measure = (): void => node.style.setProperty('--top', `${node.getBoundingClientRect().top + scrollY}px`);
+  const measure = (): void =>
+    node.style.setProperty('--top', `${Math.ceil(node.getBoundingClientRect().top + scrollY)}px`);
   measure();
   observer.observe(document.body);
   return () => {

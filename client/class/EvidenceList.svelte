@@ -78,10 +78,6 @@
   li {
     grid-template-columns: minmax(0, 1fr);
   }
-  ol {
-    padding: 0;
-    list-style: none;
-  }
   li {
     padding-top: var(--s-3);
     border-top: 1px solid var(--edge);

@@ -98,8 +98,4 @@
   section {
     grid-template-columns: minmax(0, 1fr);
   }
-  dl,
-  dd {
-    margin: 0;
-  }
 </style>

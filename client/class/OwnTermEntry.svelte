@@ -102,10 +102,6 @@
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     gap: 0 var(--s-3);
-    margin: 0;
-  }
-  dd {
-    margin: 0;
   }
   .note {
     padding-left: var(--s-3);

@@ -2,6 +2,7 @@
  * The client's model of a class: the server's view of it, and the rooms that this member has access to.
  * They all share one connection. Like a room, the class is entered again after every reconnect.
  */
+/* eslint-disable svelte/prefer-svelte-reactivity -- The map of rooms is replaced, and never changed. */
 import type { ClassCommand, StudentCommand } from '../../shared/class/model/commands.ts';
 import type { ClassView } from '../../shared/wire/class-view.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
@@ -16,7 +17,9 @@ import type { Offline, Reply } from '../net/response.ts';
 import { outboxStorage } from '../net/outbox-storage.ts';
 import { DebriefFollow } from '../net/debrief-follow.svelte.ts';
 import { RoomModel, type Trouble } from '../play/room-model.svelte.ts';
-import { isSameRooms, NO_ROOMS, roomsOf, type Rooms } from './entered-rooms.ts';
+
+/** The rooms that this browser has entered, by code. */
+type Rooms = ReadonlyMap<string, RoomModel>;
 
 type ClassOrder =
   | { readonly kind: 'teach'; readonly command: ClassCommand }
@@ -30,7 +33,7 @@ export class ClassModel {
   /** Why the last command or `ask` was refused. */
   refusal = $state.raw<Refused | Offline | null>(null);
   /** Rooms by code. The instructor has every room of the class. A student has only their own. */
-  rooms = $state.raw<Rooms>(NO_ROOMS);
+  rooms = $state.raw<Rooms>(new Map());
   /** How often the instructor has asked this student to go on. */
   nudges = $state(0);
   /** The debrief of the whole class. */
@@ -109,7 +112,7 @@ export class ClassModel {
   close(): void {
     this.#rejoin.close();
     this.#outbox.close();
-    this.#keep(NO_ROOMS);
+    this.#setRooms(new Map());
     this.#connection.close();
   }
 
@@ -139,17 +142,21 @@ export class ClassModel {
 
   #show(view: ClassView): void {
     this.view = view;
-    this.#keep(roomsOf(view, this.rooms, (code) => this.#enterRoom(code)));
+    const codes = view.role === 'instructor' ? view.rooms : view.place === null ? [] : [view.place.room];
+    this.#setRooms(new Map(codes.map((code) => [code, this.#enterRoom(code)])));
   }
 
+  /** A room that refused or removed this browser is entered again. */
   #enterRoom(code: string): RoomModel {
+    const room = this.rooms.get(code);
+    if (room?.trouble === null) return room;
     return new RoomModel(this.#protocols, this.#connection, { code, token: this.#place.token }, true);
   }
 
   /** Replaces the rooms, and closes those that are dropped. */
-  #keep(rooms: Rooms): void {
+  #setRooms(rooms: Rooms): void {
     const before = this.rooms;
-    if (isSameRooms(before, rooms)) return;
+    if (before.size === rooms.size && [...before].every(([code, room]) => rooms.get(code) === room)) return;
     this.rooms = rooms;
     for (const [code, room] of before) if (rooms.get(code) !== room) room.close();
   }

@@ -1,5 +1,6 @@
 /** Lets a list of evidence open the game behind a move, without knowing how its reader may fetch that game. */
 import { getContext, setContext } from 'svelte';
+import type { Reply } from '../net/response.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 import { goToReplay } from '../browser/navigation.ts';
 import { withRetry } from '../net/retry-when-busy.ts';
@@ -43,6 +44,14 @@ export function provideRoomReplays(roomOf: () => RoomModel | undefined): void {
   });
 }
 
+/** Fetches one of the class's games, and waits a while for its verdict. */
+export function fetchSession(request: ClassModel['request'], session: string): Promise<Reply<'session'>> {
+  return withRetry(
+    () => request('session', { session }),
+    (reply) => reply.ok && reply.verdict === null,
+  );
+}
+
 /** Fetches one of the class's games, stores it in this browser and opens it. Returns an error message, or null. */
 async function openClassGame(
   model: Pick<ClassModel, 'request'>,
@@ -51,10 +60,7 @@ async function openClassGame(
   seq: number,
 ): Promise<string | null> {
   const [reply, { library }, { keepRecord }] = await Promise.all([
-    withRetry(
-      () => model.request('session', { session }),
-      (one) => one.ok && one.verdict === null,
-    ),
+    fetchSession(model.request, session),
     import('../library/library.ts'),
     import('../library/store-session.ts'),
   ]);

@@ -71,7 +71,7 @@
   <p class="muted">{m.compare_key()}</p>
   <Later part={games} oncome={() => progress.finish('side-by-side')}>
     {#snippet children(played: readonly Game[])}
-      <SideBySide under={1} sides={sidesOf(played)} />
+      <SideBySide sides={sidesOf(played)} />
     {/snippet}
   </Later>
   <p>{m.compare_systems()}</p>

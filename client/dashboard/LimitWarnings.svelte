@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { LimitWarning } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Icon from '../parts/Icon.svelte';
   import Notice from '../room/Notice.svelte';
 
   let { warnings }: { warnings: readonly LimitWarning[] } = $props();
@@ -23,17 +22,8 @@
 
 <div class="screen-only" role="status">
   {#each warnings.filter((one) => !dismissed.includes(keyOf(one))) as warning (keyOf(warning))}
-    <Notice icon="warn">
+    <Notice icon="warn" onclose={() => (dismissed = [...dismissed, keyOf(warning)])}>
       {SENTENCES[warning.limit]({ assignment: 0, ...warning })}
-      {#snippet action()}
-        <button
-          class="button plain square"
-          aria-label={m.room_refusal_close()}
-          onclick={() => (dismissed = [...dismissed, keyOf(warning)])}
-        >
-          <Icon name="close" />
-        </button>
-      {/snippet}
     </Notice>
   {/each}
 </div>

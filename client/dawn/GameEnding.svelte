@@ -5,13 +5,13 @@
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import type { CampaignView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { pageProtocol } from '../protocol.ts';
   import GameBoard from '../replay/GameBoard.svelte';
   import { replayOf } from '../replay/replay-part.ts';
   import type { Headline } from '../words/protocol-words.ts';
-  import Credits from './Credits.svelte';
   import ResultHeader from './ResultHeader.svelte';
   import type { Story } from '../replay/story.ts';
   import TeamStars from './TeamStars.svelte';
@@ -66,7 +66,19 @@
       <p class="cause breaks">{cause.map(cast.sentence).join(' ')}</p>
     {/if}
     {#if stars !== null}<TeamStars {stars} misses={story.misses} />{/if}
-    {#if stars !== null && story.credits.length > 0}<Credits credits={story.credits} />{/if}
+    {#if stars !== null && story.credits.length > 0}
+      <ul class="credits stack-1" aria-label={m.dawn_credits()}>
+        {#each story.credits as { seat, words, isOwn } (seat)}
+          <li class="row-2">
+            <Badge {seat} />
+            <p class="breaks small">
+              {#if isOwn}<b>{m.dawn_credit_own({ words })}</b>
+              {:else}<b>{cast.sentence(cast.label(seat))}</b> {m.dawn_sentence({ words })}{/if}
+            </p>
+          </li>
+        {/each}
+      </ul>
+    {/if}
     {#if hunches.length > 0}
       <p class="row-2"><Icon name="ask" />{m.dawn_hunches({ right, count: hunches.length })}</p>
     {/if}
@@ -99,6 +111,13 @@
   .cause {
     font-size: var(--text-3);
     line-height: 1.3;
+  }
+  .credits :global(.badge) {
+    width: 1.75rem;
+    height: 1.75rem;
+  }
+  .credits p {
+    line-height: 1.2;
   }
   .screen {
     height: 24rem;

@@ -8,6 +8,7 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Verdict } from '../../shared/game/verdict.ts';
   import type { GameView, RoomView } from '../../shared/wire/room-view.ts';
+  import { focusContent } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
   import { lessonPlayed } from '../play/room-view.ts';
   import { castHere } from '../parts/cast.ts';
@@ -70,7 +71,7 @@
     watched.add(session);
     filming = false;
     await tick();
-    if (document.activeElement === document.body) document.getElementById('content')?.focus({ preventScroll: true });
+    if (document.activeElement === document.body) focusContent();
   }
 
   /** A lesson that is meant to end undecided names nobody as the cause. */

@@ -22,15 +22,6 @@
   }
   .device {
     color: var(--on-army);
-    --emblem-ink: var(--device-ink);
-  }
-  .a1 {
-    --device-ink: var(--army-1);
-  }
-  .a2 {
-    --device-ink: var(--army-2);
-  }
-  .a3 {
-    --device-ink: var(--army-3);
+    --emblem-ink: var(--army);
   }
 </style>

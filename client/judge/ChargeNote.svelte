@@ -1,7 +1,9 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
+  import { goToOffered } from '../parts/event-target.ts';
+  import EventLink from '../parts/EventLink.svelte';
+  import { eventsWords, SHOWN } from '../words/judge.ts';
   import type { RepeatedViolation } from './violations-by-player.ts';
-  import EventLinks from '../parts/EventLinks.svelte';
   import { SEVERITIES } from '../words/quadrants.ts';
   import Icon from '../parts/Icon.svelte';
   import RuleMark from '../parts/RuleMark.svelte';
@@ -16,6 +18,8 @@
   }
   let { charge, rain = false, showsId = true }: Props = $props();
 
+  const goTo = goToOffered();
+  const { seqs } = $derived(charge);
   const severity = $derived(SEVERITIES[charge.severity]);
 </script>
 
@@ -24,7 +28,12 @@
   <div class="stack-1">
     <p class="line">
       <b>{m.rule_broken({ name: ruleWords(charge.rule) })}</b>
-      {#if showsId}<EventLinks seqs={charge.seqs} />{/if}
+      {#if showsId && goTo === null}
+        <span>{eventsWords(seqs)}</span>
+      {:else if showsId}
+        {#each seqs.slice(0, SHOWN) as seq (seq)}<EventLink {seq} words={m.at_event({ seq })} />{/each}
+        {#if seqs.length > SHOWN}<span>{m.and_more({ count: seqs.length - SHOWN })}</span>{/if}
+      {/if}
     </p>
     <p class="line small">
       <b class:unsafe={charge.severity === 'unsafe'}>{severity.word()}</b>

@@ -101,11 +101,6 @@
     color: var(--lantern);
     font: 700 var(--text-5) / 1 var(--font-display);
   }
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
   ol a {
     display: flex;
     align-items: center;

@@ -1,10 +1,13 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
+  import { isAlone } from '../net/alone-room-code.ts';
+  import { recallPlace, type Credential } from '../net/credentials.ts';
+  import { recallOwnClass } from '../net/instructor-credentials.ts';
+  import { classCredentials } from '../net/student-credentials.ts';
   import { sessionOf } from './session-summary.ts';
   import type { SessionSummary } from './stored-session.ts';
   import { titleOf } from './words.ts';
   import Icon from '../parts/Icon.svelte';
-  import { placeFor } from './share/credential-for.ts';
   import { offeredProtocols } from '../protocol.ts';
   import ShareDialog from './share/ShareDialog.svelte';
 
@@ -12,9 +15,22 @@
   let { card, named = false }: { card: SessionSummary; named?: boolean } = $props();
 
   const protocols = offeredProtocols();
-  const place = $derived(placeFor(card.about?.codes ?? []));
+  const place = $derived(credentialFor(card.about?.codes ?? []));
 
   let asked = $state(false);
+
+  /**
+   * Null for a game that ran only in this browser, because no server has it. `codes`: the room's code, then the class's.
+   * A student may have moved to another room, but is still in the class.
+   */
+  function credentialFor(codes: readonly string[]): Credential | null {
+    for (const code of [...codes].reverse()) {
+      if (isAlone(code)) continue;
+      const place = recallOwnClass(code) ?? classCredentials.recall(code) ?? recallPlace(code);
+      if (place !== null) return place;
+    }
+    return null;
+  }
 </script>
 
 {#if place !== null}

@@ -2,6 +2,7 @@
 import type { Outline } from '../../shared/game/outline.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
 import type { Protocol } from '../../shared/game/protocol.ts';
+import { oneAtATime } from '../../shared/host/base/one-at-a-time.ts';
 import { judgeText } from '../../shared/judge/judge.ts';
 import type { Lessons } from '../../shared/lessons/part.ts';
 import { nightOf } from '../../shared/room/campaign.ts';
@@ -40,7 +41,7 @@ export class RoomGames {
   /** Each night as it was when it was last dealt with, by session. Most room views change none of them. */
   readonly #seen = new Map<string, string>();
   /** Each task reads the library and then writes to it, so they run one at a time. */
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = oneAtATime();
 
   constructor(protocols: RoomProtocols, library: Library, fetchRecord: (session: string) => Promise<Reply<'record'>>) {
     this.#protocols = protocols;
@@ -94,12 +95,6 @@ export class RoomGames {
       const { mistakes } = await protocolIn(this.#protocols, log.header).table.load();
       return keepOwn(this.#library, log, verdict, mistakes?.(log) ?? [], from);
     });
-  }
-
-  #inTurn<Result>(task: () => Promise<Result>): Promise<Result> {
-    const result = this.#queue.then(task);
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 }
 

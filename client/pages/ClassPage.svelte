@@ -4,8 +4,8 @@
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { route } from '../browser/navigation.ts';
-  import EnterClass from '../class/EnterClass.svelte';
   import StudentIdentity, { type Identity } from '../class/StudentIdentity.svelte';
+  import EnterByCode from '../room/EnterByCode.svelte';
   import InClass from './InClass.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));
@@ -20,7 +20,7 @@
     <StudentIdentity {code}>
       {#snippet children({ place, refresh, release, signOut }: Identity)}
         {#if place === null}
-          <EnterClass {code} onentered={refresh} />
+          <EnterByCode {code} of="class" onentered={refresh} />
         {:else}
           <InClass {place} onsignout={signOut} onswitch={release} />
         {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { tick, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
+  import { showNewScreen } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
   import Notice from '../room/Notice.svelte';
   import type { DebriefFollow } from '../net/debrief-follow.svelte.ts';
@@ -39,18 +40,11 @@
     if (playing === true) joined = false;
   });
 
-  /** When the view switches, scrolls to the top. Restores the focus if the focused button is gone or hidden. */
   let before = false;
   $effect(() => {
     if (before === follows) return;
     before = follows;
-    void tick().then(() => {
-      scrollTo({ top: 0 });
-      const active = document.activeElement;
-      if (active === document.body || (active !== null && active.closest('[hidden]') !== null)) {
-        document.getElementById('content')?.focus({ preventScroll: true });
-      }
-    });
+    void showNewScreen();
   });
 
   function join(): void {

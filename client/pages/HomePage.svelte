@@ -24,7 +24,6 @@
   import { goToRoom, readyRoom } from '../browser/navigation.ts';
   import BackLinks from '../home/BackLinks.svelte';
   import OptionCard from '../home/OptionCard.svelte';
-  import OptionPicture from '../home/OptionPicture.svelte';
   import JoinForm from '../home/JoinForm.svelte';
   import OpenClass from '../home/OpenClass.svelte';
   import Story from '../home/Story.svelte';
@@ -109,8 +108,7 @@
   </section>
   <ul class="options">
     <Soon>
-      <OptionCard title={m.home_alone()} words={m.home_play_words()}>
-        {#snippet picture()}<OptionPicture option="play" />{/snippet}
+      <OptionCard title={m.home_alone()} words={m.home_play_words()} picture="play">
         <div class="protocol">
           <Choice
             inline
@@ -124,8 +122,7 @@
         {@render said('play')}
       </OptionCard>
       {#if HAS_SERVER}
-        <OptionCard title={m.home_open()} words={m.home_open_words()}>
-          {#snippet picture()}<OptionPicture option="open" />{/snippet}
+        <OptionCard title={m.home_open()} words={m.home_open_words()} picture="open">
           <form class="wrap-2" novalidate aria-label={m.home_open()} onsubmit={(event) => void open(event)}>
             {#if asksName}
               <TextField
@@ -145,13 +142,11 @@
           {@render said('open')}
         </OptionCard>
       {:else}
-        <OptionCard title={m.serverless_title()} words={m.serverless_words()}>
-          {#snippet picture()}<OptionPicture option="open" />{/snippet}
+        <OptionCard title={m.serverless_title()} words={m.serverless_words()} picture="open">
           <NeedsServer />
         </OptionCard>
       {/if}
-      <OptionCard title={m.library_door()} words={m.library_door_words()}>
-        {#snippet picture()}<OptionPicture option="judge" />{/snippet}
+      <OptionCard title={m.library_door()} words={m.library_door_words()} picture="judge">
         <a class="button" href="/replay">{m.library_door_link()}</a>
         <a class="button" href="/judge">{m.home_judge_link()}</a>
       </OptionCard>

@@ -16,13 +16,14 @@
   import { openDeskSocket } from '../net/patched-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { offeredProtocols } from '../protocol.ts';
+  import Notice from '../room/Notice.svelte';
+  import NoticeBoard from '../room/NoticeBoard.svelte';
   import { refusalWords } from '../words/refusals.ts';
   import CodeAndLine from '../parts/CodeAndLine.svelte';
   import Page from '../parts/Page.svelte';
   import { startOf } from '../net/debrief-follow.svelte.ts';
   import RoomNote from '../parts/RoomNote.svelte';
   import LimitWarnings from '../dashboard/LimitWarnings.svelte';
-  import DashboardNotices from '../dashboard/DashboardNotices.svelte';
   import DashboardTabs from '../dashboard/DashboardTabs.svelte';
   import { forgetOwnClass } from '../net/instructor-credentials.ts';
   import NoLink from '../dashboard/NoLink.svelte';
@@ -34,6 +35,8 @@
   import { gameWords } from '../dashboard/sessions/session-words.ts';
   import { DashboardAddress } from '../dashboard/dashboard-address.ts';
   import { provideCast } from '../parts/cast.ts';
+  import { listed } from '../words/text.ts';
+  import LeadDebrief from './LeadDebrief.svelte';
 
   interface Props {
     place: Credential;
@@ -60,6 +63,7 @@
   const trouble = $derived(model.trouble);
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 
+  const unreadable = $derived(view?.unreadable.map((code) => view.rooms.indexOf(code) + 1) ?? []);
   const debrief = $derived(where.debrief);
   /** The debrief to present: the class's or one room's. */
   const line = $derived(ledIn(debrief?.room ?? null));
@@ -126,7 +130,18 @@
 {:else}
   <Page title={m.desk_title({ code: formatCode(place.code) })}>
     {#snippet bar()}<CodeAndLine code={place.code} status={model.status} />{/snippet}
-    <DashboardNotices {model} />
+    <NoticeBoard {model} offline={m.desk_reconnecting}>
+      {#if unreadable.length > 0}
+        <Notice icon="warn" kind="bad">
+          {unreadable.length === 1
+            ? m.class_unreadable_one({ number: unreadable[0] ?? 0 })
+            : m.class_unreadable({ numbers: listed(unreadable) })}
+        </Notice>
+      {/if}
+      {#if model.refusal !== null}
+        <Notice icon="warn" kind="bad" onclose={() => (model.refusal = null)}>{refusalWords(model.refusal)}</Notice>
+      {/if}
+    </NoticeBoard>
     {#if trouble !== null}
       <RoomNote heading={m.desk_not_here({ code: formatCode(place.code) })} words={refusalWords(trouble)} />
     {:else if view === null}
@@ -146,16 +161,12 @@
           <RecordNotices {view} onreview={review} />
           {#if debrief !== null && line !== undefined}
             {#key line}
-              <Later part={() => import('./LeadDebrief.svelte')}>
-                {#snippet children(LeadDebrief)}
-                  <LeadDebrief
-                    {line}
-                    session={debrief.session}
-                    name={nameOf(debrief.session)}
-                    onleave={() => where.leadNoMore()}
-                  />
-                {/snippet}
-              </Later>
+              <LeadDebrief
+                {line}
+                session={debrief.session}
+                name={nameOf(debrief.session)}
+                onleave={() => where.leadNoMore()}
+              />
             {/key}
           {:else}
             <div class="row spread">

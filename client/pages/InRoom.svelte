@@ -1,19 +1,22 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
+  import CodeAndLine from '../parts/CodeAndLine.svelte';
   import Later from '../parts/Later.svelte';
   import { isAlone } from '../net/alone-room-code.ts';
   import { Connection } from '../net/connection.svelte.ts';
   import { openSocket } from '../net/open-socket.ts';
   import { formatCode, roomCredentials, type Credential } from '../net/credentials.ts';
   import { offeredProtocols } from '../protocol.ts';
+  import HostControls from '../room/HostControls.svelte';
+  import LeaveButton from '../room/LeaveButton.svelte';
+  import SoundSwitch from '../seat/SoundSwitch.svelte';
   import { refusalWords } from '../words/refusals.ts';
   import Page from '../parts/Page.svelte';
   import DebriefPages from './DebriefPages.svelte';
   import { goToAssignment, searchOf, showInRoom } from '../browser/navigation.ts';
   import SeatBar, { hasSeatBar } from '../seat/SeatBar.svelte';
   import ResumedNotice from '../room/ResumedNotice.svelte';
-  import RoomBar from '../room/RoomBar.svelte';
   import { RoomModel } from '../play/room-model.svelte.ts';
   import RoomNote from '../parts/RoomNote.svelte';
   import RoomPages from './RoomPages.svelte';
@@ -53,7 +56,20 @@
 {#snippet seat()}<SeatBar {model} />{/snippet}
 
 <Page {title} footer={view?.phase !== 'playing'} seat={hasSeatBar(model) ? seat : undefined}>
-  {#snippet bar()}<RoomBar {model} code={place.code} />{/snippet}
+  {#snippet bar()}
+    {#if isAlone(place.code)}<span class="quiet">{m.alone_here()}</span>{:else}<CodeAndLine
+        code={place.code}
+        status={model.status}
+      />{/if}
+    <!-- During play the header bar is a menu, which has room for these controls. -->
+    {#if view !== null && hasSeatBar(model)}
+      <SoundSwitch {view} />
+      {#if view.you.role !== 'partner'}
+        {#if view.you.host}<HostControls {model} {view} />
+        {:else if view.attempt === null}<LeaveButton {model} code={place.code} />{/if}
+      {/if}
+    {/if}
+  {/snippet}
   {#if trouble !== null}
     {#if model.elsewhere}
       <RoomNote heading={m.class_elsewhere()} words={m.room_elsewhere_words()}>

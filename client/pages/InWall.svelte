@@ -2,13 +2,15 @@
   import { onDestroy, onMount, untrack } from 'svelte';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { classProtocols } from '../class/class-protocols.ts';
+  import WallReplay from '../dashboard/wall/WallReplay.svelte';
+  import { chosenHost, hostsFor } from '../net/invite-address.ts';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
+  import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
   import { titleOf, viewsOf } from '../steps/table.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
   import { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
   import { openDeskSocket } from '../net/patched-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
@@ -21,7 +23,6 @@
   import WallCode from '../dashboard/wall/WallCode.svelte';
   import RehearsalBadge from '../class/RehearsalBadge.svelte';
   import { rehearsalOf } from '../dashboard/rehearsal/rehearsal.ts';
-  import WallFoot from '../dashboard/wall/WallFoot.svelte';
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
   import { provideCast } from '../parts/cast.ts';
 
@@ -102,9 +103,13 @@
   {:else}
     {#if cursor !== null}
       {#key cursor.session}
-        <Later part={() => import('../dashboard/wall/WallDebrief.svelte')}>
-          {#snippet children(WallDebrief)}<WallDebrief line={model.debrief} name={nameOf(cursor.session)} />{/snippet}
-        </Later>
+        <OpenDebrief line={model.debrief}>
+          {#snippet children(session)}<WallReplay
+              line={model.debrief}
+              {session}
+              name={nameOf(cursor.session)}
+            />{/snippet}
+        </OpenDebrief>
       {/key}
     {:else if view.agenda.held === 'code'}
       <WallCode {view} />
@@ -120,7 +125,14 @@
       {/key}
     {/if}
     <RehearsalBadge rehearsal={rehearsalOf(view)} />
-    {#if foot !== null}<WallFoot {view} words={foot} />{/if}
+    {#if foot !== null}
+      <footer>
+        <b class="breaks">{foot}</b>
+        <p>
+          {m.wall_late({ address: chosenHost(hostsFor(location, view.lan)) })} <strong>{formatCode(view.code)}</strong>
+        </p>
+      </footer>
+    {/if}
   {/if}
 </main>
 
@@ -130,5 +142,31 @@
     grid-template-rows: minmax(0, 1fr) auto;
     height: 100vh;
     overflow: hidden;
+  }
+  footer {
+    display: flex;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 2vw;
+    min-width: 0;
+    padding: 1.1vh 2.2vw;
+    background: var(--valley-deep);
+    color: var(--on-valley-2);
+    font-size: 2.5vh;
+  }
+  b {
+    color: var(--on-valley);
+    font: 700 2.9vh / 1.3 var(--font-display);
+  }
+  footer p {
+    min-width: 0;
+    text-align: end;
+  }
+  strong {
+    color: var(--lantern);
+    font: 700 3.6vh / 1.2 var(--font-display);
+    font-variant-numeric: lining-nums;
+    letter-spacing: 0.04em;
+    white-space: nowrap;
   }
 </style>

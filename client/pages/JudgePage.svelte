@@ -8,12 +8,12 @@
   import Page from '../parts/Page.svelte';
   import { goToReplay } from '../browser/navigation.ts';
   import CaseCard from '../judge/CaseCard.svelte';
-  import { announcement } from '../judge/announcement.ts';
   import { JudgedFiles, type Case, type JudgedFile } from '../judge/judged-files.svelte.ts';
   import DropZone from '../judge/DropZone.svelte';
   import ExampleList from '../judge/ExampleList.svelte';
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
   import { offeredProtocols } from '../protocol.ts';
+  import { recordErrorWords } from '../words/judge.ts';
 
   const protocols = offeredProtocols();
   // Most records are of the default protocol.
@@ -39,7 +39,7 @@
     const asker = document.activeElement;
     say = () => m.judging({ name: submissions.map(({ name }) => name).join(m.list_comma()) });
     const done = await judgedFiles.submit(submissions);
-    say = () => done.map((one) => announcement(protocols, one)).join(' ');
+    say = () => done.map(announcement).join(' ');
     await tick();
     const first = done[0];
     const heading = first && verdicts?.querySelector<HTMLElement>(`#case-${first.id}`);
@@ -79,6 +79,25 @@
     const text = event.clipboardData?.getData('text/plain') ?? '';
     if (files.length > 0) take(files.map((file) => ({ name: file.name, content: file })));
     else if (text.trim() !== '') take([{ name: m.pasted_name(), content: text }]);
+  }
+
+  /** The screen reader's announcement when a file has been judged, and its protocol has loaded. */
+  function announcement({ name, finding }: Case): string {
+    switch (finding.state) {
+      case 'judging':
+        return m.judging({ name });
+      case 'judged': {
+        const { verdict } = finding;
+        const { cast, full } = protocolIn(protocols, verdict);
+        const meaning = full.value?.words.meaning(verdict) ?? '';
+        return m.announce_verdict({ name, quadrant: cast.quadrant(verdict.quadrant), meaning });
+      }
+      case 'flawed':
+        if (finding.flaw.line === 0) return m.announce_refused({ name, reason: recordErrorWords(finding.flaw) });
+        return m.announce_flaw({ name, line: finding.flaw.line, reason: recordErrorWords(finding.flaw) });
+      case 'failed':
+        return m.announce_failed({ name });
+    }
   }
 </script>
 

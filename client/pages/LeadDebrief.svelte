@@ -41,7 +41,7 @@
   <DebriefBar
     icon="host"
     words={line.leading ? m.debrief_counts({ follow, wander }) : m.debrief_elsewhere()}
-    more={{ before: m.debrief_leading() }}
+    before={m.debrief_leading()}
   >
     {#snippet acts()}<button class="button" onclick={end}>{m.debrief_end()}</button>{/snippet}
   </DebriefBar>

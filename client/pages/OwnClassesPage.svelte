@@ -28,9 +28,6 @@
 </DashboardNote>
 
 <style>
-  ul {
-    list-style: none;
-  }
   .code {
     font-family: var(--font-display);
     font-size: var(--text-4);

@@ -2,16 +2,14 @@
   import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
   import ForkNotice from '../room/ForkNotice.svelte';
-  import BesideNotice from '../room/BesideNotice.svelte';
   import KnockNotice from '../room/KnockNotice.svelte';
-  import LineNotice from '../room/LineNotice.svelte';
   import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
-  import RefusalNotice from '../room/RefusalNotice.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import RoomSound from '../seat/RoomSound.svelte';
   import { hasSeatBar } from '../seat/SeatBar.svelte';
+  import { refusalWords } from '../words/refusals.ts';
 
   interface Props {
     model: RoomModel;
@@ -36,8 +34,7 @@
 
 <RoomSound {view} />
 
-<NoticeBoard bind:height>
-  <LineNotice status={model.status} pending={model.pending.length} stalled={view?.stalled ?? false} />
+<NoticeBoard {model} bind:height>
   {#if view && view.fork !== null}<ForkNotice {model} fork={view.fork} />{/if}
   {#if playing && view?.game?.running === false}
     <Notice icon="pause">{m.room_paused()}</Notice>
@@ -48,7 +45,16 @@
       {m.room_dawn()} <b class="bold" aria-hidden="true">{m.room_seconds({ seconds: untilDawn })}</b>
     </Notice>
   {/if}
-  {#if playing && view?.you.role === 'partner'}<BesideNotice {view} />{/if}
+  <!-- A partner only watches a seat, and is told who acts for it. -->
+  {#if playing && view?.you.role === 'partner'}
+    {@const writer = view.seats.find(({ seat }) => seat === view.you.seat)}
+    <Notice icon="eye">
+      {#if writer && writer.member !== null && !writer.bot}
+        {m.class_beside({ name: writer.name ?? m.room_nameless() })}
+      {:else}{m.class_beside_nobody()}{/if}
+      {#if view.mission !== null}{m.mission_partner()}{/if}
+    </Notice>
+  {/if}
   {#if playing && keptSeat !== null}
     <Notice icon="bot">
       {m.room_bot_keeps()}
@@ -68,6 +74,6 @@
     </Notice>
   {/if}
   {#if model.refusal !== null}
-    <RefusalNotice refusal={model.refusal} onclose={() => (model.refusal = null)} />
+    <Notice icon="warn" kind="bad" onclose={() => (model.refusal = null)}>{refusalWords(model.refusal)}</Notice>
   {/if}
 </NoticeBoard>

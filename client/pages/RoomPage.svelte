@@ -5,7 +5,7 @@
   import { route } from '../browser/navigation.ts';
   import { HAS_SERVER } from '../browser/base.ts';
   import { isAlone } from '../net/alone-room-code.ts';
-  import EnterRoom from '../room/EnterRoom.svelte';
+  import EnterByCode from '../room/EnterByCode.svelte';
   import InRoom from './InRoom.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import NeedsServerPage from './NeedsServerPage.svelte';
@@ -32,7 +32,7 @@
   <NeedsServerPage />
 {:else if place === null}
   {#key code}
-    <EnterRoom {code} onjoined={() => (place = recallPlace(code))} />
+    <EnterByCode {code} of="room" onentered={() => (place = recallPlace(code))} />
   {/key}
 {:else}
   {#key place}<InRoom {place} onlost={lose} onswitch={switchMember} />{/key}

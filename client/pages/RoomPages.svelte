@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { tick, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { showNewScreen } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
@@ -63,16 +64,12 @@
     return () => clearTimeout(timer);
   });
 
-  /** When a game starts or ends, scrolls to the top. Restores the focus if the focused button is gone. */
+  /** The phase that is on screen. */
   let phase: string | null = null;
   $effect(() => {
     const before = phase;
     if (!asking) phase = model.view?.phase ?? phase;
-    if (before === null || before === phase) return;
-    void tick().then(() => {
-      scrollTo({ top: 0 });
-      if (document.activeElement === document.body) document.getElementById('content')?.focus({ preventScroll: true });
-    });
+    if (before !== null && before !== phase) void showNewScreen();
   });
 </script>
 

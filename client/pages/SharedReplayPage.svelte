@@ -5,10 +5,16 @@
   import ReplayNote from '../replay/ReplayNote.svelte';
   import { settingOf, openSession } from '../replay/open-session.ts';
   import { deadlineWords } from '../words/dates.ts';
-  import { troubleOf } from '../library/share/share-words.ts';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import OpenSession from './OpenSession.svelte';
+  const ADVICE: Partial<Record<string, () => string>> = {
+    'bad-link': m.shared_advice_bad,
+    'link-expired': m.shared_advice_expired,
+    'session-gone': m.shared_advice_gone,
+    'game-on': m.shared_advice_on,
+  };
+
   const protocols = offeredProtocols();
 
   /** A shared replay. The URL fragment (after the #) holds the data needed to open it. */
@@ -51,15 +57,16 @@
       </WithProtocol>
     {/key}
   {:else}
-    {@const { advice, passes } = troubleOf(result.reply)}
+    {@const advice = ADVICE[result.reply.code]}
+    {@const canRetry = advice === undefined || result.reply.code === 'game-on'}
     <ReplayNote title={m.shared_title()}>
       <div class="stack-2" role="alert">
         <p><b>{refusalWords(result.reply)}</b></p>
-        {#if advice !== null}<p>{advice}</p>{/if}
+        {#if advice !== undefined}<p>{advice()}</p>{/if}
       </div>
       <p class="wrap-2">
-        {#if passes}<button class="button primary" onclick={again}>{m.share_again()}</button>{/if}
-        <a class="button" class:primary={!passes} href="/replay">{m.replay_to_library()}</a>
+        {#if canRetry}<button class="button primary" onclick={again}>{m.share_again()}</button>{/if}
+        <a class="button" class:primary={!canRetry} href="/replay">{m.replay_to_library()}</a>
       </p>
     </ReplayNote>
   {/if}

@@ -1,18 +1,18 @@
 <script lang="ts">
-  import { tick, untrack, type Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
+  import { showNewScreen } from '../browser/keep-focus.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
   import { offeredProtocols } from '../protocol.ts';
   import Phone from '../steps/Phone.svelte';
   import { formatCode } from '../net/credentials.ts';
   import { stepName } from '../words/by-id.ts';
+  import { refusalWords } from '../words/refusals.ts';
   import DebriefPages from './DebriefPages.svelte';
-  import LineNotice from '../room/LineNotice.svelte';
   import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
-  import RefusalNotice from '../room/RefusalNotice.svelte';
   import ResumedNotice from '../room/ResumedNotice.svelte';
   import { classCredentials } from '../net/student-credentials.ts';
   import RoomPages from './RoomPages.svelte';
@@ -100,17 +100,12 @@
   );
   const isPaused = $derived(view.activity.games === 'paused' && playing === true);
 
-  /** When the student changes rooms or the class its step, scrolls to the top. Restores the focus if the focused button is gone. */
+  /** The room and the kind of step that are on screen. */
   let before: string | null = null;
   $effect(() => {
     const now = `${view.place?.room} ${view.activity.kind}`;
-    const moved = before !== null && before !== now;
+    if (before !== null && before !== now) void showNewScreen();
     before = now;
-    if (!moved) return;
-    void tick().then(() => {
-      scrollTo({ top: 0 });
-      if (document.activeElement === document.body) document.getElementById('content')?.focus({ preventScroll: true });
-    });
   });
 </script>
 
@@ -124,7 +119,7 @@
     {#key room?.view?.game?.session}<NudgeNotice nudges={model.nudges} done={acts} />{/key}
   {/if}
   {#if refusal !== null}
-    <RefusalNotice {refusal} onclose={() => (model.refusal = null)} />
+    <Notice icon="warn" kind="bad" onclose={() => (model.refusal = null)}>{refusalWords(refusal)}</Notice>
   {/if}
 {/snippet}
 
@@ -132,10 +127,7 @@
 <DebriefPages {line} name={m.class_title({ code: formatCode(view.code) })} {playing} offered={m.debrief_offer_class}>
   {#snippet children(offer: Snippet)}
     {#snippet notices()}
-      <NoticeBoard>
-        <LineNotice status={model.status} pending={model.pending.length} stalled={view.stalled} />
-        {@render said(offer)}
-      </NoticeBoard>
+      <NoticeBoard {model}>{@render said(offer)}</NoticeBoard>
     {/snippet}
     {#snippet own()}
       {#if room === undefined}

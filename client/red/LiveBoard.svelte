@@ -6,6 +6,7 @@
   import Board from '../board/Board.svelte';
   import { sidesOf } from '../board/layout.ts';
   import Stamp from '../board/Stamp.svelte';
+  import { measureTop } from '../browser/page-top.ts';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
@@ -75,17 +76,6 @@
       (root.querySelector<HTMLElement>('.messenger') ?? root).focus({ preventScroll: true });
     });
   });
-
-  /** Whatever is above the board takes its height from the board's, so that the page never scrolls. */
-  let top = $state(0);
-  $effect(() => {
-    if (goal === undefined) return undefined;
-    const observer = new ResizeObserver(() =>
-      requestAnimationFrame(() => (top = Math.ceil((section?.getBoundingClientRect().top ?? 0) + scrollY))),
-    );
-    observer.observe(document.body);
-    return () => observer.disconnect();
-  });
 </script>
 
 {#snippet stamp(title: string, onpress: () => void, detail = '')}
@@ -95,10 +85,10 @@
 <section
   class="no-outline"
   class:screen={goal !== undefined}
-  style:--top="{top}px"
   aria-label={m.watch_valley()}
   tabindex="-1"
   bind:this={section}
+  {@attach goal !== undefined && measureTop}
 >
   <Board {...sides} down={[...raided.keys()]}>
     {#snippet camp(seat)}
@@ -161,7 +151,8 @@
   .screen {
     --valley-height: 6rem;
     max-width: 70rem;
-    height: calc(100dvh - var(--top));
+    /* Whatever is above the board takes its height from the board's, so that the page never scrolls. */
+    height: calc(100dvh - var(--top, 0px));
     min-height: 14rem;
     margin-inline: auto;
   }

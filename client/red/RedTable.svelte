@@ -7,7 +7,6 @@
   import { progressOf, stopsBefore, type News, type Walker } from '../play/red-army-view.ts';
   import Briefing, { BRIEFING_MS } from '../seat/Briefing.svelte';
   import { refusalWords } from '../words/refusals.ts';
-  import Catches from './Catches.svelte';
   import type { Walking } from './Messengers.svelte';
   import { redGoalOf } from './red-goal.ts';
   import RedBar from './RedBar.svelte';
@@ -67,7 +66,7 @@
     result = { words, at: clock.now };
   }
 
-  const line = $derived.by(() => {
+  const advice = $derived.by(() => {
     if (result !== null && clock.now - result.at < RESULT_MS) return result.words();
     return left > 0 ? cast.redTip(view.armies) : m.red_night_spent();
   });
@@ -107,7 +106,41 @@
         <p class="small muted">{m.red_count(seen)}</p>
       </RedBar>
     {:else}
-      <Catches {left} {budget} {line} />
+      <section class="stack-1" aria-label={m.red_night_bar()}>
+        <p class="goal">{cast.redGoal()}</p>
+        <div class="row-2">
+          <p class="bold" role="status">{m.red_budget({ left, budget })}</p>
+          {#each { length: budget }, i (i)}<i class:spent={i >= left}></i>{/each}
+        </div>
+        <p class="advice small muted">{advice}</p>
+      </section>
     {/if}
   {/snippet}
 </LiveBoard>
+
+<style>
+  .goal {
+    font: 700 1rem / 1.2 var(--font-display);
+  }
+  .bold {
+    margin-right: auto;
+    white-space: nowrap;
+  }
+  i {
+    flex: 0 1 1.5rem;
+    aspect-ratio: 1;
+    border: 2px solid var(--captured);
+    border-radius: 50%;
+    background: var(--captured);
+    forced-color-adjust: none;
+  }
+  .spent {
+    border-style: dashed;
+    background: none;
+  }
+  /* Two lines are kept free, so that the valley never moves. */
+  .advice {
+    min-height: 2.5em;
+    line-height: 1.25;
+  }
+</style>

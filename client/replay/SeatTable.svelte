@@ -1,8 +1,9 @@
 <script lang="ts">
+  import { CheckpointedFold } from '../../shared/replay/checkpointed-fold.ts';
   import { countUpTo } from '../../shared/replay/value-timeline.ts';
   import type { Perspective } from '../../shared/replay/perspective.ts';
+  import { turnPage, type PlayerGame } from '../play/player-game.ts';
   import { tableProtocol } from '../protocol.ts';
-  import { PastPlayerGame } from './past-game.svelte.ts';
 
   /** A read-only view of a player's table at a past moment, with only that player's letters and notebook. */
   interface Props {
@@ -13,12 +14,31 @@
 
   const protocol = tableProtocol();
   const count = $derived(countUpTo(log.seqs, seq));
-  // svelte-ignore state_referenced_locally (another player has another table)
-  const play = new PastPlayerGame(protocol, log, () => count);
+  // svelte-ignore state_referenced_locally (another player creates a new component)
+  const { header, seat, events } = log;
+  const fold = new CheckpointedFold(events, {
+    start: () => ({ view: protocol.newView(header, seat), notebooks: [] as object[] }),
+    step: ({ view, notebooks }, event) => {
+      protocol.viewEvent(view, event);
+      turnPage(notebooks, event);
+    },
+    copy: (state) => structuredClone(state),
+  });
+  /** The game as the player's browser held it after `count` events. */
+  const play: PlayerGame = {
+    header,
+    seat,
+    get view() {
+      return fold.after(count).view;
+    },
+    get notebooks() {
+      return fold.after(count).notebooks;
+    },
+  };
 
   /** The letter that has just come, or was just answered. */
   const letter = $derived.by(() => {
-    const event = log.events[count - 1];
+    const event = events[count - 1];
     if (event?.type === 'delivered') return event.letter.id;
     return event?.type === 'answered' ? event.re : null;
   });

@@ -16,12 +16,7 @@
   import ShortReplay from './ShortReplay.svelte';
 
   /** Short games beside each other, or stacked on a phone. Each can be stepped through, and opened in the full replay. */
-  interface Props {
-    sides: readonly Side[];
-    /** The level of the parent heading. */
-    under?: number;
-  }
-  let { sides, under = 2 }: Props = $props();
+  let { sides }: { sides: readonly Side[] } = $props();
 
   const protocols = offeredProtocols();
   const id = $props.id();
@@ -31,7 +26,7 @@
   {#each sides as { heading, caption, text }, i (i)}
     <section class="card pad-4" aria-labelledby="{id}-{i}">
       <div class="stack-2">
-        <svelte:element this={`h${under + 1}`} class="heading-4" id="{id}-{i}">{heading}</svelte:element>
+        <h2 class="heading-4" id="{id}-{i}">{heading}</h2>
         <p>{caption}</p>
       </div>
       <div class="stack-2">

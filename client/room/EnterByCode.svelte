@@ -1,44 +1,46 @@
 <script lang="ts">
-  import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
+  import { onDestroy, onMount, tick, untrack } from 'svelte';
+  import type { RoomCard } from '../../shared/wire/room-view.ts';
+  import { goToClass, goToRoom } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { recallName, formatCode, type OwnPlace } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
-  import { comeIn, ENTRANCES, lookAt, type Found } from '../net/join-requests.ts';
+  import { comeIn, ENTRANCES, lookAt } from '../net/join-requests.ts';
   import { JoinBackoff } from '../net/join-backoff.svelte.ts';
   import ManyComing from '../parts/ManyComing.svelte';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';
+  import CodePlate from './CodePlate.svelte';
   import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
   import WayBack from './WayBack.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
 
-  type Looked = Reply<'look'>;
-  type Params = { readonly code: string };
+  /** The page on which somebody without a credential joins a room or a class. */
+  let { code, of, onentered }: { code: string; of: 'class' | 'room'; onentered: () => void } = $props();
 
-  /** The page's texts, for a room or for a class. */
-  interface Words {
-    readonly title: (params: Params) => string;
-    readonly looking: (params: Params) => string;
-    readonly unknown: (params: Params) => string;
-    readonly unknownWords: () => string;
-    readonly notHere: (params: Params) => string;
-    readonly form: () => string;
-    readonly button: () => string;
-    readonly then: () => string;
-  }
-
-  interface Props {
-    code: string;
-    of: 'class' | 'room';
-    words: Words;
-    /** Returns a redirect if the code belongs on another page. Null if it belongs on this page. */
-    elsewhere: (found: Found) => (() => unknown) | null;
-    onentered: () => void;
-    /** Shows the room or class that was found. */
-    card: Snippet<[Found]>;
-  }
-  let { code, of, words, elsewhere, onentered, card }: Props = $props();
+  const WORDS = {
+    room: {
+      title: m.room_title,
+      looking: m.join_looking,
+      unknown: m.room_unknown,
+      unknownWords: m.refusal_unknown_room,
+      notHere: m.room_not_here,
+      form: m.join_heading,
+      button: m.join_button,
+      then: m.join_then,
+    },
+    class: {
+      title: m.class_title,
+      looking: m.class_looking,
+      unknown: m.class_unknown,
+      unknownWords: m.class_none_words,
+      notHere: m.class_not_here,
+      form: m.class_attend_heading,
+      button: m.class_attend,
+      then: m.class_then,
+    },
+  };
 
   const UNKNOWN: ReadonlySet<string> = new Set(['unknown-room', 'unknown-class']);
 
@@ -46,7 +48,7 @@
   /** The people who have joined from this browser before, most recent first. */
   const earlier = untrack(() => credentials.all(code).toReversed());
 
-  let looked = $state.raw<Looked | null>(null);
+  let looked = $state.raw<Reply<'look'> | null>(null);
   let name = $state(earlier.length === 0 ? recallName() : '');
   let error = $state<(() => string) | null>(null);
   const questions = new JoinQuestions(() => name);
@@ -59,15 +61,16 @@
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
+  const words = $derived(WORDS[of]);
   const shown = $derived({ code: formatCode(code) });
 
   async function look(): Promise<void> {
     looked = null;
     const reply = await backoff.ask(() => lookAt(code));
     if (reply === null) return;
-    const leave = reply.ok ? elsewhere(reply) : null;
-    if (leave === null) looked = reply;
-    else leave();
+    // The code may be of the other kind, which has its own page.
+    if (!reply.ok || of in reply) looked = reply;
+    else void (of === 'room' ? goToClass(code) : goToRoom(code));
   }
 
   async function enter(answer?: JoinAnswer): Promise<void> {
@@ -95,6 +98,11 @@
     onentered();
   }
 
+  function roomWords({ phase, free, armies }: RoomCard): string {
+    if (phase === 'playing') return m.join_playing();
+    return phase === 'over' ? m.join_over() : m.join_waiting({ free, seats: 2 * armies });
+  }
+
   onMount(() => void look());
 </script>
 
@@ -109,7 +117,16 @@
     <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
   {:else if looked.ok}
     <section class="stack-4">
-      {@render card(looked)}
+      {#if 'room' in looked}
+        <CodePlate {code} />
+        <p class="state">{roomWords(looked.room)}</p>
+      {:else}
+        {@const { locked, rehearsal } = looked.class}
+        <!-- Read out letter by letter, not as a word. -->
+        <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
+        {#if rehearsal !== undefined}<p class="state">{m.rehearsal_join()}</p>{/if}
+        {#if locked || rehearsal === undefined}<p class="state">{locked ? m.class_is_locked() : m.class_open()}</p>{/if}
+      {/if}
       <form class="slip stack-3" novalidate aria-label={words.form()} onsubmit={submit}>
         <TextField
           id="name"
@@ -169,5 +186,8 @@
   }
   form .button {
     font: 700 var(--text-4) / 1 var(--font-display);
+  }
+  .state {
+    font: 600 var(--text-4) / 1.35 var(--font-display);
   }
 </style>

@@ -1,12 +1,14 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import { goToRoom } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { openFork } from '../net/fork-game.ts';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import SureButton from '../parts/SureButton.svelte';
   import { HAS_SERVER } from '../browser/base.ts';
   import { isAlone } from '../net/alone-room-code.ts';
-  import WithOthers from './WithOthers.svelte';
+  import { refusalWords } from '../words/refusals.ts';
   import PersonName from './PersonName.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
@@ -21,11 +23,29 @@
   const within = $derived(view.settings?.dawn ?? 60_000);
   /** Seats of human players who are away or replaced by a bot. The host can put a bot in, or give the seat back. */
   const seats = $derived(view.seats.filter(({ member, bot, here }) => member !== null && (bot || !here)));
+
+  let opening = $state(false);
+  let error = $state<string | null>(null);
+
+  /** Continues a local game on the server, from its current state, so that other people can join. */
+  async function moveToServer(): Promise<void> {
+    const { you } = view;
+    if (opening) return;
+    opening = true;
+    error = null;
+    const record = await model.record();
+    const reply = record.ok
+      ? await openFork({ name: you.name ?? m.home_player(), seat: you.seat, text: record.text }, true)
+      : record;
+    opening = false;
+    if (reply.ok) await goToRoom(reply.code);
+    else error = refusalWords(reply);
+  }
 </script>
 
 <div class="stack-2">
   <h2 class="heading-4 row-2"><Icon name="host" />{m.host_heading()}</h2>
-  <div class="acts wrap-2">
+  <div class="wrap-2">
     <button
       class="button"
       aria-disabled={view.frozen}
@@ -47,7 +67,17 @@
   {#if view.frozen}<p class="small quiet">{m.class_frozen_here()}</p>{/if}
   {#if model.ends === null}<p class="small quiet">{m.host_dawn_hint({ seconds: within / 1000 })}</p>{/if}
   <p class="small quiet" id="{uid}-end">{m.host_end_hint()}</p>
-  {#if isAlone(view.code) && HAS_SERVER}<WithOthers {model} />{/if}
+  {#if isAlone(view.code) && HAS_SERVER}
+    <div class="stack-1">
+      <p>
+        <button class="button" aria-disabled={opening} onclick={() => void moveToServer()}>{m.alone_others()}</button>
+      </p>
+      <p class="small quiet">{m.alone_others_hint()}</p>
+      <p class="no-gap" role="status">
+        {#if opening}{m.home_opening()}{:else if error !== null}<span class="fault-text">{error}</span>{/if}
+      </p>
+    </div>
+  {/if}
   {#if seats.length > 0}
     <ul class="stack-2">
       {#each seats as { seat, name, bot } (seat)}
@@ -63,11 +93,6 @@
 </div>
 
 <style>
-  .acts [aria-disabled='true'] {
-    background: var(--sunk);
-    color: var(--ink-2);
-    cursor: default;
-  }
   li {
     gap: var(--s-1) var(--s-3);
     padding-top: var(--s-2);

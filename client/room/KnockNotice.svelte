@@ -9,23 +9,17 @@
 
   const uid = $props.id();
   const name = $derived(knock.name ?? m.room_nameless());
+
+  const answer = (admit: boolean): void => void model.answerKnock({ claim: knock.claim, admit });
 </script>
 
 <Notice icon="wait">
   <span id={uid}>{knock.member === null ? m.room_knocks({ name }) : m.desk_claim({ name })}</span>
   {#snippet action()}
-    <button
-      class="button primary"
-      aria-describedby={uid}
-      onclick={() => void model.answerKnock({ claim: knock.claim, admit: true })}
-    >
+    <button class="button primary" aria-describedby={uid} onclick={() => answer(true)}>
       {m.desk_claim_admit()}
     </button>
-    <button
-      class="button"
-      aria-describedby={uid}
-      onclick={() => void model.answerKnock({ claim: knock.claim, admit: false })}
-    >
+    <button class="button" aria-describedby={uid} onclick={() => answer(false)}>
       {m.desk_claim_down()}
     </button>
   {/snippet}

@@ -1,11 +1,13 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import { castHere } from '../parts/cast.ts';
+  import Fold from '../parts/Fold.svelte';
+  import WithProtocol from '../parts/WithProtocol.svelte';
   import NightTrack from './NightTrack.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { isAlone } from '../net/alone-room-code.ts';
   import CodePlate from './CodePlate.svelte';
   import HostDesk from './HostDesk.svelte';
-  import LobbyRules from './LobbyRules.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SeatBoard from './SeatBoard.svelte';
   import SeatedHere from './SeatedHere.svelte';
@@ -20,6 +22,8 @@
     number?: number | null;
   }
   let { model, view, number = null }: Props = $props();
+
+  const cast = castHere();
 
   /** Students look for their room and seat, and never for a room's code. */
   const seated = $derived(view.class !== null && !view.you.host);
@@ -43,7 +47,18 @@
     {#if view.you.host}<HostDesk {model} {view} />{:else if !seated}<WaitingFor {model} {view} />{/if}
   </div>
   <div class="more stack-2">
-    {#if view.lesson === null}<LobbyRules {view} />{/if}
+    {#if view.lesson === null}
+      <Fold heading={m.lobby_rules()} beside={cast.title()} level={2}>
+        <div class="stack-2">
+          <WithProtocol of={view}>
+            {#snippet children({ howToPlay: HowToPlay })}
+              {#if HowToPlay !== undefined}<HowToPlay armies={view.armies} />{/if}
+            {/snippet}
+          </WithProtocol>
+          {#if view.campaign !== null}<p>{m.lobby_rules_campaign()}</p>{/if}
+        </div>
+      </Fold>
+    {/if}
     {#if view.you.host}<SettingsForm {model} />{/if}
   </div>
 </div>

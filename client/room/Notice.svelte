@@ -1,20 +1,27 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import type { IconName } from '../parts/drawings.ts';
   import Icon from '../parts/Icon.svelte';
 
   interface Props {
-    icon: 'warn' | 'offline' | 'store' | 'pause' | 'dawn' | 'bot' | 'tabs' | 'eye' | 'wait' | 'fork' | 'person';
+    icon: IconName;
     kind?: 'bad' | 'dawn' | null;
     children: Snippet;
     /** A control for acting on the notice. */
     action?: Snippet;
+    /** Adds a button that dismisses the notice. */
+    onclose?: () => void;
   }
-  let { icon, kind = null, children, action }: Props = $props();
+  let { icon, kind = null, children, action, onclose }: Props = $props();
 </script>
 
 <p class={kind}>
   <Icon name={icon} /><span class="words">{@render children()}</span>
   {@render action?.()}
+  {#if onclose}<button class="button plain square" aria-label={m.room_refusal_close()} onclick={onclose}>
+      <Icon name="close" />
+    </button>{/if}
 </p>
 
 <style>

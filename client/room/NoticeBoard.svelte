@@ -1,8 +1,43 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import type { Status } from '../net/connection.svelte.ts';
+  import { Ticking } from '../parts/ticking.svelte.ts';
+  import Notice from './Notice.svelte';
 
-  /** `height`: the height of the notices. A table's sticky elements must stay below them. */
-  let { height = $bindable(0), children }: { height?: number; children: Snippet } = $props();
+  /** The notices at the top of a page. The first says if the connection is down. */
+  interface Props {
+    model: {
+      readonly status: Status;
+      readonly pending: readonly unknown[];
+      readonly view: { stalled: boolean } | null;
+    };
+    /** The text shown while there is no connection. */
+    offline?: () => string;
+    /** A table's sticky elements must stay below the notices. */
+    height?: number;
+    children: Snippet;
+  }
+  let { model, offline = m.room_reconnecting, height = $bindable(0), children }: Props = $props();
+
+  const { status } = $derived(model);
+  const clock = new Ticking(() => performance.now());
+  const seconds = $derived(
+    status.state === 'offline' ? Math.max(0, Math.floor((clock.now - status.since) / 1000)) : null,
+  );
 </script>
 
-<div class="screen-only sticky-top" role="status" bind:clientHeight={height}>{@render children()}</div>
+<div class="screen-only sticky-top" role="status" bind:clientHeight={height}>
+  {#if status.state === 'outdated'}
+    <Notice icon="warn" kind="bad">{m.room_outdated()}</Notice>
+  {:else if seconds !== null}
+    <!-- Screen readers announce the notice, but not the ticking seconds. -->
+    <Notice icon="offline" kind="bad">
+      {offline()} <b class="bold" aria-hidden="true">{m.room_seconds({ seconds })}</b>
+      {#if model.pending.length > 0}<br />{m.room_pending({ count: model.pending.length })}{/if}
+    </Notice>
+  {:else if model.view?.stalled}
+    <Notice icon="store" kind="bad">{m.room_stalled()}</Notice>
+  {/if}
+  {@render children()}
+</div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { focusContent } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { CredentialStore } from '../net/credentials.ts';
   import Notice from './Notice.svelte';
@@ -24,7 +25,7 @@
   function confirm(): void {
     credentials.confirm(code);
     shown = false;
-    document.getElementById('content')?.focus({ preventScroll: true });
+    focusContent();
   }
 </script>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
+  import { focusContent } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
   import { library } from '../library/library.ts';
   import { namesOn } from '../library/stored-names.ts';
@@ -46,7 +47,7 @@
     heading.focus({ preventScroll: true });
     return () => {
       if (location.href === href && (history.state as { replay?: string } | null)?.replay === opened) history.back();
-      void tick().then(() => document.getElementById('content')?.focus({ preventScroll: true }));
+      void tick().then(focusContent);
     };
   });
 

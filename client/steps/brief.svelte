@@ -122,9 +122,6 @@
     align-items: start;
     gap: var(--s-4);
   }
-  figure {
-    margin: 0;
-  }
   @media (max-width: 40rem) {
     .previews {
       grid-template-columns: minmax(0, 1fr);

@@ -1,10 +1,10 @@
 /** The way into a class by its code: the name, the wait where many come at once, and the way back to a place that was lost. */
+import EnterByCode from '../../client/room/EnterByCode.svelte';
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../shared/wire/refusal.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
-import EnterClass from '../../client/class/EnterClass.svelte';
 import { classCredentials } from '../../client/net/student-credentials.ts';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
 
@@ -37,7 +37,7 @@ afterEach(() => {
 });
 
 async function look(locked: boolean, onentered: () => void = () => undefined): Promise<void> {
-  render(EnterClass, { code: CODE, onentered });
+  render(EnterByCode, { code: CODE, of: 'class', onentered });
   line().open();
   await settled();
   await found(locked);
@@ -94,7 +94,7 @@ test('a name that is taken is no error: it may be their own', async () => {
 
 test('where many come at once it says so calmly, and lets one in by itself, with the name as it was typed', async () => {
   const entered = vi.fn();
-  render(EnterClass, { code: CODE, onentered: entered });
+  render(EnterByCode, { code: CODE, of: 'class', onentered: entered });
   line().open();
   await settled();
   // The code cannot be looked up yet, either.
@@ -180,7 +180,7 @@ test('whoever is turned down is told so kindly, and asks anew with another secre
 });
 
 test('the code of a room that is no class goes on to the room', async () => {
-  render(EnterClass, { code: CODE, onentered: () => undefined });
+  render(EnterByCode, { code: CODE, of: 'class', onentered: () => undefined });
   line().open();
   await settled();
   line()

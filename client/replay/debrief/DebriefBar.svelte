@@ -8,18 +8,19 @@
     icon: 'eye' | 'fork' | 'host';
     words: string;
     /** Extra text that is hidden on a phone. */
-    more?: { readonly before: string } | { readonly after: string };
+    before?: string;
+    after?: string;
     acts: Snippet;
   }
-  let { icon, words, more = { after: '' }, acts }: Props = $props();
+  let { icon, words, before = '', after = '', acts }: Props = $props();
 </script>
 
 <section class="debrief-bar screen-only sticky-top" aria-label={m.debrief_bar()}>
   <p>
     <Icon name={icon} />
-    {#if 'before' in more}<span class="more">{more.before}</span>{/if}
+    {#if before !== ''}<span class="more">{before}</span>{/if}
     <span>{words}</span>
-    {#if 'after' in more && more.after !== ''}<span class="more">{more.after}</span>{/if}
+    {#if after !== ''}<span class="more">{after}</span>{/if}
   </p>
   <div>{@render acts()}</div>
 </section>

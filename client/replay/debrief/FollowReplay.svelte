@@ -79,7 +79,7 @@
 <DebriefBar
   icon={wanders ? 'fork' : 'eye'}
   words={wanders ? m.debrief_wandering() : m.debrief_following()}
-  more={{ after: wanders ? m.debrief_others({ seq: line.cursor?.seq ?? 0 }) : '' }}
+  after={wanders ? m.debrief_others({ seq: line.cursor?.seq ?? 0 }) : ''}
 >
   {#snippet acts()}
     {#if wanders}

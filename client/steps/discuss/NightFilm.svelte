@@ -3,9 +3,9 @@
   import type { FilmView, Origin } from '../../../shared/class/model/discussion.ts';
   import type { Verdict } from '../../../shared/game/verdict.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { fetchSession } from '../../class/replays.ts';
   import DawnFilm from '../../dawn/DawnFilm.svelte';
   import { m } from '../../i18n/generated/messages.js';
-  import { withRetry } from '../../net/retry-when-busy.ts';
   import { castHere } from '../../parts/cast.ts';
   import Later from '../../parts/Later.svelte';
   import { offeredProtocols } from '../../protocol.ts';
@@ -33,10 +33,7 @@
 
   async function open() {
     const session = untrack(() => film.session);
-    const reply = await withRetry(
-      () => model.request('session', { session }),
-      (one) => one.ok && one.verdict === null,
-    );
+    const reply = await fetchSession(model.request, session);
     const opened = reply.ok ? await openRecord(protocols, reply.text) : null;
     if (!reply.ok || reply.verdict === null || !opened?.ok) throw new Error(`failed to open game ${session}`);
     return { default: { session: opened.session, verdict: reply.verdict.verdict } };
