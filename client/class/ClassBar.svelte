@@ -2,7 +2,7 @@
   import { goHome } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';
-  import CodeAndLine from '../parts/CodeAndLine.svelte';
+  import CodeAndStatus from '../parts/CodeAndStatus.svelte';
   import Icon from '../parts/Icon.svelte';
   import SureButton from '../parts/SureButton.svelte';
   import PersonName from '../room/PersonName.svelte';
@@ -30,7 +30,7 @@
   }
 </script>
 
-<CodeAndLine {code} status={model.status} crowded={view !== null} />
+<CodeAndStatus {code} status={model.status} crowded={view !== null} />
 {#if view !== null}
   <button class="button opener" popovertarget="{uid}-sheet"><Icon name="person" /><span>{m.class_menu()}</span></button>
   <div class="sheet floating" id="{uid}-sheet" popover>

@@ -69,7 +69,7 @@
     </section>
   {/each}
   <p class="muted">{m.compare_key()}</p>
-  <Later part={games} oncome={() => progress.finish('side-by-side')}>
+  <Later part={games} onshown={() => progress.finish('side-by-side')}>
     {#snippet children(played: readonly Game[])}
       <SideBySide sides={sidesOf(played)} />
     {/snippet}

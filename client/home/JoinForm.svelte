@@ -5,11 +5,11 @@
   import { codeFrom, rememberName, tokenIn } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
-  import { comeIn, lookAt } from '../net/join-requests.ts';
+  import { enterByName, lookAt } from '../net/join-requests.ts';
   import { JoinQuestions, type JoinAnswer } from '../room/join-questions.svelte.ts';
   import { JoinBackoff } from '../net/join-backoff.svelte.ts';
   import Later from '../parts/Later.svelte';
-  import ManyComing from '../parts/ManyComing.svelte';
+  import JoinRetryNotice from '../parts/JoinRetryNotice.svelte';
   import TextField from '../parts/TextField.svelte';
   import { goToAssignment, goToClass, goToRoom } from '../browser/navigation.ts';
 
@@ -58,7 +58,7 @@
     const of = 'class' in looked ? 'class' : 'room';
     if (wanted !== target?.code) questions.reset();
     target = { of, code: wanted };
-    const reply = await comeIn(of, wanted, questions.introduce(answer));
+    const reply = await enterByName(of, wanted, questions.introduce(answer));
     return reply.ok ? { ok: true, go: () => goTo(of, reply.code) } : reply;
   }
 
@@ -118,9 +118,9 @@
   />
   {#if isQuestioned && target !== null}
     {@const { of, code: wanted } = target}
-    <Later part={() => import('../room/WayBack.svelte')}>
-      {#snippet children(WayBack)}
-        <WayBack
+    <Later part={() => import('../room/AdmissionRequest.svelte')}>
+      {#snippet children(AdmissionRequest)}
+        <AdmissionRequest
           {of}
           code={wanted}
           {questions}
@@ -132,7 +132,7 @@
     </Later>
   {/if}
   {#if backoff.again !== null}
-    <ManyComing again={backoff.again} />
+    <JoinRetryNotice again={backoff.again} />
   {:else if !isQuestioned || questions.current?.code === 'which-student'}
     <button class="button main-button full-row" class:primary={code.trim() !== ''} aria-disabled={backoff.busy}>
       {backoff.busy ? m.join_joining() : m.tidy_join()}

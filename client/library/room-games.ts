@@ -32,7 +32,14 @@ export type RoomProtocols = readonly {
 }[];
 
 /** Any other refusal would only be repeated. */
-const PASSING: ReadonlySet<string> = new Set(['offline', 'too-many', 'too-fast', 'store-down', 'moved', 'not-entered']);
+const TEMPORARY: ReadonlySet<string> = new Set([
+  'offline',
+  'too-many',
+  'too-fast',
+  'store-down',
+  'moved',
+  'not-entered',
+]);
 
 export class RoomGames {
   readonly #protocols: RoomProtocols;
@@ -57,7 +64,7 @@ export class RoomGames {
       if (this.#seen.get(session) === state || !players.some(({ member }) => member === view.you.member)) continue;
       this.#seen.set(session, state);
       const retry = (): void => void this.#seen.delete(session);
-      this.keepNight(view, night).then((saved) => !saved.ok && PASSING.has(saved.code) && retry(), retry);
+      this.keepNight(view, night).then((saved) => !saved.ok && TEMPORARY.has(saved.code) && retry(), retry);
     }
   }
 

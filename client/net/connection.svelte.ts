@@ -22,41 +22,41 @@ interface Waiting {
   sent: boolean;
 }
 
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 /** The pause before connecting again, where the server has disconnected and the socket does not retry. */
 const PAUSE_MS = 2000;
 
 export class Connection {
   status = $state.raw<Status>({ state: 'connecting' });
-  readonly #line: ClientSocket;
+  readonly #socket: ClientSocket;
   #waiting: readonly Waiting[] = [];
   #listeners: readonly Partial<Frames>[] = [];
   #again: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
 
-  constructor(line: ClientSocket) {
-    this.#line = line;
-    line.on('connect', () => {
+  constructor(socket: ClientSocket) {
+    this.#socket = socket;
+    socket.on('connect', () => {
       this.status = { state: 'online' };
       for (const waiting of this.#waiting) waiting.send();
-      this.#tell(({ online }) => online?.());
+      this.#notify(({ online }) => online?.());
     });
-    line.on('disconnect', () => this.#lost());
-    line.on('connect_error', ({ message }) => {
+    socket.on('disconnect', () => this.#lost());
+    socket.on('connect_error', ({ message }) => {
       if (message === 'old-version') this.status = { state: 'outdated' };
       else this.#lost();
     });
-    line.on('room', (room) => this.#tell((one) => one.room?.(room)));
-    line.on('log', (frame) => this.#tell((one) => one.log?.(frame)));
-    line.on('verdict', (frame) => this.#tell((one) => one.verdict?.(frame)));
-    line.on('out', (reason, room) => this.#tell((one) => one.out?.(reason, room)));
-    line.on('class', (view) => this.#tell((one) => one.class?.(view)));
-    line.on('outOfClass', (reason) => this.#tell((one) => one.outOfClass?.(reason)));
-    line.on('nudged', () => this.#tell((one) => one.nudged?.()));
-    line.on('led', (frame) => this.#tell((one) => one.led?.(frame)));
-    line.on('followers', (frame) => this.#tell((one) => one.followers?.(frame)));
-    addEventListener('online', this.#hurry);
-    document.addEventListener('visibilitychange', this.#hurry);
+    socket.on('room', (room) => this.#notify((one) => one.room?.(room)));
+    socket.on('log', (frame) => this.#notify((one) => one.log?.(frame)));
+    socket.on('verdict', (frame) => this.#notify((one) => one.verdict?.(frame)));
+    socket.on('out', (reason, room) => this.#notify((one) => one.out?.(reason, room)));
+    socket.on('class', (view) => this.#notify((one) => one.class?.(view)));
+    socket.on('outOfClass', (reason) => this.#notify((one) => one.outOfClass?.(reason)));
+    socket.on('nudged', () => this.#notify((one) => one.nudged?.()));
+    socket.on('led', (frame) => this.#notify((one) => one.led?.(frame)));
+    socket.on('followers', (frame) => this.#notify((one) => one.followers?.(frame)));
+    addEventListener('online', this.#reconnectNow);
+    document.addEventListener('visibilitychange', this.#reconnectNow);
   }
 
   /** Adds a listener for frames from the server. Returns a function that removes it. */
@@ -69,7 +69,7 @@ export class Connection {
   request<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Reply<Name>> {
     return new Promise((resolve) => {
       const settle = (reply: Reply<Name>): void => {
-        clearTimeout(patience);
+        clearTimeout(timeout);
         this.#waiting = this.#waiting.filter((one) => one !== waiting);
         resolve(reply);
       };
@@ -77,27 +77,27 @@ export class Connection {
         sent: false,
         send: () => {
           waiting.sent = true;
-          this.#line.emit(name, request, settle);
+          this.#socket.emit(name, request, settle);
         },
         giveUp: () => settle(OFFLINE),
       };
-      const patience = setTimeout(waiting.giveUp, PATIENCE_MS);
+      const timeout = setTimeout(waiting.giveUp, TIMEOUT_MS);
       this.#waiting = [...this.#waiting, waiting];
       if (this.#closed) waiting.giveUp();
-      else if (this.#line.connected) waiting.send();
+      else if (this.#socket.connected) waiting.send();
     });
   }
 
   close(): void {
     this.#closed = true;
     clearTimeout(this.#again);
-    removeEventListener('online', this.#hurry);
-    document.removeEventListener('visibilitychange', this.#hurry);
-    this.#line.disconnect();
+    removeEventListener('online', this.#reconnectNow);
+    document.removeEventListener('visibilitychange', this.#reconnectNow);
+    this.#socket.disconnect();
     for (const waiting of this.#waiting) waiting.giveUp();
   }
 
-  #tell(say: (listener: Partial<Frames>) => void): void {
+  #notify(say: (listener: Partial<Frames>) => void): void {
     for (const listener of this.#listeners) say(listener);
   }
 
@@ -105,16 +105,16 @@ export class Connection {
     if (this.#closed) return;
     if (this.status.state !== 'offline') this.status = { state: 'offline', since: performance.now() };
     for (const waiting of this.#waiting) if (waiting.sent) waiting.giveUp();
-    this.#tell(({ offline }) => offline?.());
+    this.#notify(({ offline }) => offline?.());
     clearTimeout(this.#again);
-    if (this.#line.active) return;
-    this.#again = setTimeout(() => this.#line.connect(), PAUSE_MS);
+    if (this.#socket.active) return;
+    this.#again = setTimeout(() => this.#socket.connect(), PAUSE_MS);
   }
 
   /** Reconnects at once when the network is back or the phone wakes up. */
-  readonly #hurry = (): void => {
+  readonly #reconnectNow = (): void => {
     if (this.status.state !== 'offline' || document.visibilityState === 'hidden') return;
-    this.#line.disconnect();
-    this.#line.connect();
+    this.#socket.disconnect();
+    this.#socket.connect();
   };
 }

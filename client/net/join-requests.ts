@@ -86,7 +86,7 @@ export const ENTRANCES: Readonly<Record<'room' | 'class', Entrance>> = {
  * Joins a room or a class, and stores the credential. Somebody who has joined from this browser under the same name gets
  * their membership back, unless there are namesakes or this tab is switching to another person.
  */
-export async function comeIn(of: 'room' | 'class', code: string, said: Introduction): Promise<Reply<'join'>> {
+export async function enterByName(of: 'room' | 'class', code: string, said: Introduction): Promise<Reply<'join'>> {
   const { credentials, join } = ENTRANCES[of];
   const name = said.name.trim();
   const namesake = said.namesake === true || said.identifier !== undefined;

@@ -16,7 +16,7 @@ interface Callbacks<Name extends EnterRequest> {
 /** The delay before a retry. */
 const PAUSE_S = 1;
 /** Refusals after which waiting helps. */
-const PASSING: ReadonlySet<string> = new Set(['store-down', 'moved', 'too-fast']);
+const TEMPORARY: ReadonlySet<string> = new Set(['store-down', 'moved', 'too-fast']);
 
 export class Rejoin<Name extends EnterRequest> {
   /** True while a request is pending. */
@@ -53,7 +53,7 @@ export class Rejoin<Name extends EnterRequest> {
     if (this.#closed) return;
     if (reply.ok) this.#callbacks.entered(reply);
     // When offline, no retry is scheduled. The page enters again when it comes online.
-    else if (reply.code !== 'offline' && !PASSING.has(reply.code)) this.#callbacks.refused(reply);
+    else if (reply.code !== 'offline' && !TEMPORARY.has(reply.code)) this.#callbacks.refused(reply);
     else if (this.#connection.status.state === 'online') this.soon(Number(reply.params['seconds'] ?? PAUSE_S));
   }
 }

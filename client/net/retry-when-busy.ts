@@ -6,7 +6,7 @@ export type Refusal = Refused | Offline;
 const TRIES = 5;
 const PAUSE_S = 2;
 /** Refusals after which waiting helps. */
-const PASSING: ReadonlySet<string> = new Set(['too-fast', 'too-many', 'store-down', 'moved']);
+const TEMPORARY: ReadonlySet<string> = new Set(['too-fast', 'too-many', 'store-down', 'moved']);
 
 /** Retries a few times after a temporary refusal, or while the result is unfinished. */
 export async function withRetry<Reply extends { readonly ok: true } | Refusal>(
@@ -22,6 +22,6 @@ export async function withRetry<Reply extends { readonly ok: true } | Refusal>(
 }
 
 function pauseAfter(reply: { readonly ok: true } | Refusal): number | null {
-  if (reply.ok || !PASSING.has(reply.code)) return null;
+  if (reply.ok || !TEMPORARY.has(reply.code)) return null;
   return Number(reply.params['seconds'] ?? PAUSE_S);
 }

@@ -11,7 +11,7 @@
    * During a game it is only offered. The hidden page keeps its state, including unfinished input.
    */
   interface Props {
-    line: DebriefFollow;
+    debrief: DebriefFollow;
     name: string;
     /** True if the user's room is playing a game. Null while that is unknown. */
     playing: boolean | null;
@@ -20,21 +20,21 @@
     /** Receives the offer, to show it among the other notices. */
     children: Snippet<[Snippet]>;
   }
-  let { line, name, playing, offered, children }: Props = $props();
+  let { debrief, name, playing, offered, children }: Props = $props();
 
   let joined = $state(false);
-  let said = $state.raw<(() => string) | null>(null);
-  let led = false;
+  let announcement = $state.raw<(() => string) | null>(null);
+  let wasRunning = false;
 
-  const follows = $derived(joined && line.cursor !== null);
+  const follows = $derived(joined && debrief.cursor !== null);
 
   $effect(() => {
-    const now = line.cursor !== null;
-    if (playing === null || now === led) return;
-    led = now;
-    joined = now && !playing;
-    if (joined) said = m.debrief_began;
-    else if (!now) said = m.debrief_ended;
+    const isRunning = debrief.cursor !== null;
+    if (playing === null || isRunning === wasRunning) return;
+    wasRunning = isRunning;
+    joined = isRunning && !playing;
+    if (joined) announcement = m.debrief_began;
+    else if (!isRunning) announcement = m.debrief_ended;
   });
   $effect(() => {
     if (playing === true) joined = false;
@@ -49,17 +49,17 @@
 
   function join(): void {
     joined = true;
-    said = m.debrief_began;
+    announcement = m.debrief_began;
   }
 
   function leave(): void {
     joined = false;
-    said = m.debrief_left;
+    announcement = m.debrief_left;
   }
 </script>
 
 {#snippet offer()}
-  {#if line.cursor !== null && !follows && playing !== null}
+  {#if debrief.cursor !== null && !follows && playing !== null}
     <Notice icon="eye">
       {offered()}
       {#snippet action()}<button class="button" onclick={join}>{m.debrief_follow()}</button>{/snippet}
@@ -67,12 +67,12 @@
   {/if}
 {/snippet}
 
-<p class="hidden" role="status">{said?.() ?? ''}</p>
+<p class="hidden" role="status">{announcement?.() ?? ''}</p>
 {#if follows}
-  {#key line.cursor?.session}
+  {#key debrief.cursor?.session}
     <Later part={() => import('../replay/debrief/Followed.svelte')}>
       {#snippet children(Followed)}
-        <Followed {line} {name} onsay={(words: () => string) => (said = words)} onleave={leave} />
+        <Followed {debrief} {name} onsay={(words: () => string) => (announcement = words)} onleave={leave} />
       {/snippet}
     </Later>
   {/key}

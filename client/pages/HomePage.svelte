@@ -31,7 +31,7 @@
   import { campaignSettings } from '../../shared/room/campaign.ts';
   import TextField from '../parts/TextField.svelte';
 
-  type Way = 'play' | 'open';
+  type Action = 'play' | 'open';
 
   /** Only a wide page shows the map. The CSS uses the same width. */
   const wide = new MediaQuery('min-width: 1241px', true);
@@ -46,18 +46,20 @@
   /** Create room was pressed without a name, so its card asks for one. */
   let asksName = $state(false);
   let nameMissing = $state(false);
-  let opening = $state<Way | null>(null);
-  let trouble = $state.raw<{ readonly way: Way; readonly reply: Exclude<Reply<'open'>, { ok: true }> } | null>(null);
+  let opening = $state<Action | null>(null);
+  let failure = $state.raw<{ readonly action: Action; readonly reply: Exclude<Reply<'open'>, { ok: true }> } | null>(
+    null,
+  );
 
-  async function go(way: Way, open: () => Promise<Reply<'open'>>): Promise<void> {
+  async function go(action: Action, open: () => Promise<Reply<'open'>>): Promise<void> {
     if (opening !== null) return;
-    opening = way;
-    trouble = null;
+    opening = action;
+    failure = null;
     readyRoom();
     const reply = await open();
     opening = null;
     if (reply.ok) await goToRoom(reply.code);
-    else trouble = { way, reply };
+    else failure = { action, reply };
   }
 
   const play = (): Promise<void> =>
@@ -119,7 +121,7 @@
           />
         </div>
         <button class="button" aria-disabled={opening !== null} onclick={() => void play()}>{m.home_play()}</button>
-        {@render said('play')}
+        {@render status('play')}
       </OptionCard>
       {#if HAS_SERVER}
         <OptionCard title={m.home_open()} words={m.home_open_words()} picture="open">
@@ -139,7 +141,7 @@
               {m.home_open_button()}
             </button>
           </form>
-          {@render said('open')}
+          {@render status('open')}
         </OptionCard>
       {:else}
         <OptionCard title={m.serverless_title()} words={m.serverless_words()} picture="open">
@@ -154,10 +156,10 @@
   </ul>
 </Page>
 
-{#snippet said(way: Way)}
+{#snippet status(action: Action)}
   <p class="said no-gap" role="status">
-    {#if opening === way}{m.home_opening()}{/if}
-    {#if trouble?.way === way}<span class="fault-text">{refusalWords(trouble.reply)}</span>{/if}
+    {#if opening === action}{m.home_opening()}{/if}
+    {#if failure?.action === action}<span class="fault-text">{refusalWords(failure.reply)}</span>{/if}
   </p>
 {/snippet}
 

@@ -19,7 +19,7 @@
   import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
   import { refusalWords } from '../words/refusals.ts';
-  import CodeAndLine from '../parts/CodeAndLine.svelte';
+  import CodeAndStatus from '../parts/CodeAndStatus.svelte';
   import Page from '../parts/Page.svelte';
   import { startOf } from '../net/debrief-follow.svelte.ts';
   import RoomNote from '../parts/RoomNote.svelte';
@@ -51,7 +51,7 @@
 
   // A different credential creates a new component.
   const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openDeskSocket(place.code)), place));
-  const where = new DashboardAddress(untrack(() => place.code));
+  const address = new DashboardAddress(untrack(() => place.code));
   provideClassReplays(model);
   onDestroy(() => model.close());
 
@@ -64,11 +64,11 @@
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 
   const unreadable = $derived(view?.unreadable.map((code) => view.rooms.indexOf(code) + 1) ?? []);
-  const debrief = $derived(where.debrief);
+  const presented = $derived(address.debrief);
   /** The debrief to present: the class's or one room's. */
-  const line = $derived(ledIn(debrief?.room ?? null));
+  const debrief = $derived(debriefOf(presented?.room ?? null));
 
-  function ledIn(room: string | null) {
+  function debriefOf(room: string | null) {
     return room === null ? model.debrief : model.rooms.get(room)?.debrief;
   }
 
@@ -78,8 +78,8 @@
   }
 
   function lead(session: string, room: string | null, from?: DebriefPlace): void {
-    ledIn(room)?.begin(startOf(session, from));
-    where.lead(session);
+    debriefOf(room)?.begin(startOf(session, from));
+    address.lead(session);
   }
 
   function leadClass(session: string, from?: DebriefPlace): void {
@@ -88,7 +88,7 @@
 
   function review(): void {
     filter = 'review';
-    where.tab = 'students';
+    address.tab = 'students';
   }
 
   /** When the class goes to another step, the page stops presenting the previous step's game. */
@@ -99,10 +99,10 @@
     shownId = stepId;
     untrack(() => {
       // The URL may not yet show a debrief that has just begun.
-      if (!hasMoved || !(model.debrief.leading || debrief?.room === null)) return;
+      if (!hasMoved || !(model.debrief.leading || presented?.room === null)) return;
       // The server also ends the debrief, but the request that starts it may still be in flight.
       model.debrief.stop();
-      where.showStep();
+      address.showStep();
     });
   });
 
@@ -129,7 +129,7 @@
   <NoLink code={place.code} replaced onrecovered={onplace} />
 {:else}
   <Page title={m.desk_title({ code: formatCode(place.code) })}>
-    {#snippet bar()}<CodeAndLine code={place.code} status={model.status} />{/snippet}
+    {#snippet bar()}<CodeAndStatus code={place.code} status={model.status} />{/snippet}
     <NoticeBoard {model} offline={m.desk_reconnecting}>
       {#if unreadable.length > 0}
         <Notice icon="warn" kind="bad">
@@ -149,7 +149,7 @@
     {:else}
       <h1 class="hidden">{m.desk_title({ code: formatCode(place.code) })}</h1>
       <div class="desk">
-        <PlanRail {model} {view} {seenAt} onnext={() => where.showStep()} onresults={() => (where.tab = 'marks')} />
+        <PlanRail {model} {view} {seenAt} onnext={() => address.showStep()} onresults={() => (address.tab = 'marks')} />
         <div class="board">
           {#if rehearsalOf(view) !== undefined}
             <Later part={() => import('../dashboard/rehearsal/Rehearsal.svelte')}>
@@ -159,18 +159,18 @@
           <LimitWarnings warnings={view.warnings} />
           <ClaimList {model} {view} />
           <RecordNotices {view} onreview={review} />
-          {#if debrief !== null && line !== undefined}
-            {#key line}
+          {#if presented !== null && debrief !== undefined}
+            {#key debrief}
               <LeadDebrief
-                {line}
-                session={debrief.session}
-                name={nameOf(debrief.session)}
-                onleave={() => where.leadNoMore()}
+                {debrief}
+                session={presented.session}
+                name={nameOf(presented.session)}
+                onleave={() => address.leadNoMore()}
               />
             {/key}
           {:else}
             <div class="row spread">
-              <DashboardTabs bind:tab={where.tab} panel="{uid}-panel" />
+              <DashboardTabs bind:tab={address.tab} panel="{uid}-panel" />
               <p class="counts muted">
                 <span>{m.now_here(attendanceOf(view))}</span>
                 <span>{m.term_meeting({ meeting: view.meeting })}</span>
@@ -182,22 +182,22 @@
               id="{uid}-panel"
               role="tabpanel"
               tabindex="-1"
-              aria-labelledby="{uid}-panel-{where.tab}"
+              aria-labelledby="{uid}-panel-{address.tab}"
             >
-              {#if where.tab === 'teach' && where.room !== null && view.rooms.includes(where.room)}
+              {#if address.tab === 'teach' && address.room !== null && view.rooms.includes(address.room)}
                 <RoomFull
                   {model}
                   {view}
-                  bind:opened={where.room}
-                  onlead={(session: string) => lead(session, where.room)}
+                  bind:opened={address.room}
+                  onlead={(session: string) => lead(session, address.room)}
                 />
-              {:else if where.tab === 'teach'}
-                <TeachTab {model} {view} onroom={(code: string) => (where.room = code)} {access} />
-              {:else if where.tab === 'students'}
+              {:else if address.tab === 'teach'}
+                <TeachTab {model} {view} onroom={(code: string) => (address.room = code)} {access} />
+              {:else if address.tab === 'students'}
                 <StudentsTab {model} {view} {seenAt} bind:filter />
                 {@render access()}
               {:else}
-                <MarksTab {model} {view} onlead={leadClass} onstarted={() => where.showStep()} />
+                <MarksTab {model} {view} onlead={leadClass} onstarted={() => address.showStep()} />
               {/if}
             </div>
           {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
-  import CodeAndLine from '../parts/CodeAndLine.svelte';
+  import CodeAndStatus from '../parts/CodeAndStatus.svelte';
   import Later from '../parts/Later.svelte';
   import { isAlone } from '../net/alone-room-code.ts';
   import { Connection } from '../net/connection.svelte.ts';
@@ -32,7 +32,7 @@
   const view = $derived(model.view);
   const acts = $derived(model.pending.some(({ kind }) => kind === 'act'));
   /** The game whose debrief the host presents from this page. */
-  const debrief = $derived(view?.you.host === true ? searchOf('debrief') : null);
+  const presented = $derived(view?.you.host === true ? searchOf('debrief') : null);
 
   /** An attempt belongs to one person, so anybody else starts from the assignment's page. */
   function switchMember(): void {
@@ -57,7 +57,7 @@
 
 <Page {title} footer={view?.phase !== 'playing'} seat={hasSeatBar(model) ? seat : undefined}>
   {#snippet bar()}
-    {#if isAlone(place.code)}<span class="quiet">{m.alone_here()}</span>{:else}<CodeAndLine
+    {#if isAlone(place.code)}<span class="quiet">{m.alone_here()}</span>{:else}<CodeAndStatus
         code={place.code}
         status={model.status}
       />{/if}
@@ -84,12 +84,12 @@
         <button class="button primary" onclick={onlost}>{m.room_join_anew()}</button>
       </RoomNote>
     {/if}
-  {:else if debrief !== null}
+  {:else if presented !== null}
     <Later part={() => import('./LeadDebrief.svelte')}>
       {#snippet children(LeadDebrief)}
         <LeadDebrief
-          line={model.debrief}
-          session={debrief}
+          debrief={model.debrief}
+          session={presented}
           name={title}
           onleave={() => void showInRoom(place.code, {}, true)}
         />
@@ -99,7 +99,7 @@
     <RoomPages {model} notices={resumed} />
   {:else}
     <DebriefPages
-      line={model.debrief}
+      debrief={model.debrief}
       name={title}
       playing={view === null ? null : view.phase === 'playing'}
       offered={m.debrief_offer_room}

@@ -103,9 +103,9 @@
   {:else}
     {#if cursor !== null}
       {#key cursor.session}
-        <OpenDebrief line={model.debrief}>
+        <OpenDebrief debrief={model.debrief}>
           {#snippet children(session)}<WallReplay
-              line={model.debrief}
+              debrief={model.debrief}
               {session}
               name={nameOf(cursor.session)}
             />{/snippet}

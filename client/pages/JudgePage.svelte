@@ -27,7 +27,7 @@
     return judged;
   });
   /** A function, so that the last announcement is translated again after a language switch. */
-  let say = $state.raw<() => string>(() => '');
+  let status = $state.raw<() => string>(() => '');
   let verdicts = $state<HTMLElement>();
 
   function take(submissions: readonly JudgedFile[]): void {
@@ -36,15 +36,15 @@
 
   async function submit(submissions: readonly JudgedFile[]): Promise<void> {
     if (submissions.length === 0) return;
-    const asker = document.activeElement;
-    say = () => m.judging({ name: submissions.map(({ name }) => name).join(m.list_comma()) });
+    const focused = document.activeElement;
+    status = () => m.judging({ name: submissions.map(({ name }) => name).join(m.list_comma()) });
     const done = await judgedFiles.submit(submissions);
-    say = () => done.map(announcement).join(' ');
+    status = () => done.map(announcement).join(' ');
     await tick();
     const first = done[0];
     const heading = first && verdicts?.querySelector<HTMLElement>(`#case-${first.id}`);
     // Moves the focus only if the user has not moved it in the meantime.
-    if (heading && (document.activeElement === asker || document.activeElement === document.body)) {
+    if (heading && (document.activeElement === focused || document.activeElement === document.body)) {
       heading.focus({ preventScroll: true });
       heading.closest('article')?.scrollIntoView({ block: 'start' });
     }
@@ -54,7 +54,7 @@
   async function putAway({ id, name }: Case): Promise<void> {
     const place = judgedFiles.cases.findIndex((one) => one.id === id);
     judgedFiles.putAway(id);
-    say = () => m.announce_away({ name });
+    status = () => m.announce_away({ name });
     await tick();
     const next = judgedFiles.cases[place] ?? judgedFiles.cases.at(-1);
     verdicts?.querySelector<HTMLElement>(next ? `#case-${next.id}` : '#verdicts-heading')?.focus();
@@ -67,7 +67,7 @@
 
   async function clear(): Promise<void> {
     judgedFiles.clear();
-    say = () => m.verdicts_none();
+    status = () => m.verdicts_none();
     await tick();
     verdicts?.querySelector<HTMLElement>('#verdicts-heading')?.focus();
   }
@@ -129,7 +129,7 @@
       <CaseCard {one} onclose={() => void putAway(one)} onreplay={() => void replay(one)} />
     {/each}
   </section>
-  <p class="hidden" role="status" aria-live="polite">{say()}</p>
+  <p class="hidden" role="status" aria-live="polite">{status()}</p>
 </Page>
 
 <style>

@@ -9,27 +9,27 @@
 
   /** The presenter's page of a debrief. Leaving the page ends the debrief. Reloading it does not. */
   interface Props {
-    line: DebriefFollow;
+    debrief: DebriefFollow;
     /** The game's id. */
     session: string;
     /** The game's display name. */
     name: string;
     onleave: () => void;
   }
-  let { line, session, name, onleave }: Props = $props();
+  let { debrief, session, name, onleave }: Props = $props();
 
   /** A reloaded page resumes presenting. If another page has taken over, this page follows it. */
   let resumed = $state(false);
-  const leads = $derived(resumed && line.cursor?.session === session);
+  const leads = $derived(resumed && debrief.cursor?.session === session);
   $effect(() => {
-    if (resumed || line.cursor?.session !== session) return;
+    if (resumed || debrief.cursor?.session !== session) return;
     resumed = true;
-    if (!line.leading) line.begin(line.cursor);
+    if (!debrief.leading) debrief.begin(debrief.cursor);
   });
-  onDestroy(() => line.stop());
+  onDestroy(() => debrief.stop());
 
   function end(): void {
-    line.finish();
+    debrief.finish();
     onleave();
   }
 </script>
@@ -37,28 +37,28 @@
 <!-- Tells screen readers whether the debrief is running. It does not announce each step. -->
 <p class="hidden" role="status">{leads ? m.debrief_you_lead({ name }) : ''}</p>
 {#if leads}
-  {@const { follow, wander } = line.followers}
+  {@const { follow, wander } = debrief.followers}
   <DebriefBar
     icon="host"
-    words={line.leading ? m.debrief_counts({ follow, wander }) : m.debrief_elsewhere()}
+    words={debrief.leading ? m.debrief_counts({ follow, wander }) : m.debrief_elsewhere()}
     before={m.debrief_leading()}
   >
     {#snippet acts()}<button class="button" onclick={end}>{m.debrief_end()}</button>{/snippet}
   </DebriefBar>
   <div>
     <h1 class="hidden">{m.replay_page({ name })}</h1>
-    <OpenDebrief {line}>
-      {#snippet children(whole)}<LeadReplay {line} session={whole} {name} />{/snippet}
+    <OpenDebrief {debrief}>
+      {#snippet children(whole)}<LeadReplay {debrief} session={whole} {name} />{/snippet}
     </OpenDebrief>
   </div>
-{:else if line.leading}
+{:else if debrief.leading}
   <p class="note stack-3 waiting-note" role="status">{m.replay_opening()}</p>
 {:else}
   <div class="note stack-3 waiting-note">
     <h1>{m.replay_page({ name })}</h1>
-    <p>{line.refusal === null ? m.debrief_not_leading() : refusalWords(line.refusal)}</p>
+    <p>{debrief.refusal === null ? m.debrief_not_leading() : refusalWords(debrief.refusal)}</p>
     <p>
-      <button class="button primary" onclick={() => line.begin(startOf(session))}>{m.debrief_lead()}</button>
+      <button class="button primary" onclick={() => debrief.begin(startOf(session))}>{m.debrief_lead()}</button>
       <button class="button" onclick={onleave}>{m.debrief_back()}</button>
     </p>
   </div>

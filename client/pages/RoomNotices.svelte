@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
   import ForkNotice from '../room/ForkNotice.svelte';
-  import KnockNotice from '../room/KnockNotice.svelte';
+  import AdmissionNotice from '../room/AdmissionNotice.svelte';
   import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
@@ -65,7 +65,7 @@
       {/snippet}
     </Notice>
   {/if}
-  {#each view?.claims ?? [] as knock (knock.claim)}<KnockNotice {model} {knock} />{/each}
+  {#each view?.claims ?? [] as knock (knock.claim)}<AdmissionNotice {model} {knock} />{/each}
   {@render children?.()}
   {#if view && view.you.tabs > 1}
     <Notice icon="tabs">

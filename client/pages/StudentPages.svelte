@@ -58,16 +58,16 @@
 
   const placeIn = ({ place }: StudentView): string => `${place?.room} ${place?.seat}`;
   /** This student's room and seat when the page opened. */
-  const first = untrack(() => placeIn(view));
+  const firstPlace = untrack(() => placeIn(view));
   /** Seats rotate, so the first one may come round again. */
   let hasMoved = $state(false);
   const seatIn = $derived(`${room?.play?.header.id} ${room?.play?.seat}`);
-  const kept = untrack(() => `new-seat/${view.code}`);
+  const storageKey = untrack(() => `new-seat/${view.code}`);
   /** The game and seat that this student has just taken or already knows. It survives a reload. */
-  let told = $state(tabMemory.recall(kept));
-  function tell(what: 'taken' | 'known'): void {
-    told = `${what} ${seatIn}`;
-    tabMemory.remember(kept, told);
+  let seatNotice = $state(tabMemory.recall(storageKey));
+  function rememberSeat(what: 'taken' | 'known'): void {
+    seatNotice = `${what} ${seatIn}`;
+    tabMemory.remember(storageKey, seatNotice);
   }
 
   /**
@@ -75,23 +75,23 @@
    */
   const newSeat = $derived.by(() => {
     const play = room?.play ?? null;
-    if (play === null || acts || told === `known ${seatIn}` || room?.view?.phase !== 'playing') return null;
+    if (play === null || acts || seatNotice === `known ${seatIn}` || room?.view?.phase !== 'playing') return null;
     // The room itself announces the seats of a mission.
     if (play.header.mission !== undefined) return null;
     const { seat, sent, received } = play.view;
     const taken = sent.length > 0 || [...received.values()].some(({ answered }) => answered);
-    const came = told === `taken ${seatIn}` || placeIn(view) !== first;
-    const isNew = taken ? view.place?.role === 'player' && came : came || hasMoved;
+    const isNewHere = seatNotice === `taken ${seatIn}` || placeIn(view) !== firstPlace;
+    const isNew = taken ? view.place?.role === 'player' && isNewHere : isNewHere || hasMoved;
     return isNew ? { seat, taken } : null;
   });
   $effect(() => {
-    if (placeIn(view) !== first) hasMoved = true;
-    if (acts) tell('known');
-    else if (newSeat !== null) tell('taken');
+    if (placeIn(view) !== firstPlace) hasMoved = true;
+    if (acts) rememberSeat('known');
+    else if (newSeat !== null) rememberSeat('taken');
   });
 
   /** The class's debrief takes priority over the room's, which could also give a discussion's answer away. */
-  const line = $derived(
+  const debrief = $derived(
     model.debrief.cursor === null && view.discussion === null && room !== undefined ? room.debrief : model.debrief,
   );
   /** Null while the room is being entered. */
@@ -109,10 +109,10 @@
   });
 </script>
 
-{#snippet said(offer: Snippet)}
+{#snippet classNotices(offer: Snippet)}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {acts} {onswitch} />
   {#if isPaused}<Notice icon="pause">{m.class_paused()}</Notice>{/if}
-  {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => tell('known')} />{/if}
+  {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => rememberSeat('known')} />{/if}
   {@render offer()}
   <!-- A nudge applies only to a running game. -->
   {#if room?.view?.phase !== 'over'}
@@ -124,10 +124,10 @@
 {/snippet}
 
 <p class="hidden" role="status">{placed}</p>
-<DebriefPages {line} name={m.class_title({ code: formatCode(view.code) })} {playing} offered={m.debrief_offer_class}>
+<DebriefPages {debrief} name={m.class_title({ code: formatCode(view.code) })} {playing} offered={m.debrief_offer_class}>
   {#snippet children(offer: Snippet)}
     {#snippet notices()}
-      <NoticeBoard {model}>{@render said(offer)}</NoticeBoard>
+      <NoticeBoard {model}>{@render classNotices(offer)}</NoticeBoard>
     {/snippet}
     {#snippet own()}
       {#if room === undefined}
@@ -147,7 +147,7 @@
         </div>
       {:else}
         {#key room}
-          {#snippet notices()}{@render said(offer)}{/snippet}
+          {#snippet notices()}{@render classNotices(offer)}{/snippet}
           <RoomPages model={room} {notices} number={view.roomNumber} more={view.more} />
         {/key}
       {/if}

@@ -7,10 +7,10 @@
   interface Props {
     part: () => Promise<{ readonly default: Part }>;
     /** Called once the component is shown. */
-    oncome?: () => void;
+    onshown?: () => void;
     children?: Snippet<[Part]>;
   }
-  let { part, oncome, children }: Props = $props();
+  let { part, onshown, children }: Props = $props();
 
   let asked = $state.raw(untrack(() => part()));
 
@@ -18,7 +18,7 @@
     // If loading fails, the markup below reports it. After an upgrade, the file is gone for good.
     Promise.resolve(asked)
       .then(tick)
-      .then(oncome, () => reloadIfUpgraded());
+      .then(onshown, () => reloadIfUpgraded());
   });
 </script>
 

@@ -6,14 +6,14 @@
   import { recallName, formatCode, type OwnPlace } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
-  import { comeIn, ENTRANCES, lookAt } from '../net/join-requests.ts';
+  import { enterByName, ENTRANCES, lookAt } from '../net/join-requests.ts';
   import { JoinBackoff } from '../net/join-backoff.svelte.ts';
-  import ManyComing from '../parts/ManyComing.svelte';
+  import JoinRetryNotice from '../parts/JoinRetryNotice.svelte';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';
   import CodePlate from './CodePlate.svelte';
   import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
-  import WayBack from './WayBack.svelte';
+  import AdmissionRequest from './AdmissionRequest.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
 
   /** The page on which somebody without a credential joins a room or a class. */
@@ -78,7 +78,7 @@
     if (name.trim() === '') error = m.join_name_missing;
     else {
       error = null;
-      const reply = await backoff.ask(() => comeIn(of, code, questions.introduce(answer)));
+      const reply = await backoff.ask(() => enterByName(of, code, questions.introduce(answer)));
       if (reply === null) return;
       if (reply.ok) return onentered();
       if (!questions.take(reply)) error = () => refusalWords(reply);
@@ -111,7 +111,7 @@
     {#if backoff.again === null}
       <p class="muted waiting-note" role="status">{words.looking(shown)}</p>
     {:else}
-      <section><ManyComing again={backoff.again} /></section>
+      <section><JoinRetryNotice again={backoff.again} /></section>
     {/if}
   {:else if looked.ok && 'class' in looked && looked.class.rehearsal === 'ended'}
     <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
@@ -139,7 +139,7 @@
           dir="auto"
         />
         {#if isQuestioned}
-          <WayBack
+          <AdmissionRequest
             {of}
             {code}
             {questions}
@@ -149,7 +149,7 @@
           />
         {/if}
         {#if backoff.again !== null}
-          <ManyComing again={backoff.again} />
+          <JoinRetryNotice again={backoff.again} />
         {:else if !mustAsk}
           <button class="button primary" aria-disabled={backoff.busy}>
             {backoff.busy ? m.join_joining() : words.button()}

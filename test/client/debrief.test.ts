@@ -142,7 +142,7 @@ describe('whoever leads', () => {
 
   test('the page of the leader loaded again goes on where everyone is; one that another has relieved asks first', async () => {
     led.entered(at(12));
-    render(LeadDebrief, { line: led, session: SESSION, name: NAMED, onleave: () => undefined });
+    render(LeadDebrief, { debrief: led, session: SESSION, name: NAMED, onleave: () => undefined });
     flushSync();
     expect(line.take('lead').request).toEqual({ cursor: at(12) });
     led.take({ room: null, cursor: null });
@@ -170,7 +170,7 @@ describe('whoever is led', () => {
   const statuses = () => screen.getAllByRole('status').map(({ textContent }) => textContent);
 
   async function open(playing: boolean | null = false) {
-    const page = render(Under, { line: led, name: NAMED, playing, offered });
+    const page = render(Under, { debrief: led, name: NAMED, playing, offered });
     led.take({ room: null, cursor: at(10) });
     flushSync();
     await settled();

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { RoomModel } from '../../client/play/room-model.svelte.ts';
 import HostControls from '../../client/room/HostControls.svelte';
-import KnockNotice from '../../client/room/KnockNotice.svelte';
+import AdmissionNotice from '../../client/room/AdmissionNotice.svelte';
 import LeaveButton from '../../client/room/LeaveButton.svelte';
 import { roomView } from './support/rooms.ts';
 
@@ -41,7 +41,7 @@ test.each([
   ['m3', 'Ann is asking to rejoin.'],
 ])('who waits at the door is let in by one press', async (member, words) => {
   const { model, answerKnock } = fakeModel();
-  render(KnockNotice, { model, knock: { claim: 4, name: 'Ann', member } });
+  render(AdmissionNotice, { model, knock: { claim: 4, name: 'Ann', member } });
   expect(screen.getByText(words)).toBeTruthy();
   await fireEvent.click(screen.getByRole('button', { name: 'Let them in' }));
   expect(answerKnock).toHaveBeenCalledExactlyOnceWith({ claim: 4, admit: true });

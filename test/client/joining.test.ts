@@ -3,7 +3,7 @@ import { refused } from '../../shared/wire/refusal.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { studentView } from './support/classes.ts';
 import { roomView } from './support/rooms.ts';
-import { comeIn as enter } from '../../client/net/join-requests.ts';
+import { enterByName as enter } from '../../client/net/join-requests.ts';
 import { roomCredentials } from '../../client/net/credentials.ts';
 import { classCredentials } from '../../client/net/student-credentials.ts';
 import { fakeLines } from './support/stand-ins.ts';
@@ -57,11 +57,11 @@ describe.each([
 ] as const)('a browser that has a place in a %s already', (kind, by, door) => {
   const FIRST = 'f'.repeat(32);
   const { recall, remember, forget } = kind === 'room' ? roomCredentials : classCredentials;
-  const comeIn = (code: string, name: string) => enter(kind, code, { name });
+  const enterByName = (code: string, name: string) => enter(kind, code, { name });
 
   /** Types the code again; the server knows each place that is kept under this name, or not at all. */
   async function comeInAs(name: string, known: readonly (string | null)[]) {
-    const reply = comeIn(CODE, name);
+    const reply = enterByName(CODE, name);
     const line = lines.at(-1) ?? expect.fail('nobody asks');
     line.open();
     for (const called of known) {

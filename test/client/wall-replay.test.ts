@@ -15,9 +15,9 @@ afterEach(cleanup);
 
 test('the wall tells what a player did only when it has happened', async () => {
   const session = exampleSession('break-o3');
-  const line = new DebriefFollow(() => new Promise(() => undefined));
+  const debrief = new DebriefFollow(() => new Promise(() => undefined));
   const stand = async (seq: number) => {
-    line.take({
+    debrief.take({
       room: null,
       cursor: startOf(session.record.header.id, { seq, at: session.record.events[seq - 1]?.at ?? 0 }),
     });
@@ -26,7 +26,7 @@ test('the wall tells what a player did only when it has happened', async () => {
     flushSync();
     return caption();
   };
-  render(WallReplay, { line, session, name: 'Room 1' });
+  render(WallReplay, { debrief, session, name: 'Room 1' });
   const before = await stand(22);
   expect(before).toContain('Officer 2');
   expect(document.body.textContent).not.toMatch(/07:00|O3/);
@@ -39,46 +39,46 @@ test('the wall tells what a player did only when it has happened', async () => {
 test('a clicker goes through the debrief on the wall, and only then on in the plan', async () => {
   const session = exampleSession('break-o3');
   const sent: unknown[] = [];
-  const line = new DebriefFollow((_name, request) => new Promise(() => sent.push(request)));
-  line.take({ room: null, cursor: startOf(session.record.header.id, { seq: 22, at: 0 }) });
+  const debrief = new DebriefFollow((_name, request) => new Promise(() => sent.push(request)));
+  debrief.take({ room: null, cursor: startOf(session.record.header.id, { seq: 22, at: 0 }) });
   // The game is still being opened.
-  expect(line.goesOn).toBe(true);
-  render(WallReplay, { line, session, name: 'Room 1' });
+  expect(debrief.goesOn).toBe(true);
+  render(WallReplay, { debrief, session, name: 'Room 1' });
   await settled();
   flushSync();
-  line.step(1);
+  debrief.step(1);
   expect(sent).toMatchObject([{ cursor: { seq: 23 } }]);
-  expect(line.goesOn).toBe(true);
-  line.take({ room: null, cursor: startOf(session.record.header.id, session.record.events.at(-1)) });
-  expect(line.goesOn).toBe(false);
+  expect(debrief.goesOn).toBe(true);
+  debrief.take({ room: null, cursor: startOf(session.record.header.id, session.record.events.at(-1)) });
+  expect(debrief.goesOn).toBe(false);
 });
 
 test('the desk goes along with the clicker, and takes over by a press', async () => {
   const { record, text } = exampleSession('break-o3');
   const session = record.header.id;
-  const line = new DebriefFollow(() => Promise.resolve({ ok: true, text, asks: [], follow: 0, wander: 0 } as never));
-  line.entered(startOf(session));
-  render(LeadDebrief, { line, session, name: 'Room 1', onleave: () => undefined });
+  const debrief = new DebriefFollow(() => Promise.resolve({ ok: true, text, asks: [], follow: 0, wander: 0 } as never));
+  debrief.entered(startOf(session));
+  render(LeadDebrief, { debrief, session, name: 'Room 1', onleave: () => undefined });
   await screen.findByText(/^Turning point 1 of/);
-  line.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
+  debrief.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
   await screen.findByText('Event 29 of 29');
-  expect(line.leading).toBe(false);
+  expect(debrief.leading).toBe(false);
   await fireEvent.click(screen.getByRole('button', { name: 'Previous turning point' }));
-  expect(line.leading).toBe(true);
+  expect(debrief.leading).toBe(true);
 });
 
 test('only the last picture says that it is the last', async () => {
   const session = exampleSession('story-sequential');
-  const line = new DebriefFollow(() => new Promise(() => undefined));
+  const debrief = new DebriefFollow(() => new Promise(() => undefined));
   const stand = async (place?: DebriefPlace) => {
-    line.take({ room: null, cursor: startOf(session.record.header.id, place) });
+    debrief.take({ room: null, cursor: startOf(session.record.header.id, place) });
     await settled();
     flushSync();
     return document.body.textContent;
   };
-  render(WallReplay, { line, session, name: 'Room 1' });
+  render(WallReplay, { debrief, session, name: 'Room 1' });
   await stand();
   const pictures: string[] = [];
-  for (const place of line.halts?.places ?? []) pictures.push(await stand(place));
+  for (const place of debrief.halts?.places ?? []) pictures.push(await stand(place));
   expect(pictures.filter((one) => one.includes('End of the game'))).toEqual(pictures.slice(-1));
 });

@@ -50,7 +50,7 @@ async function openClass(page: Page): Promise<string> {
   return new URL(page.url()).pathname.slice('/desk/'.length);
 }
 
-async function comeIn(origin: string, code: string): Promise<readonly LiveStudent[]> {
+async function enterByName(origin: string, code: string): Promise<readonly LiveStudent[]> {
   const students: LiveStudent[] = [];
   for (const one of NAMES) {
     const student = new LiveStudent(origin, one);
@@ -91,7 +91,7 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
   await goTo(page, 'students');
   await lookAround(page, 'class-desk-empty', LOOKS);
 
-  const students = await comeIn(origin, code);
+  const students = await enterByName(origin, code);
   const stranger = await (await browser.newContext(options)).newPage();
   await stranger.goto(`/class/${code}`);
   await lookAround(stranger, 'class-enter', LOOKS);
@@ -194,7 +194,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await strip.click();
   await planOneGame(page);
 
-  const [ann] = await comeIn(origin, code);
+  const [ann] = await enterByName(origin, code);
   if (!ann) throw new Error('nobody came');
   await onWall('code', '3 students have joined');
   await lookAround(page, 'class-now-arrive', LOOKS);
@@ -224,7 +224,7 @@ test('the prepared plan: every slide and step, with its notes on the dashboard a
   const walls = await openWalls(page, code, browser, origin);
   const [wall] = walls;
   if (!wall) throw new Error('no wall');
-  const students = await comeIn(origin, code);
+  const students = await enterByName(origin, code);
 
   await press(page, /Start briefing|开始讲解/);
   for (const [i, title] of ['The problem', 'The roles', 'Phase 1', 'Phase 2', 'A second', 'What this'].entries()) {

@@ -13,20 +13,20 @@
   import { tellHalts } from '../../replay/debrief/tell-halts.svelte.ts';
 
   /** Shows the presented game up to the moment under discussion. The class sees its mistakes, so it names no one. */
-  let { line, session, name }: { line: DebriefFollow; session: FullSession; name: string } = $props();
+  let { debrief, session, name }: { debrief: DebriefFollow; session: FullSession; name: string } = $props();
 
   // svelte-ignore state_referenced_locally (another game makes another component)
   const head = new Playhead(stampsOf(session));
   // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session);
   // svelte-ignore state_referenced_locally
-  tellHalts(line, game);
+  tellHalts(debrief, game);
   provideCast(() => game.setting);
   const cast = castHere();
 
   let as = $state<Viewpoint>('all');
   $effect(() => {
-    const { cursor } = line;
+    const { cursor } = debrief;
     untrack(() => (as = movePlayhead(head, session, cursor)));
   });
 </script>
@@ -34,7 +34,7 @@
 <div class="paper">
   <h1>
     <span>{as === 'all' ? name : m.wall_eyes({ name, who: cast.label(as) })}</span>
-    {#if line.cursor !== null && !line.goesOn}<span>{m.talk_end()}</span>{/if}
+    {#if debrief.cursor !== null && !debrief.goesOn}<span>{m.talk_end()}</span>{/if}
   </h1>
   <div class="stage" class:one={as !== 'all'}>
     <Player {game} {head} {as} led controls={false} />

@@ -15,14 +15,14 @@
 
   /** Follows the presenter, until the viewer moves the replay. A button returns to the presenter. */
   interface Props {
-    line: DebriefFollow;
+    debrief: DebriefFollow;
     session: FullSession;
     name: string;
     /** Announces a change to a screen reader. */
     onsay: (words: () => string) => void;
     onleave: () => void;
   }
-  let { line, session, name, onsay, onleave }: Props = $props();
+  let { debrief, session, name, onsay, onleave }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
   const head = new Playhead(stampsOf(session));
@@ -32,29 +32,29 @@
   // svelte-ignore state_referenced_locally
   void storedNames(session.index.header.id).then((stored) => (names = stored));
   // svelte-ignore state_referenced_locally
-  let as = $state<Viewpoint>(movePlayhead(head, session, line.cursor));
+  let as = $state<Viewpoint>(movePlayhead(head, session, debrief.cursor));
   let wanders = $state(false);
   /** The position that the presenter's cursor set. Any other position means that the viewer moved the replay. */
-  let put = { seq: head.seq, moment: head.moment };
+  let followed = { seq: head.seq, moment: head.moment };
 
   $effect(() => {
-    const { cursor } = line;
+    const { cursor } = debrief;
     if (wanders || cursor === null) return;
-    untrack(() => obey(cursor));
+    untrack(() => moveTo(cursor));
   });
   $effect(() => {
-    const moved = head.playing || head.seq !== put.seq || head.moment !== put.moment;
+    const moved = head.playing || head.seq !== followed.seq || head.moment !== followed.moment;
     if (moved) untrack(wander);
   });
   $effect(() => {
     const stance = wanders ? 'wanders' : 'follows';
-    untrack(() => line.follow(stance));
+    untrack(() => debrief.follow(stance));
   });
-  onDestroy(() => line.follow('away'));
+  onDestroy(() => debrief.follow('away'));
 
-  function obey(cursor: DebriefCursor): void {
+  function moveTo(cursor: DebriefCursor): void {
     as = movePlayhead(head, session, cursor);
-    put = { seq: head.seq, moment: head.moment };
+    followed = { seq: head.seq, moment: head.moment };
   }
 
   function wander(): void {
@@ -79,7 +79,7 @@
 <DebriefBar
   icon={wanders ? 'fork' : 'eye'}
   words={wanders ? m.debrief_wandering() : m.debrief_following()}
-  after={wanders ? m.debrief_others({ seq: line.cursor?.seq ?? 0 }) : ''}
+  after={wanders ? m.debrief_others({ seq: debrief.cursor?.seq ?? 0 }) : ''}
 >
   {#snippet acts()}
     {#if wanders}

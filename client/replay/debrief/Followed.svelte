@@ -5,14 +5,14 @@
 
   /** A follower's debrief: fetches the game, then follows the presenter. */
   interface Props {
-    line: DebriefFollow;
+    debrief: DebriefFollow;
     name: string;
     onsay: (words: () => string) => void;
     onleave: () => void;
   }
-  let { line, name, onsay, onleave }: Props = $props();
+  let { debrief, name, onsay, onleave }: Props = $props();
 </script>
 
-<OpenDebrief {line}>
-  {#snippet children(session)}<FollowReplay {line} {session} {name} {onsay} {onleave} />{/snippet}
+<OpenDebrief {debrief}>
+  {#snippet children(session)}<FollowReplay {debrief} {session} {name} {onsay} {onleave} />{/snippet}
 </OpenDebrief>

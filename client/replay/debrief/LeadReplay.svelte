@@ -13,11 +13,11 @@
 
   /** The presenter's replay: everyone who follows sees the same. */
   interface Props {
-    line: DebriefFollow;
+    debrief: DebriefFollow;
     session: FullSession;
     name: string;
   }
-  let { line, session, name }: Props = $props();
+  let { debrief, session, name }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
   const head = new Playhead(stampsOf(session));
@@ -27,26 +27,26 @@
   // svelte-ignore state_referenced_locally
   void storedNames(session.index.header.id).then((stored) => (names = stored));
   // svelte-ignore state_referenced_locally
-  tellHalts(line, game);
+  tellHalts(debrief, game);
   // After a reload, the presenter continues at the shared position.
   // svelte-ignore state_referenced_locally
-  let as = $state<Viewpoint>(movePlayhead(head, session, line.cursor));
+  let as = $state<Viewpoint>(movePlayhead(head, session, debrief.cursor));
   const place = (): string => [head.seq, head.moment, as].join(' ');
   /** The position that another page set, such as the wall with a clicker. Moving from there takes the lead back. */
-  let put = place();
+  let adopted = place();
 
   $effect(() => {
-    if (line.leading || line.cursor === null) return;
+    if (debrief.leading || debrief.cursor === null) return;
     untrack(() => {
-      as = movePlayhead(head, session, line.cursor);
-      put = place();
+      as = movePlayhead(head, session, debrief.cursor);
+      adopted = place();
     });
   });
   $effect(() => {
     const cursor = { session: session.record.header.id, seq: head.seq, at: Math.round(head.moment), eyes: as };
     untrack(() => {
-      if (line.leading) line.move(cursor);
-      else if (place() !== put) line.begin(cursor);
+      if (debrief.leading) debrief.move(cursor);
+      else if (place() !== adopted) debrief.begin(cursor);
     });
   });
 </script>

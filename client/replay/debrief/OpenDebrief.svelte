@@ -9,13 +9,13 @@
   import { offeredProtocols } from '../../protocol.ts';
 
   /** Fetches the presented game. A different game creates a new component. */
-  let { line, children: present }: { line: DebriefFollow; children: Snippet<[FullSession]> } = $props();
+  let { debrief, children: present }: { debrief: DebriefFollow; children: Snippet<[FullSession]> } = $props();
 
   const protocols = offeredProtocols();
   let found = $state.raw(open());
 
   async function open() {
-    const reply = await line.fetch();
+    const reply = await debrief.fetch();
     if (!reply.ok) return { state: 'refused', refusal: reply } as const;
     const opened = await openRecord(protocols, reply.text);
     if (!opened.ok) return { state: 'flawed', flaw: opened.flaw } as const;

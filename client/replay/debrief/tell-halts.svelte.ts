@@ -4,12 +4,12 @@ import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
 import type { FullSession } from '../open-session.ts';
 import type { ReplayedGame } from '../game.svelte.ts';
 
-export function tellHalts(line: DebriefFollow, game: ReplayedGame<FullSession>): void {
+export function tellHalts(debrief: DebriefFollow, game: ReplayedGame<FullSession>): void {
   const { index } = game.session;
   $effect(() => {
     if (game.verdict === null && !game.failed) return;
     const seqs = game.stops('all').flatMap(({ seq }, i, all) => (seq === all[i - 1]?.seq ? [] : [seq]));
     const places = seqs.map((seq) => ({ seq, at: index.events[countUpTo(index.seqs, seq) - 1]?.at ?? 0 }));
-    line.halts = { session: index.header.id, places };
+    debrief.halts = { session: index.header.id, places };
   });
 }

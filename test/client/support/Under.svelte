@@ -5,7 +5,7 @@
 
   /** A debrief, and under it the offer and a field to write into. */
   interface Props {
-    line: DebriefFollow;
+    debrief: DebriefFollow;
     name: string;
     playing: boolean | null;
     offered: () => string;

@@ -76,7 +76,7 @@ test('whoever fills the log of a room, and comes again under other names, ends n
   let refusal = '';
   for (let i = 0; refusal !== 'log-full'; i += 1) {
     const hostile = new LivePlayer(server.origin, 'hostile');
-    const admitted = await comeIn(hostile, host, `hostile ${i}`);
+    const admitted = await enterByName(hostile, host, `hostile ${i}`);
     refusal = admitted.ok ? '' : admitted.code;
     if (admitted.ok) {
       await hostile.enter();
@@ -92,7 +92,7 @@ test('whoever fills the log of a room, and comes again under other names, ends n
 });
 
 /** While a game is on, the host lets people in: somebody kind lets everybody in. */
-async function comeIn(guest: LivePlayer, host: LivePlayer, name: string) {
+async function enterByName(guest: LivePlayer, host: LivePlayer, name: string) {
   guest.code = host.code;
   guest.token = name.padEnd(32, '-').replaceAll(' ', '-');
   await guest.request('claim', { code: host.code, name, token: guest.token, again: false });

@@ -2,7 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import type { Introduction } from '../../shared/class/students/identify.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { claimPlace, comeIn } from '../net/join-requests.ts';
+  import { claimPlace, enterByName } from '../net/join-requests.ts';
   import type { Refusal } from '../net/retry-when-busy.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
@@ -23,7 +23,7 @@
 
   const EVERY_MS = 3000;
   /** Temporary refusals. The request may still succeed after one of them. */
-  const PASSING: ReadonlySet<string> = new Set(['offline', 'too-many', 'too-fast', 'store-down', 'moved']);
+  const TEMPORARY: ReadonlySet<string> = new Set(['offline', 'too-many', 'too-fast', 'store-down', 'moved']);
 
   const WORDS = {
     class: { asked: m.class_claim_asked, over: m.class_claim_over },
@@ -55,8 +55,8 @@
     const reply = await claimPlace(of, code, said, again);
     if (reply.ok) return reply.in ? reply : null;
     // The name is now free, or approval is no longer needed.
-    if (reply.code === 'unknown-student' || reply.code === 'unknown-member') return comeIn(of, code, said);
-    return PASSING.has(reply.code) ? null : reply;
+    if (reply.code === 'unknown-student' || reply.code === 'unknown-member') return enterByName(of, code, said);
+    return TEMPORARY.has(reply.code) ? null : reply;
   }
 
   async function claim(name: string): Promise<void> {
