@@ -90,16 +90,3 @@ export function askToPersist(): void {
   const { storage } = navigator as { readonly storage?: Partial<StorageManager> };
   storage?.persist?.().catch(() => undefined);
 }
-
-/** An in-memory store. It lasts as long as its owner. */
-export function newMemory(): Memory {
-  const kept = new Map<string, string>();
-  return {
-    recall: (key) => kept.get(key) ?? null,
-    remember: (key, value) => {
-      kept.set(key, value);
-      return true;
-    },
-    forget: (key) => void kept.delete(key),
-  };
-}

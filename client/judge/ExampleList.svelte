@@ -21,15 +21,11 @@
 
 <section class="stack-2" aria-labelledby="examples-heading">
   <h2 class="muted" id="examples-heading">{m.examples_heading()}</h2>
-  {#if examples.length === 0}
-    <p class="quiet">{m.examples_none()}</p>
-  {:else}
-    <ul>
-      {#each examples as example (example.name)}
-        <li><button class="bare-button" onclick={() => open(example)}>{example.title()}</button></li>
-      {/each}
-    </ul>
-  {/if}
+  <ul>
+    {#each examples as example (example.name)}
+      <li><button class="bare-button" onclick={() => open(example)}>{example.title()}</button></li>
+    {/each}
+  </ul>
   {#if failed}<p class="fault-text" role="alert">{m.example_failed()}</p>{/if}
 </section>
 

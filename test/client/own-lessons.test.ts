@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { newMemory, type Memory } from '../../client/browser/storage.ts';
+import type { Memory } from '../../client/browser/storage.ts';
 import { writeJson } from '../../client/lessons/json-text.ts';
 import { idIn, OwnLessons } from '../../client/lessons/own-lessons.svelte.ts';
 import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
@@ -20,6 +20,19 @@ afterEach(cleanup);
 const OWN = writeJson({ ...oneOfficer, id: 'our-own' });
 
 /** Each look at the clock is a moment later. */
+/** An in-memory store. It lasts as long as its owner. */
+function newMemory(): Memory {
+  const kept = new Map<string, string>();
+  return {
+    recall: (key) => kept.get(key) ?? null,
+    remember: (key, value) => {
+      kept.set(key, value);
+      return true;
+    },
+    forget: (key) => void kept.delete(key),
+  };
+}
+
 function shelf(memory: Memory = newMemory()): OwnLessons {
   let now = 0;
   return new OwnLessons(memory, () => (now += 1));
