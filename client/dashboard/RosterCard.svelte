@@ -224,7 +224,7 @@
           [true, m.roster_mode_replace()],
         ]}
         value={replaces}
-        onchange={(value) => (replaces = value)}
+        onchange={(value: boolean) => (replaces = value)}
       />
     {/if}
     <div class="stack-2" role="status">

@@ -117,7 +117,7 @@
             legend={m.lobby_protocol()}
             options={offered.map(({ outline, cast }) => [outline.id, cast.title()])}
             value={protocol}
-            onchange={(id) => (protocol = id)}
+            onchange={(id: string) => (protocol = id)}
           />
         </div>
         <button class="button" aria-disabled={opening !== null} onclick={() => void play()}>{m.home_play()}</button>

@@ -16,7 +16,7 @@
       ['seed', m.lobby_accept_seed(), m.lobby_accept_seed_hint()],
     ]}
     value={draft.settings.acceptRule}
-    onchange={(acceptRule) => draft.change({ acceptRule })}
+    onchange={(acceptRule: RoomSettings['acceptRule']) => draft.change({ acceptRule })}
   />
   <Choice
     legend={m.lobby_tent()}
@@ -25,7 +25,7 @@
       ['shared', m.lobby_tent_shared(), m.lobby_tent_shared_hint()],
     ]}
     value={draft.settings.tent}
-    onchange={(tent) => draft.change({ tent })}
+    onchange={(tent: RoomSettings['tent']) => draft.change({ tent })}
   />
 {:else}
   <WishFields {draft} />

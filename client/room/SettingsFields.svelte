@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { HelpLevel } from '../../shared/game/header.ts';
   import type { Outline } from '../../shared/game/outline.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
@@ -21,7 +22,7 @@
       [0.4, m.lobby_chance_many()],
     ]}
     value={draft.settings.valley[of]}
-    onchange={(share) => draft.changeValley({ [of]: share })}
+    onchange={(share: number) => draft.changeValley({ [of]: share })}
   />
 {/snippet}
 
@@ -36,13 +37,13 @@
           ['exam', m.lobby_level_exam(), m.lobby_level_exam_hint()],
         ]}
         value={draft.settings.level}
-        onchange={(level) => draft.change({ level })}
+        onchange={(level: HelpLevel) => draft.change({ level })}
       />
       <Choice
         legend={m.lobby_armies()}
         options={armyCounts(outline).map((armies) => [armies, m.armies_count({ armies })])}
         value={draft.settings.armies}
-        onchange={(armies) => draft.change({ armies })}
+        onchange={(armies: number) => draft.change({ armies })}
       />
       <Choice
         legend={m.lobby_walk()}
@@ -52,7 +53,7 @@
           [[4000, 8000], m.lobby_walk_slow()],
         ]}
         value={draft.settings.valley.walk}
-        onchange={(walk) => draft.changeValley({ walk })}
+        onchange={(walk: readonly [number, number]) => draft.changeValley({ walk })}
       />
       {@render chance(m.lobby_captured(), 'capture')}
       {@render chance(m.lobby_delayed(), 'delay')}
@@ -62,7 +63,7 @@
         legend={m.lobby_dawn()}
         options={[30, 60, 180].map((seconds) => [seconds * 1000, m.room_seconds({ seconds })])}
         value={draft.settings.dawn}
-        onchange={(dawn) => draft.change({ dawn })}
+        onchange={(dawn: number) => draft.change({ dawn })}
       />
       <details class="full-row">
         <summary class="heading-3-tight">{m.lobby_advanced()}</summary>

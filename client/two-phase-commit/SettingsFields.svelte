@@ -19,6 +19,6 @@
       [ALL.with(1, false), m.tpc_ready_not_second()],
     ]}
     value={draft.settings.ready ?? []}
-    onchange={(ready) => draft.change({ ready })}
+    onchange={(ready: readonly boolean[]) => draft.change({ ready })}
   />
 {/if}

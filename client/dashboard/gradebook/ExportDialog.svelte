@@ -109,7 +109,7 @@
     legend={m.book_format()}
     options={FORMATS.map(([one, label]) => [one, label()])}
     value={format}
-    onchange={(one) => ([format, isSaved] = [one, false])}
+    onchange={(one: FileOptions['format']) => ([format, isSaved] = [one, false])}
   />
   {#if !isSheet && !hasRoster}
     <p role="alert">{m.book_needs_roster()}</p>

@@ -2,7 +2,7 @@
   import { tick, type Snippet } from 'svelte';
   import type { Scope } from '../../../shared/class/model/evidence.ts';
   import { averageOf, cellOf, type GradebookColumn, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
+  import { MARK_KINDS, type MarkKind } from '../../../shared/class/model/marks.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -113,7 +113,7 @@
           legend={m.marks_grade_by()}
           options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
           value={book.gradeBy}
-          onchange={(mark) => void teach({ type: 'grade-by', mark })}
+          onchange={(mark: MarkKind) => void teach({ type: 'grade-by', mark })}
         />
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>

@@ -87,7 +87,7 @@
     legend={m.book_rows()}
     options={starts.map((first, page) => [page, `${first + 1}–${Math.min(first + PAGE, rows.length)}`])}
     value={starts.indexOf(start)}
-    onchange={(page) => (chosenPage = page)}
+    onchange={(page: number) => (chosenPage = page)}
   />
 {/if}
 <div

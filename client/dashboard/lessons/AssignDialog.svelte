@@ -148,7 +148,7 @@
         [true, m.assign_to_some(), m.assign_to_count({ count: chosen.length })],
       ]}
       value={isForSome}
-      onchange={(value) => (isForSome = value)}
+      onchange={(value: boolean) => (isForSome = value)}
     />
     {#if isForSome}
       <div class="tick-columns" role="group" aria-label={m.assign_to_some()}>

@@ -65,13 +65,13 @@
         ...offer.seats.map((one) => [one, m.share_view({ who: seatLabel(one) }), m.share_hint_view()] as const),
       ]}
       value={seat}
-      onchange={(one) => ([seat, made] = [one, null])}
+      onchange={(one: Seat | null) => ([seat, made] = [one, null])}
     />
     <Choice
       legend={m.share_days()}
       options={offer.days.map((one) => [one, m.keep_long_days({ days: one })])}
       value={days}
-      onchange={(one) => ([days, made] = [one, null])}
+      onchange={(one: ShareDays) => ([days, made] = [one, null])}
     />
     {#if made === null}
       <button class="button primary" aria-disabled={busy} onclick={() => void make()}>{m.share_make()}</button>

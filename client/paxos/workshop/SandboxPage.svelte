@@ -106,13 +106,13 @@
           legend={m.sandbox_generals()}
           options={GENERALS.map((n) => [n, String(n)])}
           value={sandbox.generals}
-          onchange={(generals) => change({ generals })}
+          onchange={(generals: number) => change({ generals })}
         />
         <Choice
           legend={m.sandbox_officers()}
           options={OFFICERS.map((n) => [n, String(n)])}
           value={sandbox.officers}
-          onchange={(officers) => change({ officers })}
+          onchange={(officers: number) => change({ officers })}
         />
       </div>
       {#if progress.isDone('sandbox')}<NextInCourse after="sandbox" primary={false} />{/if}

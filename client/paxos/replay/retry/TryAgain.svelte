@@ -77,7 +77,7 @@
           ...seatsOf(session.record.header.armies).map((one) => [one, cast.label(one), m.fork_hint_seat()] as const),
         ]}
         value={seat}
-        onchange={(one) => (seat = one)}
+        onchange={(one: Seat | null) => (seat = one)}
       />
       <p class="small quiet">{m.fork_words_bots()}</p>
       <p class="wrap-2">
