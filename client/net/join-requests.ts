@@ -41,9 +41,6 @@ export async function once<Result>(
   }
 }
 
-/** The room or class that a code belongs to. */
-export type Found = Extract<Reply<'look'>, { ok: true }>;
-
 export async function lookAt(code: string): Promise<Reply<'look'>> {
   const reply = await once((connection) => connection.request('look', { code }), openSocket(code, true));
   if (reply.ok) rememberHome(code, reply.home);
