@@ -102,7 +102,7 @@ const noProtocol = (protocols = PROTOCOLS) => ({
 /** The only files outside Paxos's folders that may import it, besides the registries. ARCHITECTURE.md says why. */
 const KNOW_PAXOS = {
   server: ['server/commands/check.ts', 'server/commands/grade.ts', 'server/programs/**'],
-  client: ['client/pages/pages.ts', 'client/pages/CoursePage.svelte', 'client/pages/RetryPage.svelte'],
+  client: ['client/pages/pages.ts', 'client/pages/CoursePage.svelte', 'client/pages/GlossaryPage.svelte'],
 };
 
 /**

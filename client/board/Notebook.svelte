@@ -18,7 +18,7 @@
 </script>
 
 <section aria-label={m.general_notebook()}>
-  <p class="eyebrow" aria-hidden="true">{m.general_notebook()}<Term of="storage" /></p>
+  <p class="eyebrow" aria-hidden="true">{m.general_notebook()}<Term of={m.terms_storage()} /></p>
   <dl>
     {#each lines as { label, entry, struck = '' } (label)}
       <div>

@@ -5,7 +5,6 @@
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
   import Term from '../parts/Term.svelte';
-  import type { TermId } from '../words/terms.ts';
 
   /** The letter that lies open on a desk. `kind` names it as the protocol does, and `words` say what it asks. */
   interface Props {
@@ -13,7 +12,7 @@
     kind: string;
     words: string;
     /** The textbook's name for the letter. */
-    term?: TermId;
+    term?: string;
     children?: Snippet;
   }
   let { from, kind, words, term, children }: Props = $props();
@@ -24,7 +23,7 @@
 <article class="slip a{cast.army(from)}" aria-label={m.board_letter_from({ who: cast.label(from), letter: kind })}>
   <p class="sender" data-cuts>
     <Badge seat={from} /><b class:capital={cast.player(from) === null}>{cast.label(from)}</b>
-    {#if term !== undefined}<span class="phase"><Term of={term} below /></span>{/if}
+    {#if term !== undefined}<span class="phase"><Term of={term} below always /></span>{/if}
   </p>
   <p class="words"><b>{kind}:</b> {words}</p>
   {@render children?.()}

@@ -21,7 +21,7 @@
   import type { Headline } from '../words/protocol-words.ts';
   import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
   import DecideAgain from '../lessons/DecideAgain.svelte';
-  import { definitionName, isDefinition } from '../lessons/glossary.ts';
+  import { definitionName, isDefinition } from '../words/definitions.ts';
   import { isAlone } from '../play/room-view.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';

@@ -2,9 +2,8 @@
   import { m } from '../i18n/generated/messages.js';
   import { goToOffered } from '../parts/event-target.ts';
   import EventLink from '../parts/EventLink.svelte';
-  import { eventsWords, SHOWN } from '../words/judge.ts';
+  import { eventsWords, SHOWN } from '../words/events.ts';
   import type { RepeatedViolation } from './violations-by-player.ts';
-  import { SEVERITIES } from '../words/quadrants.ts';
   import Icon from '../parts/Icon.svelte';
   import RuleMark from '../parts/RuleMark.svelte';
   import { ruleWords } from '../words/by-id.ts';
@@ -20,6 +19,12 @@
 
   const goTo = goToOffered();
   const { seqs } = $derived(charge);
+  const SEVERITIES = {
+    unsafe: { word: m.severity_unsafe, means: m.severity_unsafe_means },
+    belief: { word: m.severity_belief, means: m.severity_belief_means },
+    slow: { word: m.severity_slow, means: m.severity_slow_means },
+    odd: { word: m.severity_odd, means: m.severity_odd_means },
+  };
   const severity = $derived(SEVERITIES[charge.severity]);
 </script>
 

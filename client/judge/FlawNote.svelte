@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RecordError } from '../../shared/game/record-error.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { recordErrorWords } from '../words/judge.ts';
+  import { recordErrorWords } from '../words/by-id.ts';
 
   let { flaw }: { flaw: RecordError } = $props();
 </script>

@@ -25,6 +25,6 @@
     {/if}
   </label>
   {#if role !== null}<span class="muted">
-      <Term of={role === 'red' ? 'adversary' : cast.term(role)} below />
+      <Term of={role === 'red' ? m.terms_adversary() : cast.term(role)} below />
     </span>{/if}
 </div>

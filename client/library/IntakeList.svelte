@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import { recordErrorWords } from '../words/judge.ts';
+  import { recordErrorWords } from '../words/by-id.ts';
   import Icon from '../parts/Icon.svelte';
   import type { Case } from '../judge/judged-files.svelte.ts';
   import { isUnsaved } from './library.ts';

@@ -5,7 +5,7 @@ import { m } from '../i18n/generated/messages.js';
 import { formatCode } from '../net/credentials.ts';
 import { isAlone } from '../net/alone-room-code.ts';
 import type { Offered } from '../protocol.ts';
-import { nightTitle } from '../words/missions.ts';
+import { nightTitle } from '../words/nights.ts';
 import { listed } from '../words/text.ts';
 import { friendsIn, type Campaign } from './games.ts';
 import type { SessionSummary, Origin } from './stored-session.ts';

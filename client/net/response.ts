@@ -16,5 +16,5 @@ export const OFFLINE: Offline = { ok: false, code: 'offline', params: {} };
 export type Reply<Name extends RequestName> = Answer<Name> | Offline;
 
 /** Refusal codes that share their texts with record errors. In a room, the two excluded codes mean something else. */
-export type FlawRefusal = Exclude<RecordErrorCode, 'unknown-seat' | 'letter-unknown'>;
+type FlawRefusal = Exclude<RecordErrorCode, 'unknown-seat' | 'letter-unknown'>;
 export type OwnRefusal = Exclude<WireRefusal, FlawRefusal> | Offline['code'];

@@ -14,7 +14,7 @@
     'who-knows': () => import('../paxos/course/WhoKnows.svelte'),
     'why-highest': () => import('../paxos/course/WhyHighest.svelte'),
     'replicated-log': () => import('../paxos/course/ReplicatedLog.svelte'),
-    exam: () => import('../paxos/course/Exam.svelte'),
+    exam: () => import('../paxos/course/PaxosExam.svelte'),
     'side-by-side': () => import('../course/OneRaid.svelte'),
   };
 

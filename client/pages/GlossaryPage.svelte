@@ -5,10 +5,20 @@
   import { m } from '../i18n/generated/messages.js';
   import Page from '../parts/Page.svelte';
   import PrintButton from '../parts/PrintButton.svelte';
-  import { CONCEPTS, definitionName, definitionWords } from '../lessons/glossary.ts';
-  import GlossaryTable from '../lessons/GlossaryTable.svelte';
+  import { definitionName, definitionWords } from '../words/definitions.ts';
+  import GlossaryTable from '../paxos/lessons/GlossaryTable.svelte';
   import RuleLines from '../lessons/RuleLines.svelte';
   import { offeredProtocols } from '../protocol.ts';
+
+  /** The textbook's terms that the story has no word for. */
+  const CONCEPTS: readonly (readonly [name: () => string, means: () => string])[] = [
+    [m.term_phases, m.term_phases_means],
+    [m.term_safety, m.term_safety_means],
+    [m.term_liveness, m.term_liveness_means],
+    [m.term_replica, m.term_replica_means],
+    [m.term_log, m.term_log_means],
+    [m.term_leader, m.term_leader_means],
+  ];
 
   onMount(showFragment);
 

@@ -13,7 +13,7 @@
   import ExampleList from '../judge/ExampleList.svelte';
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
   import { offeredProtocols } from '../protocol.ts';
-  import { recordErrorWords } from '../words/judge.ts';
+  import { recordErrorWords } from '../words/by-id.ts';
 
   const protocols = offeredProtocols();
   // Most records are of the default protocol.

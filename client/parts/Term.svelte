@@ -1,16 +1,18 @@
 <script lang="ts">
-  import { termWords, type TermId } from '../words/terms.ts';
+  import { terms } from '../i18n/terms.svelte.ts';
 
-  /**
-   * The textbook's word, to follow the story's in a label: "General 2 · acceptor". `below` gives it a line of its own.
-   * It shows nothing when the label already uses the textbook's words, except for a letter's phase.
-   */
-  let { of, below = false }: { of: TermId; below?: boolean } = $props();
-
-  const words = $derived(termWords(of));
+  /** The textbook's word, to follow the story's in a label: "General 2 · acceptor". */
+  interface Props {
+    of: string;
+    /** Gives it a line of its own. */
+    below?: boolean;
+    /** Shows it even when the label already uses the textbook's words. */
+    always?: boolean;
+  }
+  let { of, below = false, always = false }: Props = $props();
 </script>
 
-{#if words !== ''}<span class="term" class:below>{below ? ' ' : ' ·\u00a0'}{words}</span>{/if}
+{#if always || !terms.textbook}<span class="term" class:below>{below ? ' ' : ' ·\u00a0'}{of}</span>{/if}
 
 <style>
   .term {

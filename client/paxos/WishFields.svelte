@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { timeIn } from './words/typed-time.ts';
   import Emblem from '../parts/Emblem.svelte';
-  import { seatLabel } from '../words/judge.ts';
+  import { seatLabel } from '../words/seats.ts';
   import type { EditableSettings } from '../room/settings-editor.svelte.ts';
   import type { RoomSettings } from '../../shared/paxos/room/settings.ts';
 

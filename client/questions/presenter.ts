@@ -5,7 +5,6 @@ import type { Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
 import type { Line } from '../board/Notebook.svelte';
 import type { Face } from '../words/protocol-words.ts';
-import type { TermId } from '../words/terms.ts';
 
 /** How a protocol shows its generated questions. */
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
@@ -35,7 +34,7 @@ export interface Picture {
   /** Cards that have no place in the story. */
   readonly aside?: readonly (Face & { readonly caption: string })[];
   /** The letter that lies open to be answered. It is the story's last. */
-  readonly open: { readonly from: Seat; readonly kind: string; readonly words: string; readonly term?: TermId } | null;
+  readonly open: { readonly from: Seat; readonly kind: string; readonly words: string } | null;
   readonly notebook: readonly Line[] | null;
 }
 

@@ -7,7 +7,7 @@ import {
   type Misconception,
   type Concept,
 } from '../../shared/questions/concepts.ts';
-import type { PosedQuestion } from '../../shared/questions/question.ts';
+import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
 import type { Lazy } from '../browser/lazy.svelte.ts';
 import { m } from '../i18n/generated/messages.js';
 import { firstLine } from '../words/first-line.ts';
@@ -85,4 +85,13 @@ export function misconceptionWords(protocols: Presenters, misconception: Misconc
   return (
     presenterOf(protocols, conceptOfMisconception(protocols, misconception))?.misconceptionWords(misconception) ?? ''
   );
+}
+
+/** Why the key is right, after what a wrong answer suggests that the student believes. */
+export function feedbackWords(protocols: Presenters, question: Question, answer: string): string {
+  const misconception = question.explanation.misconceptions[answer];
+  const why = explanationWords(protocols, question);
+  if (misconception === undefined) return why;
+  const belief = misconceptionWords(protocols, misconception);
+  return m.puzzle_sentences({ first: m.question_belief({ belief }), second: why });
 }

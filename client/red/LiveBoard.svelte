@@ -10,7 +10,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { wayWords } from '../words/letters.ts';
+  import { wayWords } from '../words/named-cast.ts';
   import Messengers, { type Walking } from './Messengers.svelte';
 
   /** A running game, for those who rule its valley: tap a messenger and then a stamp, or tap a camp to raid it. */

@@ -11,7 +11,7 @@
   import { redGoalOf } from './red-goal.ts';
   import RedBar from './RedBar.svelte';
   import LiveBoard from './LiveBoard.svelte';
-  import { wayWords } from '../words/letters.ts';
+  import { wayWords } from '../words/named-cast.ts';
   import { castHere } from '../parts/cast.ts';
 
   /** The screen of whoever commands the red army. In a campaign it has a few catches, and no other command. */

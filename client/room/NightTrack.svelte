@@ -6,7 +6,7 @@
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { openNight } from './open-replay.ts';
-  import { nightName } from '../words/missions.ts';
+  import { nightName } from '../words/nights.ts';
 
   /** A campaign's nights in a row. A finished night shows its stars, and opens its replay. */
   let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();

@@ -8,7 +8,7 @@
   import type { PlayerHeader } from '../../shared/game/header.ts';
   import Note from '../board/Note.svelte';
   import { castHere } from '../parts/cast.ts';
-  import { nightBriefing, nightTitle } from '../words/missions.ts';
+  import { nightBriefing, nightTitle } from '../words/nights.ts';
 
   /** Opens a night of a campaign. `children` says who the player is. The briefing itself isn't meant for the `red` army. */
   let { header, red = false, children }: { header: PlayerHeader; red?: boolean; children: Snippet } = $props();

@@ -2,9 +2,8 @@
   import type { Snippet } from 'svelte';
   import Note from '../board/Note.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { hintWords } from '../words/hints.ts';
   import type { Hint } from './submission.svelte.ts';
-  import { ruleWords } from '../words/by-id.ts';
+  import { ruleWords, hintWords } from '../words/by-id.ts';
 
   /** The referee's objection to a move, with the rule in words. `blocks`: this level of help forbids the move. */
   let { hint, blocks = false, children }: { hint: Hint; blocks?: boolean; children?: Snippet } = $props();

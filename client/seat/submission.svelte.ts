@@ -8,7 +8,7 @@ import { isBlocked } from '../../shared/game/header.ts';
 import type { Severity, RuleId } from '../../shared/game/verdict.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
-import { hintWords } from '../words/hints.ts';
+import { hintWords } from '../words/by-id.ts';
 import type { DeskProps } from './desk-props.ts';
 
 /** What the referee would find in a move before it is made. */

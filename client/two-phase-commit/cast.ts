@@ -3,7 +3,7 @@ import { armyOf, isAcceptor, isProposer } from '../../shared/game/seats.ts';
 import type { PlayerHeader } from '../../shared/two-phase-commit/header.ts';
 import { outline } from '../../shared/two-phase-commit/outline.ts';
 import { m } from '../i18n/generated/messages.js';
-import { seatLabel, seatSign } from '../words/judge.ts';
+import { seatLabel, seatSign } from '../words/seats.ts';
 import { defineCast } from '../words/protocol-words.ts';
 
 export const cast = defineCast({
@@ -16,7 +16,7 @@ export const cast = defineCast({
   sign: (seat) => (isAcceptor(seat) ? seatSign(seat) : m.tpc_sign_officer()),
   role: (seat) => (isAcceptor(seat) ? m.tpc_role_general() : m.tpc_role_officer()),
   titled: (seat, name) => (isAcceptor(seat) ? m.tpc_titled_general({ name }) : m.tpc_titled_officer({ name })),
-  term: (seat) => (isAcceptor(seat) ? 'participant' : 'coordinator'),
+  term: (seat) => (isAcceptor(seat) ? m.terms_participant() : m.terms_coordinator()),
   key: (_, textbook) => (textbook ? [] : [m.terms_key_commit()]),
   quadrant: (quadrant) =>
     ({

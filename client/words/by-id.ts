@@ -1,19 +1,41 @@
-/** The words for the ids of rules, concepts, puzzles and steps. test/tooling/messages.test.ts checks that none is missing. */
+/** Messages whose keys contain an id, such as a rule's. test/tooling/messages.test.ts checks that none is missing. */
 import type { RuleId } from '../../shared/game/verdict.ts';
 import { m } from '../i18n/generated/messages.js';
 
-/** An id without a message stands for itself. */
-function wordsFor(id: string, key: string): string {
-  return key in m ? m[key as 'title']() : id;
+type Params = Readonly<Record<string, string | number>>;
+
+/** A key has underscores where its id has hyphens. Undefined if there is no such message. */
+export function messageFor(name: string, params: Params = {}): string | undefined {
+  const key = name.replaceAll('-', '_');
+  return key in m ? m[key as 'title'](params) : undefined;
 }
 
 /** `done`: what the player did. `right`: what to do instead. `why`: the reason for the rule. */
 export function ruleWords(rule: RuleId, aspect: 'name' | 'done' | 'right' | 'why' = 'name'): string {
-  return wordsFor(rule, `rule_${rule}_${aspect}`);
+  return messageFor(`rule_${rule}_${aspect}`) ?? rule;
 }
 
-export const conceptWords = (concept: string): string => wordsFor(concept, `concept_${concept}`);
+export const conceptWords = (concept: string): string => messageFor(`concept_${concept}`) ?? concept;
 
-export const puzzleTitle = (id: string): string => wordsFor(id, `puzzle_${id.replaceAll('-', '_')}_title`);
+export const puzzleTitle = (id: string): string => messageFor(`puzzle_${id}_title`) ?? id;
 
-export const stepName = (kind: string): string => wordsFor(kind, `plan_${kind.replaceAll('-', '_')}`);
+export const stepName = (kind: string): string => messageFor(`plan_${kind}`) ?? kind;
+
+export function hintWords({ sentence, facts }: { readonly sentence: string; readonly facts: Params }): string {
+  return messageFor(`remark_${sentence}`, facts) ?? sentence;
+}
+
+interface Fault {
+  readonly code: string;
+  readonly params: Params;
+}
+
+/** A bad field's `want` is itself an id. */
+function faultWords(prefix: string, { code, params }: Fault): string {
+  const want = code === 'bad-field' ? messageFor(`want_${params['want']}`) : undefined;
+  return messageFor(`${prefix}_${code}`, want === undefined ? params : { ...params, want }) ?? code;
+}
+
+export const recordErrorWords = (error: Fault): string => faultWords('flaw', error);
+
+export const lessonFaultWords = (fault: Fault): string => faultWords('lesson_fault', fault);

@@ -1,4 +1,5 @@
 /** Puts the players' names into a protocol's cast. */
+import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import { m } from '../i18n/generated/messages.js';
@@ -31,4 +32,9 @@ export function namedCast(cast: Cast, names: Names = new Map()): NamedCast {
   const sentence = (text: string): string =>
     [...names.values()].some((name) => text.startsWith(name)) ? text : capitalised(text);
   return { ...cast, names, sentence, player, seat: cast.label, label: (who) => player(who as Seat) ?? cast.label(who) };
+}
+
+/** "general 2 to officer 1". */
+export function wayWords({ from, to }: Pick<Letter, 'from' | 'to'>, { label }: Cast): string {
+  return m.letter_way({ from: label(from), to: label(to) });
 }

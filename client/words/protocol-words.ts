@@ -5,8 +5,7 @@ import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
 import type { Quadrant, Verdict, Violation } from '../../shared/game/verdict.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import { m } from '../i18n/generated/messages.js';
-import { seatLabel, seatSign } from './judge.ts';
-import type { TermId } from './terms.ts';
+import { seatLabel, seatSign } from './seats.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 
 /** The headline of an ending. `won` is the reader's result; null if it isn't known. */
@@ -32,7 +31,7 @@ export interface Cast {
   /** "General Ada". */
   readonly titled: (seat: Seat, name: string) => string;
   /** The textbook's word for the role. */
-  readonly term: (seat: Seat) => TermId;
+  readonly term: (seat: Seat) => string;
   /** Introduces the textbook's terms before a lesson. `textbook`: the page already uses them. */
   readonly key: (lesson: LessonForPlayers, textbook: boolean) => readonly string[];
   /** The army whose camp, colour and seal the seat has. It is 0 for an officer who camps alone. */
@@ -58,7 +57,7 @@ export function defineCast(own: Pick<Cast, 'outline' | 'title'> & Partial<Cast>)
     sign: seatSign,
     role: (seat) => (isAcceptor(seat) ? m.lobby_general() : m.lobby_officer()),
     titled: (seat, name) => (isAcceptor(seat) ? m.valley_general({ name }) : m.valley_officer({ name })),
-    term: (seat) => (isAcceptor(seat) ? 'acceptor' : 'proposer'),
+    term: (seat) => (isAcceptor(seat) ? m.terms_acceptor() : m.terms_proposer()),
     key: () => [],
     army: (seat) => (own.outline.officerCampsAlone === true && !isAcceptor(seat) ? 0 : armyOf(seat)),
     quadrant: (quadrant) =>

@@ -22,6 +22,8 @@ export interface Outline {
   readonly seating?: (people: number) => { readonly armies: number; readonly red: boolean };
   /** For a protocol with a campaign: its nights, in order. */
   readonly nights?: readonly string[];
+  /** The night on which one of the players is drafted to command the red army. */
+  readonly redNight?: string;
   /** For a protocol with questions. */
   readonly syllabus?: Syllabus;
   /** The ids of its puzzles, in the order of the course. No two protocols share one. */

@@ -17,6 +17,7 @@ export const outline = {
     wishes: Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, wishes[i] ?? '06:00'])),
   }),
   nights: ['rivals', 'lost-proposal', 'stragglers', 'raid', 'red-army'],
+  redNight: 'red-army',
   rules: RULES,
   classLengths: [20, 50, 90],
   syllabus: {

@@ -84,7 +84,7 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
 
 /** A red army that the friends chose plays every night. One that was drafted for its own night goes home afterwards. */
 function hasRedArmy(outline: Outline, { red, nights }: RoomState, mission: number, people: number): boolean {
-  const isItsNight = (number: number): boolean => nightOf(outline, number).id === 'red-army';
+  const isItsNight = (number: number): boolean => nightOf(outline, number).id === outline.redNight;
   const wasDrafted = isItsNight(mission - 1) && redIn(nights.at(-2)) === null;
   return (red !== null && !wasDrafted) || (isItsNight(mission) && people >= FEWEST_WITH_RED);
 }

@@ -7,7 +7,7 @@ import { conductIn, type Conduct } from '../../client/room/campaign/conduct.ts';
 import { honoursOf } from '../../client/room/campaign/honours.ts';
 import { rankOf } from '../../client/room/campaign/score.ts';
 import NextMission from '../../client/room/campaign/NextMission.svelte';
-import { nightBriefing, nightTitle } from '../../client/words/missions.ts';
+import { nightBriefing, nightTitle } from '../../client/words/nights.ts';
 import type { Sight } from '../../shared/room/state.ts';
 import type { CampaignView, NightView, RoomView } from '../../shared/wire/room-view.ts';
 import { exampleText } from '../support/example-text.ts';

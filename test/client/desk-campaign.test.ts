@@ -6,7 +6,7 @@ import ResumedNotice from '../../client/room/ResumedNotice.svelte';
 import RoomSound from '../../client/seat/RoomSound.svelte';
 import SeatBar from '../../client/seat/SeatBar.svelte';
 import SoundSwitch from '../../client/seat/SoundSwitch.svelte';
-import { nightBriefing, nightTitle } from '../../client/words/missions.ts';
+import { nightBriefing, nightTitle } from '../../client/words/nights.ts';
 import { MOST_HUNCHES } from '../../shared/room/campaign.ts';
 import { canTap, control, page, prompt, settled, stamps, tap, warning } from './support/desk.ts';
 import { roomView } from './support/rooms.ts';

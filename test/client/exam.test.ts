@@ -1,19 +1,21 @@
 /** The course's exam: what it may ask, and its page. */
 import { createHash } from 'node:crypto';
+import { drawExam } from '../../client/paxos/course/exam.ts';
+import PaxosExam from '../../client/paxos/course/PaxosExam.svelte';
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { recall, remember } from '../../client/browser/storage.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import { examQuestions, itemTeaching, TAUGHT } from '../../client/paxos/course/exam-questions.ts';
-import Exam from '../../client/paxos/course/Exam.svelte';
-import { attemptIn, questionsOf } from '../../client/paxos/course/exam.ts';
+import { attemptIn } from '../../client/course/exam.ts';
 import { explanationWords, questionWords } from '../../client/paxos/questions/words.ts';
 import { ITEMS } from '../../shared/course/course.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import type { Question } from '../../shared/paxos/questions/question.ts';
 import { seedsFrom } from '../support/seeds.ts';
 
+const longExam = (seed: string) => drawExam(seed, false).map(({ question }) => question as Question);
 const IDS: readonly string[] = ITEMS.map(({ id }) => id);
 
 describe('the questions', () => {
@@ -109,7 +111,7 @@ describe('the questions', () => {
   });
 
   test('the generator still gives classes and longer attempts the questions that it gave in a release', () => {
-    const text = JSON.stringify(['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => questionsOf(seed, false)));
+    const text = JSON.stringify(['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => longExam(seed)));
     expect(createHash('sha256').update(text).digest('hex').slice(0, 16)).toBe('a462389e066ccd79');
   });
 });
@@ -124,7 +126,7 @@ describe('the page', () => {
     vi.useRealTimers();
   });
 
-  const stored = () => attemptIn(recall('exam'));
+  const stored = () => attemptIn(drawExam, recall('exam'));
   const text = (): string => document.body.textContent;
   const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
   const pick = (id?: string) => fireEvent.click(document.querySelector(`[data-option="${id}"]`) ?? document.body);
@@ -134,7 +136,7 @@ describe('the page', () => {
   async function open(): Promise<void> {
     cleanup();
     vi.useRealTimers();
-    render(Exam);
+    render(PaxosExam);
     await screen.findByRole('heading', { level: 1 });
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   }
@@ -148,7 +150,7 @@ describe('the page', () => {
   test.each([null, 'null', '{', '{"seed":1,"answers":[]}', '{"seed":"1","answers":["no such option"]}'])(
     'ignores the stored attempt %s',
     (given) => {
-      expect(attemptIn(given)).toBeNull();
+      expect(attemptIn(drawExam, given)).toBeNull();
     },
   );
 
@@ -192,7 +194,7 @@ describe('the page', () => {
   });
 
   describe('an attempt of nine questions from a release', () => {
-    const questions = questionsOf('0.25', false);
+    const questions = longExam('0.25');
     const store = (answers: readonly unknown[], submitted: boolean) =>
       remember('exam', JSON.stringify({ seed: '0.25', answers, submitted }));
 

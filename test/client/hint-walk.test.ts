@@ -1,7 +1,7 @@
 /** Every rule, at every level of help, in either language: what the referee says before a move is sent. */
 import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import { hintWords } from '../../client/words/hints.ts';
+import { hintWords } from '../../client/words/by-id.ts';
 import { m } from '../../client/i18n/generated/messages.js';
 import { language } from '../../client/i18n/language.svelte.ts';
 import Obstacle from '../../client/seat/Obstacle.svelte';

@@ -3,7 +3,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import { timeIn } from '../../client/paxos/words/typed-time.ts';
 import { letterLabel, letterWords } from '../../client/paxos/words/letters.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
-import { wayWords } from '../../client/words/letters.ts';
+import { wayWords } from '../../client/words/named-cast.ts';
 import { cast } from '../../client/paxos/words/cast.ts';
 
 afterEach(() => {

@@ -7,7 +7,7 @@ import { textbook } from '../../client/i18n/catalogues.ts';
 import { m } from '../../client/i18n/generated/messages.js';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { terms } from '../../client/i18n/terms.svelte.ts';
-import { TERMS } from '../../client/lessons/glossary.ts';
+import { TERMS } from '../../client/paxos/words/glossary.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import HeaderBar from '../../client/parts/HeaderBar.svelte';
 import { localized } from '../../client/words/lesson-texts.ts';

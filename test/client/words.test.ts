@@ -1,6 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { firstLanguage, language } from '../../client/i18n/language.svelte.ts';
-import { eventsWords, recordErrorWords, seatLabel } from '../../client/words/judge.ts';
+import { recordErrorWords } from '../../client/words/by-id.ts';
+import { eventsWords } from '../../client/words/events.ts';
+import { seatLabel } from '../../client/words/seats.ts';
 
 afterEach(() => {
   language.choose('en');

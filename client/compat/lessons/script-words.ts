@@ -6,7 +6,7 @@ import type { LetterKind } from '../../../shared/paxos/letters.ts';
 import type { NotebookChange } from '../../../shared/paxos/play/commands.ts';
 import type { Answered, CueAction } from '../../../shared/compat/lessons/script.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
+import { seatLabel } from '../../words/seats.ts';
 import { listed } from '../../words/text.ts';
 import { kindWords } from '../../paxos/words/letters.ts';
 

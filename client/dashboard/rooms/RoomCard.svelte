@@ -5,7 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
-  import { nightTitle } from '../../words/missions.ts';
+  import { nightTitle } from '../../words/nights.ts';
   import { listed } from '../../words/text.ts';
   import type { RoomProgress } from './mission-progress.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';

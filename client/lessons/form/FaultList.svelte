@@ -2,7 +2,7 @@
   import type { LessonFault } from '../../../shared/lessons/fault.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { faultWords } from './fault-words.ts';
+  import { lessonFaultWords } from '../../words/by-id.ts';
 
   /** Lists a lesson's faults. With `onshow`, each fault's path is a button that goes to it. */
   interface Props {
@@ -31,7 +31,7 @@
       {:else}
         <code>{placeWords(fault.path)}</code>
       {/if}
-      <span>{faultWords(fault)}</span>
+      <span>{lessonFaultWords(fault)}</span>
     </li>
   {/each}
 </ul>

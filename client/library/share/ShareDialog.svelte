@@ -2,7 +2,7 @@
   import type { Seat } from '../../../shared/game/seats.ts';
   import type { Link, Offer, ShareDays, ShareRequests } from '../../../shared/wire/shares.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { seatLabel } from '../../words/judge.ts';
+  import { seatLabel } from '../../words/seats.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { askOffer, makeLink, type ShareReply } from '../../net/replay-links.ts';
   import Dialog from '../../parts/Dialog.svelte';

@@ -2,7 +2,7 @@
 import type { NotebookChange, PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { fits, toReply } from '../../../shared/paxos/answer.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
+import { seatLabel } from '../../words/seats.ts';
 import { ballotLabel, letterWords, pairLabel } from '../words/letters.ts';
 import { isProposer } from '../../../shared/game/seats.ts';
 import type { Letter } from '../../../shared/paxos/letters.ts';

@@ -5,7 +5,7 @@ import type { SessionRecord } from '../../../shared/paxos/play/record.ts';
 import type { DashboardPart } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { formatGameTime } from '../../words/events.ts';
-import { seatLabel } from '../../words/judge.ts';
+import { seatLabel } from '../../words/seats.ts';
 import { capitalised, listed } from '../../words/text.ts';
 import { factsOf } from './game-facts.ts';
 import { lecture } from './lecture.ts';

@@ -3,7 +3,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { seatLabel } from '../../words/judge.ts';
+  import { seatLabel } from '../../words/seats.ts';
   import { ballotLabel, pairLabel } from '../words/letters.ts';
   import { CHOSEN, GENERALS, reportsOf, type Row } from './induction.ts';
 

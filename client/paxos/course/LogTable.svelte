@@ -2,7 +2,7 @@
   import { acceptorOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Badge from '../../parts/Badge.svelte';
-  import { seatLabel } from '../../words/judge.ts';
+  import { seatLabel } from '../../words/seats.ts';
   import { capitalised } from '../../words/text.ts';
   import { ballotLabel, kindWords } from '../words/letters.ts';
   import { firstOpen, REPLICAS, type Log, type Slot } from './log.ts';

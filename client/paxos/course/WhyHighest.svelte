@@ -2,7 +2,7 @@
   import { acceptorOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
-  import { seatLabel } from '../../words/judge.ts';
+  import { seatLabel } from '../../words/seats.ts';
   import { pairLabel } from '../words/letters.ts';
   import { capitalised, listed } from '../../words/text.ts';
   import NextInCourse from '../../lessons/NextInCourse.svelte';

@@ -1,40 +1,49 @@
-/** An attempt at the course's exam, as the browser stores it. The seed is enough to restore its questions. */
+/** Paxos's exam. It shows a question as the core path would: in the puzzles' words, with only the letters that bear on it. */
+import type { Letter } from '../../../shared/paxos/letters.ts';
 import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../../shared/paxos/questions/generate.ts';
 import type { Question } from '../../../shared/paxos/questions/question.ts';
-import { examQuestions } from './exam-questions.ts';
+import type { DrawExam } from '../../course/exam.ts';
+import { m } from '../../i18n/generated/messages.js';
+import { terms } from '../../i18n/terms.svelte.ts';
+import type { Picture } from '../../questions/presenter.ts';
+import type { Face } from '../../words/protocol-words.ts';
+import { pictureOf } from '../questions/picture.ts';
+import { cast } from '../words/cast.ts';
+import { faceOf, pairSign } from '../words/letters.ts';
+import { examQuestions, itemTeaching } from './exam-questions.ts';
 
-export interface Attempt {
-  readonly seed: string;
-  /** False for an attempt at the longer exam of earlier releases, which had a question on each of nine concepts. */
-  readonly short: boolean;
-  /** The ids of the picked options, in the order of the questions. */
-  readonly answers: readonly string[];
-  /** The score has been added to the student's progress. */
-  readonly submitted: boolean;
+/** Only a desk calls a promise "ok", and the core path has no desk. */
+function cardOf(letter: Letter): Face {
+  if (letter.kind !== 'promise') return faceOf(letter);
+  const { n, accepted } = letter;
+  const detail = accepted === null ? m.exam_no_report() : m.exam_report({ pair: pairSign(accepted) });
+  return { title: m.exam_promise({ n }), detail };
 }
 
-export function newAttempt(): Attempt {
-  return { seed: String(Math.random()), short: true, answers: [], submitted: false };
+/** Within one round, a promise implies its prepare, and an acceptance settles more than the promises before it. */
+function tellingLetters({ prompt, position: { letters, seat } }: Question): readonly Letter[] {
+  if (new Set(letters.map((letter) => 'n' in letter && letter.n)).size > 1) return letters;
+  const isAccepted = prompt.form === 'is-chosen' && letters.some(({ kind }) => kind === 'accepted');
+  return letters.filter(({ kind, from }) =>
+    isAccepted ? kind === 'accept' || kind === 'accepted' : kind !== 'prepare' || from !== seat,
+  );
 }
 
-export function questionsOf(seed: string, short: boolean): readonly Question[] {
-  return short ? examQuestions(seed) : CONCEPTS.map((concept) => generateQuestion(concept, seed));
+function examPicture(question: Question): Picture | null {
+  const { prompt, position } = question;
+  const picture = pictureOf({ ...question, position: { ...position, letters: tellingLetters(question) } }, cardOf);
+  const who = cast.label(position.seat);
+  const term = cast.term(position.seat);
+  const you = terms.textbook ? m.question_you({ who, armies: position.armies }) : m.exam_you({ who, term });
+  return picture && { ...picture, setting: prompt.form === 'allowed-times' ? [you, m.question_wish(prompt)] : [you] };
 }
 
-/** Null if the text is not an attempt, or if its answers don't fit the questions that its seed gives today. */
-export function attemptIn(text: string | null): Attempt | null {
-  try {
-    const { seed, short, answers, submitted } = JSON.parse(text ?? '') as Record<keyof Attempt, unknown>;
-    if (typeof seed !== 'string' || !Array.isArray(answers)) return null;
-    const questions = questionsOf(seed, short === true);
-    if (
-      !answers.every((answer, at): answer is string => questions[at]?.options.some(({ id }) => id === answer) === true)
-    )
-      return null;
-    const isComplete = answers.length === questions.length;
-    return { seed, short: short === true, answers, submitted: submitted === true && isComplete };
-  } catch {
-    return null;
-  }
-}
+export const drawExam: DrawExam = (seed, short) => {
+  const questions = short ? examQuestions(seed) : CONCEPTS.map((concept) => generateQuestion(concept, seed));
+  return questions.map((question) => ({
+    question,
+    picture: () => examPicture(question),
+    taughtBy: itemTeaching(question),
+  }));
+};

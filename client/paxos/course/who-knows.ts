@@ -2,7 +2,7 @@
 import { acceptorOf, armiesOf, armyOf, isAcceptor, quorumOf, type Seat } from '../../../shared/game/seats.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Camp, Line, Scene, Stop } from '../../puzzles/scene.ts';
-import { seatLabel } from '../../words/judge.ts';
+import { seatLabel } from '../../words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 
 export const PROPOSAL = { n: 1, value: '06:00' } as const;

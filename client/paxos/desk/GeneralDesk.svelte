@@ -107,7 +107,7 @@
       <Slip
         from={letter.from}
         kind={kindWords(letter.kind)}
-        term={letter.kind}
+        term={letter.kind === 'prepare' ? m.terms_phase_prepare() : m.terms_phase_accept()}
         words={letter.kind === 'prepare' ? m.letter_prepare_means() : m.letter_accept_means()}
       >
         <Row label={m.desk_write()} bare>

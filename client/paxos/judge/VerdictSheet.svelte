@@ -3,13 +3,13 @@
   import VerdictLayout from '../../judge/VerdictLayout.svelte';
   import BlameNote from './BlameNote.svelte';
   import FourLines from './FourLines.svelte';
-  import { meaningWords } from '../../words/quadrants.ts';
+  import words from '../words/words.ts';
   import type { VerdictProps } from '../../judge/verdict-props.ts';
 
   let { verdict, under, own = null, inLesson = false }: VerdictProps<Verdict> = $props();
 </script>
 
-<VerdictLayout {verdict} meaning={meaningWords(verdict)} {under} {own}>
+<VerdictLayout {verdict} meaning={words.meaning(verdict)} {under} {own}>
   <div class="sheet" class:two={verdict.blame.length > 0}>
     <FourLines {verdict} {inLesson} />
     {#if verdict.blame.length > 0}<BlameNote blame={verdict.blame} {under} />{/if}

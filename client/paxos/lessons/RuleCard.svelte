@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Term from '../../parts/Term.svelte';
   import Fold from '../../parts/Fold.svelte';
-  import GlossaryTable from '../../lessons/GlossaryTable.svelte';
+  import GlossaryTable from './GlossaryTable.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
   import { rulesMet } from './rule-cards.ts';
   import type { PlayerGame } from '../player-game.ts';
@@ -28,7 +28,7 @@
   {#each met as { ids, name, term, words } (ids[0])}
     <li>
       <h3>
-        {name()}{#if term !== undefined}<Term of={term} />{/if}
+        {name()}{#if term !== undefined}<Term of={term()} />{/if}
         {#if !before.includes(ids[0])}<span class="chip">{m.lesson_new()}</span>{/if}
       </h3>
       <p>{words(play.view)}</p>

@@ -15,7 +15,7 @@ export interface CardRule {
   readonly ids: readonly [RuleId, ...RuleId[]];
   readonly name: () => string;
   /** The textbook's word for what the rule is about. */
-  readonly term?: 'storage' | 'ballot' | 'value' | 'quorum' | 'learner';
+  readonly term?: () => string;
   readonly words: (view: PlayerView) => string;
   readonly isMet: (view: PlayerView) => boolean;
 }
@@ -47,7 +47,7 @@ const OF_GENERALS: readonly CardRule[] = [
   {
     ids: ['G2', 'G10'],
     name: m.card_promise_name,
-    term: 'storage',
+    term: m.terms_storage,
     words: () => m.card_promise(),
     isMet: (view) => hasReceived(view, 'prepare'),
   },
@@ -76,21 +76,21 @@ const OF_OFFICERS: readonly CardRule[] = [
   {
     ids: ['O6'],
     name: m.rule_O6_name,
-    term: 'ballot',
+    term: m.terms_ballot,
     words: ({ seat, header }) => ownNumbersWords(seat, header),
     isMet: () => true,
   },
   {
     ids: ['O1', 'O2'],
     name: m.card_majority_name,
-    term: 'quorum',
+    term: m.terms_quorum,
     words: ({ header: { armies } }) => m.card_majority({ quorum: quorumOf(armies), armies }),
     isMet: (view) => hasSent(view, 'prepare') || hasSent(view, 'accept'),
   },
   {
     ids: ['O3', 'O4', 'O5'],
     name: m.card_time_name,
-    term: 'value',
+    term: m.terms_value,
     words: () => m.card_time(),
     isMet: (view) => hasReceived(view, 'promise'),
   },
@@ -103,7 +103,7 @@ const OF_OFFICERS: readonly CardRule[] = [
   {
     ids: ['O7'],
     name: m.rule_O7_name,
-    term: 'learner',
+    term: m.terms_learner,
     words: ({ header: { armies } }) => m.card_claim({ quorum: quorumOf(armies), armies }),
     isMet: (view) => hasReceived(view, 'accepted') || view.knowledge.known.size > 0,
   },

@@ -3,7 +3,7 @@
   import { acceptorOf, armiesOf, quorumOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Badge from '../../parts/Badge.svelte';
-  import { seatLabel } from '../../words/judge.ts';
+  import { seatLabel } from '../../words/seats.ts';
   import { capitalised, listed } from '../../words/text.ts';
   import Note from '../../puzzles/Note.svelte';
   import Screen from '../../puzzles/Screen.svelte';

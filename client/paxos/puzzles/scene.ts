@@ -17,7 +17,7 @@ import {
 } from '../../../shared/paxos/puzzles/position.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Action, Camp, Line, Scene, Stop } from '../../puzzles/scene.ts';
-import { seatLabel } from '../../words/judge.ts';
+import { seatLabel } from '../../words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 import { proposalLabel, replyLabel, reportLabel } from './words.ts';
 

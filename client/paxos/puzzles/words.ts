@@ -23,7 +23,7 @@ import {
   type Turn,
 } from '../../../shared/paxos/puzzles/position.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
+import { seatLabel } from '../../words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 import { capitalised, listed } from '../../words/text.ts';
 

@@ -4,7 +4,7 @@
   import type { Ballot, Question } from '../../../shared/paxos/questions/question.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
-  import { seatLabel } from '../../words/judge.ts';
+  import { seatLabel } from '../../words/seats.ts';
   import { ballotLabel } from '../../paxos/words/letters.ts';
 
   /** Two games that look the same from one seat. Each has a row for every number and a column for every general. */

@@ -9,7 +9,7 @@ import type { Option, PosedQuestion, Position, Prompt } from '../../../shared/pa
 import type { Line } from '../../board/Notebook.svelte';
 import { m } from '../../i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../questions/presenter.ts';
-import { seatLabel } from '../../words/judge.ts';
+import { seatLabel } from '../../words/seats.ts';
 import { ballotLabel, faceOf, kindWords, pairSign } from '../words/letters.ts';
 
 type Form = Prompt['form'];

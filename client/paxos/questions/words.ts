@@ -3,7 +3,7 @@ import { acceptorOf, quorumOf } from '../../../shared/game/seats.ts';
 import type { Misconception } from '../../../shared/paxos/questions/concepts.ts';
 import type { PosedQuestion, Question, Reason } from '../../../shared/paxos/questions/question.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
+import { seatLabel } from '../../words/seats.ts';
 import { capitalised, listed } from '../../words/text.ts';
 
 const generalLabel = (army: number): string => seatLabel(acceptorOf(army));

@@ -3,7 +3,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { castHere } from '../../parts/cast.ts';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
-  import { nightBriefing, nightTitle } from '../../words/missions.ts';
+  import { nightBriefing, nightTitle } from '../../words/nights.ts';
   import Company from './Company.svelte';
   import NightTrack from '../NightTrack.svelte';
   import PlaceBadge from './PlaceBadge.svelte';

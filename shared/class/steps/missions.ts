@@ -65,7 +65,7 @@ export function decideNextMission(
   const number = last !== undefined && last.campaign === campaign ? last.number + 1 : 1;
   const next = new Map(nextPlaces(outline, state, room, present, after !== null));
   if (next.size === 0) return [];
-  const isRedNight = campaign === true && nightOf(outline, number).id === 'red-army';
+  const isRedNight = campaign === true && nightOf(outline, number).id === outline.redNight;
   const drafted = isRedNight ? commanderAmong(next, present) : undefined;
   if (drafted !== undefined) next.set(drafted, { room, seat: null, role: 'red' });
   return [

@@ -3,7 +3,7 @@
   import { acceptorsOf, proposersOf, seatsOf, type Seat } from '../../../../shared/game/seats.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import Icon from '../../../parts/Icon.svelte';
-  import { seatLabel } from '../../../words/judge.ts';
+  import { seatLabel } from '../../../words/seats.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import FlagField from '../../../lessons/form/FlagField.svelte';
   import { focusField } from '../../../lessons/form/focus-field.ts';

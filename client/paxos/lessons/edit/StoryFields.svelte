@@ -3,7 +3,7 @@
   import { RULES } from '../../../../shared/paxos/rules.ts';
   import { plainText } from '../../../../shared/room/typed-text.ts';
   import { m } from '../../../i18n/generated/messages.js';
-  import { definitionName } from '../../../lessons/glossary.ts';
+  import { definitionName } from '../../../words/definitions.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import ListOf from '../../../lessons/form/ListOf.svelte';
   import { ruleOptions } from './options.ts';

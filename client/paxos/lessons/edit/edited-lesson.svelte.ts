@@ -2,7 +2,6 @@
 import * as v from 'valibot';
 import { offsetOf, placeOf, valueAt, withAt, type TextRange } from '../../../lessons/json-text.ts';
 import { jsonIn } from '../../../lessons/own-lessons.svelte.ts';
-import { faultWords } from '../../../lessons/form/fault-words.ts';
 import type { EditableSettings } from '../../../room/settings-editor.svelte.ts';
 import { CALM_VALLEY } from '../../../../shared/game/network.ts';
 import { armies, span } from '../../../../shared/game/schemas.ts';
@@ -13,6 +12,7 @@ import { rehearse } from '../../../../shared/paxos/lessons/files/rehearsal.ts';
 import { time, valley } from '../../../../shared/paxos/play/command-schemas.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../../../shared/paxos/room/settings.ts';
 import type { SceneLesson } from '../../../../shared/paxos/lessons/lesson.ts';
+import { lessonFaultWords } from '../../../words/by-id.ts';
 
 export class EditedLesson implements EditableSettings {
   readonly #text: () => string;
@@ -89,12 +89,12 @@ export class EditedLesson implements EditableSettings {
   /** The fault message for exactly this path; null if there is none. */
   faultAt(path: string): string | null {
     const fault = this.faults.find((one) => one.path === path);
-    return fault === undefined ? null : faultWords(fault);
+    return fault === undefined ? null : lessonFaultWords(fault);
   }
 
   /** The fault messages for this path and everything in it, each once. */
   faultsWithin(path: string): readonly string[] {
-    const words = this.faults.filter((one) => `${one.path}.`.startsWith(`${path}.`)).map(faultWords);
+    const words = this.faults.filter((one) => `${one.path}.`.startsWith(`${path}.`)).map(lessonFaultWords);
     return words.filter((one, i) => words.indexOf(one) === i);
   }
 

@@ -5,7 +5,7 @@ import type { RuleId } from '../../../../shared/paxos/rules.ts';
 import { seatsOf, type Seat } from '../../../../shared/game/seats.ts';
 import { CONCEPTS } from '../../../../shared/paxos/questions/concepts.ts';
 import { m } from '../../../i18n/generated/messages.js';
-import { seatLabel } from '../../../words/judge.ts';
+import { seatLabel } from '../../../words/seats.ts';
 import { kindWords } from '../../words/letters.ts';
 import { ruleWords, conceptWords } from '../../../words/by-id.ts';
 

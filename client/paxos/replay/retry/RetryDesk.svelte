@@ -4,7 +4,7 @@
   import { isRequest } from '../../../../shared/paxos/letters.ts';
   import type { Refused } from '../../../../shared/wire/refusal.ts';
   import { m } from '../../../i18n/generated/messages.js';
-  import { seatLabel } from '../../../words/judge.ts';
+  import { seatLabel } from '../../../words/seats.ts';
   import Hint from '../../../seat/Hint.svelte';
   import { adviceWords } from '../../words/advice.ts';
   import Icon from '../../../parts/Icon.svelte';

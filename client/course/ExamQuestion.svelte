@@ -1,24 +1,27 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import type { Question } from '../../../shared/paxos/questions/question.ts';
-  import Note from '../../puzzles/Note.svelte';
-  import OptionStamps from '../../questions/OptionStamps.svelte';
-  import PositionBoard from '../../questions/PositionBoard.svelte';
-  import { examPicture, feedbackWords } from './exam-words.ts';
+  import { offeredProtocols } from '../protocol.ts';
+  import Note from '../puzzles/Note.svelte';
+  import OptionStamps from '../questions/OptionStamps.svelte';
+  import PositionBoard from '../questions/PositionBoard.svelte';
+  import { feedbackWords } from '../questions/words.ts';
+  import type { ExamEntry } from './exam.ts';
 
   /** A question of the exam. After a miss, the explanation stands before the marked options. */
   interface Props {
-    question: Question;
+    entry: ExamEntry;
     answer: string | null;
     /** Left out in a review, where right answers are explained too. */
     onanswer?: (id: string) => void;
     children?: Snippet;
   }
-  let { question, answer, onanswer, children }: Props = $props();
+  let { entry, answer, onanswer, children }: Props = $props();
 
+  const protocols = offeredProtocols();
   let explanation = $state<HTMLElement>();
 
-  const picture = $derived(examPicture(question));
+  const { question } = $derived(entry);
+  const picture = $derived(entry.picture());
 
   async function pick(id: string): Promise<void> {
     onanswer?.(id);
@@ -30,7 +33,9 @@
 <div class="question stack-2">
   {#if picture !== null}<PositionBoard {picture} />{/if}
   <div role="status" bind:this={explanation}>
-    {#if answer !== null && (answer !== question.key || !onanswer)}<Note>{feedbackWords(question, answer)}</Note>{/if}
+    {#if answer !== null && (answer !== question.key || !onanswer)}
+      <Note>{feedbackWords(protocols, question, answer)}</Note>
+    {/if}
   </div>
   <OptionStamps
     {question}

@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { RuleId } from '../../shared/paxos/rules.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import { ownOf } from '../library/store-session.ts';
-  import { library } from '../library/library.ts';
-  import Page from '../parts/Page.svelte';
-  import { route, searchOf } from '../browser/navigation.ts';
-  import WithProtocol from '../parts/WithProtocol.svelte';
-  import type { Task } from '../paxos/replay/retry/retry-session.svelte.ts';
-  import RetryDesk from '../paxos/replay/retry/RetryDesk.svelte';
-  import { tasksIn } from '../paxos/replay/retry/tasks.ts';
-  import { offeredProtocols } from '../protocol.ts';
-  import { ruleWords } from '../words/by-id.ts';
+  import type { RuleId } from '../../../../shared/paxos/rules.ts';
+  import { m } from '../../../i18n/generated/messages.js';
+  import { ownOf } from '../../../library/store-session.ts';
+  import { library } from '../../../library/library.ts';
+  import Page from '../../../parts/Page.svelte';
+  import { route, searchOf } from '../../../browser/navigation.ts';
+  import WithProtocol from '../../../parts/WithProtocol.svelte';
+  import type { Task } from './retry-session.svelte.ts';
+  import RetryDesk from './RetryDesk.svelte';
+  import { tasksIn } from './tasks.ts';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import { ruleWords } from '../../../words/by-id.ts';
   const protocols = offeredProtocols();
 
   /** The mistakes of one session. Without an id, the mistakes of every game played in this browser. */

@@ -1,8 +1,7 @@
 /** Maps the game's terms to Paxos terms and to the papers' symbols. Each call reads the current language. */
-import type { Definition } from '../../shared/lessons/lesson.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 
-export interface Term {
+interface Term {
   readonly army: () => string;
   readonly paxos: () => string;
   /** In Paxos.tla and Voting.tla, and in Paxos Made Simple. */
@@ -33,42 +32,3 @@ export const TERMS: readonly Term[] = [
   { army: m.term_consensus, paxos: m.term_consensus_paxos, symbol: 'chosen', meaning: m.term_consensus_means },
   { army: m.term_announce, paxos: m.term_announce_paxos, symbol: '—', meaning: m.term_announce_means },
 ];
-
-/** The textbook's terms that the story has no word for. */
-export const CONCEPTS: readonly (readonly [name: () => string, means: () => string])[] = [
-  [m.term_phases, m.term_phases_means],
-  [m.term_safety, m.term_safety_means],
-  [m.term_liveness, m.term_liveness_means],
-  [m.term_replica, m.term_replica_means],
-  [m.term_log, m.term_log_means],
-  [m.term_leader, m.term_leader_means],
-];
-
-const WORDS: Readonly<Record<Definition, readonly [name: () => string, means: () => string]>> = {
-  quorum: [m.def_quorum, m.def_quorum_means],
-  chosen: [m.def_chosen, m.def_chosen_means],
-  agreement: [m.def_agreement, m.def_agreement_means],
-  evidence: [m.def_evidence, m.def_evidence_means],
-  knows: [m.def_knows, m.def_knows_means],
-  told: [m.def_told, m.def_told_means],
-  duty: [m.def_duty, m.def_duty_means],
-  battle: [m.def_battle, m.def_battle_means],
-  blame: [m.def_blame, m.def_blame_means],
-  choosable: [m.def_choosable, m.def_choosable_means],
-  coordinator: [m.glossary_coordinator, m.glossary_coordinator_means],
-  participant: [m.glossary_participant, m.glossary_participant_means],
-  'in-doubt': [m.glossary_in_doubt, m.glossary_in_doubt_means],
-  blocking: [m.glossary_blocking, m.glossary_blocking_means],
-};
-
-export function isDefinition(cites: string): cites is Definition {
-  return Object.hasOwn(WORDS, cites);
-}
-
-export function definitionName(definition: Definition): string {
-  return WORDS[definition][0]();
-}
-
-export function definitionWords(definition: Definition): string {
-  return WORDS[definition][1]();
-}

@@ -1,29 +1,29 @@
 <script lang="ts">
-  import { addressOf, itemWith } from '../../../shared/course/course.ts';
-  import type { Question } from '../../../shared/paxos/questions/question.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import NextInCourse from '../../lessons/NextInCourse.svelte';
-  import { progress } from '../../lessons/progress.svelte.ts';
-  import { conceptWords } from '../../words/by-id.ts';
-  import { itemTitle } from '../../words/course.ts';
-  import { questionWords } from '../questions/words.ts';
-  import { itemTeaching } from './exam-questions.ts';
-  import { feedbackWords } from './exam-words.ts';
+  import { addressOf, itemWith } from '../../shared/course/course.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
+  import { progress } from '../lessons/progress.svelte.ts';
+  import { offeredProtocols } from '../protocol.ts';
+  import { feedbackWords, questionWords } from '../questions/words.ts';
+  import { conceptWords } from '../words/by-id.ts';
+  import { itemTitle } from '../words/course.ts';
+  import type { ExamEntry } from './exam.ts';
   import ExamQuestion from './ExamQuestion.svelte';
 
   /** What each miss should have taught, then the score, then the way to the workshop. */
   interface Props {
-    questions: readonly Question[];
+    entries: readonly ExamEntry[];
     answers: readonly string[];
     onagain: () => void;
   }
-  let { questions, answers, onagain }: Props = $props();
+  let { entries, answers, onagain }: Props = $props();
 
+  const protocols = offeredProtocols();
   let title = $state<HTMLElement>();
   let isReviewing = $state(false);
 
   const results = $derived(
-    questions.map((question, at) => ({ question, answer: answers[at] ?? '', right: answers[at] === question.key })),
+    entries.map((entry, at) => ({ entry, answer: answers[at] ?? '', right: answers[at] === entry.question.key })),
   );
   const missed = $derived(results.filter(({ right }) => !right));
 
@@ -40,12 +40,12 @@
 
   {#if missed.length > 0}
     <ul class="stack-2">
-      {#each missed as { question, answer } (question.concept)}
+      {#each missed as { entry: { question, taughtBy }, answer } (question.concept)}
         {@const { concept } = question}
-        {@const item = itemWith(itemTeaching(question))}
+        {@const item = itemWith(taughtBy)}
         <li class="card">
-          <h2 class="heading-3">{questionWords(question)}</h2>
-          <p>{feedbackWords(question, answer)}</p>
+          <h2 class="heading-3">{questionWords(protocols, question)}</h2>
+          <p>{feedbackWords(protocols, question, answer)}</p>
           <p class="wrap-0-3">
             {#if item !== null}
               <a class="tap-line bold" href="{addressOf(item)}?{item.kind === 'puzzle' ? 'at=summary&' : ''}from=exam">
@@ -80,10 +80,10 @@
   <details bind:open={isReviewing}>
     <summary>{m.exam_review()}</summary>
     {#if isReviewing}
-      {#each results as { question, answer } (question.concept)}
+      {#each results as { entry, answer } (entry.question.concept)}
         <section class="review ruled stack-2">
-          <h2 class="heading-3">{questionWords(question)}</h2>
-          <ExamQuestion {question} {answer} />
+          <h2 class="heading-3">{questionWords(protocols, entry.question)}</h2>
+          <ExamQuestion {entry} {answer} />
         </section>
       {/each}
     {/if}
