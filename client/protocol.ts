@@ -1,10 +1,15 @@
 /** What a protocol supplies to the page, and how the router hands that down. docs/adding-a-protocol.md is the guide. */
 import { getContext, setContext, type Component } from 'svelte';
 import type { Slide } from '../shared/class/model/plan.ts';
-import type { FullProtocol } from '../shared/full-protocol.ts';
+import type { FullProtocol, Erasable } from '../shared/full-protocol.ts';
+import type { Move } from '../shared/game/commands.ts';
 import type { Outline } from '../shared/game/outline.ts';
 import type { Protocol } from '../shared/game/protocol.ts';
+import type { Referee } from '../shared/game/state.ts';
+import type { Verdict } from '../shared/game/verdict.ts';
+import type { PlayerView } from '../shared/game/view.ts';
 import type { Lesson } from '../shared/lessons/lesson.ts';
+import type { Lessons } from '../shared/lessons/part.ts';
 import type { PlayerLog } from '../shared/replay/perspective.ts';
 import type { Lazy } from './browser/lazy.svelte.ts';
 import type { ClassWords, DashboardPart } from './class/protocol-parts.ts';
@@ -18,10 +23,10 @@ import type { EndingProps, SettingsProps, StatePart } from './room/protocol-part
 import type { DeskProps } from './seat/desk-props.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
 
-/** Enough to sit down and play. */
-export interface TableProtocol extends Protocol, Pick<FullProtocol, 'lessons'> {
+interface TableParts<View extends PlayerView = PlayerView, Command extends Move = Move, Log = PlayerLog> {
+  readonly lessons?: Lessons;
   readonly words: Words;
-  readonly desk: Component<DeskProps>;
+  readonly desk: Component<DeskProps<View, Command>>;
   /** Enough of the rules for a first game. */
   readonly howToPlay?: Component<{ armies: number }>;
   /** For a protocol with `teaching`. */
@@ -29,19 +34,18 @@ export interface TableProtocol extends Protocol, Pick<FullProtocol, 'lessons'> {
   /** Prints a lesson, for playing it on paper. */
   readonly lessonSheet?: Component<{ lesson: Lesson }>;
   /** The rules that a player broke, in mistakes that can be retried. */
-  readonly mistakes?: (log: PlayerLog) => readonly string[];
+  readonly mistakes?: (log: Log) => readonly string[];
 }
 
-/** Everything else too: what comes after a game, the course, and teaching. */
-export interface PageProtocol extends FullProtocol, TableProtocol {
+interface PageParts<V = Verdict, R = Referee, Settings = object> {
   /** Without these two, a game gets a plain diagram, replay and ending. */
   readonly diagram?: DiagramPart;
   readonly replay?: Partial<ReplayPart> & ReplayPanels;
-  readonly state?: StatePart;
-  readonly verdict?: Component<VerdictProps>;
-  readonly settingsFields?: Component<SettingsProps>;
+  readonly state?: StatePart<R>;
+  readonly verdict?: Component<VerdictProps<V>>;
+  readonly settingsFields?: Component<SettingsProps<Settings>>;
   /** For a protocol with `lessons`. */
-  readonly ending?: Component<EndingProps>;
+  readonly ending?: Component<EndingProps<V>>;
   /** For a protocol with `questions`. */
   readonly presenter?: Presenter;
   /** For a protocol with `puzzles`. */
@@ -50,6 +54,33 @@ export interface PageProtocol extends FullProtocol, TableProtocol {
   readonly dashboard?: DashboardPart;
   /** The picture on a slide of the briefing, after `beat` moves of its story. */
   readonly slide?: Component<{ slide: Slide; beat: number }>;
+}
+
+/** Enough to sit down and play. */
+export type TableProtocol = Protocol & TableParts;
+
+/** Everything else too: what comes after a game, the course, and teaching. */
+export type PageProtocol = FullProtocol & TableParts & PageParts;
+
+/** These parts may differ from the page's types, so only their members are checked here. */
+type Erased<Parts, Name extends keyof Parts> = Omit<Parts, Name> & {
+  readonly [One in Name]?: Erasable<NonNullable<Parts[One]>>;
+};
+
+/** Erases the protocol's own types. That is safe because the page hands a protocol only its own games. */
+export function defineTable<View extends PlayerView, Command extends Move, Log>(
+  protocol: Protocol,
+  parts: Erased<TableParts<View, Command, Log>, 'lessons' | 'howToPlay'>,
+): TableProtocol {
+  return { ...protocol, ...(parts as unknown as TableParts) };
+}
+
+export function definePage<V, R, Settings>(
+  protocol: FullProtocol,
+  table: TableProtocol,
+  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'presenter' | 'puzzleKit' | 'dashboard'>,
+): PageProtocol {
+  return { ...protocol, ...table, ...(parts as PageParts) };
 }
 
 /** A protocol on offer. Its names are at hand, and its code loads when a page needs it. */

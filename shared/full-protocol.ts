@@ -33,7 +33,7 @@ export interface FullProtocol extends Protocol {
 export type Protocols = readonly FullProtocol[];
 
 /** A part is checked against the protocol's own types where it is written. Here it only needs the right members. */
-type Erasable<Part> = { readonly [Member in keyof Part]: unknown };
+export type Erasable<Part> = { readonly [Member in keyof Part]: unknown };
 
 type OptionalParts = Required<Omit<FullProtocol, keyof Protocol | 'hosting'>>;
 

@@ -15,7 +15,8 @@ import {
   type Line,
 } from '../../shared/paxos/puzzles/design.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
-import { moveId, type Move } from '../../shared/paxos/puzzles/position.ts';
+import { moveId } from '../../shared/paxos/puzzles/moves.ts';
+import type { Move } from '../../shared/paxos/puzzles/position.ts';
 import { HEAD_STARTS } from '../../shared/paxos/puzzles/puzzles.ts';
 import { finish, search } from '../../shared/puzzles/search.ts';
 import { Reader, type Visit } from './reader.ts';

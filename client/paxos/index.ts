@@ -1,6 +1,6 @@
 /** All that Paxos supplies to the page. */
 import { paxos } from '../../shared/paxos/index.ts';
-import type { PageProtocol } from '../protocol.ts';
+import { definePage } from '../protocol.ts';
 import state from './boards/state.ts';
 import dashboard from './class/dashboard.ts';
 import slide from './class/SlidePicture.svelte';
@@ -13,9 +13,7 @@ import replay from './replay/replay.ts';
 import settingsFields from './SettingsFields.svelte';
 import table from './table.ts';
 
-export default {
-  ...paxos,
-  ...table,
+export default definePage(paxos, table, {
   diagram,
   replay,
   dashboard,
@@ -26,4 +24,4 @@ export default {
   verdict,
   ending,
   settingsFields,
-} as unknown as PageProtocol;
+});

@@ -1,6 +1,6 @@
 /** All that two-phase commit supplies to the page. */
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
-import type { PageProtocol } from '../protocol.ts';
+import { definePage } from '../protocol.ts';
 import dashboard from './class/dashboard.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
@@ -8,22 +8,21 @@ import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
 import replay from './replay/replay.ts';
 import settingsFields from './SettingsFields.svelte';
-import state from './state.ts';
+import { standingOf } from './standing.ts';
+import StatePanel from './StatePanel.svelte';
 import ending from './verdict/LessonDebrief.svelte';
 import verdict from './verdict/VerdictSheet.svelte';
 import table from './table.ts';
 
-export default {
-  ...twoPhaseCommit,
-  ...table,
+export default definePage(twoPhaseCommit, table, {
   presenter,
   puzzleKit,
   diagram,
   replay,
   dashboard,
   slide,
-  state,
+  state: { StatePanel, standing: standingOf },
   verdict,
   ending,
   settingsFields,
-} as unknown as PageProtocol;
+});

@@ -124,3 +124,6 @@ export interface Expectation {
   /** The rules that are broken, all of them and no others; left out: none. */
   readonly breaks?: readonly RuleId[];
 }
+
+/** The lesson without help, as homework. */
+export const examOf = (lesson: Lesson): Lesson => ({ ...lesson, level: 'exam' });

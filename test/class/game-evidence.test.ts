@@ -5,7 +5,7 @@ import { evidenceIn } from '../../shared/class/marks/game-evidence.ts';
 import { marksOf } from '../../shared/class/marks/marks.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
-import { examOf } from '../../shared/lessons/exam-lesson.ts';
+import { examOf } from '../../shared/lessons/lesson.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { accept, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';

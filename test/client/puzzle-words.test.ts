@@ -5,7 +5,7 @@ import { hintWords, linesRun, lossWords, turnWords } from '../../client/paxos/pu
 import commitKit from '../../client/two-phase-commit/puzzles/kit.ts';
 import { hintsFor } from '../../shared/paxos/puzzles/advice.ts';
 import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
-import { positionsOf } from '../../shared/paxos/puzzles/position.ts';
+import { positionsOf } from '../../shared/paxos/puzzles/moves.ts';
 import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
 import { analyse, search } from '../../shared/puzzles/search.ts';

@@ -1,9 +1,13 @@
 /** The smallest protocol in the real room page. It supplies only its title, its desk and the words for its letters. */
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
-import { afterEach, expect, onTestFinished, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { Lazy } from '../../client/browser/lazy.svelte.ts';
+import { m } from '../../client/i18n/generated/messages.js';
+import { library } from '../../client/library/library.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
+import { newToken } from '../../client/net/new-token.ts';
+import ReplayPage from '../../client/pages/ReplayPage.svelte';
 import RoomPages from '../../client/pages/RoomPages.svelte';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';
 import { rootContext, type Offered } from '../../client/protocol.ts';
@@ -16,6 +20,7 @@ import { defaultSettings } from '../../shared/room/settings.ts';
 import { testHost } from '../support/host-table.ts';
 import { twoArmies } from '../two-armies/protocol.ts';
 import { quiet, socketTo } from './support/solo-lesson.ts';
+import { fakeJudge, fakeWays } from './support/stand-ins.ts';
 import desk from './support/TwoArmiesDesk.svelte';
 
 const { outline } = twoArmies;
@@ -24,6 +29,8 @@ const words = defineWords({ cast, letter: ({ kind }) => (kind === 'ack' ? 'Got i
 const code = new Lazy(() => Promise.resolve({ default: { ...twoArmies, words, desk } }));
 const offered: Offered[] = [{ outline, cast, table: code, full: code }];
 
+fakeJudge('at once', [twoArmies]);
+fakeWays({ id: 'stored' });
 afterEach(cleanup);
 
 async function press(name: string) {
@@ -34,18 +41,34 @@ async function press(name: string) {
 async function openRoom() {
   const clock = fakeClock();
   const host = testHost({ PROTOCOLS: [twoArmies], createHost, memoryStore, judgeGame, sha256 }, clock, 'seed');
-  const connect = () => new Connection(socketTo({ host, tokenHash: (token) => `hash of ${token}` }));
-  const opened = await connect().request('open', { name: 'Ada', settings: defaultSettings(outline) });
-  const model = new RoomModel(offered, connect(), opened);
-  onTestFinished(() => model.close());
-  render(RoomPages, { props: { model }, context: rootContext(offered) });
-  return { model, clock };
+  const deps = { host, tokenHash: (token: string) => `hash of ${token}` };
+  const room = await host.rooms.open(defaultSettings(outline));
+
+  /** Shows the room as a new member sees it. The first is its host. */
+  async function join(name: string) {
+    const token = newToken();
+    await room.members.join(name, token);
+    const model = new RoomModel(offered, new Connection(socketTo(deps)), { code: room.code, token });
+    onTestFinished(() => model.close());
+    cleanup();
+    render(RoomPages, { props: { model }, context: rootContext(offered) });
+    await quiet();
+    return model;
+  }
+  return { model: await join('Ada'), clock, join };
 }
 
 async function startGame() {
   const room = await openRoom();
   for (const name of ['Sit here: general 1', 'Put a bot in the empty seat', 'Start game']) await press(name);
   return room;
+}
+
+async function play(clock: ReturnType<typeof fakeClock>) {
+  for (let second = 0; second < 30; second++) {
+    clock.advance(1000);
+    await quiet();
+  }
 }
 
 test('the lobby offers only what the protocol has', async () => {
@@ -58,10 +81,7 @@ test('the lobby offers only what the protocol has', async () => {
 test('a game against the bot is played from the desk, and ends with its verdict', async () => {
   const { model, clock } = await startGame();
   await press('Propose');
-  for (let second = 0; second < 30; second++) {
-    clock.advance(1000);
-    await quiet();
-  }
+  await play(clock);
   await screen.findByText('Got it');
   await press('Attack');
   await model.rule({ type: 'end' });
@@ -76,4 +96,47 @@ test('the ending tells of a broken rule', async () => {
   await screen.findAllByText('Agreement broken');
   await screen.findAllByText('Someone made an unsafe move.');
   await screen.findAllByText('1 rule broken');
+});
+
+test('a host without a seat watches the bots play', async () => {
+  const { model, clock } = await openRoom();
+  for (const type of ['fill', 'start'] as const) await model.arrange({ type });
+  await screen.findByText('Game overview');
+  await play(clock);
+  await screen.findAllByText(/sends Shall we attack\? to general 2/);
+});
+
+test('a spectator sees who plays, and then the verdict', async () => {
+  const { model, join } = await startGame();
+  await join('Bo');
+  await screen.findByRole('heading', { name: m.watch_spectator() });
+  await model.rule({ type: 'end' });
+  await screen.findAllByText(m.outcome_short_undecided());
+});
+
+test('the red army gets its table, and then the verdict', async () => {
+  const { model, clock, join } = await openRoom();
+  await (await join('Bo')).arrange({ type: 'command' });
+  for (const type of ['fill', 'start'] as const) await model.arrange({ type });
+  await screen.findByText(m.red_goal());
+  await play(clock);
+  await model.rule({ type: 'end' });
+  await screen.findAllByText('Agreed');
+});
+
+test('a stored game opens at its replay address, and plays to the end', async () => {
+  const { model, clock } = await startGame();
+  for (const name of ['Attack', 'Propose']) await press(name);
+  await play(clock);
+  await model.rule({ type: 'end' });
+  await screen.findAllByText('1 rule broken');
+  const { text } = await model.record();
+  const card = { id: 'stored', origin: 'file', name: 'Game.jsonl', seat: null, protocol: outline.id };
+  vi.spyOn(library, 'find').mockResolvedValue({ card, body: { kind: 'record', text } } as never);
+  cleanup();
+  render(ReplayPage, { context: rootContext(offered) });
+  const slider = await screen.findByRole<HTMLInputElement>('slider');
+  await screen.findAllByText(/Someone made an unsafe move/);
+  await fireEvent.keyDown(window, { key: 'End' });
+  await vi.waitFor(() => expect(slider.value).toBe(slider.max));
 });

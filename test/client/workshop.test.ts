@@ -9,7 +9,7 @@ import { faultOf } from '../../client/paxos/workshop/faults.ts';
 import { choicesIn, TASKS } from '../../client/paxos/workshop/tasks.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import { attackOn, LINE_IDS, outageOf, planOf, SANDBOX_CHOICES, TEXTBOOK } from '../../shared/paxos/puzzles/design.ts';
-import { legalMoves, moveId, positionsOf } from '../../shared/paxos/puzzles/position.ts';
+import { legalMoves, moveId, positionsOf } from '../../shared/paxos/puzzles/moves.ts';
 import { challengeOf } from '../../shared/paxos/puzzles/sandbox.ts';
 import { prngOf } from '../support/prng.ts';
 import { randomMoves, solve } from '../support/puzzles.ts';

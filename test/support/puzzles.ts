@@ -1,6 +1,7 @@
 /** Ways to play puzzles in tests. */
 import { startOf, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';
-import { legalMove, play, type Move, type Position } from '../../shared/paxos/puzzles/position.ts';
+import { legalMove, play } from '../../shared/paxos/puzzles/moves.ts';
+import type { Move, Position } from '../../shared/paxos/puzzles/position.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
 import { startIn, type Model, type Types } from '../../shared/puzzles/part.ts';
 import { search, type Found } from '../../shared/puzzles/search.ts';

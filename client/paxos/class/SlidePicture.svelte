@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Slide } from '../../../shared/class/model/plan.ts';
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
-  import { movesNamed, positionsOf, type Setup } from '../../../shared/paxos/puzzles/position.ts';
+  import { movesNamed, positionsOf } from '../../../shared/paxos/puzzles/moves.ts';
+  import type { Setup } from '../../../shared/paxos/puzzles/position.ts';
   import NetworkPicture from '../../course/NetworkPicture.svelte';
   import { broadcast, inValley } from '../../course/opening-messages.ts';
   import { m } from '../../i18n/generated/messages.js';

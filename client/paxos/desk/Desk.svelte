@@ -40,6 +40,7 @@
   import OfficerDesk from './OfficerDesk.svelte';
   import { lettersOf, numbersFor, pinnedFrom, timesIn, voteIn, type Pinned } from './pins.ts';
   import { actOf, isBound, scriptedStep } from '../../compat/lessons/script.ts';
+  import WriteFreely from './WriteFreely.svelte';
 
   /** A seat in a game of Paxos. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();
@@ -179,11 +180,7 @@
 </script>
 
 {#snippet rules()}<RuleCard {play} />{/snippet}
-{#snippet freely()}
-  <Later part={() => import('./WriteFreely.svelte')}>
-    {#snippet children(WriteFreely)}<WriteFreely {play} {submission} {draft} />{/snippet}
-  </Later>
-{/snippet}
+{#snippet freely()}<WriteFreely {play} {submission} {draft} />{/snippet}
 {#snippet orderDrawer()}
   <p>{standing}</p>
   {@render orderStamps()}

@@ -1,19 +1,42 @@
 <script lang="ts">
+  import { decisionAt } from '../../../shared/lessons/decisions.ts';
   import type { Decision } from '../../../shared/lessons/lesson.ts';
+  import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
+  import { isRequest } from '../../../shared/paxos/letters.ts';
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+  import type { PlayerView } from '../../../shared/paxos/play/view.ts';
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
   import Note from '../../board/Note.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import type { PlayerGame } from '../player-game.ts';
   import Pseudocode from '../Pseudocode.svelte';
-  import { linesOf } from '../words/plan-steps.ts';
-  import { stepOf } from './pseudocode-line.ts';
+  import { linesOf, type Step } from '../words/plan-steps.ts';
 
-  /** The line of pseudocode that the player is carrying out. */
+  /** The line of pseudocode that the player is carrying out, from their own view alone. `due`: the move to make now. */
   let { play, due, decisions }: { play: PlayerGame; due: PlayerCommand | null; decisions: readonly Decision[] } =
     $props();
 
-  const step = $derived(stepOf(play.view, due, decisions));
+  const step = $derived(stepOf(play.view));
+
+  /** The line would give a marked decision away, so it is `withheld` until that is made. */
+  function stepOf(view: PlayerView): Step | 'withheld' | null {
+    if (due === null) return view.down ? null : lastStep(view);
+    if (view.cue?.open === true || decisionAt(decisions, view.seat, actIn(due, view)) !== -1) return 'withheld';
+    return due.type === 'answer' ? stepOn(view, due.re) : due.type;
+  }
+
+  function stepOn({ received }: PlayerView, id: string): Step | null {
+    const letter = received.get(id)?.letter;
+    return letter !== undefined && isRequest(letter) ? `on-${letter.kind}` : null;
+  }
+
+  /** The player's last move, or the wait for promises that follows a prepare. */
+  function lastStep(view: PlayerView): Step | null {
+    const last = view.sent.at(-1);
+    if (last === undefined) return null;
+    if ('re' in last) return stepOn(view, last.re);
+    return last.kind === 'prepare' ? 'on-promise' : last.kind;
+  }
 </script>
 
 {#if step === 'withheld'}

@@ -1,21 +1,38 @@
 <script lang="ts">
+  import type { PlayerView } from '../../../shared/paxos/play/view.ts';
   import type { RuleId } from '../../../shared/paxos/rules.ts';
   import Note from '../../board/Note.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import { castHere } from '../../parts/cast.ts';
   import type { PlayerGame } from '../player-game.ts';
-  import { secretWords } from './secret-words.ts';
   import { ruleWords } from '../../words/by-id.ts';
 
   /** Shows a secret order, which only one seat receives. */
   let { rule, play }: { rule: RuleId; play: PlayerGame } = $props();
 
   const cast = castHere();
+
+  /** Names the exact action, as far as the player can see what it contradicts. */
+  function orderWords(view: PlayerView): string {
+    const { wish } = view.header;
+    if (wish === null || (rule !== 'O3' && rule !== 'O4')) {
+      return m.lesson_secret_order({ name: ruleWords(rule) });
+    }
+    const reports = [...view.received.values()].flatMap(({ letter }) =>
+      letter.kind === 'promise' && letter.n === view.proposer.highest && letter.accepted !== null
+        ? [{ who: cast.label(letter.from), ...letter.accepted }]
+        : [],
+    );
+    const [highest] = reports.sort((one, other) => other.n - one.n);
+    return highest === undefined || highest.value === wish
+      ? m.lesson_secret_wish({ value: wish })
+      : m.lesson_secret_send({ value: wish, who: highest.who, other: highest.value });
+  }
 </script>
 
 <Note tone="warning">
   <details aria-label={m.lesson_secret()}>
-    <summary>{secretWords(rule, play.view, cast)}</summary>
+    <summary>{orderWords(play.view)}</summary>
     <p>{ruleWords(rule, 'done')}</p>
     <p>{m.lesson_secret_rule({ name: ruleWords(rule) })}</p>
     <p>{m.lesson_secret_words()}</p>

@@ -2,15 +2,12 @@
 import { acceptorOf, armiesOf, armyOf, isAcceptor, proposerOf } from '../../../shared/game/seats.ts';
 import { samePair, type Pair } from '../../../shared/paxos/letters.ts';
 import { hasPromises } from '../../../shared/paxos/puzzles/plan.ts';
+import { legalMove, moveId, nextNumber, timesOut } from '../../../shared/paxos/puzzles/moves.ts';
 import {
   generalIn,
-  legalMove,
-  moveId,
-  nextNumber,
   officerIn,
   opening,
   repliesNeeded,
-  timesOut,
   type Move,
   type Position,
   type Setup,

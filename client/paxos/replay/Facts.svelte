@@ -1,11 +1,13 @@
 <script lang="ts">
+  import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
   import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import { valueAt } from '../../../shared/replay/value-timeline.ts';
   import { pseudocode } from '../../browser/pseudocode.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import GaugeCard from '../boards/GaugeCard.svelte';
-  import EventLine from './EventLine.svelte';
+  import Pseudocode from '../Pseudocode.svelte';
+  import { linesAt } from '../words/plan-steps.ts';
 
   /** What can still be chosen after an event, and the event's lines of pseudocode. */
   let { index, seq }: { index: SessionIndex; seq: number } = $props();
@@ -16,7 +18,14 @@
   <GaugeCard reading={valueAt(index.gauge, seq)} chosen={valueAt(index.chosen, seq)} />
   <div class="screen-only">
     <Fold level={2} heading={m.line_replay()} bind:open={pseudocode.shown}>
-      <EventLine {index} {seq} />
+      <div class="lines"><Pseudocode plan={PAXOS} {...linesAt(index, seq)} /></div>
     </Fold>
   </div>
 {/if}
+
+<style>
+  /* The lines run to the edges of the card around them. */
+  .lines {
+    margin: 0 calc(-1 * var(--s-4)) calc(-1 * var(--s-4));
+  }
+</style>

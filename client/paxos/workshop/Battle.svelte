@@ -3,7 +3,8 @@
   import { freshRounds, startOf, type Challenge } from '../../../shared/paxos/puzzles/challenge.ts';
   import { outageOf, type Design } from '../../../shared/paxos/puzzles/design.ts';
   import type { Types } from '../../../shared/paxos/puzzles/model.ts';
-  import { positionsOf, type Move, type Position } from '../../../shared/paxos/puzzles/position.ts';
+  import { positionsOf } from '../../../shared/paxos/puzzles/moves.ts';
+  import type { Move, Position } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { Attempt } from '../../puzzles/attempt.svelte.ts';
   import FilmScreen from '../../puzzles/FilmScreen.svelte';

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Seat } from '../../../shared/game/seats.ts';
+  import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
   import {
     kindsSentBy,
     REPLIES,
@@ -9,16 +10,21 @@
     type ReplyKind,
     type SentKind,
   } from '../../../shared/two-phase-commit/letters.ts';
+  import type { PlayerView } from '../../../shared/two-phase-commit/view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { castHere } from '../../parts/cast.ts';
+  import type { PlayerGame } from '../../play/player-game.ts';
   import FreeForm from '../../seat/FreeForm.svelte';
+  import type { Submission } from '../../seat/submission.svelte.ts';
   import Ticks from '../../seat/Ticks.svelte';
-  import type { PlayerGame, Submission } from '../player-game.ts';
   import { stateWords } from '../words.ts';
   import { addressable } from './turn.ts';
 
   /** Any move that the protocol can express: any entry, any reply, and a letter to any of the seats. */
-  let { play, submission }: { play: PlayerGame; submission: Submission } = $props();
+  let {
+    play,
+    submission,
+  }: { play: PlayerGame<PlayerView, PlayerCommand>; submission: Submission<PlayerView, PlayerCommand> } = $props();
 
   const cast = castHere();
 

@@ -17,9 +17,8 @@ import { extensionOf } from '../../class/marks/term-marks.ts';
 import { findGame } from '../../class/state/games.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { Outlined } from '../../game/outline.ts';
-import { examOf } from '../../lessons/exam-lesson.ts';
 import { forPlayers } from '../../lessons/for-players.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import { examOf, type Lesson } from '../../lessons/lesson.ts';
 import { worksheetScore } from '../../class/marks/scope-marks.ts';
 import type {
   AssignmentCard,

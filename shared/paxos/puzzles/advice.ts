@@ -3,14 +3,11 @@ import type { Pair } from '../letters.ts';
 import { armiesOf, quorumOf } from '../../game/seats.ts';
 import type { Challenge } from './challenge.ts';
 import { hasPhaseOne } from './plan.ts';
+import { play, positionsOf, refuses, startRound } from './moves.ts';
 import {
   generalIn,
   officerIn,
-  play,
-  positionsOf,
-  refuses,
   repliesNeeded,
-  startRound,
   votesNeeded,
   type Choice,
   type Move,

@@ -1,18 +1,7 @@
 /** What the red army is trying to do, and whether it has succeeded. */
 import { armiesOf } from '../../game/seats.ts';
-import {
-  generalIn,
-  higherNumber,
-  officerIn,
-  opening,
-  play,
-  positionsOf,
-  startRound,
-  timesChosen,
-  type Move,
-  type Position,
-  type Setup,
-} from './position.ts';
+import { higherNumber, play, positionsOf, startRound } from './moves.ts';
+import { generalIn, officerIn, opening, timesChosen, type Move, type Position, type Setup } from './position.ts';
 
 export type Goal =
   /** Two different times are chosen. */

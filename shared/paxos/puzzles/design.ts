@@ -1,7 +1,8 @@
 /** A design is a plan in the words of the workshop, of links and of `explore --design`: one choice for each line. */
 import { isWon, type Challenge } from './challenge.ts';
 import type { LineId, Plan } from './plan.ts';
-import { moveId, movesNamed, positionsOf, type Move, type Power } from './position.ts';
+import { moveId, movesNamed, positionsOf } from './moves.ts';
+import type { Move, Power } from './position.ts';
 
 /** The workshop's lines. The first choice of each is textbook Paxos. `ask` and `quorum` count out of three generals. */
 export const CHOICES = {

@@ -2,7 +2,8 @@
 import type { Model } from '../../puzzles/part.ts';
 import type { Pair } from '../letters.ts';
 import { isWon, type Challenge } from './challenge.ts';
-import { GAME, timesChosen, type Move, type Officer, type Position } from './position.ts';
+import { GAME } from './moves.ts';
+import { timesChosen, type Move, type Officer, type Position } from './position.ts';
 import { PUZZLES, repaired, type PuzzleId, type RepairId } from './puzzles.ts';
 import { recordOf } from './record.ts';
 import { rematch } from './rematch.ts';

@@ -6,7 +6,8 @@ import { toReply, type ReplyDraft } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Request } from '../letters.ts';
 import { acceptorOf, proposerOf } from '../../game/seats.ts';
-import { generalIn, officerIn, positionsOf, storedOf, type Move, type Position, type Setup } from './position.ts';
+import { positionsOf } from './moves.ts';
+import { generalIn, officerIn, storedOf, type Move, type Position, type Setup } from './position.ts';
 
 const MS_PER_EVENT = 500;
 

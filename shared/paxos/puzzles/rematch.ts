@@ -2,18 +2,8 @@
 import { armiesOf } from '../../game/seats.ts';
 import type { Rematch } from '../../puzzles/part.ts';
 import { isWon, wayToAgree, type Challenge } from './challenge.ts';
-import {
-  generalIn,
-  legalMove,
-  moveId,
-  officerIn,
-  opening,
-  play,
-  positionsOf,
-  type Move,
-  type Position,
-  type Setup,
-} from './position.ts';
+import { legalMove, moveId, play, positionsOf } from './moves.ts';
+import { generalIn, officerIn, opening, type Move, type Position, type Setup } from './position.ts';
 
 /**
  * Moves that the repair has made impossible are left out. If an officer now needs more replies before it proposes, its

@@ -1,7 +1,8 @@
 /** The sandbox: any design with a cast of the student's choosing, and a position in it as the query of a link. */
 import type { Challenge } from './challenge.ts';
 import { planOf, powersAgainst, readDesign, SANDBOX_CHOICES, TEXTBOOK, writeDesign, type Design } from './design.ts';
-import { moveId, movesNamed, type Move } from './position.ts';
+import { moveId, movesNamed } from './moves.ts';
+import type { Move } from './position.ts';
 
 /** A link may name rules to switch `off`. Where two change the same line, the later one wins, because it removes more. */
 const WITHOUT: Readonly<Record<string, Partial<Design>>> = {

@@ -7,8 +7,7 @@ import { prefersReducedMotion } from 'svelte/motion';
 import { beforeEach, vi, type Mock } from 'vitest';
 import * as navigation from '../../../client/browser/navigation.ts';
 import * as socket from '../../../client/net/socket-interface.ts';
-import { readRecord } from '../../../shared/paxos/play/record.ts';
-import { judge } from '../../../shared/judge/judge.ts';
+import { judge, readRecord } from '../../../shared/judge/judge.ts';
 import { PROTOCOLS } from '../../../shared/registry.ts';
 import { FakeLine } from './fake-socket.ts';
 
@@ -53,6 +52,7 @@ export function fakeMotion(): { isReduced: boolean } {
 }
 
 let judgeAnswers = false;
+let judgeProtocols = PROTOCOLS;
 
 /** The judge of the page, which keeps the worker that it hired first. */
 class JudgeWorker extends EventTarget {
@@ -62,7 +62,7 @@ class JudgeWorker extends EventTarget {
     super();
     const judgeFile = (content: Blob | string) =>
       judgeAnswers && typeof content === 'string'
-        ? judge(PROTOCOLS, readRecord(content))
+        ? judge(judgeProtocols, readRecord(judgeProtocols, content))
         : new Promise(() => undefined);
     createBirpc(
       { judgeFile },
@@ -79,9 +79,10 @@ class JudgeWorker extends EventTarget {
 }
 
 /** The judge answers at once, or it never does. */
-export function fakeJudge(answers: 'at once' | 'never'): void {
+export function fakeJudge(answers: 'at once' | 'never', protocols = PROTOCOLS): void {
   beforeEach(() => {
     judgeAnswers = answers === 'at once';
+    judgeProtocols = protocols;
     Object.assign(globalThis, { Worker: JudgeWorker });
   });
 }

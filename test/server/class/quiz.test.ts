@@ -4,7 +4,7 @@ import { questionSet } from '../../../shared/class/state/assignments.ts';
 import type { StudentCommand, WorksheetCommand } from '../../../shared/class/model/commands.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import { moveId } from '../../../shared/paxos/puzzles/position.ts';
+import { moveId } from '../../../shared/paxos/puzzles/moves.ts';
 import { PUZZLES } from '../../../shared/paxos/puzzles/puzzles.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

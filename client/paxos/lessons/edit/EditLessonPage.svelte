@@ -1,9 +1,9 @@
 <script lang="ts">
   import { m } from '../../../i18n/generated/messages.js';
-  import Later from '../../../parts/Later.svelte';
   import Page from '../../../parts/Page.svelte';
   import RoomNote from '../../../parts/RoomNote.svelte';
   import { route } from '../../../browser/navigation.ts';
+  import LessonEditor from './LessonEditor.svelte';
   import { nameOf } from './new-lesson.ts';
   import NotLasting from './NotLasting.svelte';
   import { ownLessons } from '../../../lessons/own-lessons.svelte.ts';
@@ -23,11 +23,7 @@
   {:else}
     <article class="page-body stack-5">
       <NotLasting own={ownLessons} />
-      {#key kept.key}<Later part={() => import('./LessonEditor.svelte')}>
-          {#snippet children(LessonEditor)}
-            <LessonEditor own={ownLessons} {kept} />
-          {/snippet}
-        </Later>{/key}
+      {#key kept.key}<LessonEditor own={ownLessons} {kept} />{/key}
     </article>
   {/if}
 </Page>
