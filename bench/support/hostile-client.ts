@@ -43,6 +43,7 @@ interface Answer {
   readonly code: string;
   readonly token: string;
   readonly link?: string;
+  readonly links?: readonly { readonly link: string }[];
   readonly log?: { readonly session: string } | null;
 }
 
@@ -86,7 +87,7 @@ const playing: Trade = async (client, socket, i) => {
   await client.post('shared', JSON.stringify({ link }));
 };
 
-/** Opens its own class, and sends every instructor request. */
+/** Opens its own class, and sends every request about it, as its instructor and as a student. */
 const teaching: Trade = async (client, socket) => {
   const ask = (name: RequestName, payload: object) => client.ask(socket, name, payload);
   const { code, token } = await ask('openClass', { token: newToken(), passphrase: PASSPHRASE });
@@ -97,18 +98,34 @@ const teaching: Trade = async (client, socket) => {
   const commands = [
     { type: 'keep-lesson', lesson: LESSON },
     { type: 'assign', lesson: 'own', own: true, title: null, until: null },
+    { type: 'assign', task: { kind: 'puzzles', puzzles: ['accept-everything'] }, title: null, until: null },
+    { type: 'set-steps', steps: ['arrive', 'discuss'].map((kind) => ({ kind, minutes: null })) },
     { type: 'seat', all: true },
+    { type: 'go', from: 0, to: 1 },
   ];
   for (const command of commands) await ask('teach', { id: newToken(), command });
   await ask('lesson', { lesson: 'own' });
-  const session = (await client.enter(socket, { ...(await client.attempt(socket, code)), token })).log?.session;
+  const attempt = await client.attempt(socket, code);
+  const session = (await client.enter(socket, { code: attempt.code, token })).log?.session;
   await client.act(socket, { type: 'end' });
   await ask('results', { assignment: 1 });
+  await ask('attemptEvidence', { code, token: attempt.token });
+  const worksheet = { code, assignment: 2, token: newToken() };
+  await ask('beginWorksheet', { ...worksheet, name: 'solver' });
+  await ask('worksheet', worksheet);
+  await ask('marks', { scope: { meeting: 1 } });
+  await ask('evidence', { scope: { meeting: 1 }, who: 's1' });
+  for (const name of ['gradebook', 'records', 'discussion', 'shortlist', 'sheets'] as const) await ask(name, {});
   for (const name of ['breaches', 'deeds'] as const) await ask(name, { sessions: [session] });
   for (const name of ['session', 'deleteSession'] as const) await ask(name, { session });
   await ask('roster', { students: ROSTER, only: true });
+  const { links } = await ask('links', {});
+  await ask('passphrase', { passphrase: PASSPHRASE });
   await ask('relink', { token: newToken() });
   await ask('recover', { code, passphrase: PASSPHRASE, token });
+  const student = await ask('signIn', { code, link: links?.[0]?.link });
+  await ask('enterClass', { code, token: student.token });
+  await ask('ownTerm', {});
 };
 
 const TRADES: readonly Trade[] = [
