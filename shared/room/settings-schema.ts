@@ -6,6 +6,9 @@ import { findProtocol } from '../game/protocol-id.ts';
 import type { RoomSettings } from './settings.ts';
 import type { Outline, Outlined } from '../game/outline.ts';
 
+/** Each protocol validates these in its own way. */
+type ValidatedByProtocol = 'protocol' | 'armies' | 'valley' | 'lesson' | 'scene';
+
 export const COMMON_SETTINGS = {
   level: v.picklist(HELP_LEVELS),
   pace: span,
@@ -13,7 +16,7 @@ export const COMMON_SETTINGS = {
   night: v.exactOptional(milliseconds),
   mission: v.exactOptional(v.pipe(number, v.maxValue(1_000_000))),
   campaign: v.exactOptional(v.literal(true)),
-};
+} satisfies Readonly<Record<Exclude<keyof RoomSettings, ValidatedByProtocol>, unknown>>;
 
 /** A campaign that names no mission starts with its first night. */
 export function withFirstNight<Settings extends Pick<RoomSettings, 'campaign' | 'mission'>>(

@@ -14,13 +14,14 @@ import { planSteps, STEP_KINDS } from '../../shared/class/steps/table.ts';
 import { upgrade, upgradedPlan } from '../../shared/compat/rounds/stored-plans.ts';
 import { oldDeskView } from '../../shared/compat/wire/views.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
+import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 
 const QUESTION = { text: 'Why?', options: ['Because', 'No'], answer: 0 };
-const OWN = { slides: { slides: ['one', 'two', 'three'] }, vote: { question: QUESTION } };
-const step = (kind, fields = {}) => ({ kind, minutes: 3, ...OWN[kind], ...fields });
+const REQUIRED_FIELDS = { slides: { slides: ['one', 'two', 'three'] }, vote: { question: QUESTION } };
+const step = (kind, fields = {}) => ({ kind, minutes: 3, ...REQUIRED_FIELDS[kind], ...fields });
 const planOf = (kinds) => kinds.split(' ').map((kind) => step(kind));
 
 function given(steps, students = 6) {
@@ -193,10 +194,15 @@ describe('editing the plan', () => {
     const steps = STEP_KINDS.map((kind) => step(kind));
     expect(v.is(planSteps(PROTOCOLS), steps)).toBe(true);
     const shown = oldDeskView(given(steps), null).plan.steps;
-    expect(shown.map(({ kind }) => kind).join(' ')).toBe(
-      'arrive brief arrive warm-up missions play discuss arrive ticket end',
-    );
+    const known = 'brief warm-up missions play discuss ticket end'.split(' ');
+    expect(shown.map(({ kind }) => kind)).toEqual(STEP_KINDS.map((kind) => (known.includes(kind) ? kind : 'arrive')));
     expect(JSON.stringify(shown)).not.toContain('Because');
+  });
+
+  test('a new kind of step comes with a new WIRE_VERSION, because an older server refuses it', () => {
+    const kindsByVersion = { 4: 10 };
+    const advice = `Increment WIRE_VERSION, and add the new version to kindsByVersion with ${STEP_KINDS.length}.`;
+    expect(kindsByVersion[WIRE_VERSION], advice).toBe(STEP_KINDS.length);
   });
 });
 

@@ -5,7 +5,7 @@ import { LEAST_PATIENCE, TEMPERS, type CueAction, type LetterEvent, type SeatScr
 import { acceptor, milliseconds, number, seat, some } from '../../game/schemas.ts';
 import { LESSON_FORMAT } from '../../lessons/lesson.ts';
 import { MOST_QUESTIONS } from '../../lessons/schema.ts';
-import { common, listOf, rule, shown } from '../../paxos/lessons/files/schema.ts';
+import { LESSON_FIELDS, listOf, rule, PLAYER_FIELDS } from '../../paxos/lessons/files/schema.ts';
 import { entry, reply, time, happening, match } from '../../paxos/play/command-schemas.ts';
 
 const moment: v.GenericSchema<unknown, LetterEvent> = v.strictObject({ ...happening, times: v.exactOptional(number) });
@@ -33,11 +33,11 @@ export const STAGE = v.record(v.pipe(v.string(), seat), script) as v.GenericSche
 
 const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(ASKS) }), 0, MOST_QUESTIONS);
 
-export const SCRIPT_LESSON_IN_ROOM = v.strictObject({ ...shown, questions });
+export const SCRIPT_LESSON_IN_ROOM = v.strictObject({ ...PLAYER_FIELDS, questions });
 
 export const SCRIPT_LESSON = v.strictObject({
   format: v.literal(SCRIPT_FORMAT),
-  ...common,
+  ...LESSON_FIELDS,
   stage: STAGE,
   questions,
 } satisfies Readonly<Record<keyof ScriptLesson, unknown>>);

@@ -80,7 +80,7 @@ const MINUTES = 'minutes';
 const playable = v.custom<Seat | 'red'>((value) => value === 'red' || v.is(seat, value), 'seat-or-red');
 
 /** The fields that players may read. See for-players.ts. */
-export const shown = {
+export const PLAYER_FIELDS = {
   id: lessonId,
   title,
   idea: paragraph,
@@ -103,10 +103,14 @@ export const shown = {
 const routine = v.exactOptional(v.picklist(ROUTINES));
 
 /** A lesson as a room stores it. A built-in lesson has only its id. */
-export const LESSONS_IN_ROOM = [v.strictObject({ id: lessonId }), v.strictObject({ ...shown, routine })] as const;
+export const LESSONS_IN_ROOM = [
+  v.strictObject({ id: lessonId }),
+  v.strictObject({ ...PLAYER_FIELDS, routine }),
+] as const;
 
-export const common = {
-  ...shown,
+/** The fields of every version of the lesson format. */
+export const LESSON_FIELDS = {
+  ...PLAYER_FIELDS,
   seats: listOf(playable, 1, 10),
   valley,
   wishes: v.array(time),
@@ -122,7 +126,7 @@ export const common = {
 
 export const SCENE_LESSON = v.strictObject({
   format: v.literal(LESSON_FORMAT),
-  ...common,
+  ...LESSON_FIELDS,
   routine,
   saboteur: v.exactOptional(v.strictObject({ seat: officer, rule: v.picklist(SABOTAGE) })),
   scene: SCENE,
