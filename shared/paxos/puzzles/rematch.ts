@@ -15,6 +15,8 @@ export function rematch(original: Challenge, attack: readonly Move[], repaired: 
   let turnsAt: number | undefined;
   for (const before of positionsOf(original, attack)) {
     if (before.last === null) continue;
+    // A choice ends the attempt at a deadlock. Further moves could show the repair's own flaw, which is a later puzzle.
+    if (original.goal.kind === 'deadlock' && position.chosen.length > 0) break;
     const { move, request } = before.last;
     const attempt = (next: Move): void => {
       if (legalMove(repaired, position, moveId(next)) === undefined) return;
