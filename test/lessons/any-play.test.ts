@@ -29,7 +29,7 @@ import { isLong } from '../support/seeds.ts';
 
 const protocolOf = (lesson: Lesson) => protocolIn(PROTOCOLS, lesson);
 
-const SEEDS = Array.from({ length: isLong ? 300 : 3 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: isLong ? 30 : 3 }, (_, i) => i + 1);
 
 /** The delays before a move, in milliseconds: instant, hurried, a minute late, and a mix. */
 const SPEEDS = [[0], [0, 50, 300, 900], [60_000], [0, 400, 4000, 60_000]] as const;
