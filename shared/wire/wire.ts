@@ -26,7 +26,7 @@ import type { PatchFrame } from './view-patches.ts';
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
  * refuse that request. Pages back to the oldest version are served. All others are refused with `old-version`.
  */
-export const WIRE_VERSION = 4;
+export const WIRE_VERSION = 5;
 export const OLDEST_WIRE_VERSION = 1;
 /** The first version whose clients can answer the questions of a scene. */
 export const SCENES_SINCE = 2;
