@@ -11,7 +11,7 @@ import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
 import { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
 import { withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
-import { progressIn } from '../../client/lessons/stored-progress.ts';
+import { merged, NO_PROGRESS, progressIn } from '../../client/lessons/stored-progress.ts';
 import { configFrom } from '../../server/config.ts';
 import { restore } from '../../server/store/backup.ts';
 import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
@@ -19,6 +19,7 @@ import { openDatabase } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
 import { countedColumns } from '../../shared/class/marks/gradebook.ts';
+import { readPlan } from '../../shared/class/plan-file.ts';
 import { itemWith } from '../../shared/course/course.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
@@ -216,6 +217,22 @@ describe.each(readReleases())('release $name', (release) => {
     const found = differences(JSON.parse(release.progress), progressIn(release.progress), 'progress');
     expect(unexplained(name, 'progress', found)).toEqual([]);
   });
+
+  if (existsSync(fixture('progress-file.json'))) {
+    test('its progress file is imported with nothing lost', () => {
+      const text = readFileSync(fixture('progress-file.json'), 'utf8');
+      const imported = merged(NO_PROGRESS, progressIn(text) ?? NO_PROGRESS);
+      expect(differences(JSON.parse(text), imported, 'progress')).toEqual([]);
+    });
+  }
+
+  if (existsSync(fixture('plan-file.json'))) {
+    test('its plan file opens with every step and lesson', () => {
+      const bytes = readFileSync(fixture('plan-file.json'));
+      const { protocol, steps, lessons } = JSON.parse(bytes.toString());
+      expect(readPlan(PROTOCOLS, bytes)).toMatchObject({ ok: true, plan: { protocol, steps, lessons } });
+    });
+  }
 
   test('its page addresses are still served', async () => {
     const page = temporaryFolder();

@@ -23,6 +23,10 @@ interface LogFrame {
   readonly events: unknown[];
 }
 
+interface View {
+  readonly code: string;
+}
+
 export class Driver {
   readonly clock = fakeClock();
   /** The server's address. Set it before the first action. */
@@ -31,6 +35,8 @@ export class Driver {
   readonly #wireVersion: number;
   readonly #sockets = new Map<string, Socket>();
   readonly #views: ByClient<Record<string, unknown>> = {};
+  /** The class view to which each client's next patch applies. */
+  readonly #patchable = new Map<string, View>();
   #frames: ByClient<unknown[][]> = {};
   #pending = 0;
   #calls = 0;
@@ -91,10 +97,15 @@ export class Driver {
     const [method = '', route] = request.split(' ');
     if (route !== undefined) return this.#fetch(method, route, payload);
     const socket = this.#sockets.get(who) ?? (await this.#connect(who, agent));
-    if (!noCallback) return socket.timeout(PATIENCE_MS).emitWithAck(request, payload);
-    socket.emit(request, payload);
-    await flush(socket);
-    return undefined;
+    if (noCallback) return void (await flush(socket.emit(request, payload)));
+    return new Promise((resolve, reject) => {
+      // A patch may arrive right behind the answer, before a promise would have settled.
+      socket.timeout(PATIENCE_MS).emit(request, payload, (error: Error | null, answer?: { class?: View }) => {
+        if (request === 'enterClass' && answer?.class) this.#patchable.set(who, answer.class);
+        if (error) reject(error);
+        else resolve(answer);
+      });
+    });
   }
 
   async #fetch(method: string, route: string, payload: unknown): Promise<object> {
@@ -127,10 +138,17 @@ export class Driver {
     return socket;
   }
 
-  /** How the server batches views and log events is not part of the protocol, so both are merged here. */
+  /** How the server batches views, patches and log events is not part of the protocol, so they are merged here. */
   #receive(who: string, name: string, args: unknown[]): void {
     if (name === 'room' || name === 'class') {
-      const view = args[0] as { code: string };
+      const view = args[0] as View;
+      (this.#views[who] ??= {})[view.code] = view;
+      return;
+    }
+    if (name === 'patch') {
+      const { room, patch } = args[0] as { room?: string; patch: unknown };
+      const view = patched(room === undefined ? this.#patchable.get(who) : this.#views[who]?.[room], patch) as View;
+      if (room === undefined) this.#patchable.set(who, view);
       (this.#views[who] ??= {})[view.code] = view;
       return;
     }
@@ -139,6 +157,23 @@ export class Driver {
     if (name === 'log' && last && last.session === next?.session) last.events.push(...next.events);
     else frames.push(args);
   }
+}
+
+/** Applies a patch as docs/protocol.md describes it for wire version 4, without any of today's code. */
+function patched(old: unknown, patch: unknown): unknown {
+  if (typeof patch !== 'object' || patch === null) return patch;
+  if (!Array.isArray(patch)) {
+    const fields = { ...(old as Record<string, unknown>) };
+    for (const [field, change] of Object.entries(patch)) fields[field] = patched(fields[field], change);
+    return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+  }
+  const [kind, ...pieces] = patch as [string?, ...[number, number?, unknown?][]];
+  if (kind !== 'list') return pieces[0];
+  return pieces.flatMap(([first, count, change]) => {
+    if (count === undefined) return [first];
+    const run = (old as unknown[]).slice(first, first + count);
+    return change === undefined ? run : [patched(run[0], change)];
+  });
 }
 
 /** A socket delivers in order, so all earlier frames have arrived once the server has refused this unknown request. */

@@ -98,10 +98,23 @@ export async function exportsOf(code: ExportCode, steps: readonly Step[], ask: A
   const sheet = { format: 'spreadsheet', code: term.desk.code, columns: ids } as const;
   return {
     ...files,
+    ...(await courseExports(code, await dashboardOf(code, steps, ask, 'dean'))),
     commitActs: code.csvOf([[{ ...term.game, protocol: 'two-phase-commit' }, term.moves]], null),
     worksheetGrades: await term.detailed('homework_1'),
     gradebook: code.gradeFile({ ...book, gradeBy: 'participation' }, sheet).text,
     termMoodle: code.gradeFile(book, { ...counted, format: 'moodle' }).text,
     termCanvas: code.gradeFile(book, { ...counted, format: 'canvas' }).text,
   };
+}
+
+/** This class has its own questions, a roster from Canvas, and adjusted marks. */
+async function courseExports(code: ExportCode, course: Awaited<ReturnType<typeof dashboardOf>>) {
+  if (course === null) return {};
+  const { desk, gradebook, detailed } = course;
+  const columns = gradebook.columns.map(({ id }) => id);
+  const files: Record<string, string> = {};
+  for (const format of ['spreadsheet', 'moodle', 'canvas'] as const)
+    files[`course_${format}`] = code.gradeFile(gradebook, { format, code: desk.code, columns }).text;
+  for (const id of columns) files[`course_${id}`] = await detailed(id);
+  return files;
 }

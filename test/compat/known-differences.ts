@@ -58,6 +58,7 @@ const NOT_YET_DUE: KnownDifference = {
 };
 
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
+  '721e2055': [RANDOM_SHEET_KEY],
   '6bffcfcf': [
     RANDOM_SHEET_KEY,
     ...GRADED_BY_QUESTIONS,

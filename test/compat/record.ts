@@ -13,6 +13,8 @@ import { newCluster } from '../support/postgres.ts';
 import { commandsIn } from './commands.ts';
 import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn, exportsOf } from './exports.ts';
+import { OWN_STEPS } from './scenario-course.ts';
+import { SCENE_LESSON } from './scenario-term.ts';
 import { firstVisit, returnVisit } from './scenario.ts';
 import { parseLines, RELEASES_FOLDER, type Manifest, type Step, type Supplement } from './transcript.ts';
 import {
@@ -91,8 +93,9 @@ function manifestOf(code: ReleaseCode, exports: Manifest['exports']): Manifest {
   code.progress.note({ ...game, lesson: 'red-army', session: 'second-game', reached: 1, broken: ['G1'], stopped: 4 });
   code.progress.showed(['G1', 'O4']);
   code.progress.practised('prepare', true);
+  const stars = { solved: true, par: false, unaided: true };
   for (const { kind, id } of code.ITEMS ?? []) {
-    if (kind !== 'lesson') code.progress.finish?.(id, kind === 'puzzle' ? { fewest: 7 } : { best: 3, goals: 4 });
+    if (kind !== 'lesson') code.progress.finish?.(id, kind === 'puzzle' ? { fewest: 7, stars } : { best: 3, goals: 4 });
   }
   code.progress.answered?.('choosing', false);
   code.progress.answered?.('choosing', true);
@@ -145,6 +148,9 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
   const exporting = { file: null, start: RETURN_VISIT, store: storeIn(unvisited) };
   const { result: files } = await record(code, exporting, ({ perform }) => exportsOf(code, steps, perform));
   fs.writeFileSync(path.join(output, 'manifest.json'), `${JSON.stringify(manifestOf(code, files), null, 2)}\n`);
+  fs.writeFileSync(path.join(output, 'progress-file.json'), code.progress.text());
+  const plan = code.writePlan?.({ protocol: 'paxos', steps: OWN_STEPS, lessons: [SCENE_LESSON] });
+  if (plan !== undefined) fs.writeFileSync(path.join(output, 'plan-file.json'), plan);
   fs.cpSync(output, folder, { recursive: true });
 }
 

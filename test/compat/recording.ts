@@ -10,6 +10,7 @@ export interface Reply {
   readonly token: string;
   readonly text: string;
   readonly link: string;
+  readonly links: readonly { readonly link: string }[];
   readonly room: RoomView;
   readonly class: DeskView & Pick<StudentView, 'quiz'>;
   readonly worksheet: WorksheetView;

@@ -42,7 +42,8 @@ const MODULES = [
   ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
   'client/compat/dashboard/sheets-csv.ts',
   ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
-  ...['shared/registry.ts', 'shared/puzzles/puzzles.ts', 'shared/course/course.ts'],
+  ...['shared/registry.ts', 'shared/puzzles/puzzles.ts', 'shared/course/course.ts', 'shared/class/plan-file.ts'],
+  ...['shared/class/marks/acts-spreadsheet.ts', 'shared/class/marks/gradebook.ts'],
 ];
 
 /** Room and class codes, sessions, tokens, links and letter ids. */
@@ -75,9 +76,11 @@ export interface ReleaseCode extends ExportCode {
   readonly ITEMS?: readonly { readonly kind: string; readonly id: string }[];
   readonly LADDER: readonly { readonly id: string }[];
   readonly LESSONS?: readonly { readonly id: string }[];
+  readonly writePlan?: (plan: object) => string;
   readonly backUp?: typeof backUp;
   readonly openDatabase?: typeof openDatabase;
-  readonly progress: Record<'note' | 'showed' | 'practised', Method> & Partial<Record<'finish' | 'answered', Method>>;
+  readonly progress: Record<'note' | 'showed' | 'practised', Method> &
+    Partial<Record<'finish' | 'answered', Method>> & { readonly text: () => string };
 }
 
 export const root = path.join(import.meta.dirname, '../..');
@@ -104,7 +107,7 @@ function withProtocolsBound(code: Record<string, unknown>): object {
     settingsOf: (lesson: Named, own: boolean) => call('settingsOf', protocolIn(protocols, lesson), lesson, own),
     shortestSolution: (id: string) => call('shortestSolution', protocols, id),
     ...Object.fromEntries(
-      ['csvOf', 'fetchDetails', 'sheetsCsv'].map((name) => [name, call.bind(null, name, protocols)]),
+      ['readRecord', 'csvOf', 'fetchDetails', 'sheetsCsv'].map((name) => [name, call.bind(null, name, protocols)]),
     ),
   };
 }
@@ -174,7 +177,8 @@ function transcriptOf(steps: readonly Step[]): string {
     if (typeof value !== 'object' || value === null) return value;
     if (['frames', 'views', 'ids'].includes(key) && Object.keys(value).length === 0) return undefined;
     // Built-in lessons may be rewritten at any time, so only their ids are recorded.
-    if (!('title' in value && 'id' in value)) return value;
+    const isLesson = 'id' in value && 'title' in value && value.title instanceof Object;
+    if (!isLesson) return value;
     return value.id === CUSTOM_LESSON.id || value.id === SCENE_LESSON.id ? value : { id: value.id };
   };
   const lines = steps.map((step, i) => ({ ...step, views: changedViews(step, steps[i - 1]), ids: newIds(step) }));

@@ -17,8 +17,8 @@ export interface Difference {
   readonly line?: number;
 }
 
-/** These times depend on the moment at which a view is sent, so any number will do. */
-const SENT_AT = /\.(now|elapsed|awayFor|claims\.\d+\.since)$/;
+/** These depend on the moment at which a view is sent, or only signal a change, so any number will do. */
+const SENT_AT = /\.(now|elapsed|awayFor|sinceDawn|claims\.\d+\.since|records\.changes)$/;
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 

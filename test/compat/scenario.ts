@@ -1,5 +1,6 @@
 /** What the recorder does on a release's server. The tests replay the transcripts and never run this file. */
 import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { courseFirstVisit, courseReturnVisit } from './scenario-course.ts';
 import { termFirstVisit, termReturnVisit } from './scenario-term.ts';
 
 export const CUSTOM_LESSON = {
@@ -300,12 +301,13 @@ export async function firstVisit(recording: Recording) {
   await releaseSpecifics(recording);
   await earlyAnswers(recording);
   const term = recording.wireVersion >= 3 ? await termFirstVisit(recording) : null;
-  return { finished, unfinished, course, attempt, term };
+  const own = recording.wireVersion >= 4 ? await courseFirstVisit(recording) : null;
+  return { finished, unfinished, course, attempt, term, own };
 }
 
 /** Everyone comes back with their old token and looks at what is stored. Then the unfinished game is played on. */
 export async function returnVisit(recording: Recording, stored: Awaited<ReturnType<typeof firstVisit>>) {
-  const { finished, unfinished, course, attempt, term } = stored;
+  const { finished, unfinished, course, attempt, term, own } = stored;
   const { host, li, red, web, dee, eli } = clientsOf(recording, 'host', 'li', 'red', 'web', 'dee', 'eli');
   await host.enter(finished.code, finished.token);
   await li.enter(finished.code);
@@ -342,4 +344,5 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   await dee.send('record', {});
 
   if (term !== null) await termReturnVisit(recording, term);
+  if (own !== null) await courseReturnVisit(recording, own);
 }
