@@ -148,10 +148,8 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     keys.includes('sisloginid') ||
     (keys.includes('id') && keys.includes('sisuserid')) ||
     (keys.join().includes('student,id,') && keys.includes('section'));
-  if (ofCanvas) {
-    give('canvasId', columns[keys.indexOf('id')]);
-    give('section', columns[keys.indexOf('section')]);
-  }
+  if (ofCanvas) give('canvasId', columns[keys.indexOf('id')]);
+  give('section', columns[keys.indexOf('section')]);
   const rank = ({ meaning, cells }: Column): number => (cells.length === 0 ? 1000 : (meaning?.rank ?? 0));
   for (const column of columns.toSorted((a, b) => rank(a) - rank(b))) {
     const { heading, meaning, cells } = column;
@@ -216,6 +214,34 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
       );
   }
   return columns.map(({ role }) => role);
+}
+
+const IDENTIFYING: readonly Role[] = ['id', 'email', 'username', 'canvasId'];
+/** The headings under which Moodle and Canvas expect their identifiers back. */
+const LMS_HEADINGS = ['ID number', 'Email address', 'Username', 'SIS User ID', 'SIS Login ID'].map(keyOf);
+
+/** The roles to show, and the column to read for each role, or -1. */
+export interface Layout {
+  readonly roles: readonly Role[];
+  readonly columnFor: (role: Role) => number;
+}
+
+/**
+ * Applies the roles that the user chose to the guessed ones. An identifier from Moodle or Canvas that is given a similar
+ * role also keeps its own, because an import would not find the student by it under another heading.
+ */
+export function layoutOf(head: Cells | null, guessed: readonly Role[], chosen: ReadonlyMap<number, Role>): Layout {
+  // A role chosen for one column is not guessed for another. Canvas's numbers can only come from its own column.
+  const isTaken = (role: Role): boolean => role !== 'canvasId' && [...chosen.values()].includes(role);
+  const roles = guessed.map((role, i) => chosen.get(i) ?? (isTaken(role) ? 'none' : role));
+  const columnFor = (role: Role): number => {
+    const own = guessed.indexOf(role);
+    const ownRole = roles[own] ?? 'none';
+    if (role === 'canvasId' && ownRole !== 'none') return own;
+    const isKept = IDENTIFYING.includes(ownRole) && LMS_HEADINGS.includes(keyOf(head?.[own] ?? ''));
+    return isKept && !roles.includes(role) ? own : roles.indexOf(role);
+  };
+  return { roles, columnFor };
 }
 
 /** A Chinese or Korean family name has one character, and most Japanese ones end in one of a few. Others are whole. */

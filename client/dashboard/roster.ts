@@ -16,8 +16,10 @@ import {
   isId,
   isMail,
   isScientific,
+  layoutOf,
   mostly,
   type Cells,
+  type Layout,
   type Role,
 } from './roster-columns.ts';
 import { MOST_ROWS, splitText, type Row } from './roster-table.ts';
@@ -64,12 +66,10 @@ export function parseRoster(text: string, chosen: ReadonlyMap<number, Role> = ne
   const [head, body] = stacked(all[at]?.cells ?? null, all.slice(at + 1));
   // Notes and totals would mislead the guess.
   const typical = body.map(({ cells }) => cells).filter((cells) => !isSummary(cells.find((cell) => cell !== '') ?? ''));
-  // A role chosen for one column is not guessed for another.
-  const roles = guessRoles(head, typical, text.includes('\t')).map(
-    (role, i) => chosen.get(i) ?? ([...chosen.values()].includes(role) ? 'none' : role),
-  );
+  const layout = layoutOf(head, guessRoles(head, typical, text.includes('\t')), chosen);
+  const { roles } = layout;
   const { kept, remarks, doubts } = sorted(
-    body.map((row) => lineOf(row, roles)),
+    body.map((row) => lineOf(row, layout)),
     head,
   );
   const titles = all
@@ -139,8 +139,8 @@ interface Line extends Row {
 /** What people write for "none". Two students who have it must not count as one. */
 const PLACEHOLDER = /^([-–—.?/]+|0|#?n\/?a|none|null|nan|tb[ad]|unknown|pending|#[a-z/0]+[!?]|#+|无|無|暂无)$/i;
 
-function lineOf({ line, cells }: Row, roles: readonly Role[]): Line {
-  const cell = (role: Role): string => cells[roles.indexOf(role)] ?? '';
+function lineOf({ line, cells }: Row, { roles, columnFor }: Layout): Line {
+  const cell = (role: Role): string => cells[columnFor(role)] ?? '';
   // Brightspace puts a # before ids and usernames.
   const identifier = (role: Role): string => {
     const text = cell(role).normalize('NFKC');

@@ -1,15 +1,16 @@
 /** docs/grades.md describes every column of every CSV export. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
 import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import type { LessonAssignmentView } from '../../shared/wire/class-view.ts';
+import { BYTE_ORDER_MARK } from '../../shared/files/csv.ts';
 import { deskView } from './support/dashboard.ts';
-import { bookOf, homework, meeting } from './support/gradebook.ts';
+import { bookOf, homework, meeting, row } from './support/gradebook.ts';
 
 const docs = readFileSync(path.join(import.meta.dirname, '../../docs/grades.md'), 'utf8');
 /** The columns of each table that explains an export. */
@@ -21,10 +22,10 @@ const tables = docs
     return rows.flatMap((row) => [...(row.split('|')[1] ?? '').matchAll(/`(\w+)`/g)].map(([, column]) => column));
   });
 
-const book = bookOf([], [meeting(1), homework(1)]);
+const book = bookOf([row('Ann', { section: 'Lab A' })], [meeting(1), homework(1)]);
 const sheet = (column: string, details?: object) =>
-  gradeFile(book, { format: 'spreadsheet', code: 'C', columns: [column], details }).text;
-const request = () => Promise.resolve({ ok: true, marks: {}, sessions: [], attempts: [] });
+  gradeFile(book, { format: 'spreadsheet', code: 'C', columns: [column], details }).text.split('\r')[0];
+const request = () => Promise.resolve({ ok: true, marks: {}, counted: {}, sessions: [], attempts: [] });
 const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 1 } }] });
 const detailed = await Promise.all(
   book.columns.map(async (one) => sheet(one.id, await fetchDetails(PROTOCOLS, request, desk, one))),
@@ -40,4 +41,13 @@ test.each([
   // The roster's identifiers are exported only if it has them.
   const isExported = (column = '') => columns.includes(column) || !['id', 'email', 'username'].includes(column);
   expect(tables.map((table) => table.filter(isExported).sort())).toContainEqual(columns);
+});
+
+test.each(['Spreadsheet', 'Moodle', 'Canvas'])('the manual gives the byte order mark and separator of: %s', (name) => {
+  vi.spyOn(navigator, 'language', 'get').mockReturnValueOnce('de');
+  const { text } = gradeFile(book, { format: name.toLowerCase(), code: 'C', columns: ['meeting_1'] });
+  vi.restoreAllMocks();
+  const [, , mark, separator] = new RegExp(`^\\| [^|]*${name}.*`, 'm').exec(docs)?.[0].split(/ ?\| ?/) ?? [];
+  expect(mark).toBe(text.startsWith(BYTE_ORDER_MARK) ? 'Yes' : 'No');
+  expect(separator?.includes('semicolon')).toBe(text.includes(';'));
 });

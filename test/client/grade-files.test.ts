@@ -6,6 +6,8 @@ import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
 import { gradeFile, type FileOptions } from '../../client/dashboard/gradebook/grade-files.ts';
+import type { Role } from '../../client/dashboard/roster-columns.ts';
+import { parseRoster } from '../../client/dashboard/roster.ts';
 import type { Gradebook, GradebookRow } from '../../shared/class/marks/gradebook.ts';
 import { marksOf } from '../../shared/class/marks/marks.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
@@ -80,9 +82,34 @@ describe('for Canvas', () => {
       {},
     ];
     expect(exported('canvas', ...rows.map((rest) => row('Li', rest)))).toEqual({
-      lines: ['Li,7,,,A,50', 'Li,8,,,,50', 'Li,,,li1,,50', 'Li (?),,,,,50'],
-      omitted: [],
+      lines: ['Li,7,,,A,50', 'Li,8,,,,50', 'Li (?),,,li1,,50', 'Li (?),,,,,50'],
+      omitted: ['Li: namesake', 'Li: namesake'],
     });
+  });
+
+  test.each([
+    ['Li Na', 'Li Na'],
+    ['Li Na', 'LI NA'],
+    ['Li Na', 'Na, Li'],
+    ['Li Na', 'Na Li'],
+    ['José Paz', 'Jose Paz'],
+    ['李娜', '李 娜'],
+    ['李娜', '娜, 李'],
+  ])('%s and %s cannot be matched by name when Canvas knows neither address nor student number', (one, other) => {
+    const { text, omissions } = fileOf('canvas', bookOf([row(one, { email: 'a@x.edu' }), row(other, { id: '2' })]));
+    const names = cells(text).map(([name]) => name);
+    expect(names.slice(2).toSorted()).toEqual([`${one} (?)`, `${other} (?)`].toSorted());
+    expect(omissions.map(({ why }) => why)).toEqual(['namesake', 'namesake']);
+  });
+
+  test.each(['Li Na', 'Li Na (2)'])('%s counts as a namesake without being in the file', (name) => {
+    const rows = [row('Li Na', { email: 'a@x.edu' }), row(name, { key: undefined })];
+    expect(exported('canvas', ...rows).lines).toEqual(['Li Na (?),,,a@x.edu,,50']);
+  });
+
+  test('a Canvas ID that is shared, or is not a number, does not tell namesakes apart', () => {
+    const rows = ['7', '7', '12-B'].map((canvasId) => row('Li', { canvasId }));
+    expect(exported('canvas', ...rows).lines).toEqual(rows.map(() => 'Li (?),,,,,50'));
   });
 
   test.each(['Points Possible', 'Mr Points Possible Jr', '=1+1'])('the name %j is never written', (name) => {
@@ -105,7 +132,49 @@ describe('for Canvas', () => {
   });
 });
 
+describe('after the role of a roster’s column is changed', () => {
+  const CANVAS = 'Student,ID,SIS User ID,SIS Login ID,Section\n"Lee, Bo",4410,20240041,blee,Lab A';
+  const MOODLE = 'First name,Last name,ID number,Email address\nBo,Lee,20240041,bo@x.edu';
+  const rowsOf = (text: string, column: number, role: Role) =>
+    parseRoster(text, new Map([[column, role]])).students.map((entry) => row(entry.name, entry));
+
+  test.each([
+    [1, 'id', 'Bo Lee,4410,,blee,Lab A,50'],
+    [1, 'username', 'Bo Lee,4410,20240041,20240041,Lab A,50'],
+    [1, 'email', 'Bo Lee,4410,20240041,blee,Lab A,50'],
+    [1, 'none', 'Bo Lee,,20240041,blee,Lab A,50'],
+    [2, 'canvasId', 'Bo Lee,4410,20240041,blee,Lab A,50'],
+    [3, 'canvasId', 'Bo Lee,4410,20240041,blee,Lab A,50'],
+    [3, 'email', 'Bo Lee,4410,20240041,blee,Lab A,50'],
+  ] as const)('Canvas gets only its own numbers under ID: column %i as %s', (column, role, line) => {
+    expect(exported('canvas', ...rowsOf(CANVAS, column, role)).lines).toEqual([line]);
+  });
+
+  test('Canvas’s numbers can serve as the students’ IDs', () => {
+    expect(rowsOf(CANVAS, 1, 'id')).toMatchObject([{ id: '4410' }]);
+  });
+
+  test.each([
+    [MOODLE, 3, 'username', 'Email address,bo@x.edu'],
+    [MOODLE, 3, 'id', 'Email address,bo@x.edu'],
+    [MOODLE.replace('bo@x.edu', ''), 2, 'username', 'ID number,20240041'],
+    [MOODLE.replace('bo@x.edu', ''), 2, 'canvasId', 'ID number,20240041'],
+  ] as const)('Moodle gets an identifier under the heading that it came with: %#', (text, column, role, first) => {
+    const file = fileOf('moodle', bookOf(rowsOf(text, column, role)));
+    expect(String(cells(file.text).map(([cell]) => cell))).toBe(first);
+  });
+});
+
 describe('as a spreadsheet', () => {
+  test('sections follow all other columns, in a class that has any', async () => {
+    const [plain, divided] = [bookOf([row('A'), row('B')]), bookOf([row('A', { section: 'Lab A' }), row('B')])];
+    const [head = [], ...lines] = cells(fileOf('spreadsheet', divided).text);
+    expect(head).toEqual([...(cells(fileOf('spreadsheet', plain).text)[0] ?? []), 'section']);
+    expect(lines.map((line) => line.at(-1))).toEqual(['Lab A', '']);
+    const [one = {}] = await detailed(divided, { marks: { marks: {}, counted: {}, sessions: [] } });
+    expect(Object.entries(one).at(-1)).toEqual(['section', 'Lab A']);
+  });
+
   test('the term has everyone, with the average, both marks, the states and the notes', () => {
     expect(records(fileOf('spreadsheet', TERM).text)).toMatchObject([
       {

@@ -64,6 +64,13 @@ const type = (label: RegExp | string, value: string) =>
   fireEvent.input(screen.getByLabelText(label), { target: { value } });
 const tick = (label: RegExp | string) => fireEvent.click(screen.getByLabelText(label));
 
+test('a student’s section is beside their name, and can be searched for', async () => {
+  await open(bookOf([row('Ann', { section: 'Lab A' }), row('Cy', { section: 'Lab B' })]));
+  expect(table().map(([name]) => name)).toEqual(['Student', 'Ann Lab A', 'Cy Lab B']);
+  await type('Find a student', 'lab a');
+  expect(table().map(([name]) => name)).toEqual(['Student', 'Ann Lab A']);
+});
+
 test('every state has its own words, and an override stands beside the computed mark', async () => {
   await open();
   expect(table()).toEqual([
@@ -296,9 +303,35 @@ describe('the export dialog', () => {
     await tick('Meeting 2');
     answers['gradebook'] = { gradebook: { ...TERM, rows: TERM.rows.map((one) => ({ ...one, pending: [] })) } };
     expect(await download()).toEqual([
-      'three-armies-K7Q4MX-term-moodle.csv',
-      'ID number,Three Armies K7Q4MX meeting 1,Three Armies K7Q4MX homework 1\r\n0012,90,80\r\n0014,0,0',
+      'three-armies-K7Q4MX-term-moodle-understanding.csv',
+      'ID number,Three Armies K7Q4MX meeting 1 understanding,Three Armies K7Q4MX homework 1 understanding\r\n0012,90,80\r\n0014,0,0',
     ]);
+  });
+
+  test.each([
+    ['Spreadsheet', 'grades', ',meeting_1,', ',meeting_1,'],
+    ['Moodle', 'moodle', ',Three Armies K7Q4MX meeting 1 participation,', ',Three Armies K7Q4MX meeting 1,'],
+    ['Canvas', 'canvas', ',Three Armies K7Q4MX meeting 1 participation,', ',Three Armies K7Q4MX meeting 1,'],
+  ])(
+    '%s: the names say which mark was exported, unless the earlier ones are chosen',
+    async (format, file, ...names) => {
+      const { answers } = await open();
+      await press('Export grades');
+      await tick(format);
+      // A colleague switches the mark while the dialog is open.
+      answers['gradebook'] = { gradebook: { ...TERM, gradeBy: 'participation' } };
+      const stem = `three-armies-K7Q4MX-term-${file}`;
+      expect(await download()).toEqual([`${stem}-participation.csv`, expect.stringContaining(names[0])]);
+      await tick(/^Leave the mark out of the names/);
+      expect(await download()).toEqual([`${stem}.csv`, expect.stringContaining(names[1])]);
+    },
+  );
+
+  test('names the namesakes whom Canvas may ask about', async () => {
+    await open(bookOf(['a', 'b'].map((who) => row('Li Na', { record: who, email: `${who}@x.edu` }))));
+    await press('Export grades');
+    await tick('Canvas');
+    screen.getByText(/“\(\?\)”.*: Li Na · a@x.edu, Li Na · b@x.edu$/);
   });
 
   test('a homework’s column has one name in every language, and its earlier name on request', async () => {
@@ -309,8 +342,8 @@ describe('the export dialog', () => {
     language.choose('zh');
     await screen.findByText('下载 CSV');
     expect(await download('下载 CSV')).toEqual([
-      'assignment-1-canvas.csv',
-      expect.stringContaining('Section,Three Armies K7Q4MX homework 1\r'),
+      'assignment-1-canvas-understanding.csv',
+      expect.stringContaining('Section,Three Armies K7Q4MX homework 1 understanding\r'),
     ]);
     await tick(/^沿用旧版本的列名/);
     expect((await download('下载 CSV'))[1]).toMatch(/Section,\d+ 道练习题\r/);

@@ -114,7 +114,11 @@ describe('exports', () => {
       '2 no-student; 5 duplicate',
     ],
     ['Canvas without logins', 'Student,ID,SIS User ID / "Moss, Ida",51,7001', 'Ida Moss 7001 #51'],
-    ['an ID and a section that are not from Canvas', 'Name,ID,Section / Ida Moss,7001,A / Raj Rao,7002,A', TWO],
+    [
+      'an ID and a section that are not from Canvas',
+      'Name,ID,Section / Ida Moss,7001,A / Raj Rao,7002,A',
+      'Ida Moss 7001 §A; Raj Rao 7002 §A',
+    ],
     [
       'Blackboard',
       '"Last Name"\t"First Name"\t"Username"\t"Student ID"\t"Last Access"\t"Total [Total Pts: 10] |61" / "Moss"\t"Ida"\t"imoss"\t"7001"\t""\t"" / "Wu_PreviewUser"\t"Li"\t"wu_previewuser"\t""\t""\t""',

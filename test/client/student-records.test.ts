@@ -107,6 +107,17 @@ test('the students to review are those off the roster or asking for deletion, wh
   expect(request).toHaveBeenCalledWith('records', { command: { type: 'keep', record: 'rs4' } });
 });
 
+test('the list shows each student’s section, and the search finds a section', async () => {
+  const { model, view, request } = desk();
+  const records = [ANN, ROBERT].map((one, i) => ({ ...one, section: `Lab ${'AB'[i]}` }));
+  request.mockResolvedValue({ ok: true, records });
+  render(StudentsTab, { model, view, seenAt: 0, filter: 'all' });
+  const shown = async () => (await screen.findAllByRole('listitem')).map((row) => row.textContent.trim());
+  expect(await shown()).toEqual(['=Ann Ray Lab A', 'Robert Lee Lab B']);
+  await fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'lab b' } });
+  expect(await shown()).toEqual(['Robert Lee Lab B']);
+});
+
 test('students off the roster can be ignored until there are more, but a deletion request cannot', async () => {
   const onreview = vi.fn();
   const counts = (requests: number, unlisted: number) => deskView({ records: { changes: 0, requests, unlisted } });

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { countedColumns, type Gradebook, type GradebookColumn } from '../../../shared/class/marks/gradebook.ts';
+  import type { MarkKind } from '../../../shared/class/model/marks.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -42,12 +43,14 @@
     shared: m.book_omit_shared,
     unsafe: m.book_omit_unsafe,
     blanked: m.book_omit_blanked,
+    namesake: m.book_omit_namesake,
   } as const satisfies Record<Omission['why'], unknown>;
 
   let format = $state<FileOptions['format']>('spreadsheet');
   /** Null until the instructor has chosen. */
   let picked = $state.raw(untrack(() => (only === undefined ? null : [only])));
   let isDetailed = $state(untrack(() => only !== undefined));
+  let hasPlainNames = $state(false);
   let hasEarlierTitle = $state(false);
   let isBusy = $state(false);
   let isSaved = $state(false);
@@ -67,8 +70,10 @@
     format,
     code: view.code,
     columns: ids,
+    namesMark: !hasPlainNames,
     title: hasEarlierTitle ? earlierTitle : undefined,
   });
+  const namedMark = $derived(hasPlainNames ? null : book.gradeBy);
   /** Who is in the file doesn't depend on its columns. */
   const preview = $derived(gradeFile(book, { format, code: view.code, columns: [] }));
   const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
@@ -80,24 +85,27 @@
     return column.meeting === 1 ? `Three Armies ${view.code}` : undefined;
   }
 
-  function fileName(column: GradebookColumn | undefined): string {
+  function fileStem(column: GradebookColumn | undefined): string {
     const what = isSheet ? 'grades' : format;
-    if (column === undefined) return `three-armies-${view.code}-term-${what}.csv`;
-    if ('assignment' in column) return `assignment-${column.assignment}-${what}.csv`;
-    return `three-armies-${view.code}${column.id === 'meeting_1' ? '' : `-${column.id.replaceAll('_', '-')}`}-${what}.csv`;
+    if (column === undefined) return `three-armies-${view.code}-term-${what}`;
+    if ('assignment' in column) return `assignment-${column.assignment}-${what}`;
+    return `three-armies-${view.code}${column.id === 'meeting_1' ? '' : `-${column.id.replaceAll('_', '-')}`}-${what}`;
   }
+
+  const fileName = (stem: string, mark: MarkKind | null): string => `${stem}${mark === null ? '' : `-${mark}`}.csv`;
 
   async function download(): Promise<void> {
     if (!canSave) return;
     [isBusy, isSaved, error] = [true, false, null];
     const column = isSheet && !isDetailed ? undefined : single;
-    const [asked, name] = [options, fileName(column)];
+    const [asked, stem] = [options, fileStem(column)];
     const details = isSheet && column ? await fetchDetails(protocols, model.request, view, column) : undefined;
     const current = await refresh();
     isBusy = false;
     if (details?.ok === false) error = () => refusalWords(details);
     else if (current === null) error = m.book_export_failed;
     else {
+      const name = fileName(stem, asked.namesMark ? current.gradeBy : null);
       saveFile(name, gradeFile(current, { ...asked, details }).text, FILE_TYPES.csv);
       isSaved = true;
     }
@@ -144,8 +152,14 @@
     {:else if single && earlierTitle !== undefined}
       <label class="option breaks">
         <input class="tick-box" type="checkbox" bind:checked={hasEarlierTitle} />
-        {m.book_earlier_title({ earlier: earlierTitle, title: itemTitle(view.code, single.id) })}
+        {m.book_earlier_title({ earlier: earlierTitle, title: itemTitle(view.code, single.id, namedMark) })}
       </label>
+    {/if}
+    <label class="option">
+      <input class="tick-box" type="checkbox" bind:checked={hasPlainNames} />{m.book_plain_names()}
+    </label>
+    {#if !isSheet && ids[0] !== undefined && options.title === undefined}
+      <p class="small muted breaks">{m.book_column_names({ title: itemTitle(view.code, ids[0], namedMark) })}</p>
     {/if}
     {#each Object.entries(OMISSIONS) as [why, words] (why)}
       {@const names = preview.omissions.flatMap(({ row, why: its }) =>

@@ -117,6 +117,7 @@
                   {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
                     <span class="small quiet">{identifiersOf(row)[0] ?? ''}</span>
                   {/if}
+                  {#if row.section !== undefined}<bdi class="small quiet" translate="no">{row.section}</bdi>{/if}
                 </button>
               </th>
               {@render cells(row)}

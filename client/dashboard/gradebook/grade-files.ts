@@ -3,10 +3,11 @@
  * are not translated, so that a later import finds the same grade items. docs/grades.md describes the formats.
  */
 import Papa from 'papaparse';
+import { grouped } from '../../../shared/class/collections.ts';
 import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
-import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
+import { MARK_KINDS, type MarkKind } from '../../../shared/class/model/marks.ts';
 import { identifierKey } from '../../../shared/class/students/roster.ts';
-import { nameKey } from '../../../shared/room/names.ts';
+import { plainKey, withoutNumber } from '../../../shared/room/names.ts';
 import { FORMULA } from '../../../shared/files/csv.ts';
 import { csvText } from '../csv-text.ts';
 import { byName } from '../by-name.ts';
@@ -26,16 +27,21 @@ export interface FileOptions {
   readonly code: string;
   /** The ids of the columns to export. */
   readonly columns: readonly string[];
+  /** Ends the names of the columns in Moodle and Canvas with the mark that they hold. */
+  readonly namesMark?: boolean;
   /** Replaces the name of a single column in Moodle and Canvas. */
   readonly title?: string | undefined;
   /** Makes the spreadsheet of a single column the detailed one. */
   readonly details?: Details | undefined;
 }
 
-/** A student who is left out of the file. With `blanked` they are in it, but without a name or identifier of theirs. */
+/**
+ * A student who is left out of the file. With `blanked` they are in it, but without a name or identifier of theirs, and
+ * with `namesake` under a name that Canvas can't match.
+ */
 export interface Omission {
   readonly row: GradebookRow;
-  readonly why: 'unlisted' | 'missing' | 'shared' | 'unsafe' | 'blanked';
+  readonly why: 'unlisted' | 'missing' | 'shared' | 'unsafe' | 'blanked' | 'namesake';
 }
 
 export interface GradeFile {
@@ -54,13 +60,16 @@ interface Item {
   readonly title: string;
 }
 
-export function itemTitle(code: string, column: string): string {
-  return `Three Armies ${code} ${column.replaceAll('_', ' ')}`;
+export function itemTitle(code: string, column: string, mark: MarkKind | null): string {
+  return `Three Armies ${code} ${column.replaceAll('_', ' ')}${mark === null ? '' : ` ${mark}`}`;
 }
 
-export function gradeFile(book: Gradebook, { format, code, columns, title, details }: FileOptions): GradeFile {
+export function gradeFile(book: Gradebook, options: FileOptions): GradeFile {
+  const { format, code, columns, title, details } = options;
+  const titleOf = (id: string): string =>
+    (columns.length === 1 ? title : null) ?? itemTitle(code, id, options.namesMark ? book.gradeBy : null);
   const items = book.columns.flatMap(({ id }, index) =>
-    columns.includes(id) ? [{ id, index, title: (columns.length === 1 ? title : null) ?? itemTitle(code, id) }] : [],
+    columns.includes(id) ? [{ id, index, title: titleOf(id) }] : [],
   );
   const rows = book.rows.toSorted(byName);
   if (format === 'spreadsheet') {
@@ -88,6 +97,15 @@ function sheetCells(book: Gradebook, row: GradebookRow, index: number) {
 /** What a spreadsheet says about each grade, after all the marks. */
 const REMARKS = ['status', 'computed', 'note'] as const;
 
+/** The last column, so that the others are in the same place in every class. */
+function sectionColumn({ rows }: Gradebook): readonly string[] {
+  return rows.some(({ section }) => section !== undefined) ? ['section'] : [];
+}
+
+function studentCells(row: GradebookRow): Cells {
+  return { name: row.name ?? '', ...identifierCells(row), section: row.section ?? '' };
+}
+
 function termSheet(book: Gradebook, rows: readonly GradebookRow[], items: readonly Item[]): string {
   const fields = ([['grade'], MARK_KINDS, REMARKS] as const).flatMap((group) =>
     items.flatMap(({ id }, at) =>
@@ -95,11 +113,12 @@ function termSheet(book: Gradebook, rows: readonly GradebookRow[], items: readon
     ),
   );
   return csvText<string>(
-    ['name', 'id', 'email', 'username', 'grade', ...fields.map(({ name }) => name)],
+    ['name', 'id', 'email', 'username', 'grade', ...fields.map(({ name }) => name), ...sectionColumn(book)],
     rows.map((row) => {
       const cells = items.map(({ index }) => sheetCells(book, row, index));
       return {
-        ...{ name: row.name ?? '', ...identifierCells(row), grade: averageOf(book, row, book.gradeBy) ?? '' },
+        ...studentCells(row),
+        grade: averageOf(book, row, book.gradeBy) ?? '',
         ...Object.fromEntries(fields.map(({ name, at, field }) => [name, cells[at]?.[field] ?? ''])),
       };
     }),
@@ -110,9 +129,9 @@ function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: numb
   const blank = Object.fromEntries(details.columns.map((column) => [column, '']));
   const isUnassigned = ({ unassigned = [] }: GradebookRow) => unassigned.includes(book.columns[index]?.id ?? '');
   return csvText<string>(
-    ['name', 'id', 'email', 'grade', ...details.columns, ...REMARKS],
+    ['name', 'id', 'email', 'grade', ...details.columns, ...REMARKS, ...sectionColumn(book)],
     rows.map((row) => ({
-      ...{ name: row.name ?? '', ...identifierCells(row) },
+      ...studentCells(row),
       ...(isUnassigned(row) ? { ...blank, username: row.username ?? '', state: 'unassigned' } : details.cellsOf(row)),
       ...sheetCells(book, row, index),
     })),
@@ -125,13 +144,13 @@ type Flaw = 'missing' | 'shared' | 'unsafe';
  * Tells why a value can't identify one of these students. An importer would not recognise it with the apostrophe that
  * guards a formula, and would give the grades of all who share it to one of them.
  */
-function flawAmong(values: readonly (string | null | undefined)[], keyOf = identifierKey) {
+function flawAmong(values: readonly (string | null | undefined)[]) {
   const counts = new Map<string, number>();
-  for (const key of values.map((value) => keyOf(value ?? ''))) counts.set(key, (counts.get(key) ?? 0) + 1);
+  for (const key of values.map((value) => identifierKey(value ?? ''))) counts.set(key, (counts.get(key) ?? 0) + 1);
   return (value: string | null = null): Flaw | null => {
     if (value === null) return 'missing';
     if (FORMULA.test(value)) return 'unsafe';
-    return counts.get(keyOf(value)) === 1 ? null : 'shared';
+    return counts.get(identifierKey(value)) === 1 ? null : 'shared';
   };
 }
 
@@ -161,27 +180,41 @@ function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
 /** Canvas takes any row whose name contains this for the maximum scores. */
 const POINTS_POSSIBLE = 'Points Possible';
 
-/** Canvas matches by `ID`, then by the two SIS ids, and then by name. */
+/** The same for names that Canvas may confuse. It tries both "Bo Lee" and "Lee, Bo", and a roster may spell them differently. */
+function namesakeKey(name: string | null): string {
+  const words = plainKey(withoutNumber(name ?? '')).match(/\p{Script=Han}|[^\s,\p{Script=Han}]+/gu) ?? [];
+  return words.toSorted().join(' ');
+}
+
+/** `ID`, `SIS User ID` and `SIS Login ID`. Canvas's own number may also serve as the student's ID, but is no SIS ID. */
+function canvasIds({ canvasId, id, username, email }: GradebookRow): readonly (string | null)[] {
+  const firstOf = (...all: (string | null)[]) => all.find((one) => one !== null && one !== canvasId) ?? null;
+  return [canvasId ?? null, firstOf(id), firstOf(username, email, id)];
+}
+
+/**
+ * Canvas matches by `ID`, then by the two SIS ids, and then takes the first student with the row's name. Only `ID` is
+ * sure to have come from Canvas, so any other namesake gets a name that Canvas doesn't know and will ask about.
+ */
 function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly Item[]): GradeFile {
-  const idsOf = ({ canvasId, id, username, email }: GradebookRow) => [canvasId ?? null, id, username ?? email ?? id];
-  const flaws = [0, 1, 2].map((i) => flawAmong(rows.map((row) => idsOf(row)[i])));
-  const nameFlaw = flawAmong(
-    rows.map(({ name }) => name),
-    nameKey,
-  );
+  const flaws = [0, 1, 2].map((i) => flawAmong(rows.map((row) => canvasIds(row)[i])));
+  // Canvas would read the `ID` "12-B" as 12.
+  const isUsable = (id: string | null, i: number) => flaws[i]?.(id) === null && (i > 0 || /^\d+$/.test(id ?? ''));
+  // Those who aren't on the roster may still be in the Canvas course.
+  const namesakes = grouped(book.rows, ({ name }) => [namesakeKey(name)]);
   const omissions: Omission[] = [];
   const lines = rows.flatMap((row) => {
-    const ids = idsOf(row).map((id, i) => (flaws[i]?.(id) === null ? id : null));
-    const isIdentified = ids.some((id) => id !== null);
-    const flaw = row.name?.includes(POINTS_POSSIBLE) === true ? 'unsafe' : nameFlaw(row.name);
-    const isNameless = flaw === 'unsafe' || flaw === 'missing';
-    if (isNameless && !isIdentified) {
-      omissions.push({ row, why: flaw });
+    const given = canvasIds(row);
+    const ids = given.map((id, i) => (isUsable(id, i) ? id : null));
+    const isNameless = row.name === null || FORMULA.test(row.name) || row.name.includes(POINTS_POSSIBLE);
+    if (isNameless && ids.every((id) => id === null)) {
+      omissions.push({ row, why: row.name === null ? 'missing' : 'unsafe' });
       return [];
     }
-    if (isNameless || idsOf(row).some((id, i) => id !== ids[i])) omissions.push({ row, why: 'blanked' });
-    // By name alone, Canvas would give this grade to the first namesake. It asks about a name that it doesn't know.
-    const name = flaw === 'shared' && !isIdentified ? `${row.name ?? ''} (?)` : row.name;
+    if (isNameless || given.some((id, i) => id !== ids[i])) omissions.push({ row, why: 'blanked' });
+    const isAmbiguous = !isNameless && ids[0] === null && namesakes.get(namesakeKey(row.name))?.length !== 1;
+    if (isAmbiguous) omissions.push({ row, why: 'namesake' });
+    const name = isAmbiguous ? `${row.name} (?)` : row.name;
     const section = FORMULA.test(row.section ?? '') ? null : row.section;
     const who = [isNameless ? null : name, ...ids, section].map((cell) => cell ?? '');
     return [[...who, ...gradesOf(book, row, items, 'EX')]];

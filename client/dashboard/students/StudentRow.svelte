@@ -18,6 +18,7 @@
   const isAway = $derived(present !== undefined && present.is !== 'here');
   const details = $derived(
     [
+      stored?.section,
       present?.place && roleWords(protocol.cast, present.place),
       present && presenceWords(present, since),
       present && doingWords(protocol, present),

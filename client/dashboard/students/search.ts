@@ -14,10 +14,9 @@ function textsOf(record: RecordView): readonly string[] {
 }
 
 export function fitsSearch(record: RecordView, search: string): boolean {
-  const text = textsOf(record).join(' ');
-  return plainKey(search)
-    .split(' ')
-    .every((word) => text.includes(word));
+  const [text, wanted] = [textsOf(record).join(' '), plainKey(search)];
+  // A section is matched as a phrase, or else "Lab A" would find every lab.
+  return plainKey(record.section ?? '').includes(wanted) || wanted.split(' ').every((word) => text.includes(word));
 }
 
 /** Each Chinese character is a word. A whole class shares its e-mail domain, so that is left out. */

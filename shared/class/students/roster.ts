@@ -9,7 +9,7 @@ export interface RosterEntry {
   readonly email: string | null;
   /** The login name in the school's system. */
   readonly username: string | null;
-  /** The `ID` and `Section` columns of a Canvas export, which its import expects back. Students don't know them. */
+  /** The `ID` column of a Canvas export, which its import expects back. Students don't know it. */
   readonly canvasId?: string;
   readonly section?: string;
 }
