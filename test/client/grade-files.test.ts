@@ -28,18 +28,30 @@ function exported(format: 'moodle' | 'canvas', ...rows: readonly GradebookRow[])
   return { lines, omitted: omissions.map(({ row: { name }, why }) => `${name}: ${why}`) };
 }
 
+test.each([
+  ['spreadsheet', {}],
+  ['spreadsheet', { details: { columns: [], cellsOf: () => ({}) } }],
+  ['moodle', {}],
+  ['canvas', {}],
+])('rows keep the roster’s order: %s %o', (format, rest) => {
+  const names = ['Zoe', '王本', 'Ann', 'Mia'];
+  const book = bookOf(names.map((name, i) => row(name, { id: `id-${i}` })));
+  const ids = fileOf(format, book, rest).text.match(/id-\d/g);
+  expect([...new Set(ids)]).toEqual(['id-0', 'id-1', 'id-2', 'id-3']);
+});
+
 describe('for Moodle', () => {
   test('overrides count, missed work is 0, and excused, ungraded or pending work is blank', () => {
     expect(fileOf('moodle', TERM).text.split('\r\n')).toEqual([
       'ID number,Three Armies C meeting 1,Three Armies C meeting 2,Three Armies C meeting 3,Three Armies C homework 1',
-      '0012,90,,,80',
       '0014,0,0,,',
+      '0012,90,,,80',
     ]);
   });
 
   test('only the chosen columns are exported, under the same name unless an earlier one is asked for', () => {
     const one = { columns: ['homework_1'] };
-    expect(fileOf('moodle', TERM, one).text).toBe('ID number,Three Armies C homework 1\r\n0012,80\r\n0014,');
+    expect(fileOf('moodle', TERM, one).text).toBe('ID number,Three Armies C homework 1\r\n0014,\r\n0012,80');
     expect(cells(fileOf('moodle', TERM, { ...one, title: '18 questions' }).text)[0]?.[1]).toBe('18 questions');
     expect(fileOf('moodle', TERM, { title: '18 questions' }).text).not.toContain('questions');
   });
@@ -69,8 +81,8 @@ describe('for Canvas', () => {
     expect(cells(fileOf('canvas', TERM, { columns: ['meeting_2'], title: 'Week 3 (12)' }).text)).toEqual([
       ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', 'Week 3 12'],
       ['    Points Possible', '', '', '', '', '100'],
-      ['Ann', '', '0012', '0012', '', 'EX'],
       ['Zoe', '', '0014', '0014', '', '0'],
+      ['Ann', '', '0012', '0012', '', 'EX'],
     ]);
   });
 
@@ -177,6 +189,7 @@ describe('as a spreadsheet', () => {
 
   test('the term has everyone, with the average, both marks, the states and the notes', () => {
     expect(records(fileOf('spreadsheet', TERM).text)).toMatchObject([
+      { name: 'Zoe', meeting_1: '0', meeting_1_understanding: '', meeting_1_status: 'missing' },
       {
         ...{ name: 'Ann', id: '0012', grade: '85', meeting_1: '90', meeting_1_participation: '100' },
         ...{ meeting_1_status: 'overridden', meeting_1_computed: '33', meeting_1_note: "'=Regraded" },
@@ -184,7 +197,6 @@ describe('as a spreadsheet', () => {
       },
       { name: 'Bob', grade: '0', meeting_1: '0', meeting_1_status: 'incomplete', homework_1: '' },
       { name: 'Cy', homework_1_understanding: '', homework_1_status: 'pending' },
-      { name: 'Zoe', meeting_1: '0', meeting_1_understanding: '', meeting_1_status: 'missing' },
     ]);
   });
 
@@ -203,7 +215,7 @@ describe('as a spreadsheet', () => {
       marks: { marks, counted: { 'r-Ann': 's1' }, sessions: ['a', 'unreadable'] },
       deeds: { games: { a: [{ student: 's1', acted: true, broken: 1, lasted: 90_000 }], unreadable: null } },
     };
-    const [ann, , , zoe] = await detailed(TERM, answers, deskView({ played: [{ session: 'a', round: 1 }] }));
+    const [zoe, ann] = await detailed(TERM, answers, deskView({ played: [{ session: 'a', round: 1 }] }));
     expect(ann).toEqual({
       ...{ name: 'Ann', id: '0012', email: '', grade: '90', state: 'active', seconds: '90' },
       ...Object.fromEntries(CONCEPTS.map((concept) => [concept, ''])),

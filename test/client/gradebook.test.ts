@@ -304,7 +304,7 @@ describe('the export dialog', () => {
     answers['gradebook'] = { gradebook: { ...TERM, rows: TERM.rows.map((one) => ({ ...one, pending: [] })) } };
     expect(await download()).toEqual([
       'three-armies-K7Q4MX-term-moodle-understanding.csv',
-      'ID number,Three Armies K7Q4MX meeting 1 understanding,Three Armies K7Q4MX homework 1 understanding\r\n0012,90,80\r\n0014,0,0',
+      'ID number,Three Armies K7Q4MX meeting 1 understanding,Three Armies K7Q4MX homework 1 understanding\r\n0014,0,0\r\n0012,90,80',
     ]);
   });
 

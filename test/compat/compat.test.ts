@@ -51,10 +51,17 @@ const EXPORT_CODE = {
   ...{ csvOf: csvOf.bind(null, PROTOCOLS), fetchDetails: fetchDetails.bind(null, PROTOCOLS) },
 };
 
+/** Files of grades, whose rows are compared student by student. marks.test.ts checks their order. */
+const GRADES = /grade|moodle|canvas|^course/i;
+
 /** Rows are keyed by column name, so a file may gain columns. */
 function tablesOf(files: Readonly<Record<string, string>>): object {
+  const student = (row: object) => Object.values(row).slice(0, 4).join();
   return Object.fromEntries(
-    Object.entries(files).map(([name, text]) => [name, Papa.parse(text, { header: true, delimiter: ',' }).data]),
+    Object.entries(files).map(([name, text]) => {
+      const rows = Papa.parse<object>(text, { header: true, delimiter: ',' }).data;
+      return [name, GRADES.test(name) ? rows.sort((a, b) => (student(a) < student(b) ? -1 : 1)) : rows];
+    }),
   );
 }
 

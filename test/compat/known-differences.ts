@@ -53,19 +53,26 @@ const GRADED_BY_QUESTIONS: readonly KnownDifference[] = [
 
 const NOT_YET_DUE: KnownDifference = {
   checks: ['exports'],
-  at: /^exports\.(assignmentGrades\.[02]|worksheetGrades\.1)\.grade$/,
+  at: /^exports\.(assignmentGrades\.[12]|worksheetGrades\.1)\.grade$/,
   reason: 'Homework that is not done is blank until it is due, in every file.',
 };
 
+const CANVAS_NAMESAKES: KnownDifference = {
+  checks: ['exports'],
+  at: /^exports\.termCanvas\.[12]\.Student$/,
+  reason: 'Canvas could give both rows to one of two namesakes, so their names get a question mark.',
+};
+
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '721e2055': [RANDOM_SHEET_KEY],
+  '721e2055': [RANDOM_SHEET_KEY, CANVAS_NAMESAKES],
   '6bffcfcf': [
     RANDOM_SHEET_KEY,
+    CANVAS_NAMESAKES,
     ...GRADED_BY_QUESTIONS,
     NOT_YET_DUE,
     {
       checks: ['exports'],
-      at: /^exports\.assignmentGrades\.1\.(participation|understanding|promising|knowing)$/,
+      at: /^exports\.assignmentGrades\.0\.(participation|understanding|promising|knowing)$/,
       reason: "The recorder left the marks out of this file. The release's dashboard included them.",
     },
   ],

@@ -10,7 +10,6 @@ import { identifierKey } from '../../../shared/class/students/roster.ts';
 import { plainKey, withoutNumber } from '../../../shared/room/names.ts';
 import { FORMULA } from '../../../shared/files/csv.ts';
 import { csvText } from '../csv-text.ts';
-import { byName } from '../by-name.ts';
 import { identifierCells } from './students.ts';
 
 type Cells = Readonly<Record<string, string | number>>;
@@ -64,6 +63,7 @@ export function itemTitle(code: string, column: string, mark: MarkKind | null): 
   return `Three Armies ${code} ${column.replaceAll('_', ' ')}${mark === null ? '' : ` ${mark}`}`;
 }
 
+/** Rows keep the roster's order, so that a column can be pasted beside the instructor's own list. */
 export function gradeFile(book: Gradebook, options: FileOptions): GradeFile {
   const { format, code, columns, title, details } = options;
   const titleOf = (id: string): string =>
@@ -71,7 +71,7 @@ export function gradeFile(book: Gradebook, options: FileOptions): GradeFile {
   const items = book.columns.flatMap(({ id }, index) =>
     columns.includes(id) ? [{ id, index, title: titleOf(id) }] : [],
   );
-  const rows = book.rows.toSorted(byName);
+  const { rows } = book;
   if (format === 'spreadsheet') {
     const [only] = items;
     const text = details && only ? detailSheet(book, rows, only.index, details) : termSheet(book, rows, items);

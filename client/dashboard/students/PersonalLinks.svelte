@@ -31,7 +31,7 @@
     const linked = await withRetry(() => model.request('links', {}));
     if (!linked.ok) return void (refusal = linked);
     const secrets = new Map(linked.links.map(({ record, link }) => [record, link]));
-    const cards = listed.records.toSorted(byName).flatMap((student) => {
+    const cards = listed.records.flatMap((student) => {
       const secret = secrets.get(student.record);
       return secret === undefined || student.key === undefined
         ? []
@@ -51,7 +51,7 @@
   }
 
   async function printCards(cards: readonly LinkCard[]): Promise<void> {
-    printed = cards;
+    printed = cards.toSorted((a, b) => byName(a.student, b.student));
     await tick();
     print();
   }
