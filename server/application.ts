@@ -139,7 +139,7 @@ export function createApplication(options: ApplicationOptions): Application {
     wireVersion,
     tokenHash: randomIds.tokenHash,
   });
-  const cluster = shared ? clusterReadiness(host, sockets, log, { elsewhere, wireVersion }) : null;
+  const cluster = shared ? clusterReadiness(host, sockets, log, { elsewhere, wireVersion, clock }) : null;
   serveUnder(base, http);
   const deleteOld = (): void => {
     host.deleteOld().then(

@@ -3,7 +3,7 @@
  * log resolves conflicts between them, and the load balancer routes the clients.
  */
 import { ServerResponse, STATUS_CODES, type IncomingMessage } from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { every } from '../shared/host/base/clock.ts';
 import type { Log } from '../shared/host/base/deps.ts';
 import type { Host } from '../shared/host/host.ts';
 import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
@@ -27,13 +27,13 @@ export function clusterReadiness(
   host: Host,
   sockets: Sockets,
   log: Log,
-  { elsewhere, wireVersion }: Pick<SocketsOptions, 'elsewhere' | 'wireVersion'>,
+  { elsewhere, wireVersion, clock }: Pick<SocketsOptions, 'elsewhere' | 'wireVersion' | 'clock'>,
 ): ClusterReadiness {
   let leaving = false;
   /** The store did not answer the last poll. */
   let isUnreachable = false;
   let failingSince: number | null = null;
-  const ready = (): boolean => !leaving && (failingSince === null || performance.now() - failingSince < STORE_GRACE_MS);
+  const ready = (): boolean => !leaving && (failingSince === null || clock.now() - failingSince < STORE_GRACE_MS);
 
   /** The HTTP status that sends a client to another server. Null if the client is accepted. */
   const refusalOf = (url: string): 404 | 503 | null => {
@@ -55,7 +55,7 @@ export function clusterReadiness(
     if (request.url?.startsWith(`${sockets.path()}/`) !== true) refuseUpgrade(request, 404);
   });
 
-  const polling = setInterval(() => {
+  const stopPolling = every(clock, POLL_MS, () => {
     host.dropStale().then(
       () => (isUnreachable = false),
       (error: unknown) => {
@@ -63,24 +63,22 @@ export function clusterReadiness(
         isUnreachable = true;
       },
     );
-  }, POLL_MS);
-  polling.unref();
+  });
 
-  const watching = setInterval(() => {
-    failingSince = host.stalled() || isUnreachable ? (failingSince ?? performance.now()) : null;
+  const stopWatching = every(clock, STORE_GRACE_MS / 4, () => {
+    failingSince = host.stalled() || isUnreachable ? (failingSince ?? clock.now()) : null;
     if (!ready() && !leaving) for (const { conn } of sockets.sockets.sockets.values()) conn.close();
-  }, STORE_GRACE_MS / 4);
-  watching.unref();
+  });
 
   return {
     ready,
     leave: () => {
       leaving = true;
-      return host.handOver(() => sleep(HANDOVER_PAUSE_MS));
+      return host.handOver(() => new Promise((resolve) => void clock.after(HANDOVER_PAUSE_MS, resolve)));
     },
     stop: () => {
-      clearInterval(polling);
-      clearInterval(watching);
+      stopPolling();
+      stopWatching();
     },
   };
 }

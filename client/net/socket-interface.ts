@@ -3,7 +3,7 @@ import type { Socket } from 'socket.io-client';
 import { BASE } from '../browser/base.ts';
 import { reloadIfUpgraded } from '../browser/update.svelte.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
-import { WIRE_VERSION, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
+import { RECONNECTION, WIRE_VERSION, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
 
 /** Events of the socket itself, beside the frames of the protocol. */
 interface OwnEvents {
@@ -64,8 +64,7 @@ export function connectSocket(home: string, { brief = false, compress = false }:
         upgrade: !brief,
         auth: { version: WIRE_VERSION },
         forceNew: true,
-        reconnectionDelay: 500,
-        reconnectionDelayMax: 2000,
+        ...RECONNECTION,
       });
       for (const listen of listening) listen(socket);
       // An upgrade restarts the server, so it ends every connection. A reload would lose a brief socket's response.

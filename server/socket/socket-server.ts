@@ -1,6 +1,7 @@
 /** Sets up Socket.IO on the page's HTTP server, and decides which clients may connect. */
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server, type Socket } from 'socket.io';
+import { every, type Clock } from '../../shared/host/base/clock.ts';
 import { OLDEST_WIRE_VERSION, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { peerOf } from '../system/client-address.ts';
@@ -67,7 +68,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     connections.add(clientOf({ address: remoteAddress, headers: request.headers }), connection);
     // The request stays in memory as long as the connection. Its headers are parsed by now.
     request.rawHeaders.length = 0;
-    if (options.shared) startHeartbeat(connection);
+    if (options.shared) startHeartbeat(connection, options.clock);
   });
   sockets.on('connection', (socket) => {
     // Socket.IO keeps a room of its own for each socket. Nothing is sent to it.
@@ -90,13 +91,11 @@ function isStalePage(version: number, { headers, query }: Socket['handshake']): 
   return headers['sec-fetch-site'] === 'same-origin' || ('home' in query && 'version' in query && /^\w/.test(language));
 }
 
-function startHeartbeat(connection: EngineConnection): void {
-  const timer = setInterval(() => {
+function startHeartbeat(connection: EngineConnection, clock: Clock): void {
+  const stop = every(clock, HEARTBEAT_MS, () => {
     const { transport, readyState } = connection;
     // A closing connection gets no heartbeat. The load balancer then ends it, even if the client misses the close.
     if (readyState === 'open' && transport.writable) transport.send([{ type: 'noop' }]);
-  }, HEARTBEAT_MS);
-  connection.on('close', () => {
-    clearInterval(timer);
   });
+  connection.on('close', stop);
 }

@@ -35,6 +35,9 @@ export const PROTOCOLS_SINCE = 3;
 /** The first version whose clients can say which of the roster's namesakes they are. */
 export const IDENTIFIERS_SINCE = 3;
 
+/** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
+export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;
+
 /**
  * The next events of this viewer's own log. `from` is how many events came before them. A client with another count
  * enters again.

@@ -71,7 +71,7 @@ test.runIf(isPossible)(
       }
     }
     await playing.endAndExpectAll();
-    // The waits depend on the machine's load, so they are only reported. docs/benchmarks.md has their target.
+    // The waits depend on the machine's load, so they are only reported. failover.test.ts limits them in simulated time.
     await annotate(waits.map(({ after, took, late }) => `${after}: ${took} ms, ${late} late`).join('\n'));
   },
 );

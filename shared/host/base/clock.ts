@@ -7,3 +7,13 @@ export interface Clock {
   /** Calls `run` in the next turn of the event loop, after the input of the current turn. */
   readonly soon: (run: () => void) => void;
 }
+
+/** Calls `callback` at this interval. Returns a function that stops it. */
+export function every(clock: Clock, milliseconds: number, callback: () => void): () => void {
+  const tick = (): void => {
+    cancel = clock.after(milliseconds, tick);
+    callback();
+  };
+  let cancel = clock.after(milliseconds, tick);
+  return () => cancel();
+}
