@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
-import { isExhaustive } from './test/e2e/table/sample.ts';
 import { PATIENCE_MS, PATIENT_SERVER } from './test/support/patience.ts';
+import { isLong } from './test/support/seeds.ts';
 import { chromiumPath } from './tools/chromium.ts';
 
 /**
@@ -19,8 +19,8 @@ const port = Number(process.env['E2E_PORT'] ?? 3210);
 export default defineConfig({
   testDir: 'test/e2e',
   outputDir: 'test-results/e2e',
-  // A title that ends in @long keeps a test out of `npm test`. Another test must cover its feature there.
-  grepInvert: isExhaustive ? [] : /@long/,
+  // WebKit and Firefox are part of the long run's matrix.
+  testIgnore: isLong ? [] : 'other-browsers.spec.ts',
   fullyParallel: true,
   // Two cores: while one test waits for its bots, others go on.
   workers: 5,

@@ -12,6 +12,15 @@ const APART = [
   'test/tooling/**/*.test.ts',
   'test/tools/**/*.test.ts',
 ];
+/** Tests that start many processes or search through many games. `npm run test:rest` runs them, and `npm test` doesn't. */
+const SLOW = [
+  'test/bench/teaching.test.ts',
+  'test/programs/{faults,languages,mutants,scores,variants}.test.ts',
+  'test/server/{fleet,kill,many-servers,store-processes,two-versions}.test.ts',
+  'test/server/trust/{hostile,silent-line}.test.ts',
+  'test/tooling/fences.test.ts',
+  'test/tools/{backup,check-command,judge-command,package,start}.test.ts',
+];
 /** Longer than any wait within a test, so that the wait says first what did not come. */
 const LONGEST_MS = 5 * PATIENCE_MS;
 
@@ -30,7 +39,7 @@ export default defineConfig({
           name: 'core',
           environment: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: [...APART, 'test/client/**', 'test/e2e/**'],
+          exclude: [...APART, ...SLOW, 'test/client/**', 'test/e2e/**'],
           // They come last. They only compute, so no core is idle while the last browser tests wait.
           sequence: { groupOrder: 3 },
           // What is pure has no state that one file could leave to the next: modules are loaded once.
@@ -43,9 +52,23 @@ export default defineConfig({
           name: 'server',
           environment: 'node',
           include: APART,
+          exclude: SLOW,
           // They wait much, so they come first, while the browser tests use the cores.
           sequence: { groupOrder: 1 },
           maxWorkers: 3,
+          isolate: false,
+          globalSetup: 'test/support/postgres-end.ts',
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'slow',
+          environment: 'node',
+          include: SLOW,
+          // They share the cores with most of the browser tests, which take much longer.
+          sequence: { groupOrder: 4 },
+          maxWorkers: 1,
           isolate: false,
           globalSetup: 'test/support/postgres-end.ts',
         },

@@ -1,6 +1,6 @@
 /**
- * npm test: runs the unit tests and the browser tests side by side. Arguments select tests: they go to Playwright if one
- * names a browser test, and otherwise to Vitest.
+ * npm test: runs the unit tests and the browser journeys side by side. `npm run test:rest` runs all the other tests.
+ * Arguments select from both sets: they go to Playwright if one names a browser test, and otherwise to Vitest.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -79,7 +79,8 @@ const playwright = (args: readonly string[]): Runner => ({
 });
 
 function runnersFor(args: readonly string[]): readonly Runner[] {
-  if (args.length === 0) return [playwright([]), vitest([])];
+  if (args.length === 0) return [playwright(['--grep=@journey']), vitest(['--project=!slow'])];
+  if (args[0] === '--rest') return [playwright(['--grep-invert=@journey']), vitest(['--project=slow'])];
   return [args.some((arg) => /\be2e\b|\.spec\b/.test(arg)) ? playwright(args) : vitest(args)];
 }
 
@@ -92,10 +93,9 @@ function summaryOf({ name, report, summarise }: Runner): Summary {
 rmSync(RESULTS, { recursive: true, force: true });
 mkdirSync(RESULTS);
 compileMessages();
-const args = process.argv.slice(2);
+const runners = runnersFor(process.argv.slice(2));
 // Both runners have tests that start the built server, and they must not both build it.
-if (args.length === 0) await buildIfStale();
-const runners = runnersFor(args);
+if (runners.length > 1) await buildIfStale();
 // The long run's browser tests would leave the unit tests too little of the processor to finish in time.
 if (process.env['SEEDS'] === 'all') for (const runner of runners) await runAll([runner]);
 else await runAll(runners);

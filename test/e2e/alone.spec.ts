@@ -29,9 +29,7 @@ test('one press starts a campaign with bots, which survives a reload and leaves 
 test.describe('by touch', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true, locale: 'en-US' });
 
-  test('an officer proposes to bots, proves what they accepted, orders, and reads the verdict @long', async ({
-    page,
-  }) => {
+  test('an officer proposes to bots, proves what they accepted, orders, and reads the verdict', async ({ page }) => {
     await page.goto('/');
     await page.getByLabel('Your name').fill('Li');
     await page.getByRole('button', { name: 'Create room' }).tap();
@@ -66,7 +64,7 @@ test.describe('by touch', () => {
 test.describe('by keyboard', () => {
   test.use({ viewport: PHONE, locale: 'en-US' });
 
-  test('a general answers a bot’s letters, and reads the verdict @long', async ({ page }) => {
+  test('a general answers a bot’s letters, and reads the verdict', async ({ page }) => {
     const keys = new Keys(page);
     await page.goto('/');
     await keys.press('Create room');

@@ -12,7 +12,7 @@ import { instructorAt } from './table/class.ts';
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true, isMobile: true } as const;
 const NAME = '=李 2021001';
 
-test('an assignment: handed out, played at home, judged, read as CSV, closed @long', async ({ page, browser }) => {
+test('an assignment: handed out, played at home, judged, read as CSV, closed', async ({ page, browser }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const instructor = await instructorAt(page);
   await instructor.tab('Marks');
@@ -90,7 +90,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @lo
   await expect(phone.getByRole('heading', { name: '找不到这份作业' })).toBeVisible();
 });
 
-test('the homework form, and the page behind the link, look right @long', async ({ browser }) => {
+test('the homework form, and the page behind the link, look right', async ({ browser }) => {
   const { page } = await Person.arrive(browser, 'Ms Wu', NARROW);
   await page.goto('/');
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();

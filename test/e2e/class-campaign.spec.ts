@@ -30,7 +30,7 @@ test('each meeting opens with the first night of its own protocol', async ({ bro
   await page.context().close();
 });
 
-test('a class sees each room’s night and stars, and a latecomer joins people @long', async ({
+test('a class sees each room’s night and stars, and a latecomer joins people', async ({
   browser,
   page,
   baseURL: origin,

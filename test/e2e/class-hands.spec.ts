@@ -26,7 +26,7 @@ async function byKeyboard(page: Page, control: Locator, key = 'Enter'): Promise<
   throw new Error(`the Tab key never comes to ${control.toString()}`);
 }
 
-test('everything by keyboard: seats, a move by hand, begin, one room and back, end, play again @long', async ({
+test('everything by keyboard: seats, a move by hand, begin, one room and back, end, play again', async ({
   page,
   baseURL,
 }) => {
@@ -72,7 +72,7 @@ async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: 
   await expect(instructor.page.getByRole('tab', { name: 'Marks' })).toHaveAttribute('aria-selected', 'true');
 }
 
-test('the plan by keyboard: its length, and each step @long', async ({ page, baseURL }) => {
+test('the plan by keyboard: its length, and each step', async ({ page, baseURL }) => {
   const instructor = await instructorAt(page);
   const [first] = await fill(instructor, baseURL ?? '', 2);
   if (!first) throw new Error('nobody came');
@@ -85,7 +85,7 @@ test('the plan by keyboard: its length, and each step @long', async ({ page, bas
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the button that leads on lies under the thumb at each step @long', async ({ page, baseURL }) => {
+  test('the button that leads on lies under the thumb at each step', async ({ page, baseURL }) => {
     const instructor = await instructorAt(page);
     const [first] = await fill(instructor, baseURL ?? '', 6);
     if (!first) throw new Error('nobody came');

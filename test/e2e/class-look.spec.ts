@@ -84,7 +84,7 @@ const press = (page: Page, name: RegExp) => page.getByRole('button', { name }).f
 
 test.use(NARROW);
 
-test('a class, from its opening to its records @long', async ({ page, browser, baseURL }) => {
+test('a class, from its opening to its records', async ({ page, browser, baseURL }) => {
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const code = await openClass(page);
@@ -167,7 +167,7 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
   for (const one of [player, red, partner]) await one?.context().close();
 });
 
-test('the plan: what the instructor sees at each step, and what the wall shows to it @long', async ({
+test('the plan: what the instructor sees at each step, and what the wall shows to it', async ({
   page,
   browser,
   baseURL,
@@ -214,7 +214,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await onWall('seats', 'Room 1');
 });
 
-test('the prepared plan: every slide and step, with its notes on the dashboard alone @long', async ({
+test('the prepared plan: every slide and step, with its notes on the dashboard alone', async ({
   page,
   browser,
   baseURL,

@@ -8,6 +8,7 @@ import { expect, test } from './fixtures.ts';
 import { attend, instructorAt, useClicker } from './table/class.ts';
 import { look, PHONE } from './table/look.ts';
 import type { Person } from './table/person.ts';
+import { variantsFor } from './table/sample.ts';
 
 const BROWSERS = 2;
 const SIMULATED = 40;
@@ -30,7 +31,7 @@ async function lookAtWall(wall: Page, scene: string): Promise<void> {
   }
 }
 
-test('the plan of a class that has set none, from a laptop and from a phone @long', async ({ browser, baseURL }) => {
+test('the plan of a class that has set none, from a laptop and from a phone', async ({ browser, baseURL }) => {
   const origin = baseURL ?? '';
   const instructor = new LiveInstructor(origin, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);
@@ -107,7 +108,7 @@ test('the plan of a class that has set none, from a laptop and from a phone @lon
   for (const one of [instructor, ...simulated]) one.close();
 });
 
-test('a double click takes one step, and a clicker leads both ways', async ({ page, context, baseURL }) => {
+test('a double click takes one step, and a clicker leads both ways @journey', async ({ page, context, baseURL }) => {
   const instructor = await instructorAt(page);
   const student = new LiveStudent(baseURL ?? '', 'student');
   await student.attend(instructor.code, 'Ann');
@@ -141,7 +142,7 @@ test('a double click takes one step, and a clicker leads both ways', async ({ pa
   student.close();
 });
 
-for (const locale of ['en-US', 'zh-CN']) {
+for (const locale of variantsFor('longest plan', ['en-US', 'zh-CN'])) {
   test(`the longest plan prints on one page, without the dashboard: ${locale}`, async ({ browser, baseURL }) => {
     const page = await browser.newPage({ locale, baseURL: baseURL ?? '' });
     await page.goto('/');

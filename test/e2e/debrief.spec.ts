@@ -16,7 +16,7 @@ async function moveTo(instructor: Instructor, key: string): Promise<number> {
   return Number(/\d+/.exec(words ?? '')?.[0]);
 }
 
-test('an instructor leads three students; one wanders off and comes back, one reloads, and it ends for all @long', async ({
+test('an instructor leads three students; one wanders off and comes back, one reloads, and it ends for all', async ({
   browser,
   page,
 }) => {
@@ -123,7 +123,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
   });
 });
 
-test('a host without a class leads whoever is in the room @long', async ({ browser, page }) => {
+test('a host without a class leads whoever is in the room', async ({ browser, page }) => {
   const host = new Person(page, 'Ms Wu');
   const code = await host.open();
   const guest = await Person.arrive(browser, 'Ann', {});

@@ -66,7 +66,7 @@ test('with forced colours, only the selected tab and the chosen option are marke
   expect(await styleOf(page.locator('[aria-pressed=true]').first(), 'background-color')).toBe(fill);
 });
 
-test('on a landscape phone, nothing covers a class question, the dashboard, a lesson or a puzzle @long', async ({
+test('on a landscape phone, nothing covers a class question, the dashboard, a lesson or a puzzle', async ({
   page,
   baseURL,
 }) => {

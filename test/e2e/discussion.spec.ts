@@ -12,7 +12,7 @@ const GIVEAWAYS =
 /** Hidden and screen-reader text counts too. */
 const textOf = async (page: Page) => `${await page.title()} ${await page.locator('body').textContent()}`;
 
-test('nothing on the projector or a phone gives the answer away before the instructor does', async ({
+test('nothing on the projector or a phone gives the answer away before the instructor does @journey', async ({
   browser,
   baseURL,
 }) => {

@@ -59,7 +59,7 @@ test('a lone army falls in full view before the result is given, and the guests 
   guest.close();
 });
 
-test('the ending leads to the tour, whose diagram fits a laptop, and back @long', async ({ page }) => {
+test('the ending leads to the tour, whose diagram fits a laptop, and back', async ({ page }) => {
   const player = new Person(page, 'Player');
   await startLesson(page, 'five-armies');
   await endNow(page);

@@ -56,7 +56,7 @@ test('a student completes the proof and takes the exam', async ({ page }) => {
   expect(Object.keys(items).sort()).toEqual(['exam', 'why-highest']);
 });
 
-test('a student repairs the workshop’s design until the red army is beaten @long', async ({ page }) => {
+test('a student repairs the workshop’s design until the red army is beaten @journey', async ({ page }) => {
   const press = async (...names: readonly (string | RegExp)[]): Promise<void> => {
     for (const name of names) await activate(page, page.getByRole('button', { name }).first());
   };

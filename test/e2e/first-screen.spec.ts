@@ -4,7 +4,6 @@ import { expect, test } from './fixtures.ts';
 import { inSight, isWhollyInSight, misfits } from './table/in-sight.ts';
 import { startLesson } from './table/lesson.ts';
 import { change, LAPTOP, NARROW } from './table/look.ts';
-import { sampleOf } from './table/sample.ts';
 
 const PHONE = { width: 390, height: 844 };
 const SMALL = { width: 360, height: 640 };
@@ -17,14 +16,11 @@ const MOST = { 'en-US': 45, 'zh-CN': 90, controls: 8 } as const;
  */
 const MOST_IN_PLAY = { 'en-US': 80, 'zh-CN': 130, controls: 17 } as const;
 
-/** A sample of Paxos's lessons, and all of the others. */
-const LESSONS = [...sampleOf(LADDER), ...ALL_LESSONS.filter(({ protocol }) => protocol !== undefined)];
+const LESSONS = [...LADDER, ...ALL_LESSONS.filter(({ protocol }) => protocol !== undefined)];
 
 test.use({ ...NARROW, viewport: PHONE });
 
-test('the way into each lesson is in sight, and so is the way into the course on the home page @long', async ({
-  page,
-}) => {
+test('the way into each lesson is in sight, and so is the way into the course on the home page', async ({ page }) => {
   for (const path of ['/', ...LESSONS.map(({ id }) => `/lessons/${id}`)]) {
     await page.goto(path);
     const start = page.getByRole(path === '/' ? 'link' : 'button', {

@@ -92,7 +92,7 @@ test('a name may contain anything, and stays text', async ({ page, browser }) =>
   expect(await name.evaluate((element) => element.tagName)).toBe('BDI');
 });
 
-test('a removed player is told, and can return once the host agrees @long', async ({ page, browser }) => {
+test('a removed player is told, and can return once the host agrees', async ({ page, browser }) => {
   const code = await new Person(page, 'Ada').open();
   const guest = await Person.arrive(browser, 'Bob', {});
   await followLink(guest, code);
@@ -107,7 +107,7 @@ test('a removed player is told, and can return once the host agrees @long', asyn
   await expect(guest.page.getByRole('region', { name: 'Seats' })).toBeVisible();
 });
 
-test('two people at one browser have a place each, and the host keeps theirs @long', async ({ page, context }) => {
+test('two people at one browser have a place each, and the host keeps theirs', async ({ page, context }) => {
   const code = await new Person(page, 'Ada').open();
   const other = new Person(await context.newPage(), 'Bob');
   await other.join(code);
@@ -121,7 +121,7 @@ test('two people at one browser have a place each, and the host keeps theirs @lo
   await expect(again.page.getByRole('listitem').filter({ hasText: /Bob.*general 2.*you/ })).toBeVisible();
 });
 
-test('an invalid script is refused line by line, and a valid one is kept @long', async ({ page }) => {
+test('an invalid script is refused line by line, and a valid one is kept', async ({ page }) => {
   await new Person(page, 'Ada').open();
   await page.getByText('Settings', { exact: true }).click();
   await page.getByText('Advanced').click();

@@ -92,7 +92,7 @@ test('text may be pasted, and an empty box says what to do', async ({ page }) =>
   );
 });
 
-test('every example can be opened @long', async ({ page }) => {
+test('every example can be opened', async ({ page }) => {
   await page.goto('/judge');
   const examples = page.getByRole('region', { name: /Don’t have a record/ }).getByRole('button');
   // `count` waits for nothing.
@@ -106,7 +106,7 @@ test('every example can be opened @long', async ({ page }) => {
   await expect(page.locator('article.judged')).toHaveCount(count);
 });
 
-test('the raw verdict can be saved @long', async ({ page }) => {
+test('the raw verdict can be saved', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', file('good.jsonl', SOUND));
   const saving = page.waitForEvent('download');
@@ -117,7 +117,7 @@ test('the raw verdict can be saved @long', async ({ page }) => {
   expect(verdict).toMatchObject({ record: 'sound', outcome: 'consensus', quadrant: 'sound' });
 });
 
-test('a file of ten megabytes is judged while the page stays alive @long', async ({ page }) => {
+test('a file of ten megabytes is judged while the page stays alive', async ({ page }) => {
   const filler = Array.from({ length: 120_000 }, (_, i) =>
     JSON.stringify({ seq: i + 1, at: i, type: 'hint', note: 'nothing that the judge reads, but long enough to weigh' }),
   );

@@ -64,7 +64,7 @@ const test = base.extend<{ server: Server }>({
   },
 });
 
-test('a game reaches consensus although its server is killed twice, and no letter is repeated @long', async ({
+test('a game reaches consensus although its server is killed twice, and no letter is repeated', async ({
   browser,
   server,
 }) => {

@@ -7,7 +7,9 @@ import { expect, test } from '@playwright/test';
 
 test.use({ locale: 'en-US' });
 
-test('a failed game opens straight in the replay, with no game server, until Ctrl+C', async ({ page }, info) => {
+test('a failed game opens straight in the replay, with no game server, until Ctrl+C @journey', async ({
+  page,
+}, info) => {
   const program = [process.execPath, path.resolve('test/support/programs/paxos.mjs'), 'votes-one'];
   const args = [path.resolve('dist/server/three-armies.js'), 'check', 'proposer', '--open', '--', ...program];
   mkdirSync(info.outputDir, { recursive: true });

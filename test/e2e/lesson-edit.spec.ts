@@ -26,7 +26,7 @@ async function saved(page: Page, press: () => Promise<unknown>): Promise<{ name:
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
 }
 
-test('an own lesson, from a faulty file to the rooms of a class @long', async ({ page, baseURL }) => {
+test('an own lesson, from a faulty file to the rooms of a class', async ({ page, baseURL }) => {
   await page.goto('/lessons/edit');
   const file = fileOf('faulty.lesson.json', FAULTY);
   await bring(page, file);
@@ -123,7 +123,7 @@ test('exported as it was imported, letter for letter; the same id is replaced, o
 test.describe('looked at', () => {
   test.use(NARROW);
 
-  test('the pages of own lessons, and the choice at the desk @long', async ({ page }) => {
+  test('the pages of own lessons, and the choice at the desk', async ({ page }) => {
     await page.goto('/lessons/edit');
     await bring(page, fileOf('mine.json', OWN), fileOf('faulty.json', FAULTY));
     await expect(page.getByRole('heading', { level: 3 })).toHaveCount(1);

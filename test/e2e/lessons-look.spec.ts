@@ -4,7 +4,7 @@ import { lookAround, NARROW } from './table/look.ts';
 
 test.use(NARROW);
 
-test('lessons look right @long', async ({ page }) => {
+test('lessons look right', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: /All chapters|全部章节/ }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^(Course|课程)$/);

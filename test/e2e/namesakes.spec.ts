@@ -17,7 +17,7 @@ async function reopen(page: Page, link: string): Promise<Page> {
   return next;
 }
 
-test('namesakes on the roster share a computer, in a class and in an assignment @long', async ({ page, baseURL }) => {
+test('namesakes on the roster share a computer, in a class and in an assignment', async ({ page, baseURL }) => {
   const instructor = new LiveInstructor(baseURL ?? '', 'Ms Wu');
   const code = await instructor.openClass();
   const students = ['0012', '0013'].map((id) => ({ name: 'Wang Wei', id, email: null }));
@@ -74,7 +74,7 @@ test('namesakes on the roster share a computer, in a class and in an assignment 
   instructor.close();
 });
 
-test('namesakes share a computer in a plain room @long', async ({ page, baseURL }) => {
+test('namesakes share a computer in a plain room', async ({ page, baseURL }) => {
   const host = await new LivePlayer(baseURL ?? '', 'Ada').open();
   await page.goto('/');
   await page.getByLabel('Room or class code').fill(host.code);

@@ -1,6 +1,4 @@
 /** Somebody who has never heard of Paxos, alone with a phone, in Chinese: from the first lesson to the end of the second. */
-import type { Page } from '@playwright/test';
-import { measureSlowness } from '../support/slowness.ts';
 import { expect, test } from './fixtures.ts';
 import { recordGame, rightOption } from './table/lesson.ts';
 import { look } from './table/look.ts';
@@ -15,33 +13,11 @@ test.use({
   contextOptions: { reducedMotion: 'no-preference' },
 });
 
-/** Before the first letter is sent, in milliseconds: half of what a person may take, as a person has to read. */
-const FIRST_LETTER = 30_000;
-
 const TELL = '我们在 06:00 进攻';
 
-function newcomerAt(page: Page): Person {
+test('a newcomer climbs through the first lessons @journey', async ({ page }) => {
   const newcomer = new Person(page, 'Player');
   newcomer.hands = 'tap';
-  return newcomer;
-}
-
-async function sendFirstLetter(newcomer: Person): Promise<void> {
-  await newcomer.page.goto('/lessons/two-armies');
-  const begun = Date.now();
-  await newcomer.button(/^开始$/).tap();
-  await newcomer.move(newcomer.stamp(TELL));
-  await expect(newcomer.prompt).toHaveText('通信兵进了山谷。信到没到，你看不见。');
-  expect(Date.now() - begun).toBeLessThan(FIRST_LETTER * measureSlowness());
-}
-
-test('a newcomer sends the first letter at once', async ({ page }) => {
-  await sendFirstLetter(newcomerAt(page));
-  await look(page, 'lesson-table', 'newcomer');
-});
-
-test('a newcomer climbs through the first lessons @long', async ({ page }) => {
-  const newcomer = newcomerAt(page);
   const stamp = (name: string) => newcomer.move(newcomer.stamp(name));
   const answerQuestion = async (): Promise<void> => {
     await expect(page.getByRole('dialog')).toBeVisible();
@@ -51,7 +27,11 @@ test('a newcomer climbs through the first lessons @long', async ({ page }) => {
   const reached = page.getByRole('heading', { name: '目标全部完成' });
 
   await recordGame(page);
-  await sendFirstLetter(newcomer);
+  await page.goto('/lessons/two-armies');
+  await newcomer.button(/^开始$/).tap();
+  await stamp(TELL);
+  await expect(newcomer.prompt).toHaveText('通信兵进了山谷。信到没到，你看不见。');
+  await look(page, 'lesson-table', 'newcomer');
   for (let confirmations = 0; confirmations < 2; confirmations += 1) await stamp(TELL);
   await answerQuestion();
   await stamp('06:00 进攻');

@@ -152,7 +152,7 @@ async function dashboard(browser: DrivenBrowser, origin: string): Promise<void> 
 }
 
 for (const other of OTHER_BROWSERS) {
-  test(`a lesson, a room and the dashboard work in ${other.name} @long`, async ({ origin }, info) => {
+  test(`a lesson, a room and the dashboard work in ${other.name}`, async ({ origin }, info) => {
     const executable = other.find();
     test.skip(executable === null, whySkipped(other));
     const browser = await drive(other.name, executable ?? '', info.outputPath('home'));

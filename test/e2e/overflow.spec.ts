@@ -8,7 +8,7 @@ import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
 import { change, NARROW, smallFields } from './table/look.ts';
 import { overflowing } from './table/overflow.ts';
-import { sampleOf, variantsFor } from './table/sample.ts';
+import { variantsFor } from './table/sample.ts';
 
 const LOCALES = ['en-US', 'zh-CN'] as const;
 const RECORDS = Object.entries({ FATAL, SOUND, DAMAGED }).map(([name, text]) => ({
@@ -35,21 +35,21 @@ async function unfold(page: Page): Promise<void> {
 
 test.use(NARROW);
 
-test('lessons, each of them, and the glossary @long', async ({ page }) => {
+test('lessons, each of them, and the glossary', async ({ page }) => {
   for (const path of [
     '/',
     '/course/replicas',
     '/lessons',
     '/glossary',
     '/lab',
-    ...sampleOf(LESSONS).map(({ id }) => `/lessons/${id}`),
+    ...LESSONS.map(({ id }) => `/lessons/${id}`),
   ]) {
     await page.goto(path);
     await fits(page, path);
   }
 });
 
-test('the judge, the library and a replay @long', async ({ page }) => {
+test('the judge, the library and a replay', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', RECORDS);
   await expect(page.locator('article.judged, article.flawed')).toHaveCount(RECORDS.length);
@@ -83,7 +83,7 @@ test('lessons of one’s own, sound and with faults', async ({ page }) => {
   await fits(page, 'editor with faults');
 });
 
-test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, and where nothing is @long', async ({
+test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, and where nothing is', async ({
   page,
 }) => {
   await page.goto('/');

@@ -45,7 +45,7 @@ async function marksOf(desk: Page): Promise<unknown> {
   return marks;
 }
 
-test('own slides and questions, Back from every step, and the plan in a new class @long', async ({ page, browser }) => {
+test('own slides and questions, Back from every step, and the plan in a new class', async ({ page, browser }) => {
   test.slow();
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);

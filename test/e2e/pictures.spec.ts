@@ -79,7 +79,7 @@ async function savePicture(page: Page, name: string, height: number, screens: re
   await page.locator('main').screenshot({ path: file, quality: 75 });
 }
 
-test('an officer, a general and their instructor see the first night of a class @long', async ({
+test('an officer, a general and their instructor see the first night of a class', async ({
   page,
   browser,
   baseURL: origin,

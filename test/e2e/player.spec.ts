@@ -5,7 +5,6 @@ import { expect, test } from './fixtures.ts';
 import { isWhollyInSight } from './table/in-sight.ts';
 import { endNow, startLesson } from './table/lesson.ts';
 import { Person } from './table/person.ts';
-import { isLong } from '../support/seeds.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 } });
 
@@ -24,7 +23,7 @@ async function stepToTheEnd(page: Page, picture = '.board'): Promise<void> {
   expect(steps).toBeGreaterThan(1);
 }
 
-for (const name of ['five-armies', ...(isLong ? ['story-stubborn', 'two-phase-commit/break-t3'] : [])]) {
+for (const name of ['five-armies', 'story-stubborn', 'two-phase-commit/break-t3']) {
   test(`the replay of ${name} needs no scrolling, upright or sideways`, async ({ page }) => {
     await page.goto('/replay');
     await page.setInputFiles('input[type=file]', path.join(import.meta.dirname, `../../examples/${name}.jsonl`));
@@ -50,7 +49,7 @@ function isInItsPanel(cursor: Element): boolean {
   return panel !== undefined && top > panel.top && top < panel.bottom;
 }
 
-for (const lesson of ['one-raid', ...(isLong ? ['crossing'] : [])]) {
+for (const lesson of ['one-raid', 'crossing']) {
   test(`the end of the lesson ${lesson} leads to a replay that needs no scrolling`, async ({ page }) => {
     await startLesson(page, lesson);
     await endNow(page);

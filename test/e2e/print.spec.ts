@@ -98,7 +98,7 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       await expect(page.getByRole('form')).toHaveCount(0);
     });
 
-    test('a replay, its diagram as wide as the paper @long', async ({ page }) => {
+    test('a replay, its diagram as wide as the paper', async ({ page }) => {
       await page.goto('/replay');
       const file = { name: 'stubborn.jsonl', mimeType: 'application/jsonl', buffer: STUBBORN };
       await page.setInputFiles('input[type=file]', file);

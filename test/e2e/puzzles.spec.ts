@@ -34,7 +34,7 @@ function misplacedMoves(page: Page): Promise<readonly unknown[]> {
 
 // The site has an origin of its own, which the usual fixture would report.
 unwatched(
-  'offline, every puzzle is solved on par and repaired, and an attack opens in the replay @long',
+  'offline, every puzzle is solved on par and repaired, and an attack opens in the replay',
   async ({ page }, info) => {
     const { server, home } = await serveSite(info.outputPath('site'));
     await page.goto(home);
@@ -83,7 +83,7 @@ unwatched(
   },
 );
 
-test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs', async ({
+test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs @journey', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
@@ -172,7 +172,7 @@ test('the sandbox finds a break, and a position survives as a link', async ({ pa
   await expect(friend.getByText('Part of this link couldn’t be read')).toBeVisible();
 });
 
-test('the most crowded board and the longest plan have room @long', async ({ page }) => {
+test('the most crowded board and the longest plan have room', async ({ page }) => {
   await page.goto('/sandbox?off=senders.store&generals=5&moves=s10.d11.d12.d13.d11.s20.d24.d21.s30');
   await expect(page.locator('[data-move=c24]')).toBeVisible();
   await lookAround(page, 'sandbox-board');
@@ -221,7 +221,7 @@ test('a reply travels back to its officer, and the focus moves to the next lette
   await expect(reply).toHaveCount(0);
 });
 
-test('leaving after yes splits the armies, the repair blocks, and Practice asks about it @long', async ({ page }) => {
+test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {
   await page.goto('/puzzles/leave-after-yes');
   await expect(page.getByText('fewest 10')).toBeVisible();
   await page.setViewportSize({ width: 360, height: 740 });

@@ -25,7 +25,7 @@ async function solve(phone: Page): Promise<void> {
   await expect(phone.getByText('Your instructor has your solution.')).toBeVisible();
 }
 
-test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) => {
+test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const { code } = instructor;

@@ -6,7 +6,9 @@ import { Person } from './table/person.ts';
 
 test.use({ locale: 'en-US' });
 
-test('the red army’s board fits a phone either way up, and a messenger is captured by keyboard', async ({ page }) => {
+test('the red army’s board fits a phone either way up, and a messenger is captured by keyboard @journey', async ({
+  page,
+}) => {
   await startLesson(page, 'red-army');
   const messenger = page.locator('.messenger').first();
   await messenger.waitFor();
@@ -27,7 +29,7 @@ test('the red army’s board fits a phone either way up, and a messenger is capt
   await expect(page.getByText('Catches left: 19 of 20')).toBeVisible();
 });
 
-test('a red army that captures only accept letters holds out within its budget, and reads why it worked @long', async ({
+test('a red army that captures only accept letters holds out within its budget, and reads why it worked', async ({
   page,
 }) => {
   const red = new Person(page, 'Player');
@@ -47,7 +49,7 @@ test('a red army that captures only accept letters holds out within its budget, 
   await look(page, 'red-alone', 'debrief');
 });
 
-test('a red army that captures every messenger holds out, but misses its goal @long', async ({ page }) => {
+test('a red army that captures every messenger holds out, but misses its goal', async ({ page }) => {
   await page.addInitScript(capture, '');
   await startLesson(page, 'red-army');
   await expect(page.getByText(/^Over budget: \d+ stopped, 20 allowed$/)).toBeInViewport();

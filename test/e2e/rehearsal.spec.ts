@@ -8,7 +8,7 @@ test.use({ locale: 'en-US' });
 
 const titleWith = (code: string): RegExp => new RegExp(`${code.slice(0, 3)}.?${code.slice(3)}`);
 
-test('a rehearsal has its own students and says what it is, and the projector follows it there and back', async ({
+test('a rehearsal has its own students and says what it is, and the projector follows it there and back @journey', async ({
   page,
   context,
   browser,
@@ -53,7 +53,7 @@ test('a rehearsal has its own students and says what it is, and the projector fo
   await expect(phone.getByRole('heading', { name: 'This rehearsal has ended' })).toBeVisible();
 });
 
-test('a rehearsal gets the lessons that its plan names, and closing it frees the projector @long', async ({
+test('a rehearsal gets the lessons that its plan names, and closing it frees the projector', async ({
   page,
   context,
 }) => {
@@ -77,9 +77,7 @@ test('a rehearsal gets the lessons that its plan names, and closing it frees the
   await expect(wall).toHaveTitle(titleWith(instructor.code));
 });
 
-test('one press prepares a class on two-phase commit, and its rehearsal plays that protocol @long', async ({
-  page,
-}) => {
+test('one press prepares a class on two-phase commit, and its rehearsal plays that protocol', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Start a class' }).click();
   await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();

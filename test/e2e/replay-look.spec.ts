@@ -9,7 +9,7 @@ const STUBBORN = readFileSync(path.join(ROOT, 'examples/story-stubborn.jsonl'));
 
 test.use(NARROW);
 
-test('looking back looks right, and nothing moves for whoever wants none of it @long', async ({ page }) => {
+test('looking back looks right, and nothing moves for whoever wants none of it', async ({ page }) => {
   await page.goto('/replay');
   await lookAround(page, 'library-empty');
   await page.setInputFiles('input[type=file]', {

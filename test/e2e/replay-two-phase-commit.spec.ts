@@ -42,7 +42,7 @@ test('records of both protocols are judged together, and a blocked game is repla
   await expect(page.getByRole('link', { name: /blocked-after-commit/ }).first()).toBeVisible();
 });
 
-test('a game in a room is debriefed, replayed from a seat and shared @long', async ({ browser, page }) => {
+test('a game in a room is debriefed, replayed from a seat and shared', async ({ browser, page }) => {
   const host = new Person(page, 'Hana');
   const code = await host.open();
   await page.getByText('Settings', { exact: true }).click();

@@ -26,7 +26,7 @@ test('a record that is dropped opens, a damaged one says why, and both outlast a
   await expect(page.getByText('cut.jsonl')).toHaveCount(0);
 });
 
-test('scrub by keyboard, the address holds the moment, and another pair of eyes sees no more than it may', async ({
+test('scrub by keyboard, the address holds the moment, and another pair of eyes sees no more than it may @journey', async ({
   page,
 }) => {
   await drop(page, 'story-stubborn');
@@ -43,7 +43,7 @@ test('scrub by keyboard, the address holds the moment, and another pair of eyes 
   await expect(page.getByText('How agreement was broken')).toHaveCount(0);
 });
 
-test('O4: the chain leads to the act, the mended game stands beside it, and the player goes on @long', async ({
+test('O4: the chain leads to the act, the mended game stands beside it, and the player goes on @journey', async ({
   page,
 }) => {
   await drop(page, 'story-stubborn');

@@ -12,15 +12,11 @@ test.use({ locale: 'en-US', viewport: { width: 390, height: 844 } });
 /** The first lessons teach the routine presses. Each later one may ask for this many. */
 const ROUTINE = { taughtIn: 3, most: 4 };
 
-/** The default run plays a general. site.spec.ts plays a whole lesson as an officer. */
-const SAMPLE = 'no-general-knows as A2';
-
 for (const [index, lesson] of LESSONS.entries()) {
   for (const role of lesson.seats) {
     const part = `${lesson.id} as ${role}`;
-    const tag = part === SAMPLE ? '' : ' @long';
 
-    test(`the masher misses a goal: ${part}${tag}`, async ({ page }) => {
+    test(`the masher misses a goal: ${part}`, async ({ page }) => {
       await startLesson(page, lesson.id, role);
       const pressed = await mash(page, role);
       expect(pressed).not.toEqual([]);
@@ -33,7 +29,7 @@ for (const [index, lesson] of LESSONS.entries()) {
     // The red army has no rules to follow, and red-alone.spec.ts plays it.
     if (role === 'red') continue;
 
-    test(`the rule follower reaches all goals: ${part}${tag}`, async ({ page }) => {
+    test(`the rule follower reaches all goals: ${part}`, async ({ page }) => {
       await recordGame(page);
       await startLesson(page, lesson.id, role);
       const player = new RuleFollower(new Person(page, 'Player'), lesson);

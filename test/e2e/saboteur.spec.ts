@@ -8,7 +8,7 @@ const NOT_TOLERATED = 'The rules you’re playing by are called Paxos.';
 
 test.use({ locale: 'en-US' });
 
-test('O4: a saboteur is told in secret, breaks agreement by hand, and is named with the rule and the blame @long', async ({
+test('O4: a saboteur is told in secret, breaks agreement by hand, and is named with the rule and the blame', async ({
   page,
 }) => {
   const saboteur = new Person(page, 'Player');

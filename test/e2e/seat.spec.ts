@@ -108,7 +108,7 @@ test('an officer’s stamps keep their places through a round', async ({ browser
   table.close();
 });
 
-test('five armies fit a small phone, and a phone on its side @long', async ({ browser, baseURL }) => {
+test('five armies fit a small phone, and a phone on its side', async ({ browser, baseURL }) => {
   const wishes = ['06:00', '07:00', '08:00', '09:00', '10:00'];
   const settings = { ...settingsWith({}, { armies: 5, level: 'coached' }), wishes };
   const table = await seatTable({ origin: baseURL ?? '' }, settings);
@@ -130,7 +130,7 @@ test('five armies fit a small phone, and a phone on its side @long', async ({ br
   table.close();
 });
 
-test('so do five armies in two-phase commit @long', async ({ browser, baseURL }) => {
+test('so do five armies in two-phase commit', async ({ browser, baseURL }) => {
   const settings = settingsWith({}, { protocol: 'two-phase-commit', armies: 5, level: 'coached' });
   const table = await seatTable({ origin: baseURL ?? '' }, settings);
   const officer = await takeOver(table.at('P1'), browser, IPHONE);

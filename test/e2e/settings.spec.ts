@@ -32,7 +32,7 @@ test.describe('language', () => {
 });
 
 test.describe('theme', () => {
-  test('follows the system until it is chosen, and the choice is remembered', async ({ page }) => {
+  test('follows the system until it is chosen, and the choice is remembered @journey', async ({ page }) => {
     const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
     await page.emulateMedia({ colorScheme: 'dark' });
     await page.goto('/judge');

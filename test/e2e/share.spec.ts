@@ -46,7 +46,7 @@ async function stranger(browser: Browser, address: string): Promise<{ page: Page
   return { page, urls, answers: await Promise.all(answers) };
 }
 
-test('a host shares everything and a player the own view: a stranger sees that, no more, and no name @long', async ({
+test('a host shares everything and a player the own view: a stranger sees that, no more, and no name', async ({
   browser,
   page,
   context,
@@ -113,7 +113,7 @@ test('a link that is damaged or has expired says so, and what to do', async ({ b
   await expect(page.getByRole('heading', { level: 1, name: 'Past games' })).toBeVisible();
 });
 
-test('the dialog, its link, and what the link leads to: nothing sticks out, and axe finds nothing @long', async ({
+test('the dialog, its link, and what the link leads to: nothing sticks out, and axe finds nothing', async ({
   browser,
   page,
   context,

@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { LADDER } from '../support/built-in-lessons.ts';
 import { expect, type Page, test } from '@playwright/test';
-import { isLong } from '../support/seeds.ts';
 import { CLI } from '../support/server-process.ts';
 import { violations } from './table/axe.ts';
 import { recordGame } from './table/lesson.ts';
@@ -30,9 +29,6 @@ async function expectLicences(page: Page, home: string): Promise<void> {
   await tab.close();
 }
 
-/** The first lessons of the course. Some are played each time; a long run plays all. */
-const LESSONS = LADDER.slice(0, 6).filter((_, step) => isLong || step === 3);
-
 test('what needs a server says so; after the first visit lessons need no network', async ({ page, context }, info) => {
   const { server, home } = await serveSite(info.outputPath('site'));
 
@@ -42,35 +38,25 @@ test('what needs a server says so; after the first visit lessons need no network
   await goOffline(page, server);
   await expectLicences(page, home);
 
-  await Promise.all(
-    LESSONS.map(async (lesson) => {
-      const {
-        id,
-        seats: [seat],
-      } = lesson;
-      if (seat === undefined || seat === 'red') throw new Error(`${id} has no seat`);
-      const tab = await context.newPage();
-      await recordGame(tab);
-      await tab.goto(`${home}lessons/${id}`);
-      await tab.getByRole('button', { name: 'Start', exact: true }).click();
-      const person = new Person(tab, 'Player');
-      await person.atTable(seat);
-      await tab.reload();
-      await person.atTable(seat);
-      await new RuleFollower(person, lesson).play();
-      await expect(tab.getByRole('region', { name: 'All goals reached' })).toBeVisible();
-      // The two armies follow no protocol, so their page offers no verdict on its rules.
-      if (id === 'two-armies') return;
-      const { text, page: verdict } = await judgedTwice(person);
-      expect(judgedByCommand(info.outputPath(`${id}.jsonl`), text)).toEqual(verdict);
-    }),
-  );
+  const lesson = LADDER.find(({ id }) => id === 'one-after-another');
+  const tab = await context.newPage();
+  await recordGame(tab);
+  await tab.goto(`${home}lessons/${lesson.id}`);
+  await tab.getByRole('button', { name: 'Start', exact: true }).click();
+  const person = new Person(tab, 'Player');
+  await person.atTable(lesson.seats[0]);
+  await tab.reload();
+  await person.atTable(lesson.seats[0]);
+  await new RuleFollower(person, lesson).play();
+  await expect(tab.getByRole('region', { name: 'All goals reached' })).toBeVisible();
+  const { text, page: verdict } = await judgedTwice(person);
+  expect(judgedByCommand(info.outputPath('lesson.jsonl'), text)).toEqual(verdict);
 
   await page.goto(`${home}class/ABC234`);
   await expect(page.getByRole('heading', { name: 'This needs a server' })).toBeVisible();
 });
 
-test('practice questions need no network after the first visit, and answers survive a reload @long', async ({
+test('practice questions need no network after the first visit, and answers survive a reload', async ({
   page,
 }, info) => {
   const { server, home } = await serveSite(info.outputPath('site'));

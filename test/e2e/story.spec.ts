@@ -109,7 +109,7 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
   expect(page).toEqual(record.ok ? record.verdict : null);
 });
 
-test('the story’s first scene: one officer after the other, to consensus @long', async ({ browser }) => {
+test('the story’s first scene: one officer after the other, to consensus', async ({ browser }) => {
   // In the story, each officer finds out alone.
   const script = [{ match: { kind: 'announce' }, do: 'capture' }] as const;
   const table = await sitDown(await sixPeople(browser), { level: 'Exam', script });
@@ -141,7 +141,7 @@ test('the story’s first scene: one officer after the other, to consensus @long
   await expect(table.at('A3').page.getByText('a general can’t see what the others accept.')).toBeVisible();
 });
 
-test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame @long', async ({
+test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame', async ({
   browser,
 }) => {
   const table = await sitDown(await sixPeople(browser), { level: 'Coached', script: CAPTURES });

@@ -30,7 +30,7 @@ async function lookAtWritingFreely(person: Person, state: string): Promise<void>
   await drawer.getByRole('button', { name: '关闭' }).click();
 }
 
-test('the desks, from the first letter to a broken agreement @long', async ({ browser, baseURL }) => {
+test('the desks, from the first letter to a broken agreement', async ({ browser, baseURL }) => {
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const host = await new LivePlayer(origin, 'Ms Wu').open(settingsWith({}, { level: 'coached', dawn: 3_600_000 }));

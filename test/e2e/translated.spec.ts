@@ -51,7 +51,7 @@ test('translated by the browser, every text changes that would change otherwise'
   await expect.poll(words).toBe(before);
 });
 
-test('an officer proposes, and sees what comes of it @long', async ({ page }) => {
+test('an officer proposes, and sees what comes of it', async ({ page }) => {
   await page.goto('/');
   await translate(page);
   await page.getByLabel('Your name').fill('Li');

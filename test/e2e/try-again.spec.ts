@@ -18,7 +18,7 @@ async function open(page: Page, search: string): Promise<void> {
   await expect(page.getByRole('slider')).toBeVisible();
 }
 
-test('bots go on from the moment, and both verdicts stand side by side @long', async ({ page }) => {
+test('bots go on from the moment, and both verdicts stand side by side', async ({ page }) => {
   await open(page, '?at=47');
   await page.getByRole('button', { name: 'Try again' }).click();
   const dialog = page.getByRole('dialog', { name: 'Try again from event 47' });
@@ -37,9 +37,7 @@ test('bots go on from the moment, and both verdicts stand side by side @long', a
   await expect(beside.getByRole('region', { name: 'This game', exact: true })).toContainText('Held: ');
 });
 
-test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved @long', async ({
-  page,
-}) => {
+test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved', async ({ page }) => {
   await open(page, '?at=48&as=P1');
   await page.getByRole('button', { name: 'Try again' }).click();
   await page.getByRole('link', { name: /^Retry just the .*wrong moves?$/ }).click();

@@ -26,7 +26,7 @@ async function inspectWritingFreely(person, state) {
   await drawer.getByRole('button', { name: 'Close' }).click();
 }
 
-test('four phones commit, one by keyboard: no typing, no scrolling, nothing through the fog @long', async ({
+test('four phones commit, one by keyboard: no typing, no scrolling, nothing through the fog', async ({
   browser,
   baseURL,
 }) => {
@@ -64,7 +64,7 @@ test('four phones commit, one by keyboard: no typing, no scrolling, nothing thro
   expect((await Promise.all(chores.map((noted) => noted()))).flat()).toEqual([]);
 });
 
-test('four browsers play a blocked game to its verdict @long', async ({ browser, page }) => {
+test('four browsers play a blocked game to its verdict', async ({ browser, page }) => {
   const host = new Person(page, 'Hana');
   const code = await host.open();
   await page.getByText('Settings', { exact: true }).click();

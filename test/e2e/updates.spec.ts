@@ -92,7 +92,7 @@ test('an update installs whole or not at all, and an open tab is told and keeps 
   await expect.poll(() => cacheNames(page)).toHaveLength(1);
 });
 
-test('copies of the site keep to their own files and caches @long', async ({ page, host }) => {
+test('copies of the site keep to their own files and caches', async ({ page, host }) => {
   publish(host.folder, 'v1');
   publish(path.join(host.folder, 'course/2025'), 'v2');
   const neighbours = ['syllabus.html', 'notes/index.html', 'lessons/week-1.html'];
@@ -115,7 +115,7 @@ test('copies of the site keep to their own files and caches @long', async ({ pag
   await expectVersion(page, 'v1');
 });
 
-test('a browser that the released worker left blank recovers by itself @long', async ({ page, host }) => {
+test('a browser that the released worker left blank recovers by itself', async ({ page, host }) => {
   publishReleased(host.folder, 'v1');
   const oldHome = readFileSync(path.join(host.folder, 'index.html'));
   publishReleased(host.folder, 'v2');
@@ -132,7 +132,7 @@ test('a browser that the released worker left blank recovers by itself @long', a
   await expect.poll(() => cacheNames(page)).toEqual([expect.stringMatching(/^three-armies \/some\/where\/ /)]);
 });
 
-test('a page from the HTTP cache whose scripts are gone reloads @long', async ({ browser, host }) => {
+test('a page from the HTTP cache whose scripts are gone reloads', async ({ browser, host }) => {
   const page = await browser.newPage({ serviceWorkers: 'block' });
   publish(host.folder, 'v1');
   await page.goto(`${host.home}licenses.txt`);
@@ -143,7 +143,7 @@ test('a page from the HTTP cache whose scripts are gone reloads @long', async ({
   await page.close();
 });
 
-test('a dashboard and its projector view reload after a server upgrade @long', async ({ page, context }, info) => {
+test('a dashboard and its projector view reload after a server upgrade', async ({ page, context }, info) => {
   const options = { store: memoryStore(Date.now), page: info.outputPath('page') };
   const build = (version: string): void => {
     for (const [name, content] of buildOf(version, 'client')) {
@@ -170,7 +170,7 @@ test('a dashboard and its projector view reload after a server upgrade @long', a
   await upgraded.close();
 });
 
-test('a solo game starts in a browser with full storage, and its record can be downloaded @long', async ({
+test('a solo game starts in a browser with full storage, and its record can be downloaded', async ({
   page,
   context,
 }) => {

@@ -66,8 +66,8 @@ describe('the search agrees with a model in which any letter can arrive at any t
     return expect(judged(attack, found.moves).outcome).toBe('broken');
   });
 
-  test.runIf(isLong)('on surviving a lost general', { timeout: 600_000 }, () => {
-    for (const design of within(2)) {
+  test('on surviving a lost general', () => {
+    for (const design of within(isLong ? 2 : 1)) {
       const { kind } = solve(outageOf(attackOn(design), 1));
       expect(kind, writeDesign(design)).toBe(survivesOneDown(design) ? 'none' : 'win');
     }

@@ -6,7 +6,6 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { isLong } from '../support/seeds.ts';
 
 const ROOT = path.join(import.meta.dirname, '..', '..');
 
@@ -111,7 +110,7 @@ describe('oxlint keeps the direction of imports', () => {
   });
 });
 
-test.runIf(isLong)('eslint keeps the direction of imports in components', () => {
+test('eslint keeps the direction of imports in components', () => {
   expect(output('eslint/bin/eslint.js', 'client/seat/SeesPage.svelte').text).toContain('Pages compose');
 });
 
@@ -128,7 +127,7 @@ test('tsc refuses the page and Node in shared/', () => {
   expect(text).toMatch(/uses-node\.ts.*'node:fs'/);
 });
 
-test.runIf(isLong)('svelte-check reports a type error in a component', () => {
+test('svelte-check reports a type error in a component', () => {
   const { text, status } = output(
     'svelte-check/bin/svelte-check',
     ...['--tsconfig', 'client/tsconfig.json', '--output', 'machine'],

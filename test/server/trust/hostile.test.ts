@@ -30,40 +30,34 @@ async function classOnSmallServer() {
   return { data, port, pid: server.pid, playing: await PlayingClass.begin(port, STUDENTS) };
 }
 
-test.runIf(isLong)(
-  'a hostile program has every kind of request carried out, and no act of the class is refused',
-  async () => {
-    const { port, playing } = await classOnSmallServer();
-    const hostile = new HostileClient(port, playing.code, 1);
-    const missing = () => EVERYTHING.filter((kind) => !hostile.served.has(kind));
-    const end = performance.now() + 2 * PATIENCE_MS;
-    while (missing().length > 0 && performance.now() < end) await playing.play(1, 200);
-    await hostile.stop();
-    playing.close();
-    expect(missing()).toEqual([]);
-    expect(playing.refusals).toEqual([]);
-  },
-);
+test('a hostile program has every kind of request carried out, and no act of the class is refused', async () => {
+  const { port, playing } = await classOnSmallServer();
+  const hostile = new HostileClient(port, playing.code, 1);
+  const missing = () => EVERYTHING.filter((kind) => !hostile.served.has(kind));
+  const end = performance.now() + 2 * PATIENCE_MS;
+  while (missing().length > 0 && performance.now() < end) await playing.play(1, 200);
+  await hostile.stop();
+  playing.close();
+  expect(missing()).toEqual([]);
+  expect(playing.refusals).toEqual([]);
+});
 
-test.runIf(isLong)(
-  'two hostile minutes: memory and disk stay bounded, and no move of the class is refused',
-  async () => {
-    const { data, port, pid, playing } = await classOnSmallServer();
-    // In its own process, so that it doesn't slow down the class's clients.
-    const args = ['tools/run.mjs', 'bench/hostile.ts', '--hostile', String(port), playing.code];
-    const hostile = spawn(process.execPath, args, { stdio: 'ignore' });
-    onTestFinished(() => void hostile.kill('SIGKILL'));
-    await playing.play(120, 1000);
-    playing.close();
-    expect(hostile.exitCode).toBeNull();
-    expect(playing.refusals).toEqual([]);
+test('under a lasting attack, memory and disk stay bounded, and no move of the class is refused', async () => {
+  const { data, port, pid, playing } = await classOnSmallServer();
+  // In its own process, so that it doesn't slow down the class's clients.
+  const args = ['tools/run.mjs', 'bench/hostile.ts', '--hostile', String(port), playing.code];
+  const hostile = spawn(process.execPath, args, { stdio: 'ignore' });
+  onTestFinished(() => void hostile.kill('SIGKILL'));
+  await playing.play(isLong ? 120 : 20, 1000);
+  playing.close();
+  expect(hostile.exitCode).toBeNull();
+  expect(playing.refusals).toEqual([]);
 
-    const disk = readdirSync(data).reduce((sum, file) => sum + statSync(path.join(data, file)).size, 0);
-    expect(disk).toBeLessThan(300 * MEGABYTE);
-    if (process.platform === 'linux') {
-      const most = Number(/^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
-      // The store and the judge have threads with heaps of their own.
-      expect(most).toBeLessThan(3 * HEAP_MB);
-    }
-  },
-);
+  const disk = readdirSync(data).reduce((sum, file) => sum + statSync(path.join(data, file)).size, 0);
+  expect(disk).toBeLessThan(300 * MEGABYTE);
+  if (process.platform === 'linux') {
+    const most = Number(/^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
+    // The store and the judge have threads with heaps of their own.
+    expect(most).toBeLessThan(3 * HEAP_MB);
+  }
+});
