@@ -26,7 +26,7 @@ export interface Sharing {
   readonly protocols: readonly Protocol[];
   readonly store: Pick<Store, 'read'>;
   readonly rooms: Pick<Rooms, 'find'>;
-  readonly classes: Pick<Classes, 'find'>;
+  readonly classes: Pick<Classes, 'find' | 'keyIn'>;
   readonly limits: Pick<Limits, 'linkDays'>;
   /** Milliseconds since 1970. */
   readonly wallTime: () => number;
@@ -114,7 +114,7 @@ async function placeOf(
     return who === null ? null : { room: played?.room ?? null, host: who === INSTRUCTOR };
   }
   const room = await rooms.find(code);
-  const member = room?.memberWith(tokenHash) ?? null;
+  const member = room?.memberWith(await classes.keyIn(room, tokenHash)) ?? null;
   return room === null || member === null ? null : { room: code, host: member === room.state.host };
 }
 

@@ -189,7 +189,7 @@ export function requestSchemas(protocols: Protocols) {
     relink: v.strictObject({ token }),
     /** Sets or replaces the passphrase of the class. */
     passphrase: v.strictObject({ passphrase: secretWords }),
-    /** Recovers a lost link. With the right passphrase, this token becomes the instructor's token. */
+    /** With the right passphrase, this token becomes one of the instructor's tokens. */
     recover: v.strictObject({ code, passphrase: secretWords, token }),
     /** A null name deletes the name in the class and in all its rooms. `key` links to that roster entry. */
     nameStudent: v.strictObject({

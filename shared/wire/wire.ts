@@ -34,6 +34,8 @@ export const SCENES_SINCE = 2;
 export const PROTOCOLS_SINCE = 3;
 /** The first version whose clients can say which of the roster's namesakes they are. */
 export const IDENTIFIERS_SINCE = 3;
+/** The first version in which the passphrase adds an instructor's token instead of replacing the others. */
+export const ADDED_LINKS_SINCE = 5;
 
 /** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
 export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;

@@ -92,6 +92,7 @@ const CLASS: Readonly<Record<StoredEvent['type'], true>> = {
   relinked: true,
   settled: true,
   listed: true,
+  'link-added': true,
   'links-required': true,
   'rehearsal-set': true,
   'signed-out': true,

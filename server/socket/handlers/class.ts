@@ -5,7 +5,7 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
-import { IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
+import { ADDED_LINKS_SINCE, IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import { LastViews } from '../../../shared/wire/view-patches.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
@@ -87,12 +87,12 @@ export const CLASS = {
     });
   }),
 
-  recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle }) => {
+  recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle, version }) => {
     const isRight = () => isPassphrase(passphrase, classroom.state.passphrase);
     const refusal = await throttle.unlock(code, isRight, refused('wrong-passphrase'));
     if (refusal !== null) return refusal;
     return carriedOut((answer) => {
-      classroom.runInternal({ type: 'relink', link: hashOf(token) }, answer);
+      classroom.runInternal({ type: version < ADDED_LINKS_SINCE ? 'relink' : 'add-link', link: hashOf(token) }, answer);
     });
   }),
 

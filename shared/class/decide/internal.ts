@@ -9,7 +9,7 @@ import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { decideBeginWorksheet } from '../questions/worksheets.ts';
 import { againstAttempt, attemptWith } from '../state/assignments.ts';
 import { findGame, scopeOfRoom } from '../state/games.ts';
-import { everyStudent, studentWith } from '../state/students.ts';
+import { everyStudent, isInstructorToken, studentWith } from '../state/students.ts';
 import { decideNextMission } from '../steps/missions.ts';
 import { adoptTickets, decideMarking } from './marks.ts';
 import { arrive, deleting } from './seats.ts';
@@ -31,6 +31,8 @@ export function decideClassInternal(
     }
     case 'relink':
       return done({ type: 'relinked', link: command.link });
+    case 'add-link':
+      return isInstructorToken(state, command.link) ? done() : done({ type: 'link-added', link: command.link });
     case 'arrive':
       return admit(meetingProtocol(protocols, state).outline, state, command, mostStudents);
     case 'deleted':
@@ -117,6 +119,6 @@ function rekey(state: ClassState, student: Student, token: string): ClassDecisio
   const current = everyStudent(state).get(student);
   if (current === undefined) return refuse('unknown-student');
   if (current === token) return done();
-  if (token === state.link || studentWith(state, token) !== null) return refuse('claim-over');
+  if (isInstructorToken(state, token) || studentWith(state, token) !== null) return refuse('claim-over');
   return done({ type: 'rekeyed', student, token });
 }

@@ -91,7 +91,7 @@ export type InternalClassCommand =
       readonly plan?: readonly StoredStep[] | undefined;
       readonly rehearsal?: boolean | undefined;
     }
-  | { readonly type: 'relink'; readonly link: string }
+  | { readonly type: 'relink' | 'add-link'; readonly link: string }
   /** `student` has left earlier and comes back. A personal link is an invitation, even to a locked class. */
   | { readonly type: 'arrive'; readonly token: string; readonly student: Student | null; readonly isInvited: boolean }
   | Extract<DepartureEvent, { type: 'deletion-declined' | 'deleted' | 'signed-out' }>

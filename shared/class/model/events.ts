@@ -31,8 +31,10 @@ export type ClassEvent =
       readonly passphrase: string;
       readonly settings: ClassSettings;
     }
-  /** The instructor's link is replaced. The old link stops working. */
+  /** The instructor's link is replaced. The old link and all added ones stop working. */
   | { readonly type: 'relinked'; readonly link: string }
+  /** The passphrase was entered on a device, whose token works beside the instructor's link. */
+  | { readonly type: 'link-added'; readonly link: string }
   | { readonly type: 'settled'; readonly settings: ClassSettings }
   /** Whether only students on the roster are admitted. The roster is stored with the names. */
   | { readonly type: 'listed'; readonly only: boolean }

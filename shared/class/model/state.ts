@@ -44,6 +44,8 @@ export const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
 export interface ClassState {
   readonly code: string;
   readonly link: string;
+  /** The hashes of the instructor's other tokens, which the passphrase has added since `link` was last replaced. */
+  readonly addedLinks?: readonly string[] | undefined;
   readonly passphrase: string;
   readonly settings: ClassSettings;
   readonly locked: boolean;

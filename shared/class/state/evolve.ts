@@ -25,7 +25,10 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
       return { ...state, code, link, passphrase, settings };
     }
     case 'relinked':
-      return { ...state, link: event.link };
+      // A retry names the same link, and must not sign out a device that was added in between.
+      return event.link === state.link ? state : { ...state, link: event.link, addedLinks: undefined };
+    case 'link-added':
+      return { ...state, addedLinks: [...(state.addedLinks ?? []), event.link] };
     case 'settled':
       return { ...state, settings: event.settings, students: seatedIn(protocols, state.students, event.settings.room) };
     case 'locked':

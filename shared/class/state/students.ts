@@ -85,6 +85,10 @@ function mapped<Key, Value>(map: ReadonlyMap<Key, Value>, change: (value: Value,
   return new Map([...map].map(([key, value]) => [key, change(value, key)]));
 }
 
+export function isInstructorToken({ link, addedLinks = [] }: ClassState, tokenHash: string): boolean {
+  return tokenHash === link || addedLinks.includes(tokenHash);
+}
+
 /** The student, present or absent, whose token has this hash. */
 export function studentWith({ students, absent }: ClassState, tokenHash: string): Student | null {
   for (const [student, { token }] of students) if (token === tokenHash) return student;

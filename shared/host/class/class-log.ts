@@ -44,6 +44,7 @@ const ENDS: ReadonlySet<Asked['type']> = new Set([
 /** A full class must still let its people in, and let its instructor give marks and make space. These commands have only a rate limit. */
 const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'relink',
+  'add-link',
   'passphrase-set',
   'rekey',
   'return',

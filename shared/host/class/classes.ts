@@ -56,6 +56,13 @@ export class Classes extends Registry<Classroom> {
     await classroom?.follow(room);
   }
 
+  /** The hash under which a room knows this token's holder. A class's rooms know only the instructor's main link. */
+  async keyIn(room: Room, tokenHash: string): Promise<string> {
+    const code = room.state.class;
+    const classroom = code === null || room.memberWith(tokenHash) !== null ? null : await this.find(code);
+    return classroom?.state.addedLinks?.includes(tokenHash) === true ? classroom.state.link : tokenHash;
+  }
+
   /** The class, up to date with the store. A stale copy would undo other hosts' decisions in its rooms. */
   async #latest(code: string): Promise<Classroom | null> {
     const known = this.running(code);

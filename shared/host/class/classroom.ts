@@ -16,7 +16,7 @@ import type { InternalClassCommand, WorksheetCommand } from '../../class/model/c
 import { peopleIn } from '../../class/state/assignments.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
-import { everyStudent, studentWith } from '../../class/state/students.ts';
+import { everyStudent, isInstructorToken, studentWith } from '../../class/state/students.ts';
 import { findGame } from '../../class/state/games.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { decideWorksheet } from '../../class/questions/worksheets.ts';
@@ -153,7 +153,7 @@ export class Classroom implements Running {
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */
   whoHas(tokenHash: string): Who | null {
-    return tokenHash === this.state.link ? INSTRUCTOR : studentWith(this.state, tokenHash);
+    return isInstructorToken(this.state, tokenHash) ? INSTRUCTOR : studentWith(this.state, tokenHash);
   }
 
   /** Whether the token with this hash belongs to a current or pending student. */

@@ -17,6 +17,8 @@ export interface RoomSession {
   readonly isTooOldFor?: (room: Room) => boolean;
   readonly deps: {
     readonly rooms: Rooms;
+    /** Missing in a browser, which hosts no classes. */
+    readonly classes?: { readonly keyIn: (room: Room, tokenHash: string) => Promise<string> };
     readonly verdicts: VerdictCache;
     readonly tokenHash: (token: string) => string;
   };
@@ -34,15 +36,17 @@ export const ROOM = {
     const { places, deps } = caller;
     if (!places.mayEnter(code)) return refused('too-many', { seconds: 60 });
     const room = await deps.rooms.find(code);
-    const member = room?.memberWith(deps.tokenHash(token)) ?? null;
+    const hash = deps.tokenHash(token);
+    const key = (room && (await deps.classes?.keyIn(room, hash))) ?? hash;
+    const member = room?.memberWith(key) ?? null;
     if (room === null || member === null) {
       // The membership may be pending: the class has announced it, but the room has not committed it yet.
-      const isPending = room !== null && room.members.find(deps.tokenHash(token)) !== null;
+      const isPending = room !== null && room.members.find(key) !== null;
       return refused(isPending ? 'moved' : 'bad-token');
     }
     const verdict = room.game === null ? null : await deps.verdicts.of(room.game);
     // A caller that disconnected meanwhile must not count as present forever. The token may also have changed.
-    if (!caller.connected || room.gone || room.memberWith(deps.tokenHash(token)) !== member) return refused('moved');
+    if (!caller.connected || room.gone || room.memberWith(key) !== member) return refused('moved');
     if (caller.isTooOldFor?.(room) === true) return refused('old-version');
     const subscriber = places.enter(room, member, beside);
     return (respond) => {

@@ -220,7 +220,7 @@ describe('the instructor’s link', () => {
     expect(wrong).toMatchObject({ ok: false, code: 'wrong-passphrase' });
     expect(await owner.request('recover', { code, passphrase: 'correct horse', token })).toEqual({ ok: true });
     expect(await owner.enterClass(token)).toMatchObject({ ok: true });
-    expect(await owner.enterClass(instructor.token)).toMatchObject({ ok: false, code: 'bad-token' });
+    expect(await owner.enterClass(instructor.token)).toMatchObject({ ok: true });
   });
 
   const recover = async (from: string, code: string, passphrase: string) => {
