@@ -9,6 +9,7 @@ import App from './App.svelte';
 import { HAS_SERVER } from './browser/base.ts';
 import { nextTask } from './browser/frame-queue.ts';
 import { startRouter } from './browser/navigation.ts';
+import { noteHowOpened } from './browser/opened-by-user.ts';
 import { followTranslation } from './browser/translated-texts.ts';
 import { loadCatalogue } from './i18n/catalogues.ts';
 import { language } from './i18n/language.svelte.ts';
@@ -45,6 +46,7 @@ async function begin(): Promise<void> {
 
 // Such a browser would fail later, in ways that look like a lost connection. index.html tells it why.
 if (!('tooOld' in document.documentElement.dataset)) {
+  noteHowOpened();
   startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
   followTranslation(document);
   void begin();

@@ -7,6 +7,7 @@ import type { ClassCommand, StudentCommand } from '../../shared/class/model/comm
 import type { ClassView } from '../../shared/wire/class-view.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import { wasOpenedByUser } from '../browser/opened-by-user.ts';
 import type { RoomProtocols } from '../library/room-games.ts';
 import type { Connection, Status } from '../net/connection.svelte.ts';
 import { Rejoin } from '../net/rejoin.ts';
@@ -24,6 +25,9 @@ type Rooms = ReadonlyMap<string, RoomModel>;
 type ClassOrder =
   | { readonly kind: 'teach'; readonly command: ClassCommand }
   | { readonly kind: 'study'; readonly command: StudentCommand };
+
+/** For this long after a student came, a reconnect brings them back into that meeting if the roll call has missed them. */
+const ARRIVAL_MS = 3_600_000;
 
 export class ClassModel {
   view = $state.raw<ClassView | null>(null);
@@ -43,6 +47,10 @@ export class ClassModel {
   readonly #place: Credential;
   readonly #outbox: Outbox<ClassOrder>;
   readonly #rejoin: Rejoin<'enterClass'>;
+  /** When the user last came, and to which meeting. `asked` until the server has answered. */
+  #arrival: 'asked' | { readonly meeting: number; readonly at: number } = wasOpenedByUser()
+    ? 'asked'
+    : { meeting: 0, at: 0 };
 
   /** The model takes ownership of the connection. */
   constructor(protocols: RoomProtocols, connection: Connection, place: Credential) {
@@ -51,7 +59,7 @@ export class ClassModel {
     this.#place = place;
     this.debrief = new DebriefFollow(this.request);
     this.#rejoin = new Rejoin(connection, {
-      ask: () => connection.request('enterClass', place),
+      ask: () => this.#enter(),
       entered: (answer) => {
         this.#show(answer.class);
         this.#outbox.open(voteIn(answer.class));
@@ -109,6 +117,12 @@ export class ClassModel {
     this.#enterAgain();
   }
 
+  /** Makes an absent student attend the current meeting. */
+  attend(): void {
+    this.#arrival = 'asked';
+    this.#enterAgain();
+  }
+
   close(): void {
     this.#rejoin.close();
     this.#outbox.close();
@@ -128,6 +142,19 @@ export class ClassModel {
     return queued.kind === 'teach'
       ? this.#connection.request('teach', { id, command: queued.command })
       : this.#connection.request('study', { id, command: queued.command });
+  }
+
+  /** Only an act of the student's counts as attending. A reconnect doesn't. */
+  async #enter(): Promise<Reply<'enterClass'>> {
+    const arrival = this.#arrival;
+    if (arrival !== 'asked') {
+      const attended = Date.now() - arrival.at < ARRIVAL_MS ? arrival.meeting : 0;
+      return this.request('enterClass', { ...this.#place, ...(this.view?.role !== 'instructor' && { attended }) });
+    }
+    const reply = await this.request('enterClass', this.#place);
+    if (reply.ok)
+      this.#arrival = { meeting: reply.class.role === 'student' ? reply.class.marks.meeting : 0, at: Date.now() };
+    return reply;
   }
 
   #enterAgain(): void {

@@ -72,7 +72,7 @@ export const ENTRANCES: Readonly<Record<'room' | 'class', Entrance>> = {
     credentials: classCredentials,
     join: (connection, place, said) => connection.request('attend', { ...place, ...said }),
     nameOf: async (connection, place) => {
-      const reply = await connection.request('enterClass', place);
+      const reply = await connection.request('enterClass', { ...place, attended: 0 });
       if (!reply.ok) return reply;
       return reply.class.role === 'student' ? reply.class.name : null;
     },

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { focusContent } from '../browser/keep-focus.ts';
   import OwnTerm from '../class/OwnTerm.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
@@ -14,6 +15,8 @@
   import RoomNote from '../parts/RoomNote.svelte';
   import ClassBar from '../class/ClassBar.svelte';
   import { ClassModel } from '../class/class-model.svelte.ts';
+  import JoinMeeting from '../class/JoinMeeting.svelte';
+  import NoticeBoard from '../room/NoticeBoard.svelte';
   import RehearsalBadge from '../class/RehearsalBadge.svelte';
   import SeatBar, { hasSeatBar } from '../seat/SeatBar.svelte';
   import SoundSwitch from '../seat/SoundSwitch.svelte';
@@ -34,6 +37,11 @@
   const isPuzzle = $derived(view?.role === 'student' && view.warmUp !== null);
   const room = $derived(view?.role === 'student' && view.place !== null ? model.rooms.get(view.place.room) : undefined);
   const seated = $derived(room !== undefined && view?.rehearsal !== 'ended' && hasSeatBar(room) ? room : null);
+
+  function attend(): void {
+    model.attend();
+    focusContent();
+  }
 </script>
 
 {#snippet seat()}{#if seated !== null}<SeatBar model={seated} />{/if}{/snippet}
@@ -68,11 +76,16 @@
     <RoomNote heading={m.class_is_desk()} words={m.class_is_desk_words()} />
   {:else}
     <RehearsalBadge rehearsal={view.rehearsal} />
-    <Later part={() => import('./StudentPages.svelte')}>
-      {#snippet children(StudentPages)}
-        <StudentPages {model} {view} {onswitch} onmarks={() => (showsMarks = true)} />
-      {/snippet}
-    </Later>
+    {#if view.absent}
+      <NoticeBoard {model} />
+      <JoinMeeting {view} onattend={attend} onmarks={() => (showsMarks = true)} />
+    {:else}
+      <Later part={() => import('./StudentPages.svelte')}>
+        {#snippet children(StudentPages)}
+          <StudentPages {model} {view} {onswitch} onmarks={() => (showsMarks = true)} />
+        {/snippet}
+      </Later>
+    {/if}
     {#if showsMarks}
       <Dialog title={m.own_term()} onclose={() => (showsMarks = false)} low>
         <OwnTerm {model} {view} />

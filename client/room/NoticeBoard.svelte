@@ -16,7 +16,7 @@
     offline?: () => string;
     /** A table's sticky elements must stay below the notices. */
     height?: number;
-    children: Snippet;
+    children?: Snippet;
   }
   let { model, offline = m.room_reconnecting, height = $bindable(0), children }: Props = $props();
 
@@ -39,5 +39,5 @@
   {:else if model.view?.stalled}
     <Notice icon="store" kind="bad">{m.room_stalled()}</Notice>
   {/if}
-  {@render children()}
+  {@render children?.()}
 </div>

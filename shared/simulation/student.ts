@@ -131,7 +131,7 @@ export class SimulatedStudent {
   /** Enters the class, and the room and game in which the class has seated the student. */
   async #catchUp(): Promise<void> {
     const { code, token, name } = this.#options;
-    if (this.#class === null) {
+    if (this.#class === null || this.#class.absent) {
       await this.#ask('attend', { code, name, token });
       await this.#ask('enterClass', { code, token }, (answer) => {
         if (answer.ok && answer.class.role === 'student') this.#class = answer.class;

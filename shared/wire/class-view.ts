@@ -242,6 +242,8 @@ export interface StudentView {
   /** Missing for a real class. */
   readonly rehearsal?: RehearsalStatus;
   readonly student: Student;
+  /** The student has the class open, but hasn't come to the current meeting. */
+  readonly absent?: true;
   readonly name: string | null;
   /** The meeting's protocol, left out for Paxos. */
   readonly protocol?: string;

@@ -169,8 +169,16 @@ export function requestSchemas(protocols: Protocols) {
        */
       room: v.exactOptional(code),
     }),
-    /** `patches`: an instructor is sent `patch` frames instead of whole views. */
-    enterClass: v.strictObject({ code, token, patches: v.exactOptional(v.boolean()) }),
+    /**
+     * `patches`: an instructor is sent `patch` frames instead of whole views. `attended`: the student didn't ask to enter,
+     * so this counts as attending only the meeting with that number. 0 is no meeting.
+     */
+    enterClass: v.strictObject({
+      code,
+      token,
+      patches: v.exactOptional(v.boolean()),
+      attended: v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
+    }),
     /** A command from the instructor. */
     teach: v.strictObject({ id: commandId, command: classCommand }),
     /** A command from a student. */

@@ -36,6 +36,8 @@ export const PROTOCOLS_SINCE = 3;
 export const IDENTIFIERS_SINCE = 3;
 /** The first version in which the passphrase adds an instructor's token instead of replacing the others. */
 export const ADDED_LINKS_SINCE = 5;
+/** The first version whose students are told that they are absent, and can then ask to attend. */
+export const ABSENCE_SINCE = 5;
 
 /** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
 export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;

@@ -5,7 +5,7 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
-import { ADDED_LINKS_SINCE, IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
+import { ABSENCE_SINCE, ADDED_LINKS_SINCE, IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import { LastViews } from '../../../shared/wire/view-patches.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
@@ -51,7 +51,7 @@ export const CLASS = {
     return { ok: true, code, token, ...numberedAs(classroom.names.of(student), name) };
   }),
 
-  enterClass: async (session, { code, token, patches = false }) => {
+  enterClass: async (session, { code, token, patches = false, attended }) => {
     const classroom = await session.deps.classes.find(code);
     const who = classroom?.whoHas(hashOf(token)) ?? null;
     if (classroom === null || who === null) return refused('bad-token');
@@ -62,14 +62,12 @@ export const CLASS = {
         return;
       }
       const subscriber = session.enterClass(classroom, who);
+      if (attended === undefined || attended === classroom.decided.meeting) classroom.term.welcome(who);
       const view = classroom.viewFor(subscriber);
       session.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
       const { cursor } = classroom.presence.presenter;
       respond(view === null ? refused('bad-token') : { ok: true, class: view, ...(cursor && { led: cursor }) });
-      if (who !== INSTRUCTOR) {
-        classroom.term.welcome(who);
-        return;
-      }
+      if (who !== INSTRUCTOR) return;
       classroom.term.callRoll();
       // Loads all rooms for an instructor, who enters them all anyway.
       await classroom.readRooms();
@@ -96,11 +94,13 @@ export const CLASS = {
     });
   }),
 
-  study: ({ class: place }, { id, command }) => {
+  study: ({ class: place, version }, { id, command }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     const { who } = subscriber;
     if (who === INSTRUCTOR) return refused('not-student');
+    // An older client that stayed connected doesn't know that it is absent, so its first command counts as attending.
+    if (version < ABSENCE_SINCE && command.type !== 'leave') classroom.term.welcome(who);
     return carriedOut((answer) => {
       classroom.study(who, id, command, answer);
     });

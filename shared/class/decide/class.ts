@@ -139,7 +139,7 @@ export function decideStudent(
   now: number,
   aliases: readonly string[] = [],
 ): ClassDecision {
-  if (!state.students.has(by)) return refuse('unknown-student');
+  if (!(command.type === 'leave' ? isStudent(state, by) : state.students.has(by))) return refuse('unknown-student');
   const protocol = meetingProtocol(protocols, state);
   switch (command.type) {
     case 'leave':

@@ -9,6 +9,7 @@ import type { StoredClass } from '../class/log.ts';
 import type { Ask, GroundTruth, Guess, GuessGrades } from '../poll/model.ts';
 import { OLD_KINDS, SCENES, WALL_SCENES, type OldKind, type OldStep, type WallScene } from '../rounds/model.ts';
 import { handedIn, NO_SHEETS } from '../sheets/sheets.ts';
+import { ABSENCE_SINCE } from '../../wire/wire.ts';
 
 export interface OldDeskView {
   readonly round: number;
@@ -197,4 +198,11 @@ export function tallyOf({ guesses, asked }: Pick<Ask, 'guesses' | 'asked'>): Tal
     },
     values,
   };
+}
+
+/** Clients before wire version 5 are shown an absent student as one who waits for a seat. */
+export function withoutAbsence(view: ClassView, version: number): ClassView {
+  if (version >= ABSENCE_SINCE || view.role !== 'student') return view;
+  const { absent, ...rest } = view;
+  return absent ? rest : view;
 }

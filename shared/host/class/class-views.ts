@@ -29,6 +29,7 @@ import { protocolField } from '../../game/protocol-id.ts';
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
   readonly state: ClassState;
+  readonly decided: ClassState;
   readonly plan: ShownPlan;
   readonly names: ClassNames;
   readonly presence: ClassPresence;
@@ -124,7 +125,6 @@ function playedGames({ played, unscored, marking }: ClassState): DeskView['playe
 export function studentView(classroom: ViewedClass, student: Student): StudentView | null {
   const { code, protocols, state, names, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
-  // An absent student who opens the class waits while their return is being stored.
   const token = state.absent.get(student);
   const enrolled = token === undefined ? state.students.get(student) : { token, place: null };
   if (enrolled === undefined) return null;
@@ -143,6 +143,8 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     code,
     ...(state.rehearsal && { rehearsal: state.rehearsal }),
     student,
+    // A student whose return is being stored is shown as waiting.
+    ...(token !== undefined && classroom.decided.absent.has(student) && { absent: true }),
     name: names.of(student),
     ...protocolField(state.settings.room),
     activity: activityOf(classroom.plan),

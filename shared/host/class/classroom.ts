@@ -10,7 +10,7 @@ import { decideStudent } from '../../compat/class/decide.ts';
 import { RoomsWithPolls } from '../../compat/poll/rooms.ts';
 import { upgradedPlan } from '../../compat/rounds/stored-plans.ts';
 import { viewForVersion } from '../../compat/wire/own-questions.ts';
-import { withOldFields } from '../../compat/wire/views.ts';
+import { withOldFields, withoutAbsence } from '../../compat/wire/views.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { InternalClassCommand, WorksheetCommand } from '../../class/model/commands.ts';
 import { peopleIn } from '../../class/state/assignments.ts';
@@ -148,7 +148,7 @@ export class Classroom implements Running {
 
   viewFor({ who, atServer, version }: ClassViewer): ClassView | null {
     const view = who === INSTRUCTOR ? deskView(this, atServer) : studentView(this, who);
-    return view && viewForVersion(withOldFields(view, this.state), version);
+    return view && viewForVersion(withOldFields(withoutAbsence(view, version), this.state), version);
   }
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */

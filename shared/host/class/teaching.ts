@@ -111,7 +111,6 @@ export class Teaching {
     // The budget check passed above, and the rooms exist. So the command is only charged here, not checked again.
     this.#log.run(own, null, decide, answer);
     this.#log.writer.pay(payer, this.#log.gathered - gathered);
-    if (endsMeeting) this.#term.callRoll();
     const hasMovedOn = endsMeeting || stepId(this.#log.decided.plan) !== stepId(before.plan);
     if (hasMovedOn || 'subject' in subject) this.#presence.presenter.stop();
     // The room changes below go into the same commit as the class's decision. A crash cannot separate them.

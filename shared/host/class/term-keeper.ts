@@ -34,14 +34,10 @@ export class TermKeeper {
     if (this.#log.decided.absent.has(student)) this.#log.runInternal({ type: 'return', student });
   }
 
-  /**
-   * Welcomes everyone who has the class open. A meeting can be prepared days ahead, so until its first step those who
-   * only looked in become absent again.
-   */
+  /** A meeting can be prepared days ahead, so until its first step those who only looked in become absent again. */
   callRoll(): void {
     const { decided } = this.#log;
     const presence = this.#presence;
-    for (const student of decided.absent.keys()) if (presence.whereabouts(student).is === 'here') this.welcome(student);
     if (decided.plan.since !== null) return;
     // Before the first meeting, only personal links let students look in from home.
     const hasLinks = (): boolean => [...this.#names.register.stored.values()].some(({ link }) => link !== undefined);

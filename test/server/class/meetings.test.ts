@@ -77,8 +77,6 @@ test('each meeting has its own marks, an absent student gets none, and they outl
   await playBadly(ann);
   await nextMeeting();
   expect(instructor.desk).toMatchObject({ rooms: [], revisit: ['knowing'], plan: { at: 0, elapsed: null } });
-  // Both still have the class open.
-  expect(instructor.desk.students.map(({ place }) => place)).toEqual([null, null]);
 
   await comeBackOn(7);
   const back = await reopen(bob);
@@ -98,6 +96,53 @@ test('each meeting has its own marks, an absent student gets none, and they outl
   expect(await instructor.request('evidence', { scope: { meeting: 1 }, who: 's1' })).toMatchObject({
     evidence: [{ source: { rule: 'X1' } }],
   });
+});
+
+test('students who still have the class open are absent from the next meeting until they enter it', async () => {
+  await nextMeeting();
+  await instructor.rule({ type: 'lock', on: true });
+  await instructorAt(server).request('enterClass', { code, token: instructor.token });
+  await bob.enterClass(code, bob.token);
+  expect(bob.desk.absent).toBeUndefined();
+  await instructor.until(() => present().length > 0, 'the return');
+  expect(present()).toEqual(['s2']);
+  await ann.until(() => ann.desk.absent === true, 'being told');
+});
+
+test.each([0, 1])('a reconnect by a student who last attended meeting %i does not attend meeting 2', async (attended) => {
+  await nextMeeting();
+  expect(await ann.request('enterClass', { code, token: ann.token, attended })).toMatchObject({
+    class: { absent: true },
+  });
+  await reopen(bob);
+  expect(present()).toEqual(['s2']);
+});
+
+test('a student who came before a restart is back in the same meeting after a reconnect', async () => {
+  await nextMeeting();
+  await reopen(ann);
+  await comeBackOn(0);
+  await instructor.until(() => present().length === 0, 'the roll call');
+  await new LiveStudent(server.origin, 'ann').request('enterClass', { code, token: ann.token, attended: 2 });
+  await instructor.until(() => present().includes('s1'), 'the return');
+});
+
+test('a version-4 client that stayed connected attends the next meeting with its first command', async () => {
+  const old = new LiveStudent(server.origin, 'old', { version: 4 });
+  await old.attend(code, 'Old page');
+  await nextMeeting();
+  await instructor.rule({ type: 'lock', on: true });
+  expect(present()).toEqual([]);
+  await old.until(() => old.desk.marks.meeting === 2, 'the next meeting');
+  expect(old.desk).not.toHaveProperty('absent');
+  await old.request('study', { id: old.newId(), command: { type: 'pose' } });
+  await instructor.until(() => present().includes('s3'), 'the return');
+});
+
+test('an absent student can leave the class without attending', async () => {
+  await nextMeeting();
+  expect(await ann.request('study', { id: ann.newId(), command: { type: 'leave', keep: true } })).toEqual({ ok: true });
+  await instructor.until(() => instructor.desk.absent.length === 1, 'the departure');
 });
 
 test('the next plan skips the briefing but keeps its length, and a double press starts one meeting', async () => {

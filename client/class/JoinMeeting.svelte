@@ -1,0 +1,31 @@
+<script lang="ts">
+  import type { StudentView } from '../../shared/wire/class-view.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { formatCode } from '../net/credentials.ts';
+  import Icon from '../parts/Icon.svelte';
+  import PersonName from '../room/PersonName.svelte';
+  import HomeworkList from './HomeworkList.svelte';
+
+  /** Shown to a student who has the class open, but hasn't come to the current meeting. */
+  let { view, onattend, onmarks }: { view: StudentView; onattend: () => void; onmarks: () => void } = $props();
+</script>
+
+<section class="stack-3">
+  <h1 class="heading-6">{m.term_meeting({ meeting: view.marks.meeting })}</h1>
+  <p class="eyebrow">{m.class_title({ code: formatCode(view.code) })}</p>
+  <div class="card stack-2 pad-4">
+    <p class="breaks"><b><PersonName name={view.name} /></b></p>
+    <p role="status">{m.class_absent_words()}</p>
+    <button class="button primary" onclick={onattend}>{m.homework_meeting_join()}</button>
+  </div>
+  <HomeworkList {view} />
+  <p><button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button></p>
+</section>
+
+<style>
+  section {
+    max-width: 34rem;
+    margin: 0 auto;
+    padding: var(--s-6) var(--s-4);
+  }
+</style>
