@@ -1,6 +1,7 @@
 /** The current address, and navigation to others. pages/ decides which page an address shows. */
 import { tick, type Component } from 'svelte';
 import { createRouter, serializeSearch, type HooksContext, type RouterApi } from 'sv-router';
+import { repairAddress } from '../../shared/wire/altered-links.ts';
 import type { PageAddress } from '../../shared/wire/page-addresses.ts';
 import { BASE } from './base.ts';
 import { nextTask } from './frame-queue.ts';
@@ -19,6 +20,7 @@ let shown: string | null = null;
 
 /** Called once, before anything else here. */
 export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
+  repairLocation();
   const beforeLoad = async (to: HooksContext): Promise<void> => {
     latePage.want(() => loadWhole(to));
     // The first page is made in a task of its own, after the frame around it.
@@ -30,6 +32,13 @@ export function startRouter(pages: Pages, onshown: (pathname: string) => void = 
     await focusNewPage(at);
   };
   router = createRouter({ ...pages, hooks: { beforeLoad, afterLoad } });
+}
+
+/** A server redirects most altered links, but it never sees a fragment, and a static site has no server. */
+function repairLocation(): void {
+  const address = location.pathname + location.search + location.hash;
+  const repaired = repairAddress(address, BASE);
+  if (repaired !== null && BASE + repaired !== address) history.replaceState(history.state, '', BASE + repaired);
 }
 
 /** Opens the address as a new document. On the first load and after Back, the browser is at that address already. */

@@ -16,20 +16,24 @@
   import { onMount, untrack, type Snippet } from 'svelte';
   import { onStored } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { formatCode, tokenIn } from '../net/credentials.ts';
-  import { signIn } from '../net/join-requests.ts';
+  import { formatCode } from '../net/credentials.ts';
+  import { previewLink, signIn } from '../net/join-requests.ts';
+  import { forgetLink, takeLink, type OpenedLink } from '../net/link-secrets.ts';
   import { withRetry, type Refusal } from '../net/retry-when-busy.ts';
-  import { classCredentials, signOut } from '../net/student-credentials.ts';
+  import { classCredentials, isPersonalLink, keepPersonalLink, signOut } from '../net/student-credentials.ts';
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { refusalWords } from '../words/refusals.ts';
 
-  /** Finds out which student this tab is: the one whose personal link was opened, or else the stored one. */
+  /**
+   * Finds out which student this tab is: the one whose personal link was opened, or else the stored one. A link waits for
+   * a person to confirm it, because mail scanners open links too.
+   */
   let { code, children }: { code: string; children: Snippet<[Identity]> } = $props();
 
   let place = $state.raw(untrack(() => classCredentials.recall(code)));
-  /** The link that is being checked. `secret` is null if the link was damaged on its way. */
-  let link = $state.raw<{ readonly secret: string | null; readonly refusal?: Refusal } | null>(null);
+  /** The link that was opened. With neither `name` nor `refusal`, the server is being asked about it. */
+  let link = $state.raw<(OpenedLink & { readonly name?: string; readonly refusal?: Refusal }) | null>(null);
 
   function refresh(): void {
     place = classCredentials.recall(code);
@@ -50,24 +54,38 @@
     },
   };
 
-  function takeLink(): void {
-    // `#content` is the target of the skip link.
-    if (location.hash === '' || location.hash === '#content') return;
-    const secret = tokenIn(location.hash);
-    history.replaceState(history.state, '', location.pathname + location.search);
-    void check(secret);
-  }
-
-  async function check(secret: string | null): Promise<void> {
-    const checked = (link = { secret });
-    if (secret === null) return;
-    const reply = await withRetry(() => signIn(code, secret));
-    if (link !== checked) return;
+  function close(): void {
+    forgetLink('class', code);
     refresh();
-    link = reply.ok ? null : { secret, refusal: reply };
+    link = null;
   }
 
-  takeLink();
+  async function preview(secret: string | null): Promise<void> {
+    const asked = (link = { secret });
+    if (secret === null) return;
+    const reply = await withRetry(() => previewLink(code, secret));
+    if (link !== asked) return;
+    if (!reply.ok) link = { secret, refusal: reply };
+    else if (reply.in === true && isPersonalLink(reply)) {
+      keepPersonalLink({ code, token: reply.token });
+      close();
+    } else link = { secret: reply.token, name: reply.name ?? '' };
+  }
+
+  async function confirm(secret: string): Promise<void> {
+    const asked = (link = { secret });
+    const reply = await withRetry(() => signIn(code, secret));
+    if (link !== asked) return;
+    if (reply.ok) close();
+    else link = { secret, refusal: reply };
+  }
+
+  function look(): void {
+    const opened = takeLink('class', code);
+    if (opened !== null) void preview(opened.secret);
+  }
+
+  untrack(look);
 
   // Signing out, or opening another student's link, also applies to the browser's other tabs.
   onMount(() =>
@@ -77,21 +95,26 @@
   );
 </script>
 
-<svelte:window onhashchange={takeLink} />
+<svelte:window onhashchange={look} />
 
 {#if link === null}
   {#key place}{@render children(identity)}{/key}
 {:else}
-  {@const { secret, refusal } = link}
+  {@const { secret, name, refusal } = link}
   <Page title={m.class_title({ code: formatCode(code) })}>
-    {#if secret !== null && refusal === undefined}
-      <p class="muted waiting-note" role="status">{m.link_signing_in()}</p>
+    {#if secret !== null && name !== undefined}
+      <RoomNote heading={m.class_title({ code: formatCode(code) })} words={m.link_confirm_words()}>
+        <button class="button primary breaks" onclick={() => void confirm(secret)}>{m.link_confirm({ name })}</button>
+        <button class="button" onclick={close}>{m.link_without()}</button>
+      </RoomNote>
+    {:else if secret !== null && refusal === undefined}
+      <p class="muted waiting-note" role="status">{m.link_checking()}</p>
     {:else}
       <RoomNote heading={m.link_failed()} words={refusal === undefined ? m.link_damaged() : refusalWords(refusal)}>
         {#if refusal !== undefined && refusal.code !== 'bad-personal-link'}
-          <button class="button primary" onclick={() => void check(secret)}>{m.room_again()}</button>
+          <button class="button primary" onclick={() => void preview(secret)}>{m.room_again()}</button>
         {/if}
-        <button class="button" onclick={() => (link = null)}>{m.link_without()}</button>
+        <button class="button" onclick={close}>{m.link_without()}</button>
       </RoomNote>
     {/if}
   </Page>

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { codeFrom, tokenIn, formatCode, type Credential } from '../net/credentials.ts';
+  import { codeFrom, formatCode, type Credential } from '../net/credentials.ts';
+  import { secretIn } from '../net/link-secrets.ts';
   import { refusalWords } from '../words/refusals.ts';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';
-  import { recallOwnClass, recoverDesk, rememberOwnClass } from '../net/instructor-credentials.ts';
+  import { adoptLink, recallOwnClass, recoverDesk } from '../net/instructor-credentials.ts';
 
   /** Stands in for a dashboard that can't be opened. It says why, and recovers a class with its passphrase. */
   interface Props {
@@ -28,21 +29,19 @@
     event.preventDefault();
     if (recovering) return;
     const wanted = codeFrom(typed);
-    const token = tokenIn(typed);
+    // The instructor's own link needs no passphrase.
+    const secret = passphrase === '' ? secretIn(typed) : null;
     if (wanted === null) error = { at: 'code', words: m.join_code_missing };
-    else if (passphrase === '' && token !== null) {
-      // The instructor's own link needs no passphrase. If it has been replaced, the dashboard asks for one.
-      rememberOwnClass({ code: wanted, token });
-      return onrecovered({ code: wanted, token });
-    } else if (passphrase === '') error = { at: 'passphrase', words: m.desk_passphrase_missing };
+    else if (passphrase === '' && secret === null) error = { at: 'passphrase', words: m.desk_passphrase_missing };
     else {
       recovering = true;
-      const reply = await recoverDesk(wanted, passphrase);
+      const reply = await (secret === null ? recoverDesk(wanted, passphrase) : adoptLink(wanted, secret));
       recovering = false;
       const place = reply.ok ? recallOwnClass(wanted) : null;
       if (place !== null) return onrecovered(place);
       if (!reply.ok) {
-        error = { at: reply.code === 'unknown-class' ? 'code' : 'passphrase', words: () => refusalWords(reply) };
+        const words = reply.code === 'bad-token' ? m.desk_link_refused : () => refusalWords(reply);
+        error = { at: reply.code === 'unknown-class' ? 'code' : 'passphrase', words };
       }
     }
     await tick();

@@ -1,8 +1,10 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { plainText } from '../../shared/room/typed-text.ts';
+  import { decodeLink } from '../../shared/wire/altered-links.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { codeFrom, rememberName, tokenIn } from '../net/credentials.ts';
+  import { codeFrom, rememberName } from '../net/credentials.ts';
+  import { secretIn } from '../net/link-secrets.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
   import { enterByName, lookAt } from '../net/join-requests.ts';
@@ -74,9 +76,9 @@
   async function join(answer?: JoinAnswer): Promise<void> {
     if (asked) return;
     const wanted = codeFrom(code);
-    const secret = /\/class\//i.test(code) ? tokenIn(code) : null;
+    const secret = /\/class\//i.test(decodeLink(code)) ? secretIn(code) : null;
     if (wanted !== null && secret !== null) return void goToClass(wanted, secret);
-    const assignment = /\/assignment\/(\d+)/i.exec(plainText(code))?.[1];
+    const assignment = /\/assignment\/(\d+)/i.exec(plainText(decodeLink(code)))?.[1];
     if (wanted !== null && assignment !== undefined) {
       if (name.trim() !== '') rememberName(name.trim());
       return void goToAssignment(wanted, assignment);

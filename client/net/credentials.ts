@@ -1,5 +1,6 @@
 /** This browser's credentials for rooms and classes. Their tokens are stored, so they survive a reload. */
 import { CODE, plainCode, plainText } from '../../shared/room/typed-text.ts';
+import { decodeLink } from '../../shared/wire/altered-links.ts';
 import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
 
 export interface Credential {
@@ -14,25 +15,11 @@ const AMONG_WORDS = [/\b[A-Z\d]{3}[ -]?[A-Z\d]{3}\b/g, /\b(?=[a-z]*\d)(?=\d*[a-z
 
 /** Finds the code in typed or pasted text: on its own, in a link or in a sentence. Null if there isn't exactly one. */
 export function codeFrom(typed: string): string | null {
-  const text = plainText(typed.replaceAll(/(?:%[\da-f]{2})+/gi, decode));
+  const text = plainText(decodeLink(typed));
   if (text.includes('/')) return IN_LINK.exec(text)?.[1]?.toUpperCase() ?? null;
   const found = new Set(AMONG_WORDS.flatMap((pattern) => text.match(pattern) ?? []).map(plainCode));
   const [code = plainCode(text.replaceAll(/^[^a-z\d]+|[^a-z\d]+$/gi, ''))] = found;
   return found.size <= 1 && CODE.test(code) ? code : null;
-}
-
-/** Address bars and mail filters percent-encode links. */
-function decode(escapes: string): string {
-  try {
-    return decodeURIComponent(escapes);
-  } catch {
-    return escapes;
-  }
-}
-
-/** The secret in a link. Ignores punctuation or words that were copied along with the link. */
-export function tokenIn(link: string): string | null {
-  return /#([\w-]{32})(?![\w-])/.exec(link.normalize('NFKC'))?.[1] ?? null;
 }
 
 /** In two halves, to be read aloud: K7Q 4MX. */

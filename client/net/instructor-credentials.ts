@@ -1,8 +1,12 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
 import { PLANS, type Step } from '../../shared/class/model/plan.ts';
+import { refused } from '../../shared/wire/refusal.ts';
 import { BASE } from '../browser/base.ts';
 import { newToken } from './new-token.ts';
-import { tokenIn, type Credential } from './credentials.ts';
+import type { Connection } from './connection.svelte.ts';
+import type { Credential } from './credentials.ts';
+import { tryTokens } from './link-secrets.ts';
+import type { Refusal } from './retry-when-busy.ts';
 import type { Reply } from './response.ts';
 import { once } from './join-requests.ts';
 import { noteVisit } from './recent-places.ts';
@@ -60,15 +64,16 @@ export function isLinkSaved({ code, token }: Credential): boolean {
   return recall(`desk-saved/${code}`) === token;
 }
 
-/**
- * Takes the token from the opened link, or else from storage. Removes it from the address bar, which students may see.
- */
-export function arriveAt(code: string): Credential | null {
-  const token = tokenIn(location.hash);
-  if (token === null) return recallOwnClass(code);
-  rememberOwnClass({ code, token });
-  history.replaceState(history.state, '', location.pathname + location.search);
-  return { code, token };
+/** Stores the token of an instructor's link if it works, so that an old link can't displace a valid one. */
+export function adoptLink(code: string, secret: string): Promise<({ readonly ok: true } & Credential) | Refusal> {
+  const adopt = async (connection: Connection, token: string) => {
+    const reply = await connection.request('enterClass', { code, token, attended: 0 });
+    if (!reply.ok) return reply;
+    if (reply.class.role !== 'instructor') return refused('bad-token');
+    rememberOwnClass({ code, token });
+    return { ok: true, code, token } as const;
+  };
+  return once((line) => tryTokens(secret, 'bad-token', (token) => adopt(line, token)), openSocket(code, true));
 }
 
 /** The token of a request without a successful response. A retry reuses it and gets the same class. */

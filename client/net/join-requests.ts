@@ -10,6 +10,7 @@ import { aloneSocket } from './alone-worker-socket.ts';
 import { HERE, rememberHome } from './balancer-key.ts';
 import { openSocket } from './open-socket.ts';
 import { connectSocket } from './socket-interface.ts';
+import { tryTokens } from './link-secrets.ts';
 import { newId } from './new-id.ts';
 import { newToken } from './new-token.ts';
 import {
@@ -179,6 +180,15 @@ export async function claimPlace(
   }
   if (reply.ok ? reply.in : reply.code === 'claim-over') forgetToken(code, name);
   return reply;
+}
+
+/** Finds out whose personal link this is, and its whole token. It changes nothing. */
+export function previewLink(code: string, secret: string): Promise<Reply<'signIn'>> {
+  return once(
+    (connection) =>
+      tryTokens(secret, 'bad-personal-link', (link) => connection.request('signIn', { code, link, preview: true })),
+    openSocket(code, true),
+  );
 }
 
 /** Signs in with the secret of a personal link, and stores the credential. */

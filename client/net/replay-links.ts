@@ -1,4 +1,5 @@
 /** Replay links. The link is in the URL fragment (after #), which browsers do not send to servers. */
+import { decodeLink } from '../../shared/wire/altered-links.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { ShareAnswers, ShareRequests } from '../../shared/wire/shares.ts';
 import { BASE } from '../browser/base.ts';
@@ -21,7 +22,7 @@ export function makeLink(wish: ShareRequests['shares']): Promise<ShareReply<'sha
 
 /** Ignores punctuation or words that were copied along with the link. */
 export function openLink(fragment: string): Promise<ShareReply<'shared'>> {
-  const link = /^[\w-]+(?:\.[\w-]+)?/.exec(fragment)?.[0] ?? fragment;
+  const link = /^[\w-]+(?:\.[\w-]*[a-z\d])?/i.exec(decodeLink(fragment))?.[0] ?? fragment;
   return post('/shared', { link });
 }
 

@@ -4,7 +4,8 @@
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { goToDesk, route } from '../browser/navigation.ts';
-  import { arriveAt, recallOwnClass, takeNext } from '../net/instructor-credentials.ts';
+  import { recallOwnClass, takeNext } from '../net/instructor-credentials.ts';
+  import InstructorLink from '../dashboard/InstructorLink.svelte';
   import NoLink from '../dashboard/NoLink.svelte';
   import InDashboard from './InDashboard.svelte';
 
@@ -18,11 +19,11 @@
 
   /** Reads the credential again. Another link was opened here, or another tab has replaced the link. */
   function lookAgain(): void {
-    if (code !== null) lead(arriveAt(code));
+    if (code !== null) lead(recallOwnClass(code));
   }
 
   $effect.pre(() => {
-    place = code === null ? null : arriveAt(code);
+    place = code === null ? null : recallOwnClass(code);
   });
 
   /** If the recovered class has a different code, the URL must change too. */
@@ -37,16 +38,22 @@
   }
 </script>
 
-<svelte:window onhashchange={lookAgain} onstorage={lookAgain} />
+<svelte:window onstorage={lookAgain} />
 
 {#if code === null}
   <Page title={m.desk_none_title()}>
     <RoomNote heading={m.desk_none()} words={m.desk_none_words()} />
   </Page>
-{:else if place === null}
-  {#key code}<NoLink {code} onrecovered={(next: Credential) => void recovered(next)} />{/key}
 {:else}
-  {#key place}
-    <InDashboard {place} onplace={(next: Credential) => void recovered(next)} onlost={lost} />
+  {#key code}
+    <InstructorLink {code} onadopted={lookAgain}>
+      {#if place === null}
+        <NoLink {code} onrecovered={(next: Credential) => void recovered(next)} />
+      {:else}
+        {#key place}
+          <InDashboard {place} onplace={(next: Credential) => void recovered(next)} onlost={lost} />
+        {/key}
+      {/if}
+    </InstructorLink>
   {/key}
 {/if}

@@ -4,7 +4,8 @@
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { route } from '../browser/navigation.ts';
-  import { arriveAt } from '../net/instructor-credentials.ts';
+  import { recallOwnClass } from '../net/instructor-credentials.ts';
+  import InstructorLink from '../dashboard/InstructorLink.svelte';
   import { projected } from '../dashboard/rehearsal/rehearsal.ts';
   import InWall from './InWall.svelte';
 
@@ -16,7 +17,7 @@
   const LOOK_MS = 1000;
 
   function find(): Credential | null {
-    const own = code === null ? null : arriveAt(code);
+    const own = code === null ? null : recallOwnClass(code);
     return own && projected(own);
   }
 
@@ -35,10 +36,18 @@
 
 <svelte:window onstorage={look} />
 
-{#if place === null}
+{#snippet needsLink()}
   <Page title={m.desk_wall_title({ code: formatCode(code ?? '') })}>
     <RoomNote heading={m.desk_need_link()} words={m.desk_wall_no_link()} />
   </Page>
+{/snippet}
+
+{#if code === null}
+  {@render needsLink()}
 {:else}
-  {#key place}<InWall {place} />{/key}
+  {#key code}
+    <InstructorLink {code} onadopted={look}>
+      {#if place === null}{@render needsLink()}{:else}{#key place}<InWall {place} />{/key}{/if}
+    </InstructorLink>
+  {/key}
 {/if}

@@ -70,5 +70,5 @@ function serverAt(address: string): URL {
   if (url === null || !['http:', 'https:'].includes(url.protocol)) {
     throw new UsageError(`"${address}" is not a server's address. An address looks like http://localhost:3000.`);
   }
-  return new URL(url.origin + url.pathname.replace(/\/room\/\w+\/?$/, ''));
+  return new URL(url.origin + url.pathname.replace(/\/room\/[^/]+\/?$/, ''));
 }

@@ -12,6 +12,12 @@ import { PROTOCOLS } from '../../shared/registry.ts';
 /** Marks a folder as one that this command may overwrite. */
 const MARK = '.three-armies-site';
 
+/** A static host can't redirect a link that has taken in the punctuation after it, so its 404 page does. */
+const DROP_PUNCTUATION = String.raw`<script>
+      const path = location.pathname.replace(/(?:[^\w/%-]|%[\da-f]{2})+$/i, '');
+      if (path !== location.pathname) location.replace(location.origin + path + location.search + location.hash);
+    </script>`;
+
 type Files = Map<string, Buffer | string>;
 
 /** Rewrites relative URLs with one `../` for each path segment of the address. */
@@ -51,6 +57,10 @@ function siteFiles(build: typeof built): Files {
     const html = text(page).replace('<script', '<script src="./no-server.js"></script>\n    <script');
     files.set(page, html.replace('<html', `<html data-version="${version}"`));
   }
+  files.set(
+    '404.html',
+    text('404.html').replace('<script', () => `${DROP_PUNCTUATION}\n    <script`),
+  );
   files.set('offline.js', workerConstants(files, version) + text('offline.js'));
 
   for (const address of WRITTEN) files.set(`${address.slice(1)}/index.html`, pageAt(text('page.html'), address));

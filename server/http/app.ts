@@ -9,6 +9,7 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { Logger, SerializedRequest } from 'pino';
 import { pinoHttp } from 'pino-http';
+import { decodeLink, repairAddress } from '../../shared/wire/altered-links.ts';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { peerOf, type ClientOf } from '../system/client-address.ts';
 import type { Metrics } from '../system/metrics.ts';
@@ -63,8 +64,16 @@ export function createApp(options: AppOptions): Express {
   app.get('/assets/:name', assetsIn(path.join(page, 'assets')));
   app.use(compression());
   app.use(routes);
+  app.use(redirectAlteredLinks(base));
+  // The query and most headers are left out, because a secret may arrive in them.
   const serializers = {
-    req: (request: SerializedRequest) => ({ ...request, remoteAddress: clientOf(peerOf(request.raw)) }),
+    req: ({ id, method, url, headers, raw }: SerializedRequest) => ({
+      id,
+      method,
+      url: withoutSecrets(url),
+      userAgent: headers['user-agent'],
+      remoteAddress: clientOf(peerOf(raw)),
+    }),
   };
   app.use(pinoHttp({ logger: log, useLevel: 'debug', quietReqLogger: true, serializers }));
 
@@ -107,6 +116,23 @@ export function createApp(options: AppOptions): Express {
     response.send(await html('404.html'));
   });
   return app;
+}
+
+/** This moves a secret back into the fragment before the page loads, so that it is in no later request. */
+function redirectAlteredLinks(base: string): RequestHandler {
+  return ({ method, url }, response, next) => {
+    // The base path is still there if the slash after it was altered too.
+    const repaired = ['GET', 'HEAD'].includes(method) ? (repairAddress(url) ?? repairAddress(url, base)) : null;
+    if (repaired === null || repaired === url) next();
+    else response.writeHead(302, { Location: base + repaired, 'Cache-Control': 'no-store' }).end();
+  };
+}
+
+/** The path alone, without any part that is long enough to be a secret. */
+function withoutSecrets(url: string): string {
+  return decodeLink(url)
+    .replace(/[?#].*/s, '')
+    .replaceAll(/[\w-]{24,}/g, '…');
 }
 
 /** In order of preference. Brotli's two highest levels would delay the first request. */

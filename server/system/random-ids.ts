@@ -6,9 +6,15 @@ import type { Ids } from '../../shared/host/base/deps.ts';
 const CODE_LETTERS = '23456789ABCDEFGHJKMNPQRSTVWXYZ';
 const CODE_LENGTH = 6;
 
+/** Random text for a link. It never ends in `-` or `_`, which mail and chat programs leave out of links. */
+function linkSafe(bytes: number): string {
+  const text = randomBytes(bytes).toString('base64url');
+  return /[-_]$/.test(text) ? linkSafe(bytes) : text;
+}
+
 /** 192 random bits. */
 export function newToken(): string {
-  return randomBytes(24).toString('base64url');
+  return linkSafe(24);
 }
 
 /** Only this hash of a token is stored. The timing of a hash comparison reveals nothing about the token. */
@@ -18,7 +24,7 @@ export function hashOf(token: string): string {
 
 export const randomIds: Ids = {
   code: () => Array.from({ length: CODE_LENGTH }, () => CODE_LETTERS.charAt(randomInt(CODE_LETTERS.length))).join(''),
-  session: () => randomBytes(9).toString('base64url'),
+  session: () => linkSafe(9),
   seed: () => randomBytes(24).toString('base64url'),
   tokenHash: hashOf,
   sha256: (text) => hash('sha256', text, 'binary'),

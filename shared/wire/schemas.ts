@@ -210,7 +210,8 @@ export function requestSchemas(protocols: Protocols) {
     records: v.strictObject({ command: v.exactOptional(recordCommand) }),
     /** Every student's personal link. */
     links: v.strictObject({}),
-    signIn: v.strictObject({ code, link: token }),
+    /** With `preview`, it only says whose link this is. */
+    signIn: v.strictObject({ code, link: token, preview: v.exactOptional(v.literal(true)) }),
     nudge: v.strictObject({ student }),
     /** A game that was played in this class: its record and, once it is over, its verdict. */
     session: v.strictObject({ session }),

@@ -103,7 +103,8 @@ interface Data {
   readonly roster: object;
   readonly records: { readonly records: readonly RecordView[] };
   readonly links: { readonly links: readonly { readonly record: RecordId; readonly link: string }[] };
-  readonly signIn: Joined;
+  /** A preview has the student's `name`, and `in`: whether the link is their token already. */
+  readonly signIn: Joined & { readonly in?: boolean };
   readonly nudge: object;
   readonly session: {
     readonly text: string;

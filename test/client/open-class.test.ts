@@ -3,9 +3,8 @@ import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../shared/wire/refusal.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
-import { tokenIn } from '../../client/net/credentials.ts';
+import { secretIn } from '../../client/net/link-secrets.ts';
 import {
-  arriveAt,
   forgetOwnClass,
   linkOf,
   nextToken,
@@ -86,32 +85,9 @@ test('the password is asked for once the server wants one, and then the class is
   expect(recallOwnClass(CODE)?.token).toBe(TOKEN);
 });
 
-test.each([
-  [`#${TOKEN}`, TOKEN],
-  ['', null],
-  ['#content', null],
-  [`#${TOKEN}x`, null],
-  [`#${TOKEN.slice(1)}/`, null],
-])('what stands behind # is a token or nothing: %s', (fragment, token) => {
-  expect(tokenIn(fragment)).toBe(token);
-});
-
-test('the link’s token is remembered, and does not stay in the address bar', () => {
-  rememberOwnClass({ code: CODE, token: NEW });
-  history.replaceState({ kept: 1 }, '', `/desk/${CODE}?x=1#${TOKEN}`);
-  expect(arriveAt(CODE)).toEqual({ code: CODE, token: TOKEN });
-  expect(location.href).toMatch(/\/desk\/K7Q4MX\?x=1$/);
-  expect(history.state).toEqual({ kept: 1 });
-  expect(arriveAt(CODE)).toEqual({ code: CODE, token: TOKEN });
-});
-
-test('without a link and a memory there is no class', () => {
-  expect(arriveAt('N0B0DY')).toBeNull();
-});
-
 test('the link that is copied opens what it was copied from', () => {
   const link = new URL(linkOf({ code: CODE, token: TOKEN }));
-  expect([link.pathname, tokenIn(link.hash)]).toEqual([`/desk/${CODE}`, TOKEN]);
+  expect([link.pathname, secretIn(link.hash)]).toEqual([`/desk/${CODE}`, TOKEN]);
 });
 
 test('the next token is one, however often it is asked for, and then the class’s own', () => {

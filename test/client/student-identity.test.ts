@@ -15,6 +15,7 @@ import { fakeLines, fakeWays } from './support/stand-ins.ts';
 const code = 'CLASS2';
 const [ANN, BO] = ['a'.repeat(32), 'b'.repeat(32)];
 const CARD = { assignment: 1, title: null, until: null, open: true, task: { kind: 'puzzles', puzzles: [] } } as const;
+const PREVIEW = { ok: true, code, token: BO, name: 'Bo Lee', in: false } as const;
 
 const lines = fakeLines();
 fakeWays({ code, number: '1' });
@@ -57,6 +58,9 @@ test('a link leaves the address bar, and replaces the last student with their at
   rememberAttempt(code, 1, 'ROOM22');
   open(`#${BO}).`);
   expect(location.hash).toBe('');
+  expect(await answer('signIn', PREVIEW)).toEqual({ code, link: BO, preview: true });
+  expect([lines.length, classCredentials.recall(code)?.token]).toEqual([1, ANN]);
+  await press('Sign in as Bo Lee');
   expect(await answer('signIn', { ok: true, code, token: BO })).toEqual({ code, link: BO });
   expect(await showCard({ name: 'Bo Lee' })).toEqual({ code, assignment: 1, as: BO });
   expect(screen.getByText('Continue as Bo Lee')).toBeTruthy();
@@ -67,6 +71,38 @@ test('a link leaves the address bar, and replaces the last student with their at
   await showCard();
   expect(nameField()).not.toBeNull();
   expect(JSON.stringify([localStorage, sessionStorage].map(Object.entries))).not.toContain(BO);
+});
+
+test.each([
+  [true, 'assignment'],
+  [false, 'press'],
+])('on a device that has the link, with the student signed in: %s, the next thing is the %s', async (isIn) => {
+  keepPersonalLink({ code, token: BO });
+  open(`#${BO}`);
+  await answer('signIn', { ...PREVIEW, in: isIn });
+  expect(screen.queryByRole('button', { name: 'Sign in as Bo Lee' }) === null).toBe(isIn);
+  if (isIn) expect(await showCard()).toMatchObject({ as: BO });
+});
+
+test('a link that waits for its press survives a reload, and is gone once it is declined', async () => {
+  open(`#${BO}`);
+  cleanup();
+  open();
+  await answer('signIn', PREVIEW);
+  await press('Continue without the link');
+  expect(await showCard()).toEqual({ code, assignment: 1 });
+  expect(JSON.stringify([localStorage, sessionStorage].map(Object.entries))).not.toContain(BO);
+});
+
+test('a link that has lost its last character still signs in', async () => {
+  const token = `${BO.slice(1)}_`;
+  open(`#${BO.slice(1)}`);
+  expect(await answer('signIn', refused('bad-personal-link'))).toMatchObject({ link: `${BO.slice(1)}-` });
+  await settled();
+  lines[0].take('signIn').answer({ ...PREVIEW, token });
+  await lines[0].flush();
+  await fireEvent.click(await screen.findByRole('button', { name: 'Sign in as Bo Lee' }));
+  expect(await answer('signIn', { ok: true, code, token })).toEqual({ code, link: token });
 });
 
 test('a damaged or replaced link is explained, and leaves the browser as it was', async () => {

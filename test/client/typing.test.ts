@@ -11,7 +11,7 @@ import JoinForm from '../../client/home/JoinForm.svelte';
 import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '../../client/lessons/form/PlainField.svelte';
 import { timeIn } from '../../client/paxos/words/typed-time.ts';
-import { tokenIn, codeFrom } from '../../client/net/credentials.ts';
+import { codeFrom } from '../../client/net/credentials.ts';
 import { shortcutOf } from '../../client/replay/keys.ts';
 import { readScript } from '../../client/room/script-text.ts';
 import WishFields from '../../client/paxos/WishFields.svelte';
@@ -102,20 +102,6 @@ describe('a code', () => {
     await type(code, 'Homework: https://paxos.example/class/K7Q4MX/assignment/2.');
     await fireEvent.click(screen.getByRole('button', { name: 'Join' }));
     expect(goToAssignment.mock.calls).toEqual([['K7Q4MX', '2']]);
-  });
-
-  test('an instructor’s link opens the class without the passphrase', async () => {
-    const onrecovered = vi.fn();
-    const children = createRawSnippet(() => ({ render: () => '<p></p>' }));
-    render(DashboardNote, { title: '', heading: '', code: '', onrecovered, children });
-    expect(field().hasAttribute('maxlength')).toBe(false);
-    await type(field(), `My link: https://paxos.example/desk/B8R5NY#${TOKEN}。`);
-    await fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
-    expect(onrecovered.mock.calls).toEqual([[{ code: 'B8R5NY', token: TOKEN }]]);
-  });
-
-  test('punctuation after a token is ignored, but more letters are not', () => {
-    expect([').', '%E3%80%82', 'x'].map((rest) => tokenIn(`#${TOKEN}${rest}`))).toEqual([TOKEN, TOKEN, null]);
   });
 });
 

@@ -57,6 +57,13 @@ const NOT_YET_DUE: KnownDifference = {
   reason: 'Homework that is not done is blank until it is due, in every file.',
 };
 
+const ATTENDING_IS_AN_ACT: KnownDifference = {
+  checks: ['wire'],
+  at: /^(professor teach (next-meeting|plan|settle)|(uma|vic) enterClass): .*\.(absent\.length|students(\.\w+)?|waiting)$/,
+  reason:
+    'Students who stay connected are absent from the next meeting until they enter it, as the release documented.',
+};
+
 const CANVAS_NAMESAKES: KnownDifference = {
   checks: ['exports'],
   at: /^exports\.termCanvas\.[12]\.Student$/,
@@ -64,10 +71,11 @@ const CANVAS_NAMESAKES: KnownDifference = {
 };
 
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '721e2055': [RANDOM_SHEET_KEY, CANVAS_NAMESAKES],
+  '721e2055': [RANDOM_SHEET_KEY, CANVAS_NAMESAKES, ATTENDING_IS_AN_ACT],
   '6bffcfcf': [
     RANDOM_SHEET_KEY,
     CANVAS_NAMESAKES,
+    ATTENDING_IS_AN_ACT,
     ...GRADED_BY_QUESTIONS,
     NOT_YET_DUE,
     {

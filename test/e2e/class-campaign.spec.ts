@@ -2,7 +2,7 @@
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend } from './table/class.ts';
+import { attend, openInstructorLink } from './table/class.ts';
 import { look, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
 
@@ -61,7 +61,7 @@ test('a class sees each room’s night and stars, and a latecomer joins people',
   await expect(late.page.getByText('Night 2: The lost proposal')).toBeVisible();
   await expect(late.page.locator('.desk')).toBeVisible();
 
-  await page.goto(`/desk/${code}#${instructor.token}`);
+  await openInstructorLink(page, `/desk/${code}#${instructor.token}`);
   await expect(page.getByText('Let them play.')).toBeVisible();
   const card = page.getByRole('listitem', { name: 'Room 1' });
   await expect(card).toContainText('Night 2: The lost proposal');

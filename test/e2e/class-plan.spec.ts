@@ -5,7 +5,7 @@ import type { Seat } from '../../shared/game/seats.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { playRound } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt, useClicker } from './table/class.ts';
+import { attend, instructorAt, useClicker, openInstructorLink } from './table/class.ts';
 import { look, PHONE } from './table/look.ts';
 import type { Person } from './table/person.ts';
 import { variantsFor } from './table/sample.ts';
@@ -38,7 +38,7 @@ test('the plan of a class that has set none, from a laptop and from a phone', as
   const link = `${origin}/desk/${code}#${instructor.token}`;
   const open = async (width: number, height: number, address = link) => {
     const page = await browser.newPage({ locale: 'en-US', viewport: { width, height }, baseURL: origin });
-    await page.goto(address);
+    await openInstructorLink(page, address);
     return page;
   };
   const [desk, phone, wall] = [

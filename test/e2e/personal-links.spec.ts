@@ -29,9 +29,11 @@ test('a personal link signs in on two devices, and a nickname is merged and sepa
 
   // The phone has the class open already. The instructor's browser is the second device.
   await phone.goto(`/class/${code}#${secret}`);
+  await phone.getByRole('button', { name: 'Sign in as Robert Lee' }).click();
   await expect(phone.getByRole('status').getByText('You’ve joined as Robert Lee')).toBeVisible();
   await expect(phone).toHaveURL(`/class/${code}`);
   await page.goto(`/class/${code}/assignment/1#${secret}`);
+  await instructor.button('Sign in as Robert Lee').click();
   await expect(page.getByText('Continue as Robert Lee')).toBeVisible();
   await phone.getByRole('main').getByRole('button', { name: 'My marks' }).click();
   await expect(phone.getByRole('dialog').getByRole('link', { name: 'Open homework' })).toBeVisible();

@@ -6,6 +6,7 @@ import { acceptorsOf, proposersOf, type Seat } from '../../shared/game/seats.ts'
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { openInstructorLink } from './table/class.ts';
 import { preparePromise } from './table/general.ts';
 import { pick } from './table/officer.ts';
 import { Person } from './table/person.ts';
@@ -89,7 +90,7 @@ test('an officer, a general and their instructor see the first night of a class'
   const code = await instructor.openClass(CLASS_DEFAULTS);
   const students = NAMES.split(' ').map((name) => new LiveStudent(baseURL, name));
   for (const student of students) await student.attend(code, student.name);
-  await page.goto(`/desk/${code}#${instructor.token}`);
+  await openInstructorLink(page, `/desk/${code}#${instructor.token}`);
   await instructor.rule({ type: 'set-steps', steps: [...PLANS[50]] });
   await instructor.rule({ type: 'go', from: 0, to: PLANS[50].findIndex(({ kind }) => kind === 'missions') });
   for (const student of students) {

@@ -1,13 +1,13 @@
 /** Handlers for the roster, the students' records and their personal links. */
 import { peopleIn } from '../../../shared/class/state/assignments.ts';
 import { askingIn, isStudent } from '../../../shared/class/state/students.ts';
-import { recordViews } from '../../../shared/class/students/records.ts';
+import { nameIn, recordViews, recordWithLink } from '../../../shared/class/students/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/students/roster.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { sameName, tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import { newToken } from '../../system/random-ids.ts';
+import { hashOf, newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 
@@ -37,9 +37,14 @@ export const RECORDS = {
     return 'ok' in links ? links : { ok: true, links };
   }),
 
-  signIn: withClassCode(
-    async ({ enrolment }, { code, link }) => (await enrolment.signIn(link)) ?? { ok: true, code, token: link },
-  ),
+  signIn: withClassCode(async (classroom, { code, link, preview }) => {
+    const { enrolment, names } = classroom;
+    if (!preview) return (await enrolment.signIn(link)) ?? { ok: true, code, token: link };
+    const record = recordWithLink(names.register, link);
+    if (record === null) return refused('bad-personal-link');
+    const name = nameIn(record, names.of) ?? record.id;
+    return { ok: true, code, token: link, name, in: classroom.expects(hashOf(link)) };
+  }),
 
   nameStudent: asInstructor(async (classroom, { student: who, name, key }) => {
     const { state } = classroom;

@@ -72,6 +72,14 @@ export async function instructorAt(page: Page): Promise<Instructor> {
   return instructor;
 }
 
+/** Opens an instructor's link in a browser that doesn't have it yet. */
+export async function openInstructorLink(page: Page, link: string): Promise<void> {
+  await page.goto(link);
+  const confirm = page.getByRole('button', { name: /^(Continue as the instructor|以教师身份继续)$/ });
+  await confirm.click();
+  await expect(confirm).toBeHidden();
+}
+
 /** Acts for the instructor of this page, on a connection of its own. */
 export async function besideDesk(desk: Page, act: (instructor: LiveInstructor) => Promise<unknown>): Promise<void> {
   const { origin, pathname } = new URL(desk.url());

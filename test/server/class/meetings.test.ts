@@ -109,14 +109,17 @@ test('students who still have the class open are absent from the next meeting un
   await ann.until(() => ann.desk.absent === true, 'being told');
 });
 
-test.each([0, 1])('a reconnect by a student who last attended meeting %i does not attend meeting 2', async (attended) => {
-  await nextMeeting();
-  expect(await ann.request('enterClass', { code, token: ann.token, attended })).toMatchObject({
-    class: { absent: true },
-  });
-  await reopen(bob);
-  expect(present()).toEqual(['s2']);
-});
+test.each([0, 1])(
+  'a reconnect by a student who last attended meeting %i does not attend meeting 2',
+  async (attended) => {
+    await nextMeeting();
+    expect(await ann.request('enterClass', { code, token: ann.token, attended })).toMatchObject({
+      class: { absent: true },
+    });
+    await reopen(bob);
+    expect(present()).toEqual(['s2']);
+  },
+);
 
 test('a student who came before a restart is back in the same meeting after a reconnect', async () => {
   await nextMeeting();

@@ -265,6 +265,7 @@ describe('in a class', () => {
       close: () => teach({ type: 'close', room: room() }),
       freeze: async (i) => {
         if (i === 0) {
+          for (const one of students) await one.enterClass(instructor.code, one.token);
           await instructor.rule({ type: 'seat', all: true });
           for (const one of instructor.desk.rooms) await instructor.begin(one);
         }

@@ -1,0 +1,67 @@
+/** Undoes what mail and chat programs do to links: they percent-encode them, and take in the punctuation that follows. */
+import { PAGE_ADDRESSES } from './page-addresses.ts';
+
+/** Decodes percent-encoding, also where it was applied several times. Full-width signs become plain ones. */
+export function decodeLink(text: string): string {
+  let decoded = text;
+  for (let times = 0; times < 5; times += 1)
+    decoded = decoded.replaceAll(/%[0-7][\da-f]|(?:%[89a-f][\da-f])+/gi, decodeRun);
+  return decoded.normalize('NFKC');
+}
+
+function decodeRun(escapes: string): string {
+  try {
+    return decodeURIComponent(escapes);
+  } catch {
+    return '\uFFFD';
+  }
+}
+
+/** A code takes its whole segment, because the page finds it among spaces and other words. */
+const patternOf = (page: string): string =>
+  page
+    .replace(/\/$/, '')
+    .replace(':code', '[^/]+')
+    .replace(/:\w+/, String.raw`[\w-]+(?:\.[\w-]+)*`);
+
+/** A page's path, and then any text that can't be the rest of a file's name. */
+const PAGE = new RegExp(
+  String.raw`^((?:${PAGE_ADDRESSES.map(patternOf).reverse().join('|')})/?)(?:(?!\.\w)[^\w/-][^/]*)?$`,
+  'i',
+);
+
+/** A tracking parameter may have an encoded # of its own, so only one before a secret counts. */
+const SECRET_IN_QUERY = /%(?:25)*23(?=(?:[\w-]|%[\da-f]{2}){30})/i;
+
+/** Splits at the first occurrence of the sign, which stays with the second part. */
+function splitAt(text: string, sign: RegExp): readonly [string, string] {
+  const at = text.search(sign);
+  return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at)];
+}
+
+/** No query that the app writes ends in punctuation, whether plain or encoded. */
+const withoutPunctuation = (text: string): string =>
+  text.replace(/(?:[^\w%=-]|%(?:[0-2][\da-cef]|3[a-f]|[57][b-d]|[89a-f][\da-f])){1,40}$/i, '');
+
+/**
+ * The address that was meant, given a path with its query and fragment. Null if it isn't a page's. `base` is the
+ * base path that it starts with, which the result leaves out.
+ */
+export function repairAddress(address: string, base = ''): string | null {
+  const [request, fragment] = splitAt(address, /#/);
+  const [rawPath, rawQuery] = splitAt(request, /\?/);
+  const [beforeFragment, fragmentInPath] = splitAt(decodeLink(rawPath), /#/);
+  const [path, queryInPath] = splitAt(beforeFragment, /\?/);
+  const [query, fragmentInQuery] = splitAt(rawQuery, SECRET_IN_QUERY);
+
+  const prefix = decodeLink(base);
+  const page = path.startsWith(prefix) ? PAGE.exec(path.slice(prefix.length).replace(/^\/?/, '/'))?.[1] : undefined;
+  if (page === undefined) return null;
+  const search = queryInPath === '' ? query : encodeURI(queryInPath) + query.replace('?', '&');
+  const hash = fragmentInPath || decodeLink(fragmentInQuery || fragment);
+  return (
+    encodeURI(page) +
+    withoutPunctuation(search.replaceAll('&amp;', '&')) +
+    (/^#[\w-]+(?:\.[\w-]+)?/.exec(hash)?.[0] ?? fragment)
+  );
+}
