@@ -57,7 +57,8 @@ export function repairAddress(address: string, base = ''): string | null {
   const prefix = decodeLink(base);
   const page = path.startsWith(prefix) ? PAGE.exec(path.slice(prefix.length).replace(/^\/?/, '/'))?.[1] : undefined;
   if (page === undefined) return null;
-  const search = queryInPath === '' ? query : encodeURI(queryInPath) + query.replace('?', '&');
+  const fields = query.includes('=') ? query : encodeURI(decodeLink(query)).replaceAll('#', '%23');
+  const search = queryInPath === '' ? fields : encodeURI(queryInPath) + fields.replace('?', '&');
   const hash = fragmentInPath || decodeLink(fragmentInQuery || fragment);
   return (
     encodeURI(page) +

@@ -48,6 +48,7 @@ test.each([
   [`/class/K7Q4MX/%23${SECRET}`, `/class/K7Q4MX/#${SECRET}`],
   ['/class/K7Q%204MX', '/class/K7Q%204MX'],
   ['/lessons/one-general&utm_source=mail', '/lessons/one-general'],
+  ['/replay/abc?at%3D4%26as%3DP1', '/replay/abc?at=4&as=P1'],
   ['/replay/abc?at=4&amp;as=P1', '/replay/abc?at=4&as=P1'],
 ])('%s becomes %s, and then stays', (altered, repaired) => {
   expect([repairAddress(altered), repairAddress(repaired)]).toEqual([repaired, repaired]);
