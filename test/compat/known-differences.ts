@@ -7,6 +7,8 @@ interface KnownDifference {
   readonly checks: readonly Check[];
   /** Matches `Difference.at`. */
   readonly at: RegExp;
+  /** The first line of the transcript that it applies to. */
+  readonly fromLine?: number;
   readonly reason: string;
 }
 
@@ -71,7 +73,16 @@ const CANVAS_NAMESAKES: KnownDifference = {
 };
 
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '721e2055': [RANDOM_SHEET_KEY, CANVAS_NAMESAKES, ATTENDING_IS_AN_ACT],
+  '721e2055': [
+    RANDOM_SHEET_KEY,
+    CANVAS_NAMESAKES,
+    ATTENDING_IS_AN_ACT,
+    {
+      ...ATTENDING_IS_AN_ACT,
+      at: /: (views\.\w+\.\w+|answer\.class)\.(absent\.length$|students\.|ticket\.students$|waiting$)/,
+      fromLine: 460,
+    },
+  ],
   '6bffcfcf': [
     RANDOM_SHEET_KEY,
     CANVAS_NAMESAKES,
@@ -138,11 +149,15 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
 /** Lists the differences that are not known, and the known ones that no longer occur. */
 export function unexplained(release: string, check: Check, found: readonly Difference[]): readonly string[] {
   const known = (KNOWN[release] ?? []).filter(({ checks }) => checks.includes(check));
-  const stale = known.filter((entry) => !found.some(({ at }) => entry.at.test(at)));
+  const stale = known.filter((entry) => !found.some((one) => explains(entry, one)));
   return [
-    ...found.filter(({ at }) => !known.some((entry) => entry.at.test(at))).map(describe),
+    ...found.filter((one) => !known.some((entry) => explains(entry, one))).map(describe),
     ...stale.map(({ reason }) => `No longer true, so remove it from known-differences.ts: ${reason}`),
   ];
+}
+
+function explains({ at, fromLine = 0 }: KnownDifference, found: Difference): boolean {
+  return at.test(found.at) && (found.line ?? 0) >= fromLine;
 }
 
 function describe({ at, expected, actual, line }: Difference): string {

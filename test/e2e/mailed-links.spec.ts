@@ -3,6 +3,7 @@ import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend } from './table/class.ts';
 import { look } from './table/look.ts';
+import { serveSite } from './table/site.ts';
 
 const PHONE = { width: 390, height: 664 };
 
@@ -73,4 +74,14 @@ test('a phone that was left open joins the next meeting by a press or a reload, 
   await page.reload();
   await expect(page.getByRole('heading', { name: 'You’re in' })).toBeVisible();
   instructor.close();
+});
+
+test('the static site opens a link that has taken in the punctuation after it', async ({ browser }, info) => {
+  const { server, home } = await serveSite(info.outputPath('site'));
+  const page = await browser.newPage({ locale: 'en-US' });
+  await page.goto(`${home}lessons/one-officer/)。`, { waitUntil: 'commit' });
+  await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
+  await expect(page).toHaveURL(/\/lessons\/one-officer\/?$/);
+  server.closeAllConnections();
+  server.close();
 });

@@ -33,7 +33,10 @@ export async function serveFolder(folder: string): Promise<StaticHost> {
     const headers = { 'Content-Type': TYPES[path.extname(file)] ?? 'text/plain', 'Cache-Control': 'max-age=600' };
     found.then(
       (content) => response.writeHead(200, headers).end(stale.get(url.slice(UNDER.length + 1)) ?? content),
-      () => response.writeHead(404).end(),
+      async () => {
+        const page = await readFile(path.join(folder, '404.html')).catch(() => '');
+        response.writeHead(404, { 'Content-Type': 'text/html' }).end(page);
+      },
     );
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
