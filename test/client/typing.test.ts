@@ -1,12 +1,10 @@
 /** Input as people really type it: input methods, full-width characters, pasted links and other keyboard layouts. */
 import { paxos } from '../../shared/paxos/index.ts';
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
-import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
-import DashboardNote from '../../client/dashboard/DashboardNote.svelte';
 import JoinForm from '../../client/home/JoinForm.svelte';
 import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '../../client/lessons/form/PlainField.svelte';
