@@ -3,6 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import ForkNotice from '../room/ForkNotice.svelte';
   import AdmissionNotice from '../room/AdmissionNotice.svelte';
+  import HostGoneNotice from '../room/HostGoneNotice.svelte';
   import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
@@ -39,6 +40,7 @@
   {#if playing && view?.game?.running === false}
     <Notice icon="pause">{m.room_paused()}</Notice>
   {/if}
+  {#if view}<HostGoneNotice {model} {view} />{/if}
   <!-- A player's own screen already shows this countdown. -->
   {#if playing && untilDawn !== null && !hasSeatBar(model)}
     <Notice icon="dawn" kind="dawn">

@@ -3,14 +3,13 @@
   import { m } from '../i18n/generated/messages.js';
   import LeaveButton from './LeaveButton.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { hostName } from './HostGoneNotice.svelte';
 
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
-
-  const host = $derived([...view.seats, view.red, ...view.watchers].find((one) => one?.member === view.host));
 </script>
 
 <div class="waiting">
-  <p class="item-title breaks">{m.lobby_waiting({ name: host?.name ?? m.room_nameless() })}</p>
+  <p class="item-title breaks">{view.hostGone ? m.lobby_waiting_host() : m.lobby_waiting({ name: hostName(view) })}</p>
   <LeaveButton {model} code={view.code} />
 </div>
 

@@ -10,6 +10,8 @@ export type RoomCommand =
   | { readonly type: 'command' }
   | { readonly type: 'stand' }
   | { readonly type: 'leave' }
+  /** The sender replaces a host who has gone. */
+  | { readonly type: 'take-over' }
   /** Sent by the host, or by a player who takes their own seat back. */
   | { readonly type: 'bot'; readonly seat: Seat; readonly on: boolean }
   /** Host only: puts a bot on every empty seat. */
@@ -83,5 +85,7 @@ export type RoomRefusal =
   | 'frozen'
   /** The host cannot be removed. */
   | 'host-stays'
+  /** The host is connected, or has only just left. */
+  | 'host-here'
   /** The room has no question for this member, or the question is already answered. */
   | 'no-question';

@@ -16,8 +16,8 @@ const done = (...events: RoomEvent[]): RoomDecision => ({ ok: true, events });
 const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });
 
 /**
- * `session` is the id of a game that begins. `seq` is the last event of the game that is on, and `fact` is the true
- * answer to the sender's hunch at that moment.
+ * `session` is the id of a game that begins. `seq` is the last event of the game that is on. `fact` is what only the
+ * running room knows: the true answer to the sender's hunch, or for `take-over` whether the host has gone.
  */
 export function decideRoom(
   outline: Outline,
@@ -39,6 +39,9 @@ export function decideRoom(
       return done(...(sightOf(room, by) === null ? [] : [{ type: 'stood', member: by } as const]));
     case 'leave':
       return by === room.host ? refuse('host-stays') : done({ type: 'left', member: by });
+    case 'take-over':
+      if (by === room.host) return done();
+      return fact ? done({ type: 'took-over', member: by }) : refuse('host-here');
     case 'bot':
       return setBot(room, by, command.seat, command.on);
     case 'stopped':
@@ -67,7 +70,7 @@ function isSeating({ settings }: RoomState, command: RoomCommand): boolean {
   if (command.type === 'settle') {
     return command.settings.armies !== settings.armies || command.settings.protocol !== settings.protocol;
   }
-  return ['sit', 'command', 'stand', 'leave', 'remove', 'linger'].includes(command.type);
+  return ['sit', 'command', 'stand', 'leave', 'remove', 'linger', 'take-over'].includes(command.type);
 }
 
 type HostsCommand = Extract<
@@ -186,7 +189,7 @@ function takeRed(room: RoomState, by: Member): RoomDecision {
 export function mayTake(room: RoomState, by: Member, sight: Sight): boolean {
   if (room.phase !== 'playing') return true;
   const before = heldBy(room, by);
-  return before === null ? by !== room.host : before === sight;
+  return before === null ? by !== room.host && room.formerHosts?.includes(by) !== true : before === sight;
 }
 
 function freeSeat(room: RoomState, by: Member, wanted: 'any' | 'needed'): Seat | null {

@@ -58,6 +58,8 @@ export type RoomEvent =
     }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
+  /** The member is the host from now on. */
+  | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }
   /** `removed`: the host removed the member. From then on, new members need the host's approval. */

@@ -39,6 +39,8 @@ export interface RoomState {
   /** The game that is played, or was played last. */
   readonly session: string | null;
   readonly host: Member | null;
+  /** Those who were replaced as host during the running game. Absent if there are none. */
+  readonly formerHosts?: readonly Member[] | undefined;
   /** Everyone here, with the hash of their token, in order of arrival. */
   readonly members: ReadonlyMap<Member, string>;
   /** The number of members who ever joined. It determines the next pseudonym. */
@@ -173,6 +175,12 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       const ready = room.ready.filter((member) => member !== event.member);
       return { ...withoutSeat(room, event.member), members, ready, guarded: room.guarded || event.removed === true };
     }
+    case 'took-over': {
+      const next = { ...room, host: event.member };
+      if (room.phase !== 'playing' || room.host === null) return next;
+      const held = sightOf(room, event.member) === null ? heldAfter(next, event.member) : room.held;
+      return { ...next, held, formerHosts: [...(room.formerHosts ?? []), room.host] };
+    }
     case 'rekeyed': {
       const before = room.members.get(event.member);
       // The member's `held` entry moves to the new token.
@@ -247,7 +255,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return { ...room, hunches: [...room.hunches, { member: event.member, yes: event.yes, right: event.right }] };
     case 'over': {
       const intermission = room.settings.mission === undefined ? null : 'counting';
-      return { ...room, phase: 'over', intermission, nights: withTonight(room) };
+      return { ...room, phase: 'over', intermission, nights: withTonight(room), formerHosts: undefined };
     }
     case 'scored': {
       const { session, score } = event;
@@ -301,7 +309,7 @@ function heldNow({ held, members, phase }: RoomState, member: Member, sight: Sig
   return phase === 'playing' && token !== undefined ? new Map(held).set(token, sight) : held;
 }
 
-/** A host who stands up during a game sees everything, and so cannot return to the seat. */
+/** A host without a seat sees everything, and so cannot return to the seat that they had in this game. */
 function heldAfter({ held, members, phase, host }: RoomState, member: Member): RoomState['held'] {
   const token = members.get(member);
   return phase === 'playing' && member === host ? new Map([...held].filter(([other]) => other !== token)) : held;

@@ -63,7 +63,9 @@ const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCom
       seat: v.union([v.picklist(['any', 'needed']), seat]),
       program: v.exactOptional(v.literal(true)),
     }),
-    v.strictObject({ type: v.picklist(['command', 'stand', 'leave', 'fill', 'start', 'release', 'linger']) }),
+    v.strictObject({
+      type: v.picklist(['command', 'stand', 'leave', 'fill', 'start', 'release', 'linger', 'take-over']),
+    }),
     v.strictObject({ type: v.literal('ready'), on: v.boolean() }),
     v.strictObject({ type: v.literal('react'), with: v.picklist(REACTIONS) }),
     v.strictObject({ type: v.literal('hunch'), yes: v.boolean() }),

@@ -166,3 +166,14 @@ describe('the lobby', () => {
     }
   });
 });
+
+test('when the host has gone, the others are told and can take over', async () => {
+  const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Bo');
+  const room = await enter(view);
+  expect(screen.queryByRole('button', { name: 'Take over as host' })).toBeNull();
+  await room.show({ ...view, hostGone: true });
+  screen.getByText('Ada, the host, has left.');
+  expect(screen.queryByText('Waiting for Ada to start')).toBeNull();
+  await press('Take over as host');
+  expect(await room.sent()).toEqual([{ type: 'take-over' }]);
+});

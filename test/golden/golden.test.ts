@@ -64,6 +64,7 @@ test('a lesson that somebody wrote before there were newer fields is still sound
 const ROOM: Readonly<Record<RoomEvent['type'], true>> = {
   opened: true,
   joined: true,
+  'took-over': true,
   rekeyed: true,
   left: true,
   sat: true,

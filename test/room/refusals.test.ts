@@ -27,11 +27,17 @@ const EXAMPLES: Readonly<Record<Exclude<RoomRefusal, 'room-full'>, Example>> = {
   'unknown-member': [OVER, 'm9', { type: 'stand' }],
   'class-seats': [[{ ...OPENED, class: 'CLASS1' }, ...OPEN.slice(1)], 'm2', { type: 'sit', seat: 'P1' }],
   'host-stays': [OPEN, 'm1', { type: 'leave' }],
+  'host-here': [OPEN, 'm2', { type: 'take-over' }],
   'no-question': [PLAYING, 'm2', { type: 'reply', question: 0, answer: true }],
 };
 
 test.each(Object.entries(EXAMPLES))('%s', (code, [room, by, command]) => {
   expect(decideRoom(paxos.outline, given(...room), command, by, 'next')).toEqual({ ok: false, code });
+});
+
+test('nobody takes a class’s room over from the instructor', () => {
+  const room = given({ ...OPENED, class: 'CLASS1' }, ...OPEN.slice(1));
+  expect(decideRoom(paxos.outline, room, { type: 'take-over' }, 'm2', 'next', 0, true)).toMatchObject({ ok: false });
 });
 
 test('room-full', () => {

@@ -202,6 +202,7 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'room-full': [],
   'unknown-member': [],
   'host-stays': [],
+  'host-here': [],
   'not-your-act': ['act'],
   paused: [],
   'not-paused': [],

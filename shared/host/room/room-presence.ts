@@ -1,4 +1,4 @@
-/** Tracks the room's subscribers, and how much of the game each was sent. */
+/** Tracks the room's subscribers, how much of the game each was sent, and whether the host has gone. */
 import type { Member } from '../../room/events.ts';
 import type { PartView } from '../../room/hosting.ts';
 import { heldBy, sightOf } from '../../room/state.ts';
@@ -43,10 +43,15 @@ interface Sent {
   part: PartView | null;
 }
 
+/** How long a host may be disconnected before somebody else can take over. It allows for a reload on a slow phone. */
+const HOST_GRACE_MS = 20_000;
+
 export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   readonly #code: string;
   readonly #deps: PresenceDeps;
   readonly #room: PresenceCallbacks;
+  /** Set while the host is disconnected. After a restart, the wait begins again. */
+  #absence: { readonly host: Member; isLong: boolean; readonly cancel: () => void } | null = null;
 
   constructor(code: string, deps: PresenceDeps, room: PresenceCallbacks) {
     super(deps.clock, 0);
@@ -66,6 +71,21 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     const was = super.leave(subscriber);
     if (was && !this.closed) this.#room.left();
     return was;
+  }
+
+  override changed(): void {
+    this.#watchHost();
+    super.changed();
+  }
+
+  override close(): void {
+    super.close();
+    this.#watchHost();
+  }
+
+  /** Whether this host has been disconnected for so long that another member may take over. */
+  hasGone(host: Member | null): boolean {
+    return this.#absence?.host === host && this.#absence.isLong;
   }
 
   tabsOf(member: Member): number {
@@ -160,6 +180,20 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     this.#showRoom(subscriber, sent);
     return true;
   }
+
+  /** A class's rooms keep the instructor as their host. */
+  #watchHost(): void {
+    const { host, class: ofClass } = this.#room.durable().state;
+    const isAway = !this.closed && ofClass === null && host !== null && this.tabsOf(host) === 0;
+    if (isAway && this.#absence?.host === host) return;
+    this.#absence?.cancel();
+    this.#absence = isAway ? { host, isLong: false, cancel: this.clock.after(HOST_GRACE_MS, this.#giveUpHost) } : null;
+  }
+
+  readonly #giveUpHost = (): void => {
+    if (this.#absence !== null) this.#absence.isLong = true;
+    this.changed();
+  };
 
   /** The log of the current game that this member may read. Null if there is none. */
   #streamOf(member: Member): ViewerStream | null {

@@ -19,7 +19,10 @@ interface ViewedRoom extends DurableRoom {
   readonly stalled: boolean;
   /** The admission requests that this viewer may answer. */
   readonly claims: RoomView['claims'];
-  readonly presence: { readonly tabsOf: (member: Member) => number };
+  readonly presence: {
+    readonly tabsOf: (member: Member) => number;
+    readonly hasGone: (host: Member | null) => boolean;
+  };
   readonly missions: { readonly nextIn: number | null; readonly sinceDawn: number | null };
 }
 
@@ -74,6 +77,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer }: 
     settings: isHost ? settings : null,
     lan: isHost && atServer ? deps.lan() : null,
     host: host ?? '',
+    ...(presence.hasGone(host) && { hostGone: true }),
     seats,
     red: red === null ? null : watcher(red),
     watchers,

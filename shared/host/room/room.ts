@@ -148,8 +148,7 @@ export class Room implements Running {
       const session = this.#deps.ids.session();
       const before = this.#pending.state;
       const { game } = this.#pending;
-      const sight = command.type === 'hunch' ? sightOf(before, member) : null;
-      const fact = sight !== null && sight !== 'red' && game?.hosted.hunchAnswer?.(sight) === true;
+      const fact = this.#factFor(member, command);
       const decision = decideRoom(this.#pending.protocol, before, command, member, session, game?.seq, fact);
       if (!decision.ok) return refused(decision.code);
       this.#pending.add(decision.events, own);
@@ -161,6 +160,13 @@ export class Room implements Running {
     // Even if the log is full, a member can leave and the host can release the last record.
     const isFree = command.type === 'leave' || command.type === 'release';
     this.#writer.run(own, isFree ? null : { who: member }, decide, answer);
+  }
+
+  #factFor(member: Member, { type }: RoomCommand): boolean {
+    const { state, game } = this.#pending;
+    if (type === 'take-over') return this.presence.hasGone(state.host);
+    const sight = type === 'hunch' ? sightOf(state, member) : null;
+    return sight !== null && sight !== 'red' && game?.hosted.hunchAnswer?.(sight) === true;
   }
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */

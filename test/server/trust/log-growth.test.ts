@@ -169,6 +169,7 @@ test('every command for a room', async () => {
       await host.arrange({ type: 'start' });
       await host.act({ type: 'end' });
     },
+    'take-over': (i) => (i % 2 === 0 ? guest : host).arrange({ type: 'take-over' }),
     linger: () => host.arrange({ type: 'linger' }),
     stopped: async (i) => {
       if (i === 0) {
