@@ -31,6 +31,8 @@ const ARRIVAL_MS = 3_600_000;
 
 export class ClassModel {
   view = $state.raw<ClassView | null>(null);
+  /** When `view` came, by performance.now(). */
+  seenAt = $state(0);
   trouble = $state.raw<Trouble | null>(null);
   /** True if the member was `removed` here because another browser took over the membership. */
   elsewhere = $state(false);
@@ -86,6 +88,12 @@ export class ClassModel {
       followers: (frame) => this.debrief.count(frame),
       online: () => this.#enterAgain(),
       offline: () => this.#outbox.close(),
+      // A student's view has no running times.
+      woke: () => {
+        if (this.view?.role !== 'instructor') return;
+        this.#outbox.close();
+        this.#rejoin.refresh();
+      },
     });
     if (connection.status.state === 'online') this.#enterAgain();
   }
@@ -169,6 +177,7 @@ export class ClassModel {
 
   #show(view: ClassView): void {
     this.view = view;
+    this.seenAt = performance.now();
     const codes = view.role === 'instructor' ? view.rooms : view.place === null ? [] : [view.place.room];
     this.#setRooms(new Map(codes.map((code) => [code, this.#enterRoom(code)])));
   }

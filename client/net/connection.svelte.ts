@@ -1,5 +1,6 @@
 /** The page's connection to the server, and its status. Every request resolves, with a response or with `offline`. */
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import { onWaking } from '../browser/waking.ts';
 import type { ServerFrames, ClientSocket } from './socket-interface.ts';
 import { OFFLINE, type Reply } from './response.ts';
 
@@ -14,6 +15,8 @@ export type Frames = ServerFrames & {
   /** Connected, for the first time or again. */
   readonly online: () => void;
   readonly offline: () => void;
+  /** The device may have slept without losing the connection, and its countdowns may be behind. */
+  readonly woke: () => void;
 };
 
 interface Waiting {
@@ -33,6 +36,9 @@ export class Connection {
   #listeners: readonly Partial<Frames>[] = [];
   #again: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
+  readonly #stopWatching = onWaking(() => {
+    if (this.status.state === 'online') this.#notify(({ woke }) => woke?.());
+  });
 
   constructor(socket: ClientSocket) {
     this.#socket = socket;
@@ -90,6 +96,7 @@ export class Connection {
 
   close(): void {
     this.#closed = true;
+    this.#stopWatching();
     clearTimeout(this.#again);
     removeEventListener('online', this.#reconnectNow);
     document.removeEventListener('visibilitychange', this.#reconnectNow);

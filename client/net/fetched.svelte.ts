@@ -1,5 +1,6 @@
 /** An answer of the server that stays current while the component that created it is mounted and the page is visible. */
 import { untrack } from 'svelte';
+import { onWaking } from '../browser/waking.ts';
 import { withRetry, type Refusal } from './retry-when-busy.ts';
 
 interface Timing<Answer> {
@@ -35,7 +36,10 @@ export class Fetched<Answer extends { readonly ok: true }> {
     });
     $effect(() => {
       document.addEventListener('visibilitychange', this.#catchUp);
+      // Sleep delays the timer for `staleIn`.
+      const stopWatching = timing.staleIn && onWaking(this.#expire);
       return () => {
+        stopWatching?.();
         document.removeEventListener('visibilitychange', this.#catchUp);
         this.#isClosed = true;
         this.#stopTimers();

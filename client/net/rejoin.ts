@@ -24,6 +24,8 @@ export class Rejoin<Name extends EnterRequest> {
   readonly #connection: Connection;
   readonly #callbacks: Callbacks<Name>;
   #closed = false;
+  /** The pending request's answer may be out of date when it arrives. */
+  #isStale = false;
   #later: ReturnType<typeof setTimeout> | undefined;
 
   constructor(connection: Connection, callbacks: Callbacks<Name>) {
@@ -33,7 +35,15 @@ export class Rejoin<Name extends EnterRequest> {
 
   again(): void {
     clearTimeout(this.#later);
-    if (!this.entering && !this.#closed) void this.#try();
+    if (this.entering || this.#closed) return;
+    this.#isStale = false;
+    void this.#try();
+  }
+
+  /** Like `again`, but an answer that is already under way isn't enough. */
+  refresh(): void {
+    this.#isStale = this.entering;
+    this.again();
   }
 
   soon(seconds = PAUSE_S): void {
@@ -51,7 +61,10 @@ export class Rejoin<Name extends EnterRequest> {
     const reply = await this.#callbacks.ask();
     this.entering = false;
     if (this.#closed) return;
-    if (reply.ok) this.#callbacks.entered(reply);
+    if (reply.ok) {
+      this.#callbacks.entered(reply);
+      if (this.#isStale) this.again();
+    }
     // When offline, no retry is scheduled. The page enters again when it comes online.
     else if (reply.code !== 'offline' && !TEMPORARY.has(reply.code)) this.#callbacks.refused(reply);
     else if (this.#connection.status.state === 'online') this.soon(Number(reply.params['seconds'] ?? PAUSE_S));

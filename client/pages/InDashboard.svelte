@@ -55,7 +55,6 @@
   provideClassReplays(model);
   onDestroy(() => model.close());
 
-  let seenAt = $state(0);
   let filter = $state<Filter>('all');
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
@@ -108,9 +107,6 @@
 
   const gone = $derived(trouble !== null && trouble !== 'removed' && trouble.code === 'unknown-class');
 
-  $effect.pre(() => {
-    if (view !== null) seenAt = performance.now();
-  });
   $effect(() => {
     if (lost) onlost();
     if (gone) forgetOwnClass(place.code);
@@ -149,7 +145,7 @@
     {:else}
       <h1 class="hidden">{m.desk_title({ code: formatCode(place.code) })}</h1>
       <div class="desk">
-        <PlanRail {model} {view} {seenAt} onnext={() => address.showStep()} onresults={() => (address.tab = 'marks')} />
+        <PlanRail {model} {view} onnext={() => address.showStep()} onresults={() => (address.tab = 'marks')} />
         <div class="board">
           {#if rehearsalOf(view) !== undefined}
             <Later part={() => import('../dashboard/rehearsal/Rehearsal.svelte')}>
@@ -194,7 +190,7 @@
               {:else if address.tab === 'teach'}
                 <TeachTab {model} {view} onroom={(code: string) => (address.room = code)} {access} />
               {:else if address.tab === 'students'}
-                <StudentsTab {model} {view} {seenAt} bind:filter />
+                <StudentsTab {model} {view} bind:filter />
                 {@render access()}
               {:else}
                 <MarksTab {model} {view} onlead={leadClass} onstarted={() => address.showStep()} />

@@ -34,7 +34,6 @@
   const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openDeskSocket(place.code)), place));
   onDestroy(() => model.close());
 
-  let seenAt = $state(0);
   const clock = new Ticking(() => performance.now());
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
@@ -65,9 +64,6 @@
     return step.title ?? viewsOf(step).publicName?.() ?? titleOf(step);
   });
 
-  $effect.pre(() => {
-    if (view !== null) seenAt = performance.now();
-  });
   onMount(keepAwake);
   onMount(() => {
     document.documentElement.dataset['projector'] = '';
@@ -117,7 +113,7 @@
       <h1 class="hidden">{m.wall_find()}</h1>
       <WallSeats {view} />
     {:else if meeting !== null && step !== undefined}
-      {@const left = timeLeft(view.agenda, clock.now - seenAt)}
+      {@const left = timeLeft(view.agenda, clock.now - model.seenAt)}
       {#key step.id}
         <WithProtocol of={view.settings.room} full>
           {@render viewsOf(step).projector({ ...meeting, step, left })}

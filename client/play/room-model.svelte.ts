@@ -113,6 +113,10 @@ export class RoomModel {
       },
       online: () => this.#enterAgain(),
       offline: () => this.#outbox.close(),
+      woke: () => {
+        this.#outbox.close();
+        this.#rejoin.refresh();
+      },
     });
     if (connection.status.state === 'online') this.#enterAgain();
   }

@@ -29,7 +29,7 @@
   const words = $derived({ may: own.may, time: m.now_missions_time, done: m.now_missions_done });
 
   const clock = new Ticking(() => performance.now());
-  const began = $derived(performance.now() - (view.agenda.elapsed ?? 0));
+  const began = $derived(model.seenAt - (view.agenda.elapsed ?? 0));
   const left = $derived(step.minutes === null ? null : began + step.minutes * 60_000 - clock.now);
   const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
   const advice = $derived(missionAdvice(protocol.outline, progress, left));

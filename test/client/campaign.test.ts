@@ -32,7 +32,8 @@ function afterNight(number: number, you: string, campaign: Partial<CampaignView>
   const mission = rest.mission ?? { number, finished: true, nextIn: null };
   const view = friendsView(FRIENDS, you, { night: number, nights, ...campaign }, { phase: 'over', ...rest, mission });
   const arrange = vi.fn();
-  render(NextMission, { model: { arrange }, view, mission });
+  const nextAt = mission.nextIn === null ? null : performance.now() + mission.nextIn;
+  render(NextMission, { model: { arrange, nextAt }, view, mission });
   return arrange;
 }
 

@@ -21,7 +21,7 @@ async function board(view: DeskView = deskView(), more: readonly RecordView[] = 
   const own = view.students.filter((one) => !more.some((other) => other.record === one.record));
   const records = [...own.map((one) => record(one.record, one.name)), ...more];
   fake.request.mockResolvedValue({ ok: true, records, links: [] });
-  const page = render(StudentsTab, { model: fake.model, view, seenAt: performance.now(), filter: 'all' });
+  const page = render(StudentsTab, { model: fake.model, view, filter: 'all' });
   await screen.findByRole('option', { name: `Everyone (${records.length})` });
   return { ...fake, page };
 }

@@ -18,7 +18,7 @@ function railAt(position: Partial<Agenda>, steps: readonly Step[] = PLANS[50], p
   const view = deskView({ agenda: agenda(position, steps) });
   const { model, taught } = fakeModel(view);
   Object.assign(model, { rooms: new Map([[ROOM, { view: { phase } }]]) });
-  const props = { model, view, seenAt: 0, onnext: vi.fn(), onresults: vi.fn() };
+  const props = { model, view, onnext: vi.fn(), onresults: vi.fn() };
   const { rerender } = render(PlanRail, props);
   const moveTo = (next: Partial<Agenda>) => rerender({ view: { ...view, agenda: agenda(next, steps) } });
   return { ...props, taught, moveTo };

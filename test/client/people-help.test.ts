@@ -117,7 +117,7 @@ test('the list of students says what each is doing, and can show only those who 
   ];
   const { model, view } = fakeClass(rooms, { students });
   Object.assign(model, { status: { state: 'offline' } });
-  render(StudentsTab, { model, view, seenAt: 0, filter: 'all' });
+  render(StudentsTab, { model, view, filter: 'all' });
   await vi.advanceTimersByTimeAsync(62_000);
   const names = () => screen.getAllByRole('listitem').map((one) => one.querySelector('bdi')?.textContent);
   expect(names()).toEqual(['Cy', 'Bo', 'Zoe']);

@@ -96,7 +96,7 @@ test('deleting needs a second press', async () => {
 
 test('the students to review are those off the roster or asking for deletion, which can be declined', async () => {
   const { model, view, request } = desk();
-  render(StudentsTab, { model, view, seenAt: 0, filter: 'review' });
+  render(StudentsTab, { model, view, filter: 'review' });
   const rows = await screen.findAllByRole('listitem');
   expect(rows.map((row) => row.textContent.trim())).toEqual([
     'Rob not on the roster',
@@ -111,7 +111,7 @@ test('the list shows each student’s section, and the search finds a section', 
   const { model, view, request } = desk();
   const records = [ANN, ROBERT].map((one, i) => ({ ...one, section: `Lab ${'AB'[i]}` }));
   request.mockResolvedValue({ ok: true, records });
-  render(StudentsTab, { model, view, seenAt: 0, filter: 'all' });
+  render(StudentsTab, { model, view, filter: 'all' });
   const shown = async () => (await screen.findAllByRole('listitem')).map((row) => row.textContent.trim());
   expect(await shown()).toEqual(['=Ann Ray Lab A', 'Robert Lee Lab B']);
   await fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'lab b' } });

@@ -21,12 +21,10 @@
   interface Props {
     model: ClassModel;
     view: DeskView;
-    /** When `view` came, by performance.now(). */
-    seenAt: number;
     onnext: () => void;
     onresults: () => void;
   }
-  let { model, view, seenAt, onnext, onresults }: Props = $props();
+  let { model, view, onnext, onresults }: Props = $props();
 
   const uid = $props.id();
   const SCENES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
@@ -42,7 +40,7 @@
   // svelte-ignore state_referenced_locally (another class makes another page)
   const pace = new Pace(model, () => meeting, showStep);
   const clock = new Ticking(() => performance.now());
-  const since = $derived(Math.max(0, clock.now - seenAt));
+  const since = $derived(Math.max(0, clock.now - model.seenAt));
   const { steps, at, finished, games } = $derived(view.agenda);
   const title = $derived(steps[at] === undefined ? '' : titleOf(steps[at]));
   const left = $derived(timeLeft(view.agenda, since));

@@ -26,11 +26,9 @@
   interface Props {
     model: ClassModel;
     view: DeskView;
-    /** When `view` came, by performance.now(). */
-    seenAt: number;
     filter: Filter;
   }
-  let { model, view, seenAt, filter = $bindable() }: Props = $props();
+  let { model, view, filter = $bindable() }: Props = $props();
 
   const FILTER_WORDS: Readonly<Record<Filter, () => string>> = {
     all: m.students_show_all,
@@ -49,7 +47,7 @@
   let opened = $state.raw<Row | null>(null);
 
   const protocol = $derived(protocolIn(protocols, view.settings.room));
-  const since = $derived(Math.max(0, clock.now - Math.ceil(seenAt / 1000)));
+  const since = $derived(Math.max(0, clock.now - Math.ceil(model.seenAt / 1000)));
   const rows = $derived(rowsOf(view, peopleOf(view, cardsNow()), records.all ?? []));
   const isWhole = $derived(filter === 'all' && search.trim() === '');
   const found = $derived(isWhole ? rows : rows.filter((row) => FILTERS[filter](row) && fits(row, search)));

@@ -14,8 +14,7 @@
   provideCast(() => view);
 
   const clock = new Ticking(() => performance.now());
-  const startsAt = $derived(mission.nextIn === null ? null : performance.now() + mission.nextIn);
-  const seconds = $derived(startsAt === null ? null : Math.max(0, Math.round((startsAt - clock.now) / 1000)));
+  const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
   const { campaign } = $derived(view);
   const kept = $derived(view.seats.find(({ member, bot }) => bot && member === view.you.member));
 </script>

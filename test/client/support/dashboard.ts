@@ -74,6 +74,7 @@ export function fakeModel(view: DeskView) {
   const request = vi.fn((_name: string, _request: unknown): Promise<unknown> => Promise.resolve({ ok: true }));
   const model = {
     view,
+    seenAt: performance.now(),
     trouble: null,
     refusal: null,
     rooms: new Map(),
