@@ -1,7 +1,11 @@
 <script lang="ts">
+  import { m } from '../i18n/generated/messages.js';
   import { readMarkdown, type MarkdownNode } from './markdown-nodes.ts';
 
-  /** An instructor's text. It takes its size from the parent, and long lines wrap. */
+  /**
+   * An instructor's text. It takes its size from the parent, and long lines wrap. A table or code that is
+   * still too wide scrolls, unless a parent that scales it to fit sets `--too-wide: visible`.
+   */
   let { text }: { text: string } = $props();
 </script>
 
@@ -11,6 +15,11 @@
       {node}
     {:else if node.children === undefined}
       <svelte:element this={node.tag} />
+    {:else if node.tag === 'table' || node.tag === 'pre'}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
+      <div class="wide" tabindex="0" role="group" aria-label={node.tag === 'pre' ? m.slides_code() : m.slides_table()}>
+        <svelte:element this={node.tag}>{@render show(node.children)}</svelte:element>
+      </div>
     {:else}
       <svelte:element this={node.tag} {...node.attributes}>{@render show(node.children)}</svelte:element>
     {/if}
@@ -28,8 +37,15 @@
     :is(h2, h3, p, ul, ol, pre, blockquote, table, hr) {
       margin: 0;
     }
-    * + :is(h2, h3, p, ul, ol, pre, blockquote, table, hr) {
+    * + :is(h2, h3, p, ul, ol, blockquote, hr, .wide) {
       margin-top: 0.6em;
+    }
+    .wide {
+      /* Fills the parent without widening it. */
+      width: 0;
+      min-width: 100%;
+      overflow-x: var(--too-wide, auto);
+      overflow-wrap: normal;
     }
     h2 {
       font: 700 1.5em / 1.15 var(--font-display);
@@ -65,6 +81,7 @@
       padding: 0.1em 0.25em;
     }
     pre {
+      min-width: min-content;
       padding: 0.6em 0.8em;
       text-align: left;
     }
@@ -83,6 +100,7 @@
     }
     table {
       border-collapse: collapse;
+      word-break: keep-all;
     }
     th,
     td {

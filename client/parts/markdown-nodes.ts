@@ -1,5 +1,6 @@
 /** Reads the subset of Markdown that instructors write. Whatever is outside the subset stays the text that was typed. */
 import { Lexer, Tokenizer, type MarkedToken, type Token, type Tokens } from 'marked';
+import { mask, maskFormulas, unmask } from '../words/formulas.ts';
 
 export type MarkdownNode =
   | string
@@ -13,6 +14,22 @@ const MOST_DEPTH = 6;
 const WEB_ADDRESS = /^https?:\/\/[!-~]+/i;
 const STARRED = /^(\*{1,2})([^\s*](?:[^\n*]*[^\s*])?)\1(?!\*)/;
 const CJK = /[\u3000-\u9fff\uff00-\uffef]/;
+/** A backslash before any of these belongs to a formula, as in `\{a, b\}`. Markdown has no need to escape them. */
+const TEX_ESCAPE = /^\\[\\{}|,;:!%&^'"]/;
+/** The end of a term in a formula, and the start of what may follow a star there. */
+const TERM_END = /[\w)\]{}|^*\u0370-\u03ff]/;
+const STAR_IN_FORMULA = /^\*+[!-)+-~\u0370-\u03ff]/;
+const TABLE_RULE = /^[\s|:-]+$/;
+/** The size of a set or an absolute value, such as |Q|. */
+const BARS = /\|[^\s|](?:[^|]*[^\s|])?\|/g;
+
+function cellCount(line: string): number {
+  return line
+    .replaceAll('\\|', '')
+    .trim()
+    .replace(/^\||\|$/g, '')
+    .split('|').length;
+}
 
 class SubsetTokenizer extends Tokenizer {
   private depth = 0;
@@ -39,6 +56,19 @@ class SubsetTokenizer extends Tokenizer {
     return this.nested(() => super.list(source));
   }
 
+  override escape(source: string): Tokens.Escape | undefined {
+    const raw = TEX_ESCAPE.exec(source)?.[0];
+    return raw === undefined ? super.escape(source) : { type: 'escape', raw, text: raw };
+  }
+
+  /** In a row with too many cells, bars that enclose a term don't divide cells. */
+  override table(source: string): Tokens.Table | undefined {
+    const [, rule = ''] = source.split('\n', 2);
+    if (!TABLE_RULE.test(rule)) return undefined;
+    const mend = (line: string): string => (cellCount(line) > cellCount(rule) ? line.replaceAll(BARS, mask) : line);
+    return super.table(source.split('\n').map(mend).join('\n'));
+  }
+
   /** Chinese has no spaces, so an address ends with its last ASCII character. */
   override url(source: string): Tokens.Link | undefined {
     const address = WEB_ADDRESS.exec(source)?.[0];
@@ -47,7 +77,9 @@ class SubsetTokenizer extends Tokenizer {
 
   override emStrong(source: string, masked: string, before = ''): Tokens.Em | Tokens.Strong | undefined {
     // A product, such as n*2*k, or a power.
-    if (/[\w)\]*]/.test(before) && /^\*+[\w(]/.test(source)) return undefined;
+    if (TERM_END.test(before) && STAR_IN_FORMULA.test(source)) return undefined;
+    // A subscript, such as (a+b)_i or v'_{1}.
+    if (source.startsWith('_{') || (source.startsWith('_') && /[)\]}|]/.test(before))) return undefined;
     return this.nested(() => {
       // CommonMark needs a space beside emphasis that begins or ends with punctuation, and Chinese has none.
       const [raw = '', stars, text = ''] = STARRED.exec(source) ?? [];
@@ -61,25 +93,19 @@ class SubsetTokenizer extends Tokenizer {
 function linkNodes({ href, text, title, raw }: Tokens.Link, label: readonly MarkdownNode[]): MarkdownNode[] {
   let url: URL;
   try {
-    url = new URL(href);
+    url = new URL(unmask(href));
   } catch {
     return [raw];
   }
   if (!WEB_ADDRESS.test(url.href) || url.username !== '' || url.password !== '') return [raw];
-  const attributes = { href: url.href, title, target: '_blank', rel: 'noopener noreferrer' };
+  const attributes = { href: url.href, title: title && unmask(title), target: '_blank', rel: 'noopener noreferrer' };
   const link = { tag: 'a', attributes, children: text === href ? [href] : label };
   return text === href ? [link] : [link, { tag: 'small', children: [` (${url.host})`] }];
 }
 
 /** The lexer drops the cells of a row that has more of them than the header. */
 function losesCells({ raw, header }: Tokens.Table): boolean {
-  const cellsOf = (line: string): string[] =>
-    line
-      .replaceAll('\\|', '')
-      .trim()
-      .replace(/^\||\|$/g, '')
-      .split('|');
-  return raw.split('\n').some((line) => cellsOf(line).length > header.length);
+  return raw.split('\n').some((line) => cellCount(line) > header.length);
 }
 
 function nodesOf(tokens: readonly Token[], titleDepth: number): MarkdownNode[] {
@@ -145,12 +171,17 @@ function nodesOf(tokens: readonly Token[], titleDepth: number): MarkdownNode[] {
   });
 }
 
+function unmasked(node: MarkdownNode): MarkdownNode {
+  if (typeof node === 'string') return unmask(node);
+  return node.children === undefined ? node : { ...node, children: node.children.map(unmasked) };
+}
+
 /** The text's highest headings become `h2`, and all others `h3`, so that they fit into the page's outline. */
 export function readMarkdown(text: string): MarkdownNode[] {
   try {
-    const tokens = new Lexer({ gfm: true, breaks: true, tokenizer: new SubsetTokenizer() }).lex(text);
+    const tokens = new Lexer({ gfm: true, breaks: true, tokenizer: new SubsetTokenizer() }).lex(maskFormulas(text));
     const depths = (tokens as MarkedToken[]).flatMap((token) => (token.type === 'heading' ? token.depth : []));
-    return nodesOf(tokens, Math.min(...depths));
+    return nodesOf(tokens, Math.min(...depths)).map(unmasked);
   } catch {
     return [{ tag: 'pre', children: [text] }];
   }

@@ -35,6 +35,7 @@
 
 <style>
   .page {
+    --too-wide: visible;
     padding: 32px 48px;
     line-height: 1.3;
     transform-origin: top left;

@@ -1,8 +1,13 @@
+import { maskFormulas, unmask } from './formulas.ts';
+
 /** Names a slide or a question in a list by its first line, without the markup. Phones needn't load the lexer for it. */
 export function firstLine(markdown: string): string {
-  const line = markdown.split('\n').find((one) => !/^\s*(```|~~~|[\s*_-]*$)/.test(one)) ?? '';
-  return line
+  const line =
+    maskFormulas(markdown)
+      .split('\n')
+      .find((one) => !/^\s*(```|~~~|[\s*_-]*$)/.test(one)) ?? '';
+  const plain = line
     .replace(/^\s*(#+|>|[-*+])\s+/, '')
-    .replaceAll(/`([^`]+)`|\*\*([^*]+)\*\*|(^|\s)\*([^\s*][^*]*)\*/g, '$1$2$3$4')
-    .trim();
+    .replaceAll(/`([^`]+)`|(^|[^\w)])\*\*([^*]+)\*\*|(^|\s)\*([^\s*][^*]*)\*/g, '$1$2$3$4$5');
+  return unmask(plain).trim();
 }

@@ -44,13 +44,59 @@ test.each([
   expect(page.querySelector('script, img, em, strong, a:not([href="https://example/"])')).toBeNull();
 });
 
+const FORMULAS = String.raw`$\bar{v}_{1} = \bar{v}_{2}$
+$Q = \{a, b\}$
+\bar{v}_{1} = \bar{v}_{2} and Q = \{a, b\}
+\(a *b* \_ c\) and \[x_{i} \, y_{j}\]
+$$\sum_{i} x_{i} \\ \#Q$$
+$ x _i + y_ j $
+a*b*c, n_1 < n_2, x_{i} + y_{j}, α*β*γ
+a \\ b \, c \; \|v\| 50\%
+x^* , y^*, z^{*} + w^{*}
+(a+b)_i + (c)_{j} and |Q|_1 = |R|_
+{a}*{b}*{c} and 2*|Q|*|R|
+设$v_{1}*v_{2}*w$为值`.split('\n');
+
+test.each(FORMULAS)('the formula %s keeps its characters wherever it stands', (formula) => {
+  expect(texts(formula, 'p')).toEqual([formula]);
+  expect(texts(`# ${formula}\n- ${formula}\n\n> ${formula}`, 'h2, li, p')).toEqual([formula, formula, formula]);
+  expect(firstLine(`# ${formula}`)).toBe(formula);
+});
+
+test.each([
+  '$$\na_{1} \\\\\n- b\n=\n+ c\n$$',
+  '\\[\n- x\n\\]',
+  '\\begin{align*}\na &= 1 \\\\\n- b &= 2\n\\end{align*}',
+])('the lines of %j are not read as Markdown', (formula) => {
+  expect(texts(formula, 'p')).toEqual([formula.replaceAll('\n', '')]);
+});
+
+test.each(['|Q|', '|Q| > n/2', '2|Q| + |R|', '$|Q|$', '$P(a | b)$', '$\\|v\\|$'])('%s stays in its cell', (formula) => {
+  const table = `| ${formula} | b |\n|---|---|\n| 1 | ${formula} |\n|2|3|`;
+  expect(texts(table, 'th, td')).toEqual([formula, 'b', '1', formula, '2', '3']);
+});
+
+test.each([
+  ['$5 and **more** than $10', 'strong', ['more']],
+  ['from $5 to *about* US$10', 'em', ['about']],
+  ['**$x_{1}$** and _so $a_ = b$ holds_', 'strong, em', ['$x_{1}$', 'so $a_ = b$ holds']],
+  ['`$a` or **b** or `c$`, `$x_1$`', 'code, strong', ['$a', 'b', 'c$', '$x_1$']],
+  ['```\necho $a_b$ \\{\n```', 'pre', ['echo $a_b$ \\{']],
+  ['|Cost ($)|Tax ($)|\n|-|-|\n|$5|$10|\n|5$|10$|', 'th, td', ['Cost ($)', 'Tax ($)', '$5', '$10', '5$', '10$']],
+  ['\\*a\\* \\_b\\_ \\$5 \\[1\\]', 'p', ['*a* _b_ $5 [1]']],
+  ['https://example.org/$a_b$', 'a[href$="/$a_b$"]', ['https://example.org/$a_b$']],
+  ['Paxos**很重要**，(_a_) and “_b_”', 'strong, em', ['很重要', 'a', 'b']],
+])('beside formulas and prices, %j has the elements %s', (text, selector, expected) => {
+  expect(texts(text, selector)).toEqual(expected);
+});
+
 test('a link says where it leads, and opens in a new tab', () => {
   const page = shown('[example.com](https://example.org/paper)');
   expect(page.textContent).toBe('example.com (example.org)');
   expect(page.querySelector('a')).toMatchObject({ href: 'https://example.org/paper', rel: 'noopener noreferrer' });
 });
 
-test.each(['>', '- ', '1. ', '> - ', '*a **b ', '[', '![', '[a](', '`a``', '**注'])(
+test.each(['>', '- ', '1. ', '> - ', '*a **b ', '[', '![', '[a](', '`a``', '**注', '$a ', '\\(', '|a'])(
   '%j repeated is shown to its end, without deep nesting',
   (unit) => {
     const page = shown(`${unit.repeat(300)}end`);

@@ -14,7 +14,10 @@
 
   function fit(content: HTMLElement): void {
     void sizes.content;
-    const layouts = [PHONE, ...(reflows ? WIDER : [])].map((width) => {
+    const layouts = [PHONE, ...(reflows ? WIDER : [])].map((least) => {
+      content.style.width = `${least}px`;
+      // A table may need more.
+      const width = reflows ? content.scrollWidth : least;
       content.style.width = `${width}px`;
       return { width, scale: Math.min(sizes.width / width, sizes.height / content.offsetHeight) || 1 };
     });
@@ -37,6 +40,7 @@
     overflow: hidden;
   }
   .box > div {
+    --too-wide: visible;
     flex: none;
     padding: var(--s-2);
     font-size: var(--text-2);
