@@ -151,6 +151,11 @@ export function createApplication(options: ApplicationOptions): Application {
       },
     );
   };
+  const scrub = (): void => {
+    store.scrub?.().catch((error: unknown) => {
+      log.error({ error }, 'failed to check the stored names');
+    });
+  };
   const measureDisk = (): void => {
     void disk.refresh().then(() => metrics.disk.set(disk.share));
   };
@@ -159,6 +164,8 @@ export function createApplication(options: ApplicationOptions): Application {
     // Also deletes soon after the start: a server that is started every morning never runs for long.
     setTimeout(deleteOld, FIRST_DELETE_MS),
     setInterval(deleteOld, DELETE_OLD_MS),
+    setTimeout(scrub, FIRST_DELETE_MS),
+    setInterval(scrub, DELETE_OLD_MS),
     setInterval(host.sweep, SWEEP_MS),
     setInterval(() => rateLimits.writes.sweep(), SWEEP_MS),
     setInterval(() => host.evict(memory, getHeapStatistics().used_heap_size > 2 * memory), EVICT_MS),

@@ -28,6 +28,7 @@
   import { forgetOwnClass } from '../net/instructor-credentials.ts';
   import NoLink from '../dashboard/NoLink.svelte';
   import ClaimList from '../dashboard/students/ClaimList.svelte';
+  import DamagedRecords from '../dashboard/students/DamagedRecords.svelte';
   import RecordNotices from '../dashboard/students/RecordNotices.svelte';
   import type { Filter } from '../dashboard/students/student-list.ts';
   import { attendanceOf } from '../words/identities.ts';
@@ -152,6 +153,7 @@
               {#snippet children(Rehearsal)}<Rehearsal {model} {view} />{/snippet}
             </Later>
           {/if}
+          <DamagedRecords {model} damaged={view.damaged ?? []} />
           <LimitWarnings warnings={view.warnings} />
           <ClaimList {model} {view} />
           <RecordNotices {view} onreview={review} />

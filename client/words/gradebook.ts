@@ -35,6 +35,8 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
       return computed === null ? m.book_pending() : m.book_started();
     case 'excused':
       return m.book_excused();
+    case 'damaged':
+      return m.book_damaged();
     case 'incomplete':
       return m.book_incomplete();
     case 'unassigned':

@@ -28,6 +28,21 @@ function folderOf(option: string | undefined, { cwd, defaultData }: Invocation, 
   return option === undefined ? path.resolve(folder) : path.resolve(cwd, folder);
 }
 
+/** A damaged game must not keep everything else from being backed up or restored, so this only warns. */
+function warnOfDamage(file: string): void {
+  const damage = store.damageIn(file);
+  if (damage === 'structure') {
+    throw new CommandError(
+      `${file} can't be restored, because the database is damaged. Restart the server, which repairs it, and make another backup.`,
+    );
+  }
+  const { correctable, lost } = damage;
+  if (correctable.length > 0)
+    console.error(`Warning: ${file} has damaged rows, which the server corrects, in: ${correctable.join(', ')}.`);
+  if (lost.length > 0)
+    console.error(`Warning: ${file} has rows that are damaged beyond repair, in: ${lost.join(', ')}. Keep your earlier backups.`);
+}
+
 export const backup: Command<typeof options> = {
   usage,
   help: (invocation) => `Writes all games and classes to one new file. The server can keep running.
@@ -42,6 +57,7 @@ ${optionsHelp(invocation)}`,
     const error = await store.backUp(folder, file);
     if (error !== null) throw new CommandError(error);
     console.log(`Backed up ${folder} to ${file}.\nThe backup contains players' names, so store it securely.`);
+    warnOfDamage(file);
   },
 };
 
@@ -62,5 +78,6 @@ ${optionsHelp(invocation)}`,
     if (restored.before !== null) {
       console.log(`The previous database is now ${restored.before}. Delete it when you no longer need it.`);
     }
+    warnOfDamage(file);
   },
 };

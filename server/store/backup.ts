@@ -2,9 +2,14 @@
 import { copyFileSync, existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
+import { isDamagedRecord } from '../../shared/class/students/stored-records.ts';
+import { isCache } from '../../shared/host/base/stream-names.ts';
+import { BEYOND_REPAIR } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';
 import { fileIn } from './open-data-folder.ts';
+import { isIntact, isIntactHead, type Head, type Row } from './row-checksum.ts';
 import { VERSION } from './sqlite-file.ts';
+import { checkedNames } from './sqlite-names.ts';
 import { wallDate } from '../system/system-clock.ts';
 
 /** Copies all pages in one step. Otherwise, a running server's writes would restart the backup after each step. */
@@ -33,6 +38,29 @@ export async function backUp(folder: string, file: string): Promise<string | nul
   } catch (error) {
     rmSync(part, { force: true });
     return `The backup could not be written to ${file}: ${(error as Error).message}`;
+  }
+}
+
+/** The streams with damaged rows in a backup. A server corrects those in `correctable` when it opens the file. */
+export function damageIn(file: string): Readonly<Record<'correctable' | 'lost', readonly string[]>> | 'structure' {
+  const [correctable, lost] = [new Set<string>(), new Set<string>()];
+  const db = new Database(file, { readonly: true });
+  try {
+    if (db.pragma('quick_check(1)', { simple: true }) !== 'ok') return 'structure';
+    for (const row of db.prepare<[], Row>('SELECT * FROM log').iterate())
+      if (!isIntact({ ...row, sum: row.sum ?? null })) lost.add(String(row.stream));
+    for (const head of db.prepare<[], Head>('SELECT * FROM heads').iterate())
+      if (!isIntactHead(head)) correctable.add(String(head.stream));
+    for (const { row, wasDamaged } of checkedNames(db)) {
+      if (row.sum === BEYOND_REPAIR && !isCache(row.stream)) lost.add(row.stream);
+      else if (wasDamaged) correctable.add(row.stream);
+      else if (row.stream.startsWith('roster/') && isDamagedRecord(row.name)) lost.add(row.stream);
+    }
+    return { correctable: [...correctable], lost: [...lost] };
+  } catch {
+    return 'structure';
+  } finally {
+    db.close();
   }
 }
 

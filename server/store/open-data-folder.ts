@@ -3,7 +3,9 @@ import { stat, statfs } from 'node:fs/promises';
 import path from 'node:path';
 import type { Log } from '../../shared/host/base/deps.ts';
 import type { DiskUse, Store } from '../../shared/host/base/store.ts';
+import { damageLogger } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';
+import type { Repair } from './sqlite-repair.ts';
 import { storeInThread } from './store-in-thread.ts';
 
 export const fileIn = (folder: string): string => path.join(folder, 'three-armies.db');
@@ -45,12 +47,13 @@ export async function openFolder(folder: string, log: Pick<Log, 'warn'>): Promis
     if (!lock.ok) {
       return `Another Three Armies server is using ${folder}: ${lock.holder}.\nStop that server, or ${ELSEWHERE}`;
     }
-    const store = await storeInThread(fileIn(folder), ({ original, incomplete }) => {
+    const onRepair = ({ original, incomplete }: Repair): void => {
       log.warn(
         { broken: original, incomplete, restore: restoreCommand(folder) },
         'the database file was corrupt; recovered the intact data into a new file and kept the original. If anything is missing, stop the server and restore a backup',
       );
-    });
+    };
+    const store = await storeInThread(fileIn(folder), onRepair, damageLogger(log));
     return {
       ...store,
       diskUse: () => diskUseIn(folder),

@@ -3,6 +3,7 @@ import { Pool } from 'pg';
 import type { Log } from '../../shared/host/base/deps.ts';
 import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
 import type { Store } from '../../shared/host/base/store.ts';
+import { damageLogger } from './correct-row.ts';
 import { prepareTables } from './postgres-schema.ts';
 import { postgresStore, TYPES } from './postgres-store.ts';
 
@@ -113,7 +114,7 @@ export async function openDatabase(
     } finally {
       client.release(true);
     }
-    return postgresStore({ writing, reading }, version);
+    return postgresStore({ writing, reading }, version, damageLogger(log));
   } catch (error) {
     await Promise.all([writing.end(), reading.end()]);
     return openFailureMessage(address, error);

@@ -49,6 +49,17 @@ const STEPS: readonly string[] = [
   ALTER TABLE three_armies.heads ADD COLUMN checksum bigint GENERATED ALWAYS AS (${HEAD_CHECKSUM}) STORED;
   ALTER TABLE three_armies.names ADD COLUMN checksum bigint GENERATED ALWAYS AS (${NAME_CHECKSUM}) STORED;
   `,
+  // A CRC-32 can locate a flipped bit, and unlike a generated column it survives a dump. An older server's upsert would
+  // leave the previous one in place, so its writes replace the whole row.
+  `
+  ALTER TABLE three_armies.names ADD COLUMN sum bigint;
+  CREATE FUNCTION three_armies.replace_name() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    DELETE FROM three_armies.names WHERE stream = NEW.stream AND member = NEW.member AND sum IS NOT NULL;
+    RETURN NEW;
+  END $$;
+  CREATE TRIGGER replace_name BEFORE INSERT ON three_armies.names
+    FOR EACH ROW WHEN (NEW.sum IS NULL) EXECUTE FUNCTION three_armies.replace_name();
+  `,
 ];
 
 /** The advisory lock that lets one server migrate at a time. It is held until the transaction ends. */

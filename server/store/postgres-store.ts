@@ -10,9 +10,12 @@ import {
   type Store,
   type Stretch,
 } from '../../shared/host/base/store.ts';
+import { isKey } from '../../shared/host/base/stream-names.ts';
 import { wallTime } from '../system/system-clock.ts';
-import { HEAD_CHECKSUM, NAME_CHECKSUM } from './postgres-schema.ts';
-import { isIntact, rowChecksum } from './row-checksum.ts';
+import { correctedKey, type OnDamage } from './correct-row.ts';
+import { namesTable } from './postgres-names.ts';
+import { HEAD_CHECKSUM } from './postgres-schema.ts';
+import { isIntact, isIntactName, nameChecksum, rowChecksum } from './row-checksum.ts';
 
 const INTACT_HEAD = `checksum = ${HEAD_CHECKSUM}`;
 
@@ -77,9 +80,22 @@ const READ = `
     )
     ORDER BY after`;
 
+/**
+ * Rebuilds a head that is corrupt, or lost through a damaged key, from its stream's last row. It counts as used just now.
+ * The lock keeps a stream that is being removed from getting its head back.
+ */
+const REBUILD_HEAD = `
+  INSERT INTO three_armies.heads AS old (stream, length, at, version)
+    SELECT stream, after + cardinality(string_to_array(lines, E'\\n')), $2, $3
+      FROM three_armies.log WHERE stream = $1 ORDER BY after DESC LIMIT 1 FOR SHARE
+    ON CONFLICT (stream) DO UPDATE
+      SET stream = excluded.stream, length = excluded.length, at = excluded.at, version = excluded.version
+      WHERE old.ctid IN (SELECT ctid FROM three_armies.heads WHERE stream = $1 AND NOT ${INTACT_HEAD})`;
+
 const SET_NAMES = `
-  INSERT INTO three_armies.names (stream, member, name) SELECT $1, * FROM unnest($2::text[], $3::text[])
-    ON CONFLICT (stream, member) DO UPDATE SET name = excluded.name`;
+  INSERT INTO three_armies.names (stream, member, name, sum)
+    SELECT $1, * FROM unnest($2::text[], $3::text[], $4::bigint[])
+    ON CONFLICT (stream, member) DO UPDATE SET name = excluded.name, sum = excluded.sum`;
 
 /** Finds the appends that are already stored, with identical content, at the end of their streams. */
 const ALREADY_STORED = `
@@ -133,7 +149,9 @@ export interface Pools {
 }
 
 /** `version`: the newest log version that this server can read. */
-export function postgresStore({ writing, reading }: Pools, version: number): Store {
+export function postgresStore({ writing, reading }: Pools, version: number, onDamage: OnDamage): Store {
+  const names = namesTable(reading, onDamage);
+
   /** Runs `work` atomically. After an error, the connection is not reused. */
   async function inTransaction<Result>(work: (client: PoolClient) => Promise<Result>): Promise<Result> {
     const client = await writing.connect();
@@ -203,9 +221,32 @@ export function postgresStore({ writing, reading }: Pools, version: number): Sto
     }
   }
 
+  async function rebuildHead(stream: string): Promise<boolean> {
+    const { rowCount } = await reading.query(REBUILD_HEAD, [stream, wallTime(), version]);
+    if (rowCount === 1) onDamage(stream, 'corrected');
+    return rowCount === 1;
+  }
+
+  async function readKey(stream: string): Promise<readonly Stretch[]> {
+    const { rows } = await reading.query<{ bytes: Buffer; sum: number }>(
+      'SELECT textsend(lines) AS bytes, sum & 4294967295 AS sum FROM three_armies.log WHERE stream = $1',
+      [stream],
+    );
+    const line = rows[0] === undefined ? null : correctedKey(stream, rows[0].bytes, rows[0].sum);
+    if (line === null) throw damaged(stream, 'the key is corrupt');
+    onDamage(stream, 'corrected');
+    return [{ after: 0, lines: [line], commands: [] }];
+  }
+
+  async function namesIn(stream: string, intact: boolean): Promise<ReadonlyMap<string, string>> {
+    const rows = (await names.rowsOf(stream)).filter((row) => isIntactName(row) === intact);
+    return new Map(rows.map(({ member, name }) => [member, unescapeNul(name)]));
+  }
+
   async function readStream(stream: string, after: number): Promise<readonly Stretch[]> {
     const { rows } = await reading.query<FoundRow>(READ, [stream, after]);
     const [head] = rows;
+    if (head?.intact !== true && (await rebuildHead(stream))) return readStream(stream, after);
     if (head === undefined) return [];
     if (!head.intact) throw damaged(stream, 'its head row is corrupt');
     if (head.version > version) throw new NewerStream(stream);
@@ -237,6 +278,7 @@ export function postgresStore({ writing, reading }: Pools, version: number): Sto
       try {
         return await readStream(stream, after);
       } catch (error) {
+        if (error instanceof DamagedStream && isKey(stream)) return readKey(stream);
         throw CORRUPT.test(codeOf(error)) ? damaged(stream, (error as Error).message) : error;
       }
     },
@@ -264,29 +306,38 @@ export function postgresStore({ writing, reading }: Pools, version: number): Sto
       return rows[0]?.at ?? null;
     },
     // Deletes the head first. A concurrent append waits for it, and then finds no stream.
-    remove: (stream) =>
-      inTransaction(async (client) => {
+    remove: async (stream) => {
+      await names.check(stream);
+      await inTransaction(async (client) => {
         for (const table of ['heads', 'log', 'names']) {
           await client.query(`DELETE FROM three_armies.${table} WHERE stream = $1`, [stream]);
         }
-      }),
+      });
+    },
     setName: async (stream, member, name) => {
-      await writing.query(SET_NAMES, [stream, [member], [escapeNul(name)]]);
+      await writing.query(SET_NAMES, nameColumns(stream, new Map([[member, name]])));
     },
-    setNames: (stream, names) =>
-      inTransaction(async (client) => {
+    setNames: async (stream, all) => {
+      await names.check(stream);
+      await inTransaction(async (client) => {
         await client.query('DELETE FROM three_armies.names WHERE stream = $1', [stream]);
-        await client.query(SET_NAMES, [stream, [...names.keys()], [...names.values()].map(escapeNul)]);
-      }),
-    names: async (stream) => {
-      const { rows } = await reading.query<{ member: string; name: string }>(
-        `SELECT member, name FROM three_armies.names WHERE stream = $1 AND checksum = ${NAME_CHECKSUM}`,
-        [stream],
-      );
-      return new Map(rows.map(({ member, name }) => [member, unescapeNul(name)]));
+        await client.query(SET_NAMES, nameColumns(stream, all));
+      });
     },
+    names: (stream) => namesIn(stream, true),
+    damagedNames: (stream) => namesIn(stream, false),
+    // Checking first would let a later write of this name overtake the deletion.
     forgetName: async (stream, member) => {
-      await writing.query('DELETE FROM three_armies.names WHERE stream = $1 AND member = $2', [stream, member]);
+      const forget = () => writing.query('DELETE FROM three_armies.names WHERE stream = $1 AND member = $2', [stream, member]);
+      await forget();
+      if (await names.check(stream)) await forget();
+    },
+    scrub: async () => {
+      const { rows } = await reading.query<{ stream: string }>(
+        `SELECT stream FROM three_armies.heads WHERE NOT ${INTACT_HEAD}`,
+      );
+      for (const { stream } of rows) await rebuildHead(stream);
+      await names.scrub();
     },
     diskUse: async () => {
       const { rows } = await reading.query<{ used: number }>(SIZE);
@@ -307,6 +358,11 @@ function columnsOf(appends: readonly Append[]) {
     appends.map(({ commands }) => commands.join(' ')),
     appends.map(({ lines }) => escapeNul(lines.join('\n'))),
   ] as const;
+}
+
+function nameColumns(stream: string, names: ReadonlyMap<string, string>): unknown[] {
+  const rows = [...names].map(([member, name]) => ({ stream, member, name: escapeNul(name) }));
+  return [stream, [...names.keys()], rows.map(({ name }) => name), rows.map(nameChecksum)];
 }
 
 /** The group number of each append, in the order of `sorted`. */

@@ -18,6 +18,14 @@ import { headChecksum, isIntact, nameChecksum, rowChecksum } from './row-checksu
  */
 export const VERSION = 7;
 
+export const NAMES_TABLE = `CREATE TABLE IF NOT EXISTS names (
+    stream TEXT NOT NULL,
+    member TEXT NOT NULL,
+    name TEXT NOT NULL,
+    sum INTEGER,
+    PRIMARY KEY (stream, member)
+  ) WITHOUT ROWID;`;
+
 /** `commands` are joined by spaces, `lines` by line breaks. `sum` is the row's checksum (`row-checksum.ts`). */
 const TABLES = `
   CREATE TABLE IF NOT EXISTS log (
@@ -38,13 +46,7 @@ const TABLES = `
     at INTEGER NOT NULL,
     sum INTEGER
   ) WITHOUT ROWID;
-  CREATE TABLE IF NOT EXISTS names (
-    stream TEXT NOT NULL,
-    member TEXT NOT NULL,
-    name TEXT NOT NULL,
-    sum INTEGER,
-    PRIMARY KEY (stream, member)
-  ) WITHOUT ROWID;
+  ${NAMES_TABLE}
   -- Streams that are deleted, by the last of their rows that is still there.
   CREATE TABLE IF NOT EXISTS dropped (
     id INTEGER PRIMARY KEY,

@@ -1,11 +1,13 @@
 /**
  * Repairs a damaged SQLite file. A broken B-tree hides intact games, and may lose new writes. So all intact data is
- * copied to a new file, and the damaged file is kept beside it. Truncation, a damaged header, and a corrupt head or
- * name trigger the same repair.
+ * copied to a new file, and the damaged file is kept beside it. Truncation, a damaged header, a corrupt head, and a
+ * name that its checksum can't correct trigger the same repair.
  */
 import { existsSync, renameSync, rmSync, statSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { isMarkedReadOnly, isTruncated, keysInPages, PAGE_SIZE, rowsInPages } from './sqlite-salvage-rows.ts';
+import { BEYOND_REPAIR } from './correct-row.ts';
+import { checkedNames } from './sqlite-names.ts';
 import { columnsIn, openSqliteFile, VERSION } from './sqlite-file.ts';
 import {
   headChecksum,
@@ -98,8 +100,8 @@ function isFileIntact(file: string): boolean {
     return (
       Object.entries(columnsIn(version)).every(([table, columns]) => columnsOf.all(table).join() === columns.join()) &&
       db.pragma('quick_check(1)', { simple: true }) === 'ok' &&
-      areIntact(db, 'heads', isIntactHead) &&
-      areIntact(db, 'names', isIntactName)
+      db.prepare<[], Head>('SELECT * FROM heads').all().every(isIntactHead) &&
+      namesIn(db).lost.length === 0
     );
   };
   try {
@@ -113,19 +115,28 @@ function isFileIntact(file: string): boolean {
 /** Reads the heads and names through SQLite, and searches the raw pages for those that it cannot reach. */
 function keysOf(file: string): Keys {
   const heads = reading(file, (db) => allOf<Head>(db, 'heads', ['stream'], isIntactHead));
-  const names = reading(file, (db) => allOf<Name>(db, 'names', ['stream', 'member'], isIntactName));
+  const { corrected, lost, marked } = reading(file, namesIn) ?? { corrected: [], lost: [], marked: [] };
   const raw = keysInPages(file);
+  const isSound = (row: Name): boolean => isIntactName(row) && (row.sum !== null || lost.length + raw.realigned.length === 0);
+  const names = reading(file, (db) => allOf<Name>(db, 'names', ['stream', 'member'], isSound));
+  // A row whose columns have shifted can't be recognised, so the two lists are compared only by their lengths.
+  const remains = [...marked, ...(lost.length > raw.realigned.length ? lost : [])];
   return {
     heads: heads?.whole ? heads.rows : [...raw.heads, ...(heads?.rows ?? [])],
-    names: names?.whole ? names.rows : [...raw.names, ...(names?.rows ?? [])],
+    names: [...remains, ...corrected, ...raw.realigned, ...(names?.whole ? [] : raw.names), ...(names?.rows ?? [])],
     // A stream without a head was deleted, unless heads are missing.
     isLive: (stream) => heads?.whole !== true && !raw.dropped.has(stream),
   };
 }
 
-function areIntact(db: Database.Database, table: string, isIntact: (row: never) => boolean): boolean {
-  for (const row of db.prepare<[], never>(`SELECT * FROM ${table}`).iterate()) if (!isIntact(row)) return false;
-  return true;
+/** The damaged names: those that can be corrected, those that can't, and those already known to be beyond repair. */
+function namesIn(db: Database.Database): Readonly<Record<'corrected' | 'lost' | 'marked', readonly Name[]>> {
+  const found = { corrected: [] as Name[], lost: [] as Name[], marked: [] as Name[] };
+  for (const { row, wasDamaged } of checkedNames(db)) {
+    if (row.sum === BEYOND_REPAIR) found[wasDamaged ? 'lost' : 'marked'].push(row);
+    else if (wasDamaged) found.corrected.push(row);
+  }
+  return found;
 }
 
 /** Reads the table from both ends. Damage may hide some rows in the middle. */
@@ -207,8 +218,9 @@ function write(
       links.delete(key);
       addRow.run(link.id, row.stream, row.after, link.prev, row.commands, row.lines, rowChecksum(row));
     }
-    for (const row of keys.names) addName.run(row.stream, row.member, row.name, nameChecksum(row));
+    for (const row of keys.names) addName.run(row.stream, row.member, row.name, row.sum ?? nameChecksum(row));
   })();
   db.close();
-  return incomplete.map(({ stream }) => stream);
+  const damaged = keys.names.filter(({ sum }) => sum === BEYOND_REPAIR);
+  return [...new Set([...incomplete, ...damaged].map(({ stream }) => stream))];
 }

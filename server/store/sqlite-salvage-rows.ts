@@ -10,6 +10,8 @@ const TABLE_LEAF = 0x0d;
 const INDEX_LEAF = 0x0a;
 const INDEX_INTERIOR = 0x02;
 const INTEGER_BYTES = [0, 1, 2, 3, 4, 6, 8];
+/** The most bytes in which a name's row gives its length, and the types and lengths of its columns. */
+const HEADER_BYTES = 12;
 /** Every release has used SQLite's default page size. It is not read from the header, which may be damaged. */
 export const PAGE_SIZE = 4096;
 
@@ -74,34 +76,76 @@ function* scan<Found>(file: string, find: (page: Buffer, pageAt: Page) => Iterab
 
 export const rowsInPages = (file: string): Generator<Row> => scan(file, rowsOn);
 
+interface Keys {
+  readonly heads: Head[];
+  readonly names: Name[];
+  readonly dropped: Set<string>;
+  /** The names that could be read only after flipping a bit in the bytes that say where their columns are. */
+  readonly realigned: Name[];
+}
+
 /** The rows of the small tables, which are told apart by the types of their columns. */
-export function keysInPages(file: string): { heads: Head[]; names: Name[]; dropped: Set<string> } {
-  const found = { heads: [] as Head[], names: [] as Name[], dropped: new Set<string>() };
-  for (const values of scan(file, cellsOn)) {
-    const shape = values.map((value) => (value === null ? '-' : typeof value === 'string' ? 's' : 'n')).join('');
-    // The missing part of a page reads as zeros, which an old row has no checksum to reveal.
-    if (values.some((value) => typeof value === 'string' && value.includes('\0'))) continue;
-    if (shape === '-s') found.dropped.add(String(values[1]));
-    else if (/^snnn[n-]?$/.test(shape)) {
-      const [stream, length, last, at, sum = null] = values as [string, number, number, number, number?];
-      if (at > 0 && isIntactHead({ stream, length, last, at, sum })) found.heads.push({ stream, length, last, at });
-    } else if (/^sss[n-]?$/.test(shape)) {
-      const [stream, member, name, sum = null] = values as [string, string, string, number?];
-      if (isIntactName({ stream, member, name, sum })) found.names.push({ stream, member, name });
+export function keysInPages(file: string): Keys {
+  const found: Keys = { heads: [], names: [], dropped: new Set(), realigned: [] };
+  for (const { values, variants } of scan(file, cellsOn)) {
+    const [head, name] = [headIn(values), nameIn(values)];
+    if (shapeOf(values) === '-s') found.dropped.add(String(values[1]));
+    else if (head !== null) found.heads.push(head);
+    else if (name !== null && shapeOf(values) === 'sssn') found.names.push(name);
+    else {
+      // A row that seems to have no checksum is an old one, unless a flipped bit has hidden it.
+      const realigned = checkedNameAmong(variants);
+      if (realigned !== null) found.realigned.push(realigned);
+      else if (name !== null) found.names.push(name);
     }
   }
   return found;
 }
 
+function checkedNameAmong(variants: Iterable<Values>): Name | null {
+  for (const values of variants) if (shapeOf(values) === 'sssn' && nameIn(values) !== null) return nameIn(values);
+  return null;
+}
+
+function shapeOf(values: Values): string {
+  // The missing part of a page reads as zeros, which an old row has no checksum to reveal.
+  if (values.some((value) => typeof value === 'string' && value.includes('\0'))) return '';
+  return values.map((value) => (value === null ? '-' : typeof value === 'string' ? 's' : 'n')).join('');
+}
+
+function headIn(values: Values): Head | null {
+  if (!/^snnn[n-]?$/.test(shapeOf(values))) return null;
+  const [stream, length, last, at, sum = null] = values as [string, number, number, number, number?];
+  return at > 0 && isIntactHead({ stream, length, last, at, sum }) ? { stream, length, last, at } : null;
+}
+
+function nameIn(values: Values): Name | null {
+  if (!/^sss[n-]?$/.test(shapeOf(values))) return null;
+  const [stream, member, name, sum = null] = values as [string, string, string, number?];
+  return isIntactName({ stream, member, name, sum }) ? { stream, member, name } : null;
+}
+
 /** Trusts the page's row count, because a stale offset beyond it could bring back a deleted name. */
-function* cellsOn(page: Buffer, pageAt: Page): Generator<Values> {
+function* cellsOn(page: Buffer, pageAt: Page): Generator<{ values: Values; variants: Iterable<Values> }> {
   const [type = 0] = page;
   if (![TABLE_LEAF, INDEX_LEAF, INDEX_INTERIOR].includes(type)) return;
   // An interior page has a pointer to a child in its header, and another one before each row.
   const child = type === INDEX_INTERIOR ? 4 : 0;
   const end = Math.min(page.length, 8 + child + 2 * page.readUInt16BE(3));
   for (let at = 8 + child; at < end; at += 2) {
-    yield valuesAt(page, page.readUInt16BE(at) + child, type === TABLE_LEAF, pageAt);
+    const read = (from: Buffer): Values => valuesAt(from, from.readUInt16BE(at) + child, type === TABLE_LEAF, pageAt);
+    const header = Array.from({ length: HEADER_BYTES }, (_, i) => page.readUInt16BE(at) + child + i);
+    yield { values: read(page), variants: type === TABLE_LEAF ? [] : withEachFlip(page, [at, at + 1, ...header], read) };
+  }
+}
+
+function* withEachFlip(page: Buffer, offsets: readonly number[], read: (page: Buffer) => Values): Generator<Values> {
+  for (const at of offsets.filter((offset) => offset < page.length)) {
+    for (let bit = 1; bit < 256; bit *= 2) {
+      const flipped = Buffer.from(page);
+      flipped.writeUInt8(page.readUInt8(at) ^ bit, at);
+      yield read(flipped);
+    }
   }
 }
 

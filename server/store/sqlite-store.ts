@@ -6,11 +6,12 @@ import {
   isIntactName,
   rowChecksum,
   headChecksum,
-  nameChecksum,
   type Head,
-  type Name,
   type Row,
 } from './row-checksum.ts';
+import { isKey } from '../../shared/host/base/stream-names.ts';
+import { correctedKey, type OnDamage } from './correct-row.ts';
+import { namesTable } from './sqlite-names.ts';
 import { openSqliteFile } from './sqlite-file.ts';
 import { eraserOf } from './sqlite-erase-deleted.ts';
 import {
@@ -32,10 +33,17 @@ const CORRUPT = /^SQLITE_(CORRUPT|TOOBIG|NOMEM)/;
 
 const damaged = (stream: string, what: string) => new DamagedStream(stream, `stream ${stream} cannot be read: ${what}`);
 
-export function sqliteStore(file: string, now: () => number = wallTime): Store {
+export function sqliteStore(file: string, now: () => number = wallTime, onDamage: OnDamage = () => undefined): Required<Omit<Store, 'diskUse'>> {
   const db = openSqliteFile(file);
   const eraser = eraserOf(db);
+  const names = namesTable(db, (stream, outcome) => {
+    eraser.soon();
+    onDamage(stream, outcome);
+  });
   const head = db.prepare<[string], Required<Head>>('SELECT * FROM heads WHERE stream = ?');
+  const lastRow = db.prepare<[string], Row & { id: number; bytes: Buffer }>(
+    'SELECT *, CAST(lines AS BLOB) AS bytes FROM log WHERE stream = ? ORDER BY id DESC LIMIT 1',
+  );
   const setHead = db.prepare<[string, number, number, number, number]>(
     `INSERT INTO heads (stream, length, last, at, sum) VALUES (?, ?, ?, ?, ?)
      ON CONFLICT DO UPDATE SET length = excluded.length, last = excluded.last, at = excluded.at, sum = excluded.sum`,
@@ -45,21 +53,24 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   const addRow = db.prepare<[string, number, number | null, string, string, number]>(
     'INSERT INTO log (stream, after, prev, commands, lines, sum) VALUES (?, ?, ?, ?, ?, ?)',
   );
-  const names = db.prepare<[string], Name>('SELECT * FROM names WHERE stream = ?');
-  const addName = db.prepare<[string, string, string, number]>('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
-  const setName = (stream: string, member: string, name: string) =>
-    addName.run(stream, member, name, nameChecksum({ stream, member, name }));
-  const forgetName = db.prepare<[string, string]>('DELETE FROM names WHERE stream = ? AND member = ?');
 
   const drop = db.prepare<[number, string]>('INSERT OR REPLACE INTO dropped VALUES (?, ?)');
   const dropHead = db.prepare<[string]>('DELETE FROM heads WHERE stream = ?');
-  const dropNames = db.prepare<[string]>('DELETE FROM names WHERE stream = ?');
 
-  /** A corrupt head counts as used just now, so that a corrupt date causes no deletion. */
-  const usedAt = (found: Required<Head>): number => (isIntactHead(found) ? found.at : now());
+  /** A corrupt head is rebuilt from the stream's last row. It counts as used just now, so a corrupt date deletes nothing. */
+  function headOf(stream: string): Required<Head> | undefined {
+    const found = head.get(stream);
+    if (found === undefined || isIntactHead(found)) return found;
+    const end = lastRow.get(stream);
+    if (end === undefined || !isIntact(end)) return { ...found, at: now() };
+    const rebuilt = { stream, length: end.after + String(end.lines).split('\n').length, last: end.id, at: now() };
+    setHead.run(stream, rebuilt.length, rebuilt.last, rebuilt.at, headChecksum(rebuilt));
+    onDamage(stream, 'corrected');
+    return { ...rebuilt, sum: headChecksum(rebuilt) };
+  }
 
   function append({ stream, after, lines, commands, quiet = false }: Append): Kept {
-    const found = head.get(stream);
+    const found = headOf(stream);
     if ((found?.length ?? 0) !== after) return 'stale';
     const added = { stream, after, commands: commands.join(' '), lines: lines.join('\n') };
     const { lastInsertRowid } = addRow.run(
@@ -70,7 +81,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
       added.lines,
       rowChecksum(added),
     );
-    const [length, last, at] = [after + lines.length, Number(lastInsertRowid), quiet && found ? usedAt(found) : now()];
+    const [length, last, at] = [after + lines.length, Number(lastInsertRowid), quiet && found ? found.at : now()];
     setHead.run(stream, length, last, at, headChecksum({ stream, length, last, at }));
     return 'kept';
   }
@@ -78,13 +89,13 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   // Runs as an immediate transaction: no other write comes between reading and setting a head. Any error rolls
   // everything back.
   const commit = db.transaction((appends: readonly Append[]) =>
-    appendInGroups(appends, (stream) => head.get(stream)?.length ?? 0, append),
+    appendInGroups(appends, (stream) => headOf(stream)?.length ?? 0, append),
   );
 
   /** Walks back from the end. Rows that do not join up are damaged. The position always falls, so it cannot loop. */
   function read(stream: string, after: number): readonly Stretch[] {
     const stretches: Stretch[] = [];
-    const top = head.get(stream);
+    const top = headOf(stream);
     if (top !== undefined && !isIntactHead(top)) throw damaged(stream, 'its head row is corrupt');
     const { length: end, last } = top ?? { length: 0, last: null };
     let before = end;
@@ -102,18 +113,29 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
     return stretches.reverse();
   }
 
+  function readKey(stream: string): readonly Stretch[] {
+    const found = lastRow.get(stream);
+    const line = found === undefined ? null : correctedKey(stream, found.bytes, Number(found.sum));
+    if (line === null) throw damaged(stream, 'the key is corrupt');
+    onDamage(stream, 'corrected');
+    return [{ after: 0, lines: [line], commands: [] }];
+  }
+
   /** Removes the stream, even a damaged one, so that it can start again. Its rows are erased later, in batches. */
   const remove = db.transaction((stream: string) => {
-    const found = head.get(stream);
+    const found = headOf(stream);
     if (found !== undefined) drop.run(found.last, stream);
     dropHead.run(stream);
-    dropNames.run(stream);
+    names.clear(stream);
   });
 
   const setNames = db.transaction((stream: string, all: ReadonlyMap<string, string>) => {
-    dropNames.run(stream);
-    for (const [member, name] of all) setName(stream, member, name);
+    names.clear(stream);
+    for (const [member, name] of all) names.set(stream, member, name);
   });
+
+  const namesIn = (stream: string, intact: boolean): ReadonlyMap<string, string> =>
+    new Map(names.rowsOf(stream).flatMap((one) => (isIntactName(one) === intact ? [[one.member, one.name]] : [])));
 
   // better-sqlite3 is synchronous; what it throws becomes a rejection.
   const asPromise = <T>(work: () => T): Promise<T> =>
@@ -139,6 +161,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
         try {
           return read(stream, after);
         } catch (error) {
+          if (error instanceof DamagedStream && isKey(stream)) return readKey(stream);
           const { code = '', message } = error as { readonly code?: string; readonly message: string };
           throw CORRUPT.test(code) ? damaged(stream, message) : error;
         }
@@ -149,30 +172,19 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
         () =>
           new Map(
             streams.flatMap((stream) => {
-              const found = head.get(stream);
+              const found = headOf(stream);
               return found === undefined ? [] : [[stream, found.length] as const];
             }),
           ),
       ),
-    lastAt: (stream) =>
-      asPromise(() => {
-        const found = head.get(stream);
-        return found === undefined ? null : usedAt(found);
-      }),
+    lastAt: (stream) => asPromise(() => headOf(stream)?.at ?? null),
     remove: (stream) => withErasure(() => remove.immediate(stream)),
-    setName: (stream, member, name) => withErasure(() => setName(stream, member, name)),
+    setName: (stream, member, name) => withErasure(() => names.set(stream, member, name)),
     setNames: (stream, all) => withErasure(() => setNames.immediate(stream, all)),
-    names: (stream) =>
-      asPromise(
-        () =>
-          new Map(
-            names
-              .all(stream)
-              .filter(isIntactName)
-              .map(({ member, name }) => [member, name]),
-          ),
-      ),
-    forgetName: (stream, member) => withErasure(() => forgetName.run(stream, member)),
+    names: (stream) => asPromise(() => namesIn(stream, true)),
+    damagedNames: (stream) => asPromise(() => namesIn(stream, false)),
+    forgetName: (stream, member) => withErasure(() => names.forget(stream, member)),
+    scrub: () => asPromise(names.scrub),
     close: () =>
       asPromise(() => {
         eraser.stop();

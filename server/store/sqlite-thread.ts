@@ -1,13 +1,19 @@
 /** The worker thread that holds the SQLite file. store-in-thread.ts starts it. It serves calls in their order. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { createBirpc } from 'birpc';
+import { createBirpc, type BirpcReturn } from 'birpc';
 import type { Store } from '../../shared/host/base/store.ts';
 import { channelTo } from '../system/thread-channel.ts';
+import type { OnDamage } from './correct-row.ts';
 import { repairFile, type Repair } from './sqlite-repair.ts';
 import { sqliteStore } from './sqlite-store.ts';
 import { chunksOf, packed, type Chunk } from './thread-messages.ts';
 
-export interface StoreThread extends Omit<Store, 'read'> {
+/** What the thread may call in the server. */
+export interface StoreListener {
+  readonly onDamage: OnDamage;
+}
+
+export interface StoreThread extends Required<Omit<Store, 'read' | 'diskUse'>> {
   /** Null if the file needed no repair. */
   readonly repair: () => Repair | null;
   /** Begins to read. The caller chooses the number `reading`. Null: there are no lines. */
@@ -15,9 +21,9 @@ export interface StoreThread extends Omit<Store, 'read'> {
   readonly nextChunk: (reading: number) => Chunk | null;
 }
 
-function open(file: string): StoreThread {
+function open(file: string, onDamage: OnDamage): StoreThread {
   const repair = repairFile(file);
-  const { read, ...store } = sqliteStore(file);
+  const { read, ...store } = sqliteStore(file, undefined, onDamage);
   const readings = new Map<number, Generator<Chunk, undefined>>();
 
   function nextChunk(reading: number): Chunk | null {
@@ -48,9 +54,12 @@ const withPackedErrors =
   };
 
 try {
-  const functions = open((workerData as { readonly file: string }).file);
-  if (parentPort !== null)
-    createBirpc(functions, { ...channelTo(parentPort), resolver: (_name, serve) => withPackedErrors(serve) });
+  if (parentPort === null) throw new Error('this module must run in a worker thread');
+  const { file } = workerData as { readonly file: string };
+  const server: BirpcReturn<StoreListener, StoreThread> = createBirpc<StoreListener, StoreThread>(
+    open(file, (stream, outcome) => void server.onDamage(stream, outcome)),
+    { ...channelTo(parentPort), eventNames: ['onDamage'], resolver: (_name, serve) => withPackedErrors(serve) },
+  );
 } catch (error) {
   throw packed(error, []);
 }

@@ -3,19 +3,21 @@ import { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { Store, Stretch } from '../../shared/host/base/store.ts';
 import { channelTo } from '../system/thread-channel.ts';
+import type { OnDamage } from './correct-row.ts';
 import type { Repair } from './sqlite-repair.ts';
-import type { StoreThread } from './sqlite-thread.ts';
+import type { StoreListener, StoreThread } from './sqlite-thread.ts';
 import { stretchOf, unpacked } from './thread-messages.ts';
 
 /** Rejects if the file cannot be opened. Calls `onRepair` if the file was damaged. */
 export async function storeInThread(
   file: string,
   onRepair: (repair: Repair) => void = () => undefined,
+  onDamage: OnDamage = () => undefined,
 ): Promise<Store> {
   const worker = new Worker(new URL('./sqlite-thread.mjs', import.meta.url), { workerData: { file } });
   let whyGone: Error | null = null;
-  const thread = createBirpc<StoreThread>(
-    {},
+  const thread = createBirpc<StoreThread, StoreListener>(
+    { onDamage },
     {
       ...channelTo(worker),
       onRequest: async (request, send) => {
@@ -50,6 +52,6 @@ export async function storeInThread(
 
   const repair = await thread.repair();
   if (repair !== null) onRepair(repair);
-  const { commit, idleSince, lengths, lastAt, remove, setName, setNames, names, forgetName } = thread;
-  return { commit, read, idleSince, lengths, lastAt, remove, setName, setNames, names, forgetName, close };
+  const { commit, idleSince, lengths, lastAt, remove, setName, setNames, names, damagedNames, forgetName, scrub } = thread;
+  return { ...{ commit, read, idleSince, lengths, lastAt, remove }, ...{ setName, setNames, names, damagedNames, forgetName, scrub, close } };
 }

@@ -17,7 +17,7 @@ export interface Host extends RoomHost {
   readonly classes: Classes;
   /** The store refuses to write at the moment: nobody can act. */
   readonly stalled: () => boolean;
-  /** Evicts rooms and classes that have had no subscribers for a while. */
+  /** Evicts rooms and classes that have had no subscribers for a while, and repairs the stored names of classes. */
   readonly sweep: () => void;
   /** Evicts rooms and classes until they need about `bytes`. Those with subscribers are evicted only if `isShort`. */
   readonly evict: (bytes: number, isShort: boolean) => void;
@@ -51,6 +51,7 @@ export function createHost(deps: HostDeps): Host {
     stalled: () => commit.stalled,
     sweep: () => {
       rooms.sweep(limits.idleMinutes);
+      for (const { names } of classes) void names.repair();
       classes.sweep(limits.idleMinutes);
     },
     evict: (bytes, isShort) => evictFromMemory([...loadOf(rooms), ...loadOf(classes)], bytes, isShort),
@@ -77,7 +78,7 @@ export function createHost(deps: HostDeps): Host {
       rooms.stop();
       classes.stop();
       await commit.drained();
-      await Promise.all([...classes].map(({ archive }) => archive.settled()));
+      await Promise.all([...classes].flatMap(({ archive, names }) => [archive.settled(), names.repair()]));
     },
   };
 }

@@ -200,6 +200,8 @@ export interface DeskView {
   readonly rooms: readonly string[];
   /** The rooms whose logs cannot be read. */
   readonly unreadable: readonly string[];
+  /** Missing if there are none. */
+  readonly damaged?: readonly DamagedRecord[];
   readonly played: readonly PlayedGame[];
   /** The class's own lessons. The `lesson` request returns one in full. */
   readonly lessons: readonly Pick<Lesson, 'id' | 'title'>[];
@@ -283,4 +285,11 @@ export interface LimitWarning {
   readonly most: number;
   /** The assignment whose attempts are meant. */
   readonly assignment?: number;
+}
+
+/** A student's record that the instructor has to enter again. `remains` is what is legible of its stored row. */
+export interface DamagedRecord {
+  readonly record: RecordId;
+  readonly name: string | null;
+  readonly remains: string;
 }

@@ -48,7 +48,7 @@ const note = v.pipe(
 
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('merge'), from: record, into: record }),
-  v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'replace-link']), record }),
+  v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'restored', 'replace-link']), record }),
   v.strictObject({ type: v.literal('split'), who: v.union([student, person]) }),
   v.strictObject({
     type: v.literal('adjust'),

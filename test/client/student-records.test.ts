@@ -1,6 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import * as files from '../../client/browser/save-file.ts';
+import DamagedRecords from '../../client/dashboard/students/DamagedRecords.svelte';
 import PersonalLinks from '../../client/dashboard/students/PersonalLinks.svelte';
 import RecordNotices from '../../client/dashboard/students/RecordNotices.svelte';
 import { likelyMatches } from '../../client/dashboard/students/search.ts';
@@ -147,4 +148,15 @@ test('exported links have an address that students can reach, and names are neve
   ]);
   await fireEvent.click(screen.getByRole('checkbox'));
   expect(taught).toEqual([{ type: 'require-links', on: true }]);
+});
+
+test('a damaged record is named, with the steps to restore it and what is left of it', async () => {
+  const { model, request } = desk();
+  render(DamagedRecords, { model, damaged: [{ record: 'r2', name: 'Robert Lee', remains: '"understanding":90' }] });
+  expect(screen.getByRole('status').textContent).toContain('The stored record of Robert Lee is damaged');
+  await press('How to restore it');
+  expect(screen.getByText(/Upload the roster again/)).toBeTruthy();
+  expect(screen.getByText('"understanding":90')).toBeTruthy();
+  await press('I’ve restored it');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'restored', record: 'r2' } });
 });

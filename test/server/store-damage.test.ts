@@ -66,15 +66,26 @@ describe('a damaged stream', () => {
     ['a part leads to itself', `UPDATE log SET prev = id WHERE ${PART}`],
     ['a part leads nowhere', `UPDATE log SET prev = 1000 WHERE ${PART}`],
     ['the parts before are cut off', `UPDATE log SET prev = NULL WHERE ${PART}`],
-    ['it is longer than its parts', `UPDATE heads SET length = 7 WHERE stream = 'a'`],
-    ['it seems empty', `UPDATE heads SET length = 0 WHERE stream = 'a'`],
-    ['it ends in another stream', `UPDATE heads SET last = (SELECT max(id) FROM log) WHERE stream = 'a'`],
   ])('%s: reading it is rejected and names it; the other stream is read', async (_what, sql) => {
     tamper(sql);
     const store = sqliteStore(file);
     await expect(store.read('a')).rejects.toThrow(/^stream a cannot be read: /);
     expect(await linesOf(store, 'b')).toEqual([0, 1, 2].map((at) => lineAt('b', at)));
     expect(await store.commit([append('b', 3)])).toEqual(['kept']);
+    await store.close();
+  });
+
+  test.each([
+    ['is longer than its parts', 'length = 7'],
+    ['seems empty', 'length = 0'],
+    ['ends in another stream', 'last = (SELECT max(id) FROM log)'],
+  ])('a head that %s is rebuilt before the stream is read or continued', async (_what, change) => {
+    const store = sqliteStore(file);
+    tamper(`UPDATE heads SET ${change} WHERE stream = 'a'`);
+    expect(await linesOf(store, 'a')).toHaveLength(6);
+    tamper(`UPDATE heads SET ${change} WHERE stream = 'a'`);
+    expect(await store.commit([append('a', 6)])).toEqual(['kept']);
+    expect(await linesOf(store, 'a')).toEqual([0, 1, 2, 3, 4, 5, 6].map((at) => lineAt('a', at)));
     await store.close();
   });
 
@@ -127,7 +138,8 @@ describe.each([
       UPDATE heads SET length = 0 WHERE stream = 'head';
       UPDATE names SET name = 'Anm' WHERE member = 'm1'`);
     const store = sqliteStore(file);
-    for (const stream of ['row', 'head', 'unreadable']) await expect(store.read(stream)).rejects.toThrow(/corrupt/);
+    for (const stream of ['row', 'unreadable']) await expect(store.read(stream)).rejects.toThrow(/corrupt/);
+    expect(await linesOf(store, 'head')).toEqual(append('head', 0, 2).lines);
     expect(await linesOf(store, 'intact')).toEqual(append('intact', 0, 2).lines);
     expect([...(await store.names('intact'))]).toEqual([['m2', '王小明']]);
     await store.close();

@@ -15,6 +15,9 @@ if (!hasPostgres) console.warn('PostgreSQL is not installed: the tests of its st
 
 const EMPTY = 'DELETE FROM three_armies.heads; DELETE FROM three_armies.log; DELETE FROM three_armies.names';
 
+const TO_VERSION_4 = `ALTER TABLE three_armies.names DROP COLUMN sum CASCADE; DROP FUNCTION three_armies.replace_name;
+  UPDATE three_armies.version SET number = 4`;
+
 const tryToOpen = (address: string) => openDatabase(address, { warn: () => undefined }, { databaseMs: PATIENCE_MS });
 
 async function opened(address: string): Promise<Store> {
@@ -234,7 +237,7 @@ test.runIf(hasPostgres)(
     const alterBoth = (change: string) =>
       sql(address, `ALTER TABLE three_armies.heads ${change}; ALTER TABLE three_armies.names ${change}`);
     await alterBoth('DROP COLUMN checksum');
-    await sql(address, 'UPDATE three_armies.version SET number = 3');
+    await sql(address, `${TO_VERSION_4}; UPDATE three_armies.version SET number = 3`);
 
     const store = await opened(address);
     onTestFinished(store.close);
@@ -245,8 +248,45 @@ test.runIf(hasPostgres)(
     await sql(address, `UPDATE three_armies.heads SET at = 1 WHERE stream = 'b'`);
     expect([...(await store.names('a'))]).toEqual([['m2', '王小明']]);
     expect(await linesOf(store, 'a')).toEqual([lineAt('a', 0)]);
-    await expect(store.read('b')).rejects.toThrow(/its head row is corrupt/);
     expect(await store.idleSince(1000)).toEqual([]);
     expect(await store.lastAt('b')).toBeGreaterThan(1000);
   },
 );
+
+describe.runIf(hasPostgres)('names from before schema 5', () => {
+  const BACK = [
+    [4, ''],
+    [3, 'ALTER TABLE three_armies.heads DROP COLUMN checksum; ALTER TABLE three_armies.names DROP COLUMN checksum'],
+    [2, 'DROP TABLE three_armies.guesses'],
+    [1, 'ALTER TABLE three_armies.heads DROP COLUMN version'],
+  ] as const;
+
+  test.each(BACK.map(([version]) => version))('those of schema %i are kept, and can then be corrected', async (version) => {
+    const address = await newDatabase();
+    const old = await opened(address);
+    await old.setName('a', 'm1', 'Ann 90');
+    await old.close();
+    const steps = BACK.filter(([to]) => to >= version).map(([, step]) => step);
+    await sql(address, `${TO_VERSION_4}; ${steps.join(';')}; UPDATE three_armies.version SET number = ${version}`);
+
+    const store = await opened(address);
+    onTestFinished(store.close);
+    expect([...(await store.names('a'))]).toEqual([['m1', 'Ann 90']]);
+    await store.scrub();
+    await sql(address, `UPDATE three_armies.names SET name = 'Ann 80'`);
+    expect([...(await store.names('a'))]).toEqual([['m1', 'Ann 90']]);
+  });
+
+  test('a change by a server that is still on schema 4 is not taken for a flipped bit', async () => {
+    const address = await newDatabase();
+    const store = await opened(address);
+    onTestFinished(store.close);
+    await store.setName('a', 'm1', 'Ann 90');
+    await sql(
+      address,
+      `INSERT INTO three_armies.names (stream, member, name) VALUES ('a', 'm1', 'Ann 80')
+        ON CONFLICT (stream, member) DO UPDATE SET name = excluded.name`,
+    );
+    expect([...(await store.names('a'))]).toEqual([['m1', 'Ann 80']]);
+  });
+});

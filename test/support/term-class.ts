@@ -1,4 +1,5 @@
 /** A class on a real server that runs exit tickets and homework, for tests about students' records and marks. */
+import { pino } from 'pino';
 import { expect } from 'vitest';
 import { newToken } from '../../server/system/random-ids.ts';
 import type { ClassCommand } from '../../shared/class/model/commands.ts';
@@ -8,6 +9,7 @@ import type { RecordCommand } from '../../shared/class/students/records.ts';
 import type { RosterEntry } from '../../shared/class/students/roster.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import type { Store } from '../../shared/host/base/store.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from './live-class.ts';
@@ -29,14 +31,17 @@ export function accepted<Given extends { ok: boolean }>(answer: Given): Extract<
 
 export class TermClass {
   now = 1000 * DAY;
-  readonly store = memoryStore(() => this.now);
+  store: Store = memoryStore(() => this.now);
+  /** What the server has logged. */
+  readonly logged: Record<string, unknown>[] = [];
   code = '';
   #server?: LiveServer;
   #instructor?: LiveInstructor;
   #phone?: LiveStudent;
 
-  static async open(): Promise<TermClass> {
+  static async open(store?: Store): Promise<TermClass> {
     const term = new TermClass();
+    if (store !== undefined) term.store = store;
     await term.#start();
     term.code = await term.instructor.openClass();
     await term.teach({ type: 'plan', steps: STEPS });
@@ -53,7 +58,8 @@ export class TermClass {
   }
 
   async #start(): Promise<void> {
-    this.#server = await startServer({ store: this.store, wallTime: () => this.now, limits: LIMITS });
+    const log = pino({ level: 'warn' }, { write: (line) => this.logged.push(JSON.parse(line)) });
+    this.#server = await startServer({ log, store: this.store, wallTime: () => this.now, limits: LIMITS });
     this.#instructor = instructorAt(this.#server);
     this.#phone = new LiveStudent(this.#server.origin, `phone-${newToken().slice(0, 8)}`);
   }
@@ -63,9 +69,11 @@ export class TermClass {
     await this.#server?.close();
   }
 
-  async restart(): Promise<void> {
+  /** `reopen` runs while the server is stopped. */
+  async restart(reopen?: () => Promise<Store>): Promise<void> {
     const { token } = this.instructor;
     await this.close();
+    if (reopen !== undefined) this.store = await reopen();
     await this.#start();
     this.instructor.code = this.code;
     accepted(await this.instructor.enterClass(token));

@@ -64,6 +64,7 @@ export type CellState =
   | 'marked'
   | 'overridden'
   | 'excused'
+  | 'damaged'
   | 'incomplete'
   | 'missing'
   | 'pending'
@@ -88,6 +89,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   const override = adjustment[kind];
   if (adjustment.excused) return cell('excused', null);
   if (override !== undefined) return cell('overridden', override);
+  if (row.damaged) return cell('damaged', null);
   if (row.unassigned?.includes(column.id)) return cell('unassigned', null);
   if (isUngraded) return cell('ungraded', null);
   if (row.pending?.includes(column.id)) return cell('pending', null);

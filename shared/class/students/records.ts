@@ -32,6 +32,8 @@ export interface StoredRecord {
   /** The secret in the student's personal link. */
   readonly link?: string | undefined;
   readonly adjustments?: Readonly<Record<ColumnId, Adjustment>> | undefined;
+  /** What is legible of a row that was damaged beyond repair. It stays until the instructor has restored the record. */
+  readonly damaged?: string | undefined;
 }
 
 export interface Register {
@@ -66,12 +68,14 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly aliases: readonly { readonly who: string; readonly name: string | null }[];
   readonly merged: readonly { readonly record: RecordId; readonly name: string | null }[];
   readonly asksDeletion?: true;
+  /** Overrides may have been lost, so computed marks are withheld. */
+  readonly damaged?: true;
 }
 
 export type RecordCommand =
   | { readonly type: 'merge'; readonly from: RecordId; readonly into: RecordId }
-  /** `keep` declines a request for deletion. */
-  | { readonly type: 'unmerge' | 'delete' | 'keep' | 'replace-link'; readonly record: RecordId }
+  /** `keep` declines a request for deletion. `restored` says that a damaged record has been entered again. */
+  | { readonly type: 'unmerge' | 'delete' | 'keep' | 'restored' | 'replace-link'; readonly record: RecordId }
   /** Gives this pseudonym a record of its own. */
   | { readonly type: 'split'; readonly who: string }
   /** Replaces the adjustment in each of these columns. An empty one clears it. */
@@ -148,8 +152,12 @@ export function dormantIn(register: Register): readonly StudentRecord[] {
   return indexOf(register).dormant;
 }
 
-export function isUnused({ pseudonyms, adjustments }: StudentRecord): boolean {
-  return pseudonyms.length + Object.keys(adjustments).length === 0;
+export function isUnused(record: StudentRecord): boolean {
+  return record.pseudonyms.length + Object.keys(record.adjustments).length === 0 && !isDamaged(record);
+}
+
+export function isDamaged({ parts }: StudentRecord): boolean {
+  return parts.some(({ damaged }) => damaged !== undefined);
 }
 
 export function rosterOf(register: Register): readonly RosterEntry[] {
@@ -200,6 +208,7 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
         .filter((part) => part.pseudonyms.length > 0 || part.entry !== undefined)
         .map((part) => ({ record: part.id, name: nameIn({ listed: null, parts: [part] }, nameOf) })),
       ...(pseudonyms.some((who) => asking.has(who)) && { asksDeletion: true as const }),
+      ...(isDamaged(record) && { damaged: true as const }),
     };
   });
 }

@@ -8,8 +8,8 @@ import { IDENTIFIERS, keysOf, type RosterEntry, type StudentKey } from './roster
 
 type Rows = ReadonlyMap<string, string>;
 
-const COUNTER = 'records';
-const PREFIX = 'record ';
+export const COUNTER = 'records';
+export const PREFIX = 'record ';
 
 /** A record is never changed in place, so it is serialised only once. */
 const TEXTS = new WeakMap<StoredRecord, string>();
@@ -24,13 +24,19 @@ export function rowsOf({ stored, numbered }: Register): Rows {
   return rows;
 }
 
+export function recordsInRows(rows: Rows): readonly StoredRecord[] {
+  return [...rows].flatMap(([row, text]) => (row.startsWith(PREFIX) ? [JSON.parse(text) as StoredRecord] : []));
+}
+
+/** A quotation mark within a text is escaped, so this matches only the field. */
+export const isDamagedRecord = (text: string): boolean => text.includes('"damaged":');
+
 /**
  * `pseudonyms`: all that the log knows. Those that no stored record has are matched as 6bffcfcf matched them, so they
  * appear in the rows of its gradebook.
  */
 export function registerIn(rows: Rows, pseudonyms: Iterable<string>, nameOf: NameOf): Register {
-  const parts = [...rows].flatMap(([row, text]) => (row.startsWith(PREFIX) ? [JSON.parse(text) as StoredRecord] : []));
-  const known = [...parts.sort((a, b) => byArrival(a.id, b.id)), ...earlierRoster(rows)];
+  const known = [...recordsInRows(rows).toSorted((a, b) => byArrival(a.id, b.id)), ...earlierRoster(rows)];
   const stored = new Map(known.map((part) => [part.id, part]));
   const owned = new Set(known.flatMap((part) => part.pseudonyms));
   const strays = [...pseudonyms].filter((who) => !owned.has(who)).sort(byArrival);

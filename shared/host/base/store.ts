@@ -65,8 +65,13 @@ export interface Store {
   setName: (stream: string, member: string, name: string) => Promise<void>;
   /** Replaces all names of the stream atomically. A reader sees either the old names or the new ones. */
   setNames: (stream: string, names: ReadonlyMap<string, string>) => Promise<void>;
+  /** Leaves out the rows that are damaged beyond repair. */
   names: (stream: string) => Promise<ReadonlyMap<string, string>>;
   forgetName: (stream: string, member: string) => Promise<void>;
+  /** What is legible of the rows that `names` leaves out. Only stores with checksums have this, and `scrub`. */
+  damagedNames?: (stream: string) => Promise<ReadonlyMap<string, string>>;
+  /** Looks for damage in the names of all streams, and corrects what it can. */
+  scrub?: () => Promise<void>;
   /** Only stores on a server's disk have this. */
   diskUse?: () => Promise<DiskUse>;
   close: () => Promise<void>;

@@ -7,3 +7,7 @@ export const rosterStream = (code: string): string => `roster/${code}`;
 /** The caches of a class. They are stored like names too, and have no lines. */
 export const snapshotStream = (code: string): string => `snapshot/${code}`;
 export const shelfStream = (code: string, scope: string): string => `shelf/${code}/${scope}`;
+export const CACHE_KINDS = ['snapshot', 'shelf'];
+export const isCache = (stream: string): boolean => CACHE_KINDS.some((kind) => stream.startsWith(`${kind}/`));
+/** A key of the server's own, as a single line. */
+export const isKey = (stream: string): boolean => stream.startsWith('key/');

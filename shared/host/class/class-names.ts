@@ -1,9 +1,12 @@
 /** The personal data of a class: the names that people typed, and the register. No log contains them, so they can be deleted. */
 import { peopleIn } from '../../class/state/assignments.ts';
+import { salvagedRegister, type CheckedRows } from '../../class/students/damaged-records.ts';
 import { identify, type Identity, type Introduction } from '../../class/students/identify.ts';
 import {
+  isDamaged,
   partCalled,
   recordOf,
+  recordsIn,
   rosterOf,
   withoutPseudonyms,
   withPseudonym,
@@ -37,6 +40,25 @@ export interface Newcomer {
   /** The part of the record to which their token belongs. Without a token, the name decides. */
   readonly part?: StoredRecord;
   readonly apart?: true | undefined;
+}
+
+/** Reads the personal data of a class. Rows that are damaged beyond repair become records that are marked as damaged. */
+export async function readNames({ store, log }: ClassDeps, code: string, state: ClassState): Promise<StoredNames> {
+  const read = async (stream: string): Promise<CheckedRows> => ({
+    intact: await store.names(stream),
+    damaged: (await store.damagedNames?.(stream)) ?? new Map(),
+  });
+  // A record is written before its name, so in this order a name without a record means that the record is lost.
+  const names = await read(classStream(code));
+  const roster = await read(rosterStream(code));
+  const salvaged = salvagedRegister(roster, names, pseudonymsIn(state));
+  if (salvaged === null) return { names: names.intact, roster: roster.intact };
+  const records = recordsIn(salvaged).flatMap((record) => (isDamaged(record) ? [record.id] : []));
+  log.error({ class: code, records }, 'stored records are damaged; the dashboard tells the instructor how to restore them');
+  const rows = rowsOf(salvaged);
+  await store.setNames(rosterStream(code), rows);
+  if (names.damaged.size > 0) await store.setNames(classStream(code), names.intact);
+  return { names: names.intact, roster: rows };
 }
 
 export class ClassNames {
@@ -160,6 +182,28 @@ export class ClassNames {
       this.#register = this.#register === before ? next : edit(this.#register);
       await this.#write(this.#register);
       this.#changed();
+    });
+  }
+
+  /** Replaces damaged rows with what is in memory. It never rejects. */
+  repair(): Promise<void> {
+    const { store, log } = this.#deps;
+    const from = async (stream: string, known: ReadonlyMap<string, string>): Promise<void> => {
+      const damaged = [...((await store.damagedNames?.(stream))?.keys() ?? [])];
+      if (damaged.length === 0) return;
+      // Another server may have written since, so intact rows stay. A damaged key doesn't say which row it was.
+      const intact = await store.names(stream);
+      const missing = [...known].filter(([row]) => !intact.has(row));
+      if (missing.length === 0) return;
+      await Promise.all(missing.map(([row, text]) => store.setName(stream, row, text)));
+      for (const row of damaged) if (!known.has(row)) await store.forgetName(stream, row);
+      log.warn({ class: this.#code, stream }, 'restored damaged rows from memory, and nothing was lost');
+    };
+    return this.#inTurn(async () => {
+      await from(rosterStream(this.#code), this.#rows);
+      await from(classStream(this.#code), this.#given);
+    }).catch((error: unknown) => {
+      log.error({ error, class: this.#code }, 'failed to check the stored names');
     });
   }
 

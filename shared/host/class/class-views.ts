@@ -16,7 +16,7 @@ import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { DeskView, StudentView } from '../../wire/class-view.ts';
 import { askingIn } from '../../class/state/students.ts';
-import { recordsIn } from '../../class/students/records.ts';
+import { isDamaged, nameIn, recordsIn } from '../../class/students/records.ts';
 import { quizAtStep, quizView, ticketHolder, ticketView } from '../../class/questions/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, openHomework } from './assignment-views.ts';
@@ -49,6 +49,13 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, classroom.now() - state.plan.since);
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
+  const damaged = recordsIn(names.register)
+    .filter(isDamaged)
+    .map((record) => ({
+      record: record.id,
+      name: nameIn(record, names.of),
+      remains: record.parts.flatMap((part) => part.damaged ?? []).join(' '),
+    }));
   return {
     role: 'instructor',
     code,
@@ -73,6 +80,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     claims: claims.waiting.map(({ whose, ...claim }) => ({ ...claim, student: whose })),
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
+    ...(damaged.length > 0 && { damaged }),
     played: PLAYED([state.played, state.unscored], () => playedGames(state)),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
     assignments: assignmentViews(protocols, state),

@@ -9,6 +9,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
+import { readNames } from './class-names.ts';
 import { Classroom, type ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
@@ -103,14 +104,10 @@ export class Classes extends Registry<Classroom> {
   }
 
   async #load(code: string): Promise<Classroom | null> {
-    const { store, limits } = this.#deps;
+    const { limits } = this.#deps;
     const stored = await readClass(this.#deps, code);
     if (stored === null) return null;
-    const classroom = this.#build(code, {
-      ...stored,
-      names: await store.names(classStream(code)),
-      roster: await store.names(rosterStream(code)),
-    });
+    const classroom = this.#build(code, { ...stored, ...(await readNames(this.#deps, code, stored.state)) });
     // Without its snapshot, a class may count as full. Then its first request has to wait for the space.
     const isShort = classroom.size() > limits.classLog / 2;
     const saving = classroom.archive.save('pause');

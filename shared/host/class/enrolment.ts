@@ -225,6 +225,8 @@ export class Enrolment {
         return change((register, current) => adjusted(register, current, command.columns, command.adjustment));
       case 'keep':
         return change((register) => register, { type: 'deletion-declined', students: pseudonyms });
+      case 'restored':
+        return change((register, { parts }) => withRecords(register, parts.map((part) => ({ ...part, damaged: undefined }))));
       case 'unmerge':
         return change((register) => unmerged(register, command.record));
       case 'split':
