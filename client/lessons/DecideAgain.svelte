@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Concept } from '../../shared/questions/concepts.ts';
-  import { generateQuestion } from '../../shared/questions/question.ts';
+  import { newQuestion } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import { offeredProtocols, pageProtocol } from '../protocol.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
@@ -26,7 +26,7 @@
   let inARow = $state(0);
   let heading = $state<HTMLElement>();
 
-  const question = $derived(generateQuestion([protocol], concept, String(seed)));
+  const question = $derived(newQuestion([protocol], concept, String(seed)));
 
   function choose(option: string): void {
     answer = option;

@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { protocolOfTopic, allConcepts, type Concept } from '../../shared/questions/concepts.ts';
-  import { generateQuestion, type Question } from '../../shared/questions/question.ts';
+  import { newQuestion, type Question } from '../../shared/questions/question.ts';
   import { searchOf } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
@@ -35,7 +35,7 @@
     failed = protocol === null;
     if (protocol === null) return scrollTo(0, 0);
     const concepts = nextSet(standingsOf(offered.outline, progress.kept)).map((concept) => only ?? concept);
-    questions = concepts.map((concept) => generateQuestion([protocol], concept, String(Math.random())));
+    questions = concepts.map((concept) => newQuestion([protocol], concept, String(Math.random())));
     latest = offered;
   }
 

@@ -40,7 +40,9 @@ function warnOfDamage(file: string): void {
   if (correctable.length > 0)
     console.error(`Warning: ${file} has damaged rows, which the server corrects, in: ${correctable.join(', ')}.`);
   if (lost.length > 0)
-    console.error(`Warning: ${file} has rows that are damaged beyond repair, in: ${lost.join(', ')}. Keep your earlier backups.`);
+    console.error(
+      `Warning: ${file} has rows that are damaged beyond repair, in: ${lost.join(', ')}. Keep your earlier backups.`,
+    );
 }
 
 export const backup: Command<typeof options> = {

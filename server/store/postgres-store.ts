@@ -328,7 +328,8 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
     damagedNames: (stream) => namesIn(stream, false),
     // Checking first would let a later write of this name overtake the deletion.
     forgetName: async (stream, member) => {
-      const forget = () => writing.query('DELETE FROM three_armies.names WHERE stream = $1 AND member = $2', [stream, member]);
+      const forget = () =>
+        writing.query('DELETE FROM three_armies.names WHERE stream = $1 AND member = $2', [stream, member]);
       await forget();
       if (await names.check(stream)) await forget();
     },

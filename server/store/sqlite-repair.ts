@@ -117,7 +117,8 @@ function keysOf(file: string): Keys {
   const heads = reading(file, (db) => allOf<Head>(db, 'heads', ['stream'], isIntactHead));
   const { corrected, lost, marked } = reading(file, namesIn) ?? { corrected: [], lost: [], marked: [] };
   const raw = keysInPages(file);
-  const isSound = (row: Name): boolean => isIntactName(row) && (row.sum !== null || lost.length + raw.realigned.length === 0);
+  const isSound = (row: Name): boolean =>
+    isIntactName(row) && (row.sum !== null || lost.length + raw.realigned.length === 0);
   const names = reading(file, (db) => allOf<Name>(db, 'names', ['stream', 'member'], isSound));
   // A row whose columns have shifted can't be recognised, so the two lists are compared only by their lengths.
   const remains = [...marked, ...(lost.length > raw.realigned.length ? lost : [])];

@@ -135,7 +135,10 @@ function* cellsOn(page: Buffer, pageAt: Page): Generator<{ values: Values; varia
   for (let at = 8 + child; at < end; at += 2) {
     const read = (from: Buffer): Values => valuesAt(from, from.readUInt16BE(at) + child, type === TABLE_LEAF, pageAt);
     const header = Array.from({ length: HEADER_BYTES }, (_, i) => page.readUInt16BE(at) + child + i);
-    yield { values: read(page), variants: type === TABLE_LEAF ? [] : withEachFlip(page, [at, at + 1, ...header], read) };
+    yield {
+      values: read(page),
+      variants: type === TABLE_LEAF ? [] : withEachFlip(page, [at, at + 1, ...header], read),
+    };
   }
 }
 

@@ -33,7 +33,11 @@ const CORRUPT = /^SQLITE_(CORRUPT|TOOBIG|NOMEM)/;
 
 const damaged = (stream: string, what: string) => new DamagedStream(stream, `stream ${stream} cannot be read: ${what}`);
 
-export function sqliteStore(file: string, now: () => number = wallTime, onDamage: OnDamage = () => undefined): Required<Omit<Store, 'diskUse'>> {
+export function sqliteStore(
+  file: string,
+  now: () => number = wallTime,
+  onDamage: OnDamage = () => undefined,
+): Required<Omit<Store, 'diskUse'>> {
   const db = openSqliteFile(file);
   const eraser = eraserOf(db);
   const names = namesTable(db, (stream, outcome) => {

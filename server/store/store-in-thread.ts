@@ -52,6 +52,10 @@ export async function storeInThread(
 
   const repair = await thread.repair();
   if (repair !== null) onRepair(repair);
-  const { commit, idleSince, lengths, lastAt, remove, setName, setNames, names, damagedNames, forgetName, scrub } = thread;
-  return { ...{ commit, read, idleSince, lengths, lastAt, remove }, ...{ setName, setNames, names, damagedNames, forgetName, scrub, close } };
+  const { commit, idleSince, lengths, lastAt, remove, setName, setNames, names, damagedNames, forgetName, scrub } =
+    thread;
+  return {
+    ...{ commit, read, idleSince, lengths, lastAt, remove },
+    ...{ setName, setNames, names, damagedNames, forgetName, scrub, close },
+  };
 }

@@ -26,6 +26,11 @@ export interface Keyed<Concept extends string, Misconception extends string> ext
 }
 
 export interface Questions {
-  /** The same arguments always give the same question. Only a topic about the player's own game needs the view. */
+  /**
+   * Version 1. Answers store only a topic and a seed, so the same arguments must give the same question in every release
+   * (ADR 39). Only a topic about the player's own game needs the view.
+   */
   readonly generate: (topic: string, seed: string, view?: PlayerView) => Keyed<string, string>;
+  /** Version 2 and later. New questions come from the last one, except in scenes. It must cover every concept. */
+  readonly revisions?: readonly ((topic: string, seed: string) => Keyed<string, string>)[];
 }

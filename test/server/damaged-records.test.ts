@@ -34,16 +34,16 @@ afterEach(() => vi.unstubAllGlobals());
 function inSqlite(file = fileIn(temporaryFolder())) {
   return {
     file,
-    open: async () => {
+    open: () => {
       repairFile(file);
-      return sqliteStore(file, Date.now, damageLogger(log));
+      return Promise.resolve(sqliteStore(file, Date.now, damageLogger(log)));
     },
-    sql: async (text) => {
+    sql: (text) => {
       const db = new Database(file);
       const statement = db.prepare(text);
       const rows = statement.reader ? statement.all() : statement.run();
       db.close();
-      return rows;
+      return Promise.resolve(rows);
     },
   };
 }

@@ -261,21 +261,24 @@ describe.runIf(hasPostgres)('names from before schema 5', () => {
     [1, 'ALTER TABLE three_armies.heads DROP COLUMN version'],
   ] as const;
 
-  test.each(BACK.map(([version]) => version))('those of schema %i are kept, and can then be corrected', async (version) => {
-    const address = await newDatabase();
-    const old = await opened(address);
-    await old.setName('a', 'm1', 'Ann 90');
-    await old.close();
-    const steps = BACK.filter(([to]) => to >= version).map(([, step]) => step);
-    await sql(address, `${TO_VERSION_4}; ${steps.join(';')}; UPDATE three_armies.version SET number = ${version}`);
+  test.each(BACK.map(([version]) => version))(
+    'those of schema %i are kept, and can then be corrected',
+    async (version) => {
+      const address = await newDatabase();
+      const old = await opened(address);
+      await old.setName('a', 'm1', 'Ann 90');
+      await old.close();
+      const steps = BACK.filter(([to]) => to >= version).map(([, step]) => step);
+      await sql(address, `${TO_VERSION_4}; ${steps.join(';')}; UPDATE three_armies.version SET number = ${version}`);
 
-    const store = await opened(address);
-    onTestFinished(store.close);
-    expect([...(await store.names('a'))]).toEqual([['m1', 'Ann 90']]);
-    await store.scrub();
-    await sql(address, `UPDATE three_armies.names SET name = 'Ann 80'`);
-    expect([...(await store.names('a'))]).toEqual([['m1', 'Ann 90']]);
-  });
+      const store = await opened(address);
+      onTestFinished(store.close);
+      expect([...(await store.names('a'))]).toEqual([['m1', 'Ann 90']]);
+      await store.scrub();
+      await sql(address, `UPDATE three_armies.names SET name = 'Ann 80'`);
+      expect([...(await store.names('a'))]).toEqual([['m1', 'Ann 90']]);
+    },
+  );
 
   test('a change by a server that is still on schema 4 is not taken for a flipped bit', async () => {
     const address = await newDatabase();

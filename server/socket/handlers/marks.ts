@@ -53,13 +53,14 @@ export const MARKS = {
     const book = await gradebookIn(classroom, record.id);
     // A name may be all that this person has shown, so the roster's details stay with the instructor.
     const identity = { name: classroom.names.of(who), id: null, email: null, username: null, aliases: [], merged: [] };
-    const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned }) => ({
+    const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned, damaged }) => ({
       record: record.id,
       ...identity,
       marks,
       adjusted,
       pending,
       ...(unassigned && { unassigned }),
+      ...(damaged && { damaged }),
     }));
     return { ok: true, gradebook: { ...book, rows } };
   },

@@ -3,7 +3,7 @@ import { personSeated, type GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
 import type { Verdict } from '../../game/verdict.ts';
 import { conceptOfRule, type Concept } from '../../questions/concepts.ts';
-import type { Question } from '../../questions/question.ts';
+import { newQuestion, type Question } from '../../questions/question.ts';
 import type { Member } from '../../room/events.ts';
 import { memo } from '../collections.ts';
 import type { Film, Origin, Subject } from '../model/discussion.ts';
@@ -164,7 +164,7 @@ export function mostInstructive(
   const generated = protocol.teaching.discussing.fallbacks
     .toSorted((a, b) => uses(a) - uses(b))
     .slice(0, Math.max(0, fewest - moments.length))
-    .map((concept) => protocol.questions.generate(concept, seedFor(concept)));
+    .map((concept) => newQuestion([protocol], concept, seedFor(concept)));
   const all = [...moments, ...generated.map((question) => ({ question, origin: null, upset: null, erring: 0 }))];
   // A protocol has at least one fallback.
   return all as [RankedSubject, ...RankedSubject[]];
@@ -235,7 +235,7 @@ function subjectOf(
   }
   if (upset === undefined && (concept === null || tierOf(candidate) < TIERS.broken)) return null;
   return {
-    question: protocol.questions.generate(concept ?? fallbacks[0], seedFor(`${seq}`)),
+    question: newQuestion([protocol], concept ?? fallbacks[0], seedFor(`${seq}`)),
     origin: originOf(candidate, true),
   };
 }

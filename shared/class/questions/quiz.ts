@@ -6,7 +6,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Outline, Outlined } from '../../game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
-import { generateQuestion, type Question, type QuestionSources } from '../../questions/question.ts';
+import { generateQuestion, newSeed, type Question, type QuestionSources } from '../../questions/question.ts';
 import { memo } from '../collections.ts';
 import type { QuizCommand } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
@@ -328,7 +328,7 @@ function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: 
   const concept = quiz.blueprint?.(protocols)[posed.length] ?? conceptInDoubt(state, quiz, posed.at(-1)?.concept, seed);
   const seen = new Set(posed.flatMap((one) => Object.values(likenessOf(protocols, one))));
   for (let tries = 0; ; tries += 1) {
-    const next = { concept, seed: tries === 0 ? seed : `${seed}-${tries}` };
+    const next = { concept, seed: newSeed(protocols, concept, tries === 0 ? seed : `${seed}-${tries}`) };
     const { situation, question } = likenessOf(protocols, next);
     const isRepeat = seen.has(question) || (tries < TRIES.situation && seen.has(situation));
     if (!isRepeat || tries >= TRIES.question) return next;

@@ -11,15 +11,25 @@ export interface CheckedRows {
 }
 
 /** Null if nothing is damaged or missing. `pseudonyms`: all that the log knows. */
-export function salvagedRegister(roster: CheckedRows, names: CheckedRows, pseudonyms: readonly string[]): Register | null {
+export function salvagedRegister(
+  roster: CheckedRows,
+  names: CheckedRows,
+  pseudonyms: readonly string[],
+): Register | null {
   const nameOf: NameOf = (who) => names.intact.get(who) ?? null;
   const owned = new Set(recordsInRows(roster.intact).flatMap((record) => record.pseudonyms));
   // The rows of earlier releases have no pseudonyms.
-  const hasRecords = [...roster.intact.keys(), ...roster.damaged.keys()].some((row) => row === COUNTER || row.startsWith(PREFIX));
+  const hasRecords = [...roster.intact.keys(), ...roster.damaged.keys()].some(
+    (row) => row === COUNTER || row.startsWith(PREFIX),
+  );
   const strays = new Set(hasRecords ? pseudonyms.filter((who) => !owned.has(who) && nameOf(who) !== null) : []);
   if (roster.damaged.size + names.damaged.size + strays.size === 0) return null;
 
-  let register = registerIn(roster.intact, pseudonyms.filter((who) => !strays.has(who)), nameOf);
+  let register = registerIn(
+    roster.intact,
+    pseudonyms.filter((who) => !strays.has(who)),
+    nameOf,
+  );
   const add = (record: Omit<StoredRecord, 'id'>, formerId?: string): void => {
     const isFree = formerId !== undefined && !register.stored.has(formerId);
     const numbered = isFree ? Math.max(register.numbered, Number(formerId.slice(1)) || 0) : register.numbered + 1;

@@ -54,7 +54,10 @@ export async function readNames({ store, log }: ClassDeps, code: string, state: 
   const salvaged = salvagedRegister(roster, names, pseudonymsIn(state));
   if (salvaged === null) return { names: names.intact, roster: roster.intact };
   const records = recordsIn(salvaged).flatMap((record) => (isDamaged(record) ? [record.id] : []));
-  log.error({ class: code, records }, 'stored records are damaged; the dashboard tells the instructor how to restore them');
+  log.error(
+    { class: code, records },
+    'stored records are damaged; the dashboard tells the instructor how to restore them',
+  );
   const rows = rowsOf(salvaged);
   await store.setNames(rosterStream(code), rows);
   if (names.damaged.size > 0) await store.setNames(classStream(code), names.intact);

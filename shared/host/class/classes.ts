@@ -1,7 +1,7 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
 import { findProtocol } from '../../game/protocol-id.ts';
 import { defaultSettings } from '../../room/settings.ts';
-import { classStream, rosterStream } from '../base/stream-names.ts';
+import { classStream } from '../base/stream-names.ts';
 import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { ClassSettings } from '../../class/model/events.ts';
 import type { StoredStep } from '../../class/model/plan.ts';

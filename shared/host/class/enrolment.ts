@@ -226,7 +226,12 @@ export class Enrolment {
       case 'keep':
         return change((register) => register, { type: 'deletion-declined', students: pseudonyms });
       case 'restored':
-        return change((register, { parts }) => withRecords(register, parts.map((part) => ({ ...part, damaged: undefined }))));
+        return change((register, { parts }) =>
+          withRecords(
+            register,
+            parts.map((part) => ({ ...part, damaged: undefined })),
+          ),
+        );
       case 'unmerge':
         return change((register) => unmerged(register, command.record));
       case 'split':
