@@ -199,7 +199,7 @@ class Model {
 
 function expectExportsToAgree(book: Gradebook): void {
   const columns = book.columns.map(({ id }) => id);
-  const titles = columns.map((id) => itemTitle('K7Q4MX', id));
+  const titles = columns.map((id) => itemTitle('K7Q4MX', id, null));
   const grades = (row: GradebookRow) => columns.map((_, i) => cellOf(book, row, i, book.gradeBy).grade ?? '');
   const file = (format: 'spreadsheet' | 'moodle' | 'canvas', fields: (mapBy?: string) => readonly string[]) => {
     const { text, mapBy } = gradeFile(book, { format, code: 'K7Q4MX', columns });
