@@ -133,6 +133,17 @@ test('students off the roster can be ignored until there are more, but a deletio
   expect(onreview).toHaveBeenCalledOnce();
 });
 
+test('exported links keep the roster’s order', async () => {
+  const save = vi.spyOn(files, 'saveFile').mockReturnValue();
+  const { model, view, request } = desk();
+  const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
+  request.mockResolvedValue({ ok: true, records: [ROBERT, ANN], links });
+  render(PersonalLinks, { model, view });
+  await press(/^Export for a mail merge/);
+  await waitFor(() => expect(save).toHaveBeenCalled());
+  expect(save.mock.calls[0]?.[1].match(/secret-\w+/g)).toEqual(['secret-r2', 'secret-r1']);
+});
+
 test('exported links have an address that students can reach, and names are never formulas', async () => {
   const save = vi.spyOn(files, 'saveFile').mockReturnValue();
   const { model, view, taught } = desk();

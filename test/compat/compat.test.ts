@@ -4,27 +4,18 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
-import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
-import { byAlias } from '../../client/dashboard/gradebook/students.ts';
-import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
 import { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
-import { withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
-import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import { merged, NO_PROGRESS, progressIn } from '../../client/lessons/stored-progress.ts';
 import { configFrom } from '../../server/config.ts';
 import { restore } from '../../server/store/backup.ts';
 import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { openDatabase } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
-import { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
-import { countedColumns } from '../../shared/class/marks/gradebook.ts';
 import { readPlan } from '../../shared/class/plan-file.ts';
 import { itemWith } from '../../shared/course/course.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
-import { readRecord } from '../../shared/judge/judge.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
@@ -41,15 +32,10 @@ import { Driver, FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn, exportsOf } from './exports.ts';
 import { unexplained } from './known-differences.ts';
 import { differences, replay } from './replay.ts';
+import { TODAYS_PAGE } from './todays-page.ts';
 import { kindOf, readReleases, type Action } from './transcript.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
-
-const EXPORT_CODE = {
-  ...{ readRecord: (text: string) => readRecord(PROTOCOLS, text), actRows, attemptsCsv },
-  ...{ withStudents, byAlias, countedColumns, gradeFile },
-  ...{ csvOf: csvOf.bind(null, PROTOCOLS), fetchDetails: fetchDetails.bind(null, PROTOCOLS) },
-};
 
 /** Files of grades, whose rows are compared student by student. marks.test.ts checks their order. */
 const GRADES = /grade|moodle|canvas|^course/i;
@@ -126,7 +112,7 @@ describe.each(readReleases())('release $name', (release) => {
       await server.close();
     });
     const ask = async (action: Action) => (await driver.perform(action)).answer;
-    const exported = await exportsOf(EXPORT_CODE, release.returnVisit, ask);
+    const exported = await exportsOf(TODAYS_PAGE, release.returnVisit, ask);
     const found = differences(tablesOf(release.exports), tablesOf(exported), 'exports');
     expect(unexplained(name, 'exports', found)).toEqual([]);
     const homework = Papa.parse<{ name: string; grade: string }>(exported['assignmentGrades'] ?? '', { header: true });

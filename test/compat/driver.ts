@@ -2,6 +2,7 @@
  * Performs actions against a server in this process, one at a time. The recorder and the tests share it. The server
  * runs on a fake clock and finishes all its work before that clock moves, so machine load cannot change a result.
  */
+import { once, type EventEmitter } from 'node:events';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
@@ -94,6 +95,7 @@ export class Driver {
   }
 
   async #send({ who, request, payload, noCallback, agent }: Action): Promise<unknown> {
+    if (request === 'hang up') return this.#hangUp(who);
     const [method = '', route] = request.split(' ');
     if (route !== undefined) return this.#fetch(method, route, payload);
     const socket = this.#sockets.get(who) ?? (await this.#connect(who, agent));
@@ -102,10 +104,21 @@ export class Driver {
       // A patch may arrive right behind the answer, before a promise would have settled.
       socket.timeout(PATIENCE_MS).emit(request, payload, (error: Error | null, answer?: { class?: View }) => {
         if (request === 'enterClass' && answer?.class) this.#patchable.set(who, answer.class);
-        if (error) reject(error);
+        if (error) reject(new Error(`No answer to ${who}: ${request} ${JSON.stringify(payload)}`, { cause: error }));
         else resolve(answer);
       });
     });
+  }
+
+  /** Resolves once the server has closed its end too. */
+  async #hangUp(who: string): Promise<void> {
+    const socket = this.#sockets.get(who);
+    this.#sockets.delete(who);
+    if (!socket?.connected) return;
+    const { ws } = socket.io.engine.transport as unknown as { ws: EventEmitter };
+    const closed = once(ws, 'close');
+    socket.close();
+    await closed;
   }
 
   async #fetch(method: string, route: string, payload: unknown): Promise<object> {

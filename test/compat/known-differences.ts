@@ -55,8 +55,8 @@ const GRADED_BY_QUESTIONS: readonly KnownDifference[] = [
 
 const NOT_YET_DUE: KnownDifference = {
   checks: ['exports'],
-  at: /^exports\.(assignmentGrades\.[12]|worksheetGrades\.1)\.grade$/,
-  reason: 'Homework that is not done is blank until it is due, in every file.',
+  at: /^exports\.(assignmentGrades\.1|worksheetGrades\.1)\.grade$/,
+  reason: 'Homework that was never begun is blank until it is due, in every file.',
 };
 
 const ATTENDING_IS_AN_ACT: KnownDifference = {
@@ -91,11 +91,19 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
     NOT_YET_DUE,
     {
       checks: ['exports'],
-      at: /^exports\.assignmentGrades\.0\.(participation|understanding|promising|knowing)$/,
+      at: /^exports\.assignmentGrades\.[02]\.(participation|understanding|promising|knowing)$/,
       reason: "The recorder left the marks out of this file. The release's dashboard included them.",
     },
   ],
   '50e81d61': [LONGER_CLASSES, NOT_YET_DUE],
+  'effects-50e81d61': [
+    LONGER_CLASSES,
+    {
+      checks: ['wire'],
+      at: /^teacher10 nameStudent: .*\.students\.[01]\.listed$/,
+      reason: 'A student who is renamed keeps their roster entry, as in every later release.',
+    },
+  ],
   'shared-identifiers': [LONGER_CLASSES],
   'rounds-50e81d61': [LONGER_CLASSES],
   'rounds-6bffcfcf': [

@@ -16,6 +16,9 @@ export interface Reply {
   readonly worksheet: WorksheetView;
 }
 
+/** As a `refusal`, this accepts whatever the release answers. */
+export const ANY_ANSWER = '*';
+
 export interface Recording {
   readonly wireVersion: number;
   /** Throws unless the request succeeds, or is refused with exactly the code `refusal`. */

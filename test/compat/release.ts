@@ -16,7 +16,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import type { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
 import type { ExportCode, Bound } from './exports.ts';
-import type { Recording, Reply } from './recording.ts';
+import { ANY_ANSWER, type Recording, type Reply } from './recording.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
 import { kindOf, type Step } from './transcript.ts';
@@ -38,6 +38,8 @@ const MODULES = [
     'client/dashboard/results/grade-rows.ts',
     'client/dashboard/gradebook/best-attempts.ts',
     'shared/class/gradebook.ts',
+    'client/dashboard/results/grade-files.ts',
+    'client/dashboard/term/gradebook-files.ts',
   ],
   ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
   'client/compat/dashboard/sheets-csv.ts',
@@ -220,7 +222,7 @@ export async function record<Result>(
           const step = await driver.perform(action);
           steps.push(step);
           const answer = (step.answer ?? {}) as Reply & { readonly ok?: boolean };
-          if ((answer.ok === false ? answer.code : undefined) === refusal) return answer;
+          if (refusal === ANY_ANSWER || (answer.ok === false ? answer.code : undefined) === refusal) return answer;
           throw new Error(
             `Unexpected answer to "${kindOf(action)}" in step ${steps.length}: ${JSON.stringify(answer)}`,
           );

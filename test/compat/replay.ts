@@ -49,7 +49,8 @@ export function differences(expected: unknown, actual: unknown, at: string, ids 
     if (expected === actual || ids.translate(expected) === actual) return [];
   } else if (isObject(expected) && isObject(actual) && Array.isArray(expected) === Array.isArray(actual)) {
     const fields = [...Object.keys(expected), ...(Array.isArray(expected) ? ['length'] : [])];
-    return fields.flatMap((key) => differences(expected[key], actual[ids.translate(key)], `${at}.${key}`, ids));
+    const todays = (key: string) => actual[key in actual ? key : ids.translate(key)];
+    return fields.flatMap((key) => differences(expected[key], todays(key), `${at}.${key}`, ids));
   } else if (expected === actual || (SENT_AT.test(at) && typeof expected === typeof actual)) return [];
   return [{ at, expected, actual }];
 }

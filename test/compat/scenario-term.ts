@@ -221,7 +221,7 @@ async function homework(recording: Recording, code: string) {
 }
 
 /** Plays `SCENE_LESSON` from its first question to its end. */
-async function finishScene(player: ReturnType<typeof clientsOf>[string]): Promise<void> {
+export async function finishScene(player: ReturnType<typeof clientsOf>[string]): Promise<void> {
   await player.act('choose', { step: 1, option: 'yes' });
   await player.wait(1000);
   await player.answer(ACCEPTED);

@@ -4,11 +4,12 @@ import path from 'node:path';
 
 export const RELEASES_FOLDER = path.join(import.meta.dirname, 'releases');
 export const CASES_FOLDER = path.join(import.meta.dirname, 'cases');
+export const MARKS_FOLDER = path.join(import.meta.dirname, 'marks');
 
 /** One action of one client. */
 export interface Action {
   readonly who: string;
-  /** A socket request such as `join`, an HTTP request such as `POST /forks`, or `wait`. */
+  /** A socket request such as `join`, an HTTP request such as `POST /forks`, `wait` or `hang up`. */
   readonly request: string;
   /** For `wait`, the number of milliseconds. */
   readonly payload?: unknown;

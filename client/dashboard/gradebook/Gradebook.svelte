@@ -138,7 +138,7 @@
         {#snippet headings()}
           <th scope="col">{m.term_average()}</th>
           {#each shown.columns as column (column.id)}
-            {@const isLeftOut = column.leftOut === true || ('unmarked' in column && column.open !== true)}
+            {@const isLeftOut = column.leftOut === true || ('unmarked' in column && !('open' in column))}
             <th scope="col">
               <button class="column" tabindex="-1" data-column={column.id} onclick={() => void open(column.id)}>
                 <u>{columnWords(column)}</u>

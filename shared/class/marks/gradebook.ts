@@ -11,6 +11,8 @@ export type GradebookColumn = {
   readonly id: ColumnId;
   /** The instructor has left it out of the average. */
   readonly leftOut?: true;
+  /** Nobody has a mark in it, so it doesn't count. */
+  readonly unmarked?: true;
 } & (
   | {
       readonly meeting: number;
@@ -29,8 +31,6 @@ export type GradebookColumn = {
       readonly until: number | null;
       /** They may still do it. */
       readonly open?: true;
-      /** Nobody has a mark in it, so it doesn't count yet. */
-      readonly unmarked?: true;
     }
 );
 

@@ -1,7 +1,7 @@
 /** Fills the gradebook from the log and the register. */
 import type { Outlined } from '../../game/outline.ts';
 import { memo } from '../collections.ts';
-import { scopeKey, type Scope } from '../model/evidence.ts';
+import { hasEvidence, scopeKey, workIn, type Scope } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';
 import type { MarkPair, Meeting, LegacyGrades } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
@@ -60,7 +60,7 @@ export function gradebookOf(
     return record === undefined || record.id !== (only ?? record.id) ? [] : [{ ...view, ...cellsOf(record, columns) }];
   });
   const isUnmarked = ({ heading, marksOf }: Column): boolean =>
-    'assignment' in heading && records.every((one) => overridden(marksOf(one), one.adjustments[heading.id]) === null);
+    records.every((one) => overridden(marksOf(one), one.adjustments[heading.id]) === null);
   const deadlines = [
     ...state.assignments.flatMap(({ until, gone }) => (gone ? [] : (until ?? []))),
     ...records.flatMap(({ adjustments }) => Object.values(adjustments).flatMap(({ until }) => until ?? [])),
@@ -117,7 +117,7 @@ export function countedIn(
   state: ClassState,
   scope: Scope,
   marks: Meeting['marks'],
-  { pseudonyms }: Pick<StudentRecord, 'pseudonyms'>,
+  { pseudonyms, parts }: Pick<StudentRecord, 'pseudonyms' | 'parts'>,
 ): string | null {
   const rank = (who: string): number => {
     const own = marks[who];
@@ -125,7 +125,18 @@ export function countedIn(
       ? -1
       : (progressOf(protocols, state, scope, who) ?? ('incomplete' in own ? 0 : 1000) + own.participation);
   };
-  return pseudonyms.filter((who) => who in marks).sort((a, b) => rank(b) - rank(a))[0] ?? null;
+  const marked = pseudonyms.filter((who) => who in marks);
+  if (marked.length < 2) return marked[0] ?? null;
+  const byPart = parts.map((part) => marked.filter((who) => part.pseudonyms.includes(who)));
+  const ignored = byPart.flatMap((own) => ignoredEarlier(state, scope, own));
+  return marked.filter((who) => !ignored.includes(who)).sort((a, b) => rank(b) - rank(a))[0] ?? null;
+}
+
+/** Release 6bffcfcf counted the first of a student's names that showed anything, and its marks stand. */
+function ignoredEarlier(state: ClassState, scope: Scope, pseudonyms: readonly string[]): readonly string[] {
+  if ('meeting' in scope) return [];
+  const counted = pseudonyms.find((who) => hasEvidence(workIn(state.portfolio, scope).get(who))) ?? pseudonyms[0];
+  return pseudonyms.filter((who) => who !== counted && state.earlierWork.get(scope.assignment)?.has(who));
 }
 
 /** The questions answered or the puzzles solved. Null if there is no such worksheet. */
@@ -178,6 +189,9 @@ function homeworkColumns(
     const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
     const isPending: Column['isPending'] = (record, marks) => {
       const extension = extensionOf(record, i + 1);
+      // Up to 6bffcfcf, any mark counted at once, even a 0.
+      const isEarlier = record.pseudonyms.some((who) => state.earlierWork.get(i + 1)?.has(who));
+      if (isEarlier && marks !== null && extension === undefined) return false;
       // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.
       const waitsForEnd = 'uniform' in assignment || (!isLegacy && (extension ?? until) !== null);
       return isTaking(assignment, now, extension) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);

@@ -91,6 +91,8 @@ export interface ClassState {
   readonly unscored: ReadonlyMap<string, number>;
   /** By assignment and person. */
   readonly worksheets: ReadonlyMap<number, ReadonlyMap<Person, Worksheet>>;
+  /** By assignment, the people whose work dates from release 6bffcfcf or before, and counts as it did then. */
+  readonly earlierWork: ReadonlyMap<number, ReadonlyMap<Person, true>>;
   readonly quizzes: Quizzes;
   readonly warmUp: WarmUp;
   /** The number of people who ever began an attempt or a worksheet. It determines the next pseudonym. */
@@ -137,6 +139,7 @@ export const NO_CLASS: ClassState = {
   attemptRooms: new Map(),
   unscored: new Map(),
   worksheets: new Map(),
+  earlierWork: new Map(),
   quizzes: new Map(),
   warmUp: NO_WARM_UP,
   people: 0,

@@ -3,6 +3,7 @@ import type { ClassEvent } from '../../class/model/events.ts';
 import { evolveClass } from '../../class/state/evolve.ts';
 import type { Outlined } from '../../game/outline.ts';
 import type { WireRefusal } from '../../wire/refusal.ts';
+import { evolveEarlierWork } from '../grades/earlier-work.ts';
 import type { ClassWithPolls, PollEvent } from '../poll/model.ts';
 import { evolvePolls, withoutGuessesOf } from '../poll/evolve.ts';
 import { evolveSheets, NO_SHEETS, withoutSheetsOf, type ClassWithSheets, type SheetEvent } from '../sheets/sheets.ts';
@@ -30,6 +31,9 @@ export function evolveStored(protocols: Outlined, state: StoredClass, event: Sto
     case 'handed-in':
     case 'sheets-dropped':
       return { ...state, sheets: evolveSheets(sheets ?? NO_SHEETS, event) };
+    case 'attempted':
+    case 'worksheet-begun':
+      return { ...evolveClass(protocols, state, event), earlierWork: evolveEarlierWork(state, event) };
     case 'meeting-ended':
       return { ...evolveClass(protocols, state, event), ...(asks && { asks: [] }) };
     case 'deleted':

@@ -153,7 +153,7 @@ export class Attempts {
   }
 
   /** The pseudonym under which this student does an assignment. Null if they haven't begun it. */
-  personIn({ pseudonyms }: StudentRecord, assignment: number): Person | null {
+  personIn({ pseudonyms, parts }: StudentRecord, assignment: number): Person | null {
     const { decided } = this.#log;
     const begun = [decided.worksheets.get(assignment), decided.attemptRooms.get(assignment)];
     const people = pseudonyms.filter((who) => this.#isPerson(who) && begun.some((all) => all?.has(who)));
@@ -161,7 +161,9 @@ export class Attempts {
     if (people.length < 2) return first;
     const scope = { assignment };
     const { protocols } = this.#deps;
-    return countedIn(protocols, decided, scope, marksIn(protocols, decided, scope), { pseudonyms: people }) ?? first;
+    return (
+      countedIn(protocols, decided, scope, marksIn(protocols, decided, scope), { pseudonyms: people, parts }) ?? first
+    );
   }
 
   /** Somebody whose name was deleted begins again. */

@@ -1,0 +1,55 @@
+/** Exports all the marks of the class in `scenario-marks.ts`, as the dashboard has done since release 721e2055. */
+import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import type { Answer } from '../../shared/wire/wire.ts';
+import { RETURN_VISIT, type Driver } from './driver.ts';
+import type { ExportCode } from './exports.ts';
+import { tokenOf } from './recording.ts';
+import { DEADLINE } from './scenario-marks.ts';
+
+/** The marks are exported twice. */
+export const DAYS = { 'before the deadline': RETURN_VISIT, 'after the deadline': DEADLINE + 86_400_000 };
+
+export type Files = Record<string, string>;
+
+/** What `record-marks.ts` writes beside a stored class. */
+export interface StoredMarks {
+  readonly code: string;
+  readonly files: Record<keyof typeof DAYS, Files>;
+}
+
+export type Dashboard = Awaited<ReturnType<typeof dashboardAt>>;
+
+export async function dashboardAt(driver: Driver, code: string) {
+  const request = async <Name extends RequestName>(name: Name, payload: Requests[Name]) => {
+    const answer = (await driver.perform({ who: 'teacher', request: name, payload })).answer as Answer<Name>;
+    if (!answer.ok) throw new Error(`${name}: ${JSON.stringify(answer)}`);
+    return answer as Extract<Answer<Name>, { ok: true }>;
+  };
+  const desk = (await request('enterClass', { code, token: tokenOf('teacher') })).class as DeskView;
+  return { request, desk };
+}
+
+export async function marksFiles(page: ExportCode, { request, desk }: Dashboard): Promise<Files> {
+  const { gradebook } = await request('gradebook', {});
+  const { code } = desk;
+  const columns = gradebook.columns.map(({ id }) => id);
+  const counted = page.countedColumns(gradebook, gradebook.gradeBy).map((i) => columns[i] ?? '');
+  const files: Files = {};
+  for (const gradeBy of ['understanding', 'participation'] as const)
+    files[gradeBy] = page.gradeFile({ ...gradebook, gradeBy }, { format: 'spreadsheet', code, columns }).text;
+  for (const format of ['moodle', 'canvas'] as const)
+    files[format] = page.gradeFile(gradebook, { format, code, columns: counted }).text;
+  for (const column of gradebook.columns) {
+    const details = await page.fetchDetails(request, desk, column);
+    if (!details.ok) throw new Error(`${column.id}: ${details.code}`);
+    files[column.id] = page.gradeFile(gradebook, { format: 'spreadsheet', code, columns: [column.id], details }).text;
+  }
+  const students = page.byAlias(gradebook.rows);
+  for (const homework of desk.assignments) {
+    if ('task' in homework) continue;
+    const { attempts } = await request('results', { assignment: homework.assignment });
+    files[`attempts_${homework.assignment}`] = page.attemptsCsv(homework, page.withStudents(attempts, students), true);
+  }
+  return files;
+}

@@ -1,0 +1,100 @@
+/** An upgrade changes no mark, status or average. See README.md in this folder. */
+import { cpSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import Papa from 'papaparse';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
+import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { startServer } from '../support/live-server.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { Driver } from './driver.ts';
+import { dashboardAt, DAYS, marksFiles, type Files, type StoredMarks } from './marks-files.ts';
+import { ROSTER } from './scenario-marks.ts';
+import { TODAYS_PAGE } from './todays-page.ts';
+import { MARKS_FOLDER, readReleases } from './transcript.ts';
+
+type Row = Record<string, string>;
+
+const stored = (name: string) =>
+  JSON.parse(readFileSync(path.join(MARKS_FOLDER, `${name}.json`), 'utf8')) as StoredMarks;
+const rowsIn = (text = '') => Papa.parse<Row>(text, { header: true, delimiter: ',' }).data;
+const whose = (row: Row) => row['session'] ?? row['name'] ?? row['Student'] ?? row['Email address'];
+
+async function exportedToday(name: string, start: number, restarts = 0): Promise<Files> {
+  const folder = temporaryFolder();
+  cpSync(path.join(MARKS_FOLDER, `${name}.db`), fileIn(folder));
+  vi.stubGlobal('navigator', { language: 'en' });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  for (let left = restarts; ; left -= 1) {
+    const store = await openFolder(folder, console);
+    if (typeof store === 'string') throw new Error(store);
+    const driver = new Driver(start, WIRE_VERSION);
+    const server = await startServer({ store: driver.tracked(store), clock: driver.clock, wallTime: driver.wallTime });
+    driver.origin = server.origin;
+    try {
+      const dashboard = await dashboardAt(driver, stored(name).code);
+      if (left === 0) return await marksFiles(TODAYS_PAGE, dashboard);
+    } finally {
+      driver.close();
+      await server.close();
+    }
+  }
+}
+
+/** Up to 6bffcfcf, work that a student had no mark for was blank in one file and 0 in another. It counts as it did. */
+function isSameAbsence(column: string, was: Row, now: Row): boolean {
+  if (column === 'grade' && 'state' in was) {
+    const hasNoMark = was['state'] === 'absent' || (was['state'] === 'open' && was['understanding'] === '');
+    return !('status' in was) && hasNoMark && now['status'] === 'pending';
+  }
+  return !(`${column}_status` in was) && was[column] === '' && now[`${column}_status`] === 'missing';
+}
+
+/** The list of attempts took Eve's name and her ID for two people, although the grades didn't. */
+const isSamePerson = (column: string, now: Row) =>
+  'session' in now && now['name'] === 'Eve' && /^(name|best)$/.test(column);
+
+/** Files may gain columns. Yan isn't on the roster, so he is in every spreadsheet today, and not in Canvas's file. */
+function changes(before: Files, after: Files): string[] {
+  return Object.entries(before).flatMap(([file, text]) => {
+    const today = new Map(rowsIn(after[file]).map((row) => [whose(row), row]));
+    const rows = rowsIn(text).filter((row) => row['Student'] !== 'Yan');
+    const added = [...today.keys()].filter((who) => who !== 'Yan' && !rows.some((row) => whose(row) === who));
+    const cells = rows.flatMap((was) => {
+      const now = today.get(whose(was)) ?? {};
+      return Object.keys(was)
+        .filter(
+          (column) => was[column] !== now[column] && !isSameAbsence(column, was, now) && !isSamePerson(column, now),
+        )
+        .map((column) => `${file}, ${whose(was)}: ${column} was "${was[column]}", is now "${now[column]}"`);
+    });
+    return [...cells, ...added.map((who) => `${file} has gained ${who}`)];
+  });
+}
+
+describe.each(Object.entries(DAYS))('%s', (day, start) => {
+  test.each(readReleases().map(({ name }) => name))('a class of %s exports the same marks', async (name) => {
+    const [before, after] = [stored(name).files[day], await exportedToday(name, start)];
+    expect(changes(before, after)).toEqual([]);
+
+    const roster = ROSTER.map((student) => student.name);
+    for (const [file, text] of Object.entries(after)) {
+      const order = rowsIn(text).map(whose);
+      if (file.startsWith('attempts')) expect(order, file).toEqual(rowsIn(before[file] ?? text).map(whose));
+      else if (file === 'moodle')
+        expect(order, file).toEqual(name === '56be35dc' ? [] : ROSTER.map(({ email }) => email));
+      else expect(order.slice(file === 'canvas' ? 1 : 0).slice(0, roster.length), file).toEqual(roster);
+    }
+  });
+
+  test('a class of 6bffcfcf that 721e2055 has continued keeps what each of them gave for its own work', async () => {
+    // The first start replaces the snapshot of 721e2055, and the second reads today's.
+    const after = await exportedToday('6bffcfcf-721e2055', start, 1);
+    const { understanding, participation } = stored('6bffcfcf').files[day];
+    expect(changes({ understanding, participation }, after)).toEqual([]);
+
+    const ned = (files: Files) => rowsIn(files['understanding']).find(({ name }) => name === 'Ned');
+    expect(ned(after)).toMatchObject({ homework_1_status: 'pending', homework_11_status: 'pending' });
+    expect(ned(after)).toMatchObject(ned(stored('6bffcfcf-721e2055').files[day]));
+  });
+});

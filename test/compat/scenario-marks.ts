@@ -1,0 +1,188 @@
+/**
+ * A class in which every kind of student meets every kind of homework, under every kind of deadline. `record-marks.ts`
+ * runs it on each release, as far as that release allows.
+ */
+import { clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { finishScene, SCENE_LESSON } from './scenario-term.ts';
+import { CUSTOM_LESSON } from './scenario.ts';
+
+/** It isn't alphabetical. Ned never comes. */
+export const ROSTER = ['Zoe', 'Mia', 'Abe', 'Ned', 'Kim', 'Eve'].map((name, i) => ({
+  name,
+  id: `10${i}`,
+  email: `${name.toLowerCase()}@example.org`,
+}));
+const EVES_ID = '105';
+
+export const DEADLINE = Date.UTC(2026, 0, 8);
+const TERMS = [
+  { open: true, until: null },
+  { open: true, until: DEADLINE },
+  { open: false, until: null },
+];
+const PUZZLES = ['no-report', 'one-reply'];
+
+/** Plays a game as officer 1 and general 1, who breaks a rule. */
+async function game(recording: Recording, code: string, seats: Record<string, string>, players: readonly string[]) {
+  const { teacher } = clientsOf(recording, 'teacher');
+  const [officer, general] = Object.values(clientsOf(recording, ...players));
+  await teacher.teach('seat', { all: true });
+  const desk = (await teacher.send('enterClass', { code, token: teacher.token })).class;
+  const [room = ''] = desk.rooms;
+  for (const { student } of desk.students) await teacher.teach('move', { student, place: null });
+  for (const [student, seat] of Object.entries(seats))
+    await teacher.teach('move', { student, place: { room, seat, role: 'player' } });
+  await teacher.send('enter', { code: room, token: teacher.token, session: null, have: 0 });
+  await teacher.arrange('fill');
+  await teacher.arrange('start');
+  for (const player of [officer, general]) await player?.enter(room);
+  await officer?.act('prepare', { to: ['A1'], n: 1 });
+  await teacher.wait();
+  await general?.answer({ ...PROMISE, entry: {} });
+  await teacher.teach('freeze', { rooms: [room] });
+  await officer?.study('guess', { guess: { chosen: false, value: null, open: true, known: [] } });
+  await teacher.act('end');
+  await teacher.teach('show');
+  await teacher.teach('thaw');
+}
+
+/** A game, then a meeting whose only student is removed afterwards, and then one that stops during its exit ticket. */
+async function meetings(recording: Recording, code: string): Promise<void> {
+  const { teacher, Zoe, Mia, Abe, Yan, Rex } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Yan', 'Rex');
+  for (const [name, student] of Object.entries({ Zoe, Mia, Abe, Yan }))
+    await student.send('attend', { code, name, token: student.token });
+  const enter = async (student: typeof Zoe) => (await student.send('enterClass', { code, token: student.token })).class;
+  const leave = (student: typeof Zoe) => student.send('hang up');
+  for (const student of [Zoe, Mia]) await enter(student);
+  await game(recording, code, { s1: 'P1', s2: 'A1', s3: 'A2' }, ['Zoe', 'Mia']);
+  if (!recording.offers('teach next-meeting')) return;
+
+  for (const student of [Zoe, Mia]) await leave(student);
+  await teacher.teach('next-meeting', { from: 1 });
+  await Rex.send('attend', { code, name: 'Rex', token: Rex.token });
+  await enter(Rex);
+  await game(recording, code, { s5: 'P1' }, ['Rex']);
+  await teacher.teach('next-meeting', { from: 2 });
+  await teacher.teach('remove', { student: 's5' });
+
+  await teacher.teach('plan', { steps: ['arrive', 'ticket', 'end'].map((kind) => ({ kind, minutes: null })) });
+  for (const student of [Zoe, Mia, Yan]) await enter(student);
+  await teacher.teach('step', { from: 0, to: 1 });
+  for (const student of [Zoe, Zoe, Zoe, Zoe, Zoe, Mia, Mia]) {
+    await student.study('pose');
+    const current = (await enter(student)).quiz?.current;
+    await student.study('pick', { question: current?.id, option: current?.question.options[1]?.id });
+  }
+}
+
+type Effort = 'opens' | 'gives up' | 'begins' | 'finishes';
+
+/** Eve works twice: under her name, and then under her ID. */
+const EFFORTS: readonly (readonly [name: string, Effort])[] = [
+  ['Zoe', 'finishes'],
+  ['Mia', 'gives up'],
+  ['Abe', 'begins'],
+  ['Kim', 'opens'],
+  ['Eve', 'begins'],
+  [EVES_ID, 'finishes'],
+  ['Yan', 'begins'],
+];
+
+async function playLesson(recording: Recording, code: string, assignment: number, name: string, effort: Effort) {
+  const who = `${name}-${assignment}`;
+  const { [who]: player } = clientsOf(recording, who);
+  await player.enter((await player.send('attempt', { code, assignment, name, role: 'A1', token: player.token })).code);
+  await player.wait(2000);
+  const hasScene = recording.offers('act choose');
+  if (effort === 'finishes' && !hasScene) await player.arrange('reply', { question: 0, answer: false });
+  if (effort === 'finishes' || effort === 'begins') await player.answer(PROMISE);
+  await player.wait(1000);
+  if (effort === 'finishes' && hasScene) await finishScene(player);
+  else if (effort !== 'opens') await player.act('dawn', { within: 500 });
+  await player.wait();
+  await player.send('hang up');
+}
+
+async function doWorksheet(recording: Recording, code: string, assignment: number, name: string, effort: Effort) {
+  const { home } = clientsOf(recording, 'home');
+  const token = tokenOf(`${name}-${assignment}`);
+  const work = async (command?: object) =>
+    (await home.send('worksheet', { code, assignment, token, command })).worksheet;
+  await home.send('beginWorksheet', { code, assignment, name, token });
+  const isQuiz = (await work()).quiz !== null;
+  if (isQuiz && effort === 'gives up') await work({ type: 'pose' });
+  for (const puzzle of PUZZLES.slice(0, { opens: 0, 'gives up': 0, begins: 1, finishes: 2 }[effort])) {
+    const current = isQuiz && (await work({ type: 'pose' })).quiz?.current;
+    await work(
+      current
+        ? { type: 'pick', question: current.id, option: current.question.options[1]?.id }
+        : { type: 'solve', puzzle, moves: recording.solution(puzzle) },
+    );
+  }
+  await home.send('hang up');
+}
+
+/** Returns the number of assignments. Nobody touches the last one. */
+async function homework(recording: Recording, code: string): Promise<number> {
+  const { teacher } = clientsOf(recording, 'teacher');
+  const lesson = recording.offers('act choose') ? SCENE_LESSON : CUSTOM_LESSON;
+  await teacher.teach('keep-lesson', { lesson });
+  const tasks = [
+    { kind: 'questions', concepts: ['choosing'], count: 2 },
+    { kind: 'puzzles', puzzles: PUZZLES },
+  ];
+  const own = { lesson: lesson.id, own: true };
+  const kinds = [own, ...(recording.offers('beginWorksheet') ? tasks.map((task) => ({ task })) : [])];
+  let assignment = 0;
+  for (const kind of kinds) {
+    for (const terms of TERMS) {
+      assignment += 1;
+      await teacher.teach('assign', { ...kind, title: null, until: terms.until });
+      for (const [name, effort] of EFFORTS)
+        await (kind === own ? playLesson : doWorksheet)(recording, code, assignment, name, effort);
+      await teacher.teach('set-assignment', { assignment, ...terms });
+    }
+  }
+  await teacher.teach('assign', { ...own, title: null, until: DEADLINE });
+  return assignment + 1;
+}
+
+async function adjustments(recording: Recording, code: string, assignments: number): Promise<void> {
+  const { teacher } = clientsOf(recording, 'teacher');
+  const adjust = (record: string, column: string, adjustment: object) =>
+    teacher.send('records', { command: { type: 'adjust', record, columns: [column], adjustment } });
+  await adjust('r2', 'homework_3', { understanding: 70, note: 'Done on paper.' });
+  await adjust('r3', 'homework_1', { participation: 90 });
+  await adjust('r4', 'meeting_1', { excused: true });
+  await adjust('r3', 'homework_5', { until: DEADLINE + 30 * 86_400_000 });
+  await teacher.teach('count-column', { column: 'homework_6', on: false });
+  const task = { kind: 'puzzles', puzzles: PUZZLES };
+  await teacher.teach('assign', { task, title: null, until: DEADLINE, records: ['r1', 'r2'] });
+  await doWorksheet(recording, code, assignments + 1, 'Zoe', 'begins');
+}
+
+/** Returns the class's code. */
+export async function markedClass(recording: Recording): Promise<string> {
+  const { teacher } = clientsOf(recording, 'teacher');
+  const { token } = teacher;
+  const { code } = await teacher.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
+  await teacher.send('enterClass', { code, token });
+  const roster = recording.offers('deeds') ? { students: ROSTER } : { names: ROSTER.map(({ name }) => name) };
+  await teacher.send('roster', { ...roster, only: false });
+  await meetings(recording, code);
+  const assignments = await homework(recording, code);
+  if (recording.offers('links')) await adjustments(recording, code, assignments);
+  return code;
+}
+
+/** The next release opens the class without starting a meeting. Ned gives up on an old lesson, and on a new one. */
+export async function afterUpgrade(recording: Recording, code: string): Promise<void> {
+  const { teacher } = clientsOf(recording, 'teacher');
+  const { assignments } = (await teacher.send('enterClass', { code, token: teacher.token })).class;
+  const command = { type: 'assign', lesson: SCENE_LESSON.id, own: true, title: null, until: null };
+  // The ids that `teach` would give are those of the earlier recording.
+  await teacher.send('teach', { id: 'after-the-upgrade', command });
+  for (const assignment of [1, assignments.length + 1])
+    await playLesson(recording, code, assignment, 'Ned', 'gives up');
+  await teacher.send('gradebook', {});
+}

@@ -1,0 +1,17 @@
+/** Today's exporters, in the form in which the recorders load a release's. */
+import { withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
+import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
+import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
+import { byAlias } from '../../client/dashboard/gradebook/students.ts';
+import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
+import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
+import { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
+import { countedColumns } from '../../shared/class/marks/gradebook.ts';
+import { readRecord } from '../../shared/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+
+export const TODAYS_PAGE = {
+  ...{ readRecord: (text: string) => readRecord(PROTOCOLS, text), actRows, attemptsCsv },
+  ...{ withStudents, byAlias, countedColumns, gradeFile },
+  ...{ csvOf: csvOf.bind(null, PROTOCOLS), fetchDetails: fetchDetails.bind(null, PROTOCOLS) },
+};
