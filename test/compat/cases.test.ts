@@ -39,6 +39,15 @@ test.each([
   expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
 });
 
+test.each([
+  ['50e81d61', 1],
+  ['6bffcfcf', 3],
+])('requests of %s have the same effect on students, marks and discussions', async (release, wireVersion) => {
+  const name = `effects-${release}`;
+  const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], { ...VERSION_1, wireVersion });
+  expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
+});
+
 test("today's dashboard finishes a meeting that was stored in the middle of a poll", async () => {
   const folder = temporaryFolder();
   cpSync(path.join(CASES_FOLDER, 'mid-round.db'), fileIn(folder));

@@ -11,6 +11,7 @@ import { answerIn } from './exports.ts';
 import { assign, doHomework, type Homework } from './homework.ts';
 import { clientsOf, PROMISE, SETTINGS, type Recording } from './recording.ts';
 import { loadRelease, output, record, scratch, type ReleaseCode } from './release.ts';
+import { effects } from './scenario-effects.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
 import { CASES_FOLDER, type Step } from './transcript.ts';
 
@@ -184,6 +185,9 @@ async function recordCases(commit: string): Promise<void> {
     start,
     store: code.sqliteStore(made(`${name}.db`), () => Date.now()),
   });
+
+  await record(code, visit(`effects-${commit}`), effects);
+  keep(`effects-${commit}.jsonl`);
 
   await record(code, visit(`rounds-${commit}`), (recording) => rounds(recording, true));
   keep(`rounds-${commit}.jsonl`);

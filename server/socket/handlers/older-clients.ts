@@ -1,13 +1,19 @@
 /** Wraps today's handlers where an older client must be served differently. */
 import { assignmentIn } from '../../../shared/class/state/assignments.ts';
+import { isStudent } from '../../../shared/class/state/students.ts';
+import { recordsIn } from '../../../shared/class/students/records.ts';
+import { attached, detached } from '../../../shared/compat/class/names.ts';
 import { scriptAt, scriptFor } from '../../../shared/compat/lessons/built-in.ts';
 import { questionResults } from '../../../shared/compat/poll/question-results.ts';
 import { sheetViews } from '../../../shared/compat/sheets/sheets.ts';
 import { needsUpgrade, workForVersion } from '../../../shared/compat/wire/own-questions.ts';
 import { lessonCard } from '../../../shared/host/class/assignment-views.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import { refused } from '../../../shared/wire/refusal.ts';
-import { SCENES_SINCE, WIRE_VERSION } from '../../../shared/wire/wire.ts';
+import { sameName, tidyName } from '../../../shared/room/names.ts';
+import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import type { Requests } from '../../../shared/wire/schemas.ts';
+import { RECORDS_SINCE, SCENES_SINCE, WIRE_VERSION } from '../../../shared/wire/wire.ts';
+import { newToken } from '../../system/random-ids.ts';
 import type { Handlers, Session } from '../session.ts';
 import { ASSIGNMENT } from './assignment.ts';
 import { CLASS } from './class.ts';
@@ -15,15 +21,24 @@ import { DEBRIEF } from './debrief.ts';
 import { INSTRUCTOR_ONLY } from './instructor.ts';
 import { MARKS } from './marks.ts';
 import { asInstructor } from './preconditions.ts';
+import { RECORDS } from './records.ts';
 
 export const OLDER_CLIENTS = {
-  /** A version-1 client assigns the built-in lessons that it knows. */
   teach: (session, { id, command }) => {
+    if (session.version >= RECORDS_SINCE) return INSTRUCTOR_ONLY.teach(session, { id, command });
+    if (command.type === 'remove') return removeStudent(session, { id, student: command.student });
+    // A version-1 client assigns the built-in lessons that it knows.
     const script = command.type === 'assign' && 'lesson' in command && scriptFor(session.version, command.lesson);
-    return INSTRUCTOR_ONLY.teach(session, { id, command: script ? { ...command, script } : command });
+    return INSTRUCTOR_ONLY.teach(session, {
+      id,
+      command: script ? { ...command, script } : { ...command, earlier: true },
+    });
   },
 
-  /** It is also shown those lessons as homework. */
+  nameStudent: (session, request) =>
+    (session.version < RECORDS_SINCE ? nameStudent : RECORDS.nameStudent)(session, request),
+
+  /** A version-1 client is shown the built-in lessons that it knows. */
   assignment: async (session, request) => {
     const answer = await ASSIGNMENT.assignment(session, request);
     if (!answer.ok || session.version >= SCENES_SINCE) return answer;
@@ -52,6 +67,37 @@ export const OLDER_CLIENTS = {
 
   sheets: asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (student) => names.of(student)) })),
 } satisfies Partial<Handlers>;
+
+const removeStudent = asInstructor(async (classroom, { id, student }: { id: string; student: string }) => {
+  const refusal = await new Promise<Refused | null>((resolve, reject) => {
+    classroom.teach(id, { type: 'remove', student, earlier: true }, resolve).catch(reject);
+  });
+  if (refusal === null && !isStudent(classroom.state, student)) await classroom.names.forget([student]);
+  return refusal ?? ({ ok: true } as const);
+});
+
+/** A name belonged to one pseudonym, so changing it leaves the student's other work under the name that it had. */
+const nameStudent = asInstructor(async ({ names, enrolment, state }, request: Requests['nameStudent'], session) => {
+  const { student: who, name, key } = request;
+  const split = (one: string) => enrolment.run({ type: 'split', who: one }, newToken);
+  if (name === null) {
+    const answer = await RECORDS.nameStudent(session, request);
+    return (answer.ok ? await split(who) : null) ?? answer;
+  }
+  // A roster entry had one student in meetings. Only one who had come before the roster could lose it to another.
+  const entry = recordsIn(names.register).find(({ listed }) => listed !== null && listed.key === key);
+  const rival = entry?.pseudonyms.find((one) => one !== who && isStudent(state, one));
+  if (rival !== undefined && isStudent(state, who) && tidyName(name) !== null) {
+    if (names.recordOf(`r${rival}`) !== entry) return refused('name-taken', { name });
+    const refusal = await split(rival);
+    if (refusal !== null) return refusal;
+  }
+  if (sameName(names.of(who) ?? '', name)) return RECORDS.nameStudent(session, request);
+  await names.change((register) => detached(register, who));
+  const answer = await RECORDS.nameStudent(session, request);
+  await names.change((register) => attached(register, who, names.of));
+  return answer;
+});
 
 /** Whoever may lead the debrief also gets the results that the class was not shown. */
 async function pollsIn(game: string, { class: inClass, places, deps }: Session, code: string | undefined) {

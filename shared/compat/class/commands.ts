@@ -12,7 +12,8 @@ import type { Guess } from '../poll/model.ts';
 import { OLD_KINDS, WALL_SCENES, type OldStep, type RoundsCommand } from '../rounds/model.ts';
 import type { HandIn, Sheet, SheetCommand } from '../sheets/sheets.ts';
 
-export type AnyClassCommand = ClassCommand | RoundsCommand | SheetCommand;
+/** The server marks the commands of clients before version 4, because some of them did less then. */
+export type AnyClassCommand = (ClassCommand | RoundsCommand | SheetCommand) & { readonly earlier?: true };
 export type AnyStudentCommand = StudentCommand | { readonly type: 'guess'; readonly guess: Guess } | HandIn;
 /** `reveal`: the games of the last poll are over. `upgrade`: today's pages take over a plan of rounds. */
 export type AnyInternalCommand = InternalClassCommand | { readonly type: 'reveal' } | { readonly type: 'upgrade' };

@@ -8,6 +8,7 @@ import type { ClassCommand } from '../../class/model/commands.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
 import type { Student } from '../../class/model/people.ts';
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
+import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
 import { isOnMissions } from '../../class/steps/missions.ts';
 import type { PolledGames } from '../poll/model.ts';
 import { askThatIsOn, decideGuess, freeze, reveal, show, thaw } from '../poll/poll.ts';
@@ -52,10 +53,28 @@ export function decideClass(
     case 'set-steps':
       // The steps that were edited are those that the page was shown.
       return today.decideClass(protocols, { ...state, plan: upgradedPlan(state.plan) }, command, context);
+    case 'remove': {
+      if (!command.earlier) return today.decideClass(protocols, state, command, context);
+      // The student goes, and their homework stays.
+      const { student } = command;
+      const decision = today.decideClass(protocols, state, { type: 'dismiss', student }, context);
+      if (!decision.ok) return decision;
+      return done(...decision.events.filter(({ type }) => type !== 'withdrew'), { type: 'left', student });
+    }
+    case 'advance-discussion': {
+      const decision = today.decideClass(protocols, state, command, context);
+      const stage = currentDiscussion(state)?.stage;
+      // An older client can't go back, so it names an earlier stage only if it lags behind.
+      return decision.ok && command.earlier && stage && command.stage !== stageAfter(stage) ? done() : decision;
+    }
+    case 'slide':
+      return command.earlier && state.plan.steps[state.plan.at]?.kind !== 'brief'
+        ? refuse('unknown-step')
+        : today.decideClass(protocols, state, command, context);
     case 'next-meeting': {
       const decision = today.decideClass(protocols, state, command, context);
       if (!decision.ok) return decision;
-      const steps = plan.repeatedPlan(withoutRounds(state.plan.steps));
+      const steps = plan.repeatedPlan(withoutRounds(state.plan.steps, command.earlier));
       return done(...decision.events.map((event) => (event.type === 'meeting-ended' ? { ...event, steps } : event)));
     }
     default:

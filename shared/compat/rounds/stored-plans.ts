@@ -15,6 +15,7 @@ import {
   type ShownPlan,
 } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
+import type { AnyClassCommand } from '../class/commands.ts';
 import type { StoredEvent } from '../class/log.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
 
@@ -48,7 +49,8 @@ export function upgradedPlan(plan: Plan): ShownPlan {
 }
 
 /** Whether the command comes from today's pages, and finds the class in the middle of rounds. */
-export function needsUpgrade(state: ClassState, { type }: { readonly type: string }): boolean {
+export function needsUpgrade(state: ClassState, { type, earlier }: AnyClassCommand): boolean {
+  if (earlier) return false;
   const { steps, at } = state.plan;
   const step = steps[at];
   // Older clients turn slides too, but not at a step that today's pages take for the briefing before it.
@@ -68,11 +70,14 @@ export function upgrade({ plan, asks = [] }: ClassWithPolls): readonly StoredEve
   ];
 }
 
-/** For the next meeting, a timed plan of rounds gives way to the prepared plan that is closest in length. */
-export function withoutRounds(steps: readonly StoredStep[]): readonly StoredStep[] {
+/**
+ * For the next meeting, a timed plan of rounds gives way to the prepared plan that is closest in length. For an `earlier`
+ * client, so does a timed plan without any games.
+ */
+export function withoutRounds(steps: readonly StoredStep[], earlier = false): readonly StoredStep[] {
   const length = minutesOf(steps);
   const has = (kind: StoredStep['kind']): boolean => steps.some((step) => step.kind === kind);
   const isOwn = steps.some(({ id }) => id !== undefined);
-  if (isOwn || length === 0 || has('missions') || !has('play')) return steps;
+  if (isOwn || length === 0 || has('missions') || !(has('play') || earlier)) return steps;
   return PLANS[length < 35 ? 20 : length < 70 ? 50 : 90];
 }
