@@ -22,6 +22,10 @@ export function isAlone({ class: ofClass, attempt, you, seats }: RoomView): bool
   );
 }
 
+export function hostName({ seats, red, watchers, host }: RoomView): string | null {
+  return [...seats, red, ...watchers].find((one) => one?.member === host)?.name ?? null;
+}
+
 /** Other people play in this room, too. */
 export function hasCompany({ you, seats }: RoomView): boolean {
   return seats.some(({ seat, member, bot }) => seat !== you.seat && member !== null && !bot);

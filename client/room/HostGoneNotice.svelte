@@ -1,15 +1,10 @@
-<script lang="ts" module>
+<script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { hostName } from '../play/room-view.ts';
   import Notice from './Notice.svelte';
 
-  export function hostName({ seats, red, watchers, host }: RoomView): string {
-    return [...seats, red, ...watchers].find((one) => one?.member === host)?.name ?? m.room_nameless();
-  }
-</script>
-
-<script lang="ts">
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
   /** A running night ends by itself, so its players aren't interrupted. */
@@ -18,7 +13,7 @@
 
 {#if view.hostGone && needsHost}
   <Notice icon="host">
-    {m.room_host_gone({ name: hostName(view) })}
+    {m.room_host_gone({ name: hostName(view) ?? m.room_nameless() })}
     {#snippet action()}
       <button class="button primary" onclick={() => void model.arrange({ type: 'take-over' })}>
         {m.room_take_over()}

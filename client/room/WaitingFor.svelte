@@ -3,13 +3,15 @@
   import { m } from '../i18n/generated/messages.js';
   import LeaveButton from './LeaveButton.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { hostName } from './HostGoneNotice.svelte';
+  import { hostName } from '../play/room-view.ts';
 
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 </script>
 
 <div class="waiting">
-  <p class="item-title breaks">{view.hostGone ? m.lobby_waiting_host() : m.lobby_waiting({ name: hostName(view) })}</p>
+  <p class="item-title breaks">
+    {view.hostGone ? m.lobby_waiting_host() : m.lobby_waiting({ name: hostName(view) ?? m.room_nameless() })}
+  </p>
   <LeaveButton {model} code={view.code} />
 </div>
 

@@ -145,8 +145,8 @@ export interface RoomView {
   /** The server's addresses in its network, without scheme and port. Only a host at the server itself gets them. */
   readonly lan: readonly string[] | null;
   readonly host: Member;
-  /** Present if the host has been disconnected for so long that any member may take over. */
-  readonly hostGone?: true;
+  /** The host has been disconnected for so long that any member may take over. */
+  readonly hostGone: boolean;
   readonly seats: readonly SeatView[];
   /** The commander of the red army. */
   readonly red: WatcherView | null;

@@ -65,7 +65,7 @@ test.each([
   expect(await send('m2', next)).not.toBe('ok');
   expect(await it.arrange('m2', TAKE_OVER)).toBe('ok');
   expect(it.views.get('m2').you.host).toBe(true);
-  expect(it.views.get('m3')).not.toHaveProperty('hostGone');
+  expect(it.views.get('m3').hostGone).toBe(false);
   expect(await send('m2', next)).toBe('ok');
 });
 
@@ -77,7 +77,7 @@ test('a host who reloads, or returns before anybody takes over, stays the host',
     if (seconds < 20) expect(await it.arrange('m2', TAKE_OVER)).toBe('host-here');
     it.enter('m1');
     expect(await it.arrange('m2', TAKE_OVER)).toBe('host-here');
-    expect(it.views.get('m2')).not.toHaveProperty('hostGone');
+    expect(it.views.get('m2').hostGone).toBe(false);
   }
   expect(await it.arrange('m1', { type: 'start' })).toBe('ok');
 });

@@ -77,7 +77,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer }: 
     settings: isHost ? settings : null,
     lan: isHost && atServer ? deps.lan() : null,
     host: host ?? '',
-    ...(presence.hasGone(host) && { hostGone: true }),
+    hostGone: presence.hasGone(host),
     seats,
     red: red === null ? null : watcher(red),
     watchers,

@@ -44,6 +44,7 @@ export function deskView(rest: Partial<DeskView> = {}): DeskView {
     rosterOnly: false,
     recoverable: false,
     lan: [],
+    hostGone: false,
     stalled: false,
     ...rest,
   };

@@ -75,6 +75,7 @@ export function roomView({
     campaign: null,
     fork: null,
     frozen: false,
+    hostGone: false,
     stalled: false,
     record: false,
     ...rest,
