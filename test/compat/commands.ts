@@ -1,6 +1,8 @@
-import { readdirSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import Papa from 'papaparse';
 import type { Command } from '../../server/commands/command.ts';
 
 /** The options of each `three-armies` command in the checkout at `root`. */
@@ -13,4 +15,20 @@ export async function commandsIn(root: string): Promise<Record<string, Command['
     (module) => Object.entries(module) as [string, Partial<Command>][],
   );
   return Object.fromEntries(exported.flatMap(([name, { options }]) => (options ? [[name, options]] : [])));
+}
+
+/** The rows that `grade` writes for a program that crashes and for a missing one, without wording, seeds and paths. */
+export function gradedIn(root: string, folder: string): readonly object[] {
+  for (const [file, text] of Object.entries({ 'ann/acceptor.js': 'process.exit(3);', 'bob/notes.txt': 'Sorry.' })) {
+    const target = path.join(folder, 'submissions', file);
+    mkdirSync(path.dirname(target), { recursive: true });
+    writeFileSync(target, text);
+  }
+  const command = ['--import=tsx', 'tools/grade.ts', 'submissions'];
+  execFileSync(process.execPath, command, { cwd: root, env: { ...process.env, INIT_CWD: folder }, stdio: 'pipe' });
+  return Papa.parse<object>(readFileSync(path.join(folder, 'grades.csv'), 'utf8'), {
+    header: true,
+    skipEmptyLines: true,
+    transform: (cell, column) => (/reason|remarks|seed|feedback|record/.test(String(column)) ? '' : cell),
+  }).data;
 }

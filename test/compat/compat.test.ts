@@ -27,7 +27,7 @@ import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newDatabase, sql } from '../support/postgres.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { commandsIn } from './commands.ts';
+import { commandsIn, gradedIn } from './commands.ts';
 import { Driver, FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn, exportsOf } from './exports.ts';
 import { unexplained } from './known-differences.ts';
@@ -270,6 +270,12 @@ describe.each(readReleases())('release $name', (release) => {
     test('its course items, commands and their options still exist', async () => {
       expect(release.course?.filter((id) => !itemWith(id))).toEqual([]);
       expect(differences(release.commands, await commandsIn(ROOT), 'commands')).toEqual([]);
+    });
+  }
+
+  if (release.graded !== undefined) {
+    test('grade writes the same columns, scores and statuses', () => {
+      expect(differences(release.graded, gradedIn(ROOT, temporaryFolder()), 'graded')).toEqual([]);
     });
   }
 

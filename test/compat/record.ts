@@ -10,7 +10,7 @@ import path from 'node:path';
 import type { Store } from '../../shared/host/base/store.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newCluster } from '../support/postgres.ts';
-import { commandsIn } from './commands.ts';
+import { commandsIn, gradedIn } from './commands.ts';
 import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn, exportsOf } from './exports.ts';
 import { OWN_STEPS } from './scenario-course.ts';
@@ -126,6 +126,7 @@ async function supplementOf(code: ReleaseCode, returned: readonly Step[]): Promi
     benchmarks: fs.readdirSync(path.join(source, 'bench')).flatMap((file) => /^.*(?=\.ts$)/.exec(file) ?? []),
     lessons: (code.builtInLessons?.() ?? code.LESSONS ?? code.LADDER).map(({ id }) => id),
     ...(code.ITEMS && { course: code.ITEMS.map(({ id }) => id), commands: await commandsIn(source) }),
+    ...(existing(['tools/grade.ts']).length > 0 && { graded: gradedIn(source, scratch) }),
     explored: Object.fromEntries(slips.map((args) => [args, explore(args)])),
     sheets: code.sheetsCsv?.(answerIn(returned, 'sheets').sheets) ?? null,
   };

@@ -58,6 +58,8 @@ export interface Supplement {
   readonly course?: readonly string[];
   /** The options of each `three-armies` command, with their types. */
   readonly commands?: object;
+  /** The rows of the CSV file that `grade` wrote. */
+  readonly graded?: readonly object[];
   /** What `npm run explore` printed for these arguments. */
   readonly explored: Readonly<Record<string, string>>;
   /** The CSV file of the stored progress sheets, if the release had them. */
