@@ -79,7 +79,7 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
     ATTENDING_IS_AN_ACT,
     {
       ...ATTENDING_IS_AN_ACT,
-      at: /: (views\.\w+\.\w+|answer\.class)\.(absent\.length$|students\.|ticket\.students$|waiting$)/,
+      at: /^(dean|zoe|abe|mia|left) .*: (views\.\w+\.\w+|answer\.class)\.(absent\.length$|students\.|ticket\.students$|waiting$)/,
       fromLine: 460,
     },
   ],
