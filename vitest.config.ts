@@ -66,9 +66,7 @@ export default defineConfig({
           name: 'slow',
           environment: 'node',
           include: SLOW,
-          // They share the cores with most of the browser tests, which take much longer.
           sequence: { groupOrder: 4 },
-          maxWorkers: 1,
           isolate: false,
           globalSetup: 'test/support/postgres-end.ts',
         },

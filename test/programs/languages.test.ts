@@ -11,7 +11,7 @@ import { CLI } from '../support/server-process.ts';
 const ROOT = path.join(import.meta.dirname, '../..');
 const source = (file) => path.join(ROOT, 'test/support/programs', file);
 const run = promisify(execFile);
-const works = (tool, ...args) => isLong && spawnSync(tool, args).status === 0;
+const works = (tool, ...args) => spawnSync(tool, args).status === 0;
 
 async function java(role, folder) {
   await run('javac', ['-d', folder, source('java/Paxos.java')]);
@@ -20,12 +20,12 @@ async function java(role, folder) {
 
 describe.each([
   ['Python', works('python3', '--version'), (role) => ['python3', source(`python/${role}.py`)]],
-  ['JavaScript', isLong, (role) => [process.execPath, source(`javascript/${role}.mjs`)]],
+  ['JavaScript', true, (role) => [process.execPath, source(`javascript/${role}.mjs`)]],
   ['Perl', works('perl', '-MJSON::PP', '-e', '1'), (role) => ['perl', source(`perl/${role}.pl`)]],
   ['Java', works('javac', '--release', '17', '-version'), java],
 ])('%s', (_, isAvailable, build) => {
   describe.runIf(isAvailable).each(['acceptor', 'proposer'])('the %s', (role) => {
-    test.each([1, 2])('passes with seed %i', async (seed) => {
+    test.each(isLong ? [1, 2] : [1])('passes with seed %i', async (seed) => {
       const folder = temporaryFolder();
       const seconds = PATIENCE_MS / 1000;
       const options = [`--seed=${seed}`, '--json', `--startup=${seconds}`, `--per-line=${seconds}`];

@@ -5,7 +5,6 @@ import { ROLES } from '../../shared/paxos/programs/games.ts';
 import { ForeignValue } from '../../shared/paxos/programs/trial.ts';
 import { mutantsOf, originalOf } from '../support/programs/mutants.ts';
 import { firstFailure, subjectOf } from '../support/programs/subject.ts';
-import { isLong } from '../support/seeds.ts';
 
 /** Each mutant that passes, and why it should. */
 const SURVIVORS = {
@@ -50,7 +49,7 @@ describe.each(ROLES)('the %s', (role) => {
     },
   );
 
-  test.runIf(isLong).each(mutants.filter(({ change }) => change in SURVIVORS))(
+  test.each(mutants.filter(({ change }) => change in SURVIVORS))(
     'passes with $change',
     async (mutant) => {
       expect(await fails(role, mutant.start)).toBe(false);
