@@ -1,4 +1,5 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
+import { activitiesOf, type ActivityView } from '../class/marks/activities.ts';
 import { outcomeOf, type AttemptOutcome } from '../class/marks/marks.ts';
 import type { Marks, Grade } from '../class/model/marks.ts';
 import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/model/evidence.ts';
@@ -49,6 +50,8 @@ export interface EvidenceView {
 export interface WorkView {
   readonly marks: Marks;
   readonly evidence: readonly EvidenceView[];
+  /** What the participation mark counts. Older clients aren't sent it. */
+  readonly activities?: readonly ActivityView[];
 }
 
 export function workView(protocols: QuestionSources, state: ClassState, scope: Scope, who: string): WorkView {
@@ -62,7 +65,7 @@ export function workView(protocols: QuestionSources, state: ClassState, scope: S
     misconception: one.misconception ?? null,
     source: sourceView(protocols, one, state, scope),
   }));
-  return { marks, evidence };
+  return { marks, evidence, activities: activitiesOf(state, scope, who) };
 }
 
 function sourceView(

@@ -40,6 +40,8 @@ export const RECORDS_SINCE = 4;
 export const ADDED_LINKS_SINCE = 5;
 /** The first version whose students are told that they are absent, and can then ask to attend. */
 export const ABSENCE_SINCE = 5;
+/** The first version whose clients are sent the adjustments of records, and the activities behind a mark. */
+export const MARK_DETAILS_SINCE = 5;
 
 /** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
 export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;

@@ -73,9 +73,11 @@ export const MARKS = {
     const isOwn = record?.pseudonyms.includes(subscriber.who) === true && classroom.enrolment.isTrusted(subscriber.who);
     if (subscriber.who !== INSTRUCTOR && subscriber.who !== handle && !isOwn) return refused('not-instructor');
     const state = await classroom.archive.recall(scope);
+    // The gradebook picks a student's pseudonym by the marks with which a meeting ended.
+    const ended = 'meeting' in scope ? state.term.ended[scope.meeting - 1]?.marks : undefined;
     const who =
       record && handle.startsWith('r')
-        ? (countedIn(protocols, state, scope, marksIn(protocols, state, scope), record) ?? '')
+        ? (countedIn(protocols, state, scope, ended ?? marksIn(protocols, state, scope), record) ?? '')
         : handle;
     return { ok: true, ...workView(protocols, state, scope, who) };
   },

@@ -59,6 +59,11 @@ export const OLDER_CLIENTS = {
     return answer.ok ? { ok: true, ...workForVersion(answer, session.version) } : answer;
   },
 
+  attemptEvidence: async (session, request) => {
+    const answer = await MARKS.attemptEvidence(session, request);
+    return answer.ok ? { ok: true, work: answer.work && workForVersion(answer.work, session.version) } : answer;
+  },
+
   /** A debrief comes with the results of the polls in its game. */
   debrief: async (session, request) => {
     const answer = await DEBRIEF.debrief(session, request);

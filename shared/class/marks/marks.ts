@@ -61,12 +61,17 @@ function countMarks(protocols: Outlined, { evidence, activities, shelved }: Work
   const offered = Object.values(activities);
   const done = offered.filter(Boolean).length;
   return {
-    participation: percent(done, offered.length),
+    participation: participationIn(offered),
     understanding: shelved?.understanding ?? percent(points, groups.length),
     activities: { done, offered: offered.length },
     byConcept: Object.fromEntries(counts),
     weakest: weakestOf(counts),
   };
+}
+
+/** `offered`: for each activity, whether the student took part. */
+export function participationIn(offered: readonly (boolean | undefined)[]): number {
+  return percent(offered.filter(Boolean).length, offered.length);
 }
 
 function countOf(evidence: readonly Evidence[], concept: Concept | null): ConceptCount {

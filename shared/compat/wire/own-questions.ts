@@ -5,6 +5,7 @@
 import { isOwn, type PosedClassQuestion } from '../../class/model/questions.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import type { WorkView } from '../../wire/marks-view.ts';
+import { MARK_DETAILS_SINCE } from '../../wire/wire.ts';
 
 const OWN_QUESTIONS_SINCE = 4;
 
@@ -25,9 +26,10 @@ export function viewForVersion(view: ClassView, version: number): ClassView {
 }
 
 /** The outcome of each answer stays, so that the marks still add up. */
-export function workForVersion({ marks, evidence }: WorkView, version: number): WorkView {
+export function workForVersion({ marks, evidence, activities }: WorkView, version: number): WorkView {
   return {
     marks,
+    ...(version >= MARK_DETAILS_SINCE && activities && { activities }),
     evidence: evidence.map((one) => {
       const { source } = one;
       const isHidden = source.kind !== 'move' && isTooNew(source.answered, version);

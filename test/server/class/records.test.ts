@@ -328,3 +328,15 @@ describe("the instructor's last word", () => {
     expect((await term.table())[1]?.[2]).toBe(100);
   });
 });
+
+test('the instructor and the student both see that an exit ticket was missed', async () => {
+  const [, token] = await meet({ 'Robert Lee': ALL, 'Ann Wu': [] });
+  await term.enter(token);
+  const request = { scope: { meeting: 1 }, who: await term.recordOf('Ann Wu') };
+  for (const reader of [term.instructor, term.phone]) {
+    expect(await reader.request('evidence', request)).toMatchObject({
+      marks: { participation: 0 },
+      activities: [{ kind: 'ticket', done: false }],
+    });
+  }
+});

@@ -1,0 +1,51 @@
+/** The activities behind a participation mark: those that a student took part in, and those that they missed. */
+import { workIn, type Activity, type Scope } from '../model/evidence.ts';
+import type { ClassQuestion } from '../model/questions.ts';
+import type { ClassState } from '../model/state.ts';
+import { hasLegacyGrades } from '../state/games.ts';
+import { participationIn } from './marks.ts';
+
+export type ActivityView = { readonly done: boolean } & (
+  | { readonly kind: 'warm-up' | 'ticket' | 'homework' | 'homework end' }
+  /** `at`: when it began, in milliseconds since 1970. Null if that is no longer known. */
+  | { readonly kind: 'game'; readonly at: number | null }
+  | { readonly kind: 'vote'; readonly question: ClassQuestion | null }
+);
+
+type Entry = readonly [activity: string, done: boolean];
+
+const HOMEWORK: readonly Activity[] = ['homework', 'homework end'];
+
+/** In the order in which they were offered. The share that is done is the mark. */
+export function activitiesOf(state: ClassState, scope: Scope, who: string): readonly ActivityView[] {
+  if ('meeting' in scope) return inMeeting(state, scope.meeting, who).map((entry) => viewOf(state, entry));
+  if (hasLegacyGrades(state, scope)) return [];
+  const own = workIn(state.portfolio, scope).get(who)?.activities;
+  return HOMEWORK.map((activity) => viewOf(state, [activity, own?.[activity] === true]));
+}
+
+function inMeeting(state: ClassState, meeting: number, who: string): readonly Entry[] {
+  const everyone = workIn(state.portfolio, { meeting });
+  const entriesOf = (one: string): readonly Entry[] =>
+    Object.entries(everyone.get(one)?.activities ?? {}).map(([activity, done]) => [activity, done === true]);
+  const final = state.term.ended[meeting - 1]?.marks;
+  const own = final === undefined || who in final ? entriesOf(who) : [];
+  if (own.length === 0) {
+    // Each room has its own games, so an absent student has missed as much as the busiest classmate was offered.
+    const [most = []] = [...everyone.keys()].map(entriesOf).sort((a, b) => b.length - a.length);
+    const isOpen = final === undefined && state.plan.steps[state.plan.at]?.kind === 'ticket';
+    return most.flatMap(([activity]) => (isOpen && activity === 'ticket' ? [] : [[activity, false] as const]));
+  }
+  // A game that could be marked only after its meeting had ended is not part of the mark.
+  const mark = final?.[who]?.participation;
+  const last = own.findLastIndex((_, i) => participationIn(own.slice(0, i + 1).map(([, done]) => done)) === mark);
+  return last === -1 ? own : own.slice(0, last + 1);
+}
+
+function viewOf({ played, discussions }: ClassState, [activity, done]: Entry): ActivityView {
+  const [kind, which] = activity.split(' ');
+  if (kind === 'game') return { kind, done, at: played.find(({ session }) => session === which)?.at ?? null };
+  if (kind === 'vote') return { kind, done, question: discussions[Number(which) - 1]?.question ?? null };
+  if (kind === 'homework') return { kind: which === 'end' ? 'homework end' : kind, done };
+  return { kind: kind === 'ticket' ? kind : 'warm-up', done };
+}
