@@ -98,6 +98,7 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
       question: numberOrNone,
       key: shortId,
       keep: v.exactOptional(v.boolean()),
+      seen: v.exactOptional(v.pipe(v.array(shortId), v.maxLength(20), v.readonly())),
     }),
     v.strictObject({ type: v.literal('keep-lesson'), lesson: soundLesson }),
     v.strictObject({ type: v.literal('drop-lesson'), lesson: lessonId }),
@@ -114,6 +115,7 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
       assignment: number,
       open: v.boolean(),
       until: v.nullable(moment),
+      seen: v.exactOptional(v.strictObject({ open: v.boolean(), until: v.nullable(moment) })),
     }),
     v.strictObject({ type: v.literal('drop-assignment'), assignment: number }),
     v.strictObject({

@@ -1,7 +1,9 @@
 /** Schemas for saying who a student is, and for the instructor's changes to the roster and the records. */
 import * as v from 'valibot';
-import { LONGEST_NOTE, type RecordCommand } from '../class/students/records.ts';
+import { LONGEST_NOTE } from '../class/students/adjustments.ts';
+import type { RecordCommand } from '../class/students/records.ts';
 import type { RosterEntry } from '../class/students/roster.ts';
+import { number } from '../game/schemas.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 
 export const rawName = v.pipe(v.string(), v.maxLength(200));
@@ -38,7 +40,7 @@ export const roster = v.pipe(
   v.check(({ students, names }) => (students === undefined) !== (names === undefined)),
 );
 
-const mark = v.exactOptional(v.pipe(v.number(), v.minValue(0), v.maxValue(100)));
+const mark = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 const note = v.pipe(
   v.string(),
   v.maxLength(4 * LONGEST_NOTE),
@@ -46,20 +48,37 @@ const note = v.pipe(
   v.string(),
 );
 
+const adjustment = v.strictObject({
+  understanding: v.exactOptional(mark),
+  participation: v.exactOptional(mark),
+  excused: v.exactOptional(v.literal(true)),
+  note: v.exactOptional(note),
+  until: v.exactOptional(moment),
+});
+
+const cellEdit = v.strictObject({
+  column,
+  // The notes of merged records are joined, so the one that was seen may be longer than any that can be entered.
+  seen: v.strictObject({ ...adjustment.entries, note: v.exactOptional(v.string()) }),
+  changes: v.strictObject({
+    understanding: v.exactOptional(v.nullable(mark)),
+    participation: v.exactOptional(v.nullable(mark)),
+    excused: v.exactOptional(v.nullable(v.literal(true))),
+    note: v.exactOptional(v.nullable(note)),
+    until: v.exactOptional(v.nullable(moment)),
+  }),
+});
+
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('merge'), from: record, into: record }),
   v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'restored', 'replace-link']), record }),
   v.strictObject({ type: v.literal('split'), who: v.union([student, person]) }),
+  v.strictObject({ type: v.literal('restart'), record, assignment: number }),
+  v.strictObject({ type: v.literal('edit'), record, cells: v.pipe(v.array(cellEdit), v.maxLength(200)) }),
   v.strictObject({
     type: v.literal('adjust'),
     record,
     columns: v.pipe(v.array(column), v.minLength(1), v.maxLength(200)),
-    adjustment: v.strictObject({
-      understanding: mark,
-      participation: mark,
-      excused: v.exactOptional(v.literal(true)),
-      note: v.exactOptional(note),
-      until: v.exactOptional(moment),
-    }),
+    adjustment,
   }),
 ]);

@@ -97,6 +97,7 @@ const CLASS: Readonly<Record<StoredEvent['type'], true>> = {
   'links-required': true,
   'rehearsal-set': true,
   'signed-out': true,
+  'homework-restarted': true,
   'column-counted': true,
   withdrew: true,
   'deletion-declined': true,

@@ -1,12 +1,14 @@
 /** Handlers for the roster, the students' records and their personal links. */
 import { peopleIn } from '../../../shared/class/state/assignments.ts';
 import { askingIn, isStudent } from '../../../shared/class/state/students.ts';
+import { clashesBetween } from '../../../shared/class/students/adjustments.ts';
 import { nameIn, recordViews, recordWithLink } from '../../../shared/class/students/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/students/roster.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { sameName, tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { MARK_DETAILS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashOf, newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
@@ -26,10 +28,15 @@ export const RECORDS = {
     );
   }),
 
-  records: asInstructor(async (classroom, { command }) => {
+  records: asInstructor(async (classroom, { command }, { version }) => {
     const { enrolment, names } = classroom;
     const refusal = command === undefined ? null : await enrolment.run(command, newToken);
-    return refusal ?? { ok: true, records: recordViews(names.register, names.of, askingIn(classroom.state)) };
+    if (refusal !== null) return refusal;
+    const records = recordViews(names.register, names.of, askingIn(classroom.state)).map((view) => {
+      const adjustments = names.recordOf(view.record)?.adjustments ?? {};
+      return version < MARK_DETAILS_SINCE || Object.keys(adjustments).length === 0 ? view : { ...view, adjustments };
+    });
+    return { ok: true, records };
   }),
 
   links: asInstructor(async ({ enrolment }) => {
@@ -75,7 +82,10 @@ async function rename(classroom: Classroom, who: string, raw: string, key?: Stud
   const rivals = enrolment.studentsAmong(others, name);
   if (key === undefined && rivals.some((one) => sameName(names.of(one) ?? '', name)))
     return refused('name-taken', { name });
-  const wanted = key ?? (rivals.length === 0 && others.length === 1 ? others[0]?.listed?.key : undefined);
+  const [only] = rivals.length === 0 && others.length === 1 ? others : [];
+  // A new name alone must not keep an override from counting.
+  const clashes = clashesBetween(only?.adjustments ?? {}, names.recordOf(who)?.adjustments ?? {});
+  const wanted = key ?? (clashes.length === 0 ? only?.listed?.key : undefined);
   const refusal = wanted === undefined ? null : await enrolment.match(who, wanted, name);
   if (refusal === null) await enrolment.rename(who, key === undefined ? name : names.labelFor(who, name));
   return refusal;

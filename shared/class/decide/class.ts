@@ -91,13 +91,8 @@ export function decideClass(
       );
     case 'assign':
       return assign(protocols, state, command);
-    case 'set-assignment': {
-      const { assignment: number, open, until } = command;
-      const assignment = assignmentIn(state, number);
-      if (assignment === null) return refuse('unknown-assignment');
-      if (assignment.open === open && assignment.until === until) return done();
-      return done({ type: 'assignment-set', assignment: number, open, until });
-    }
+    case 'set-assignment':
+      return setAssignment(state, command);
     case 'drop-assignment': {
       const { assignment } = command;
       return done(
@@ -228,6 +223,17 @@ function assign(
     { type: 'assigned', assignment, ...homework, title, until, ...(records && { records }) },
     ...decideMarking(state.marking, { type: 'count-column', column: homeworkColumn(assignment), on: !leftOut }),
   );
+}
+
+function setAssignment(state: ClassState, command: Extract<ClassCommand, { type: 'set-assignment' }>): ClassDecision {
+  const current = assignmentIn(state, command.assignment);
+  if (current === null) return refuse('unknown-assignment');
+  const { assignment, seen = current } = command;
+  const { open } = command.open === seen.open ? current : command;
+  const { until } = command.until === seen.until ? current : command;
+  if (current.until !== seen.until && current.until !== until) return refuse('changed-meanwhile');
+  if (current.open === open && current.until === until) return done();
+  return done({ type: 'assignment-set', assignment, open, until });
 }
 
 /** A request may name the concepts, puzzles or lesson of a protocol that only rooms can play. */

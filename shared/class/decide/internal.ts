@@ -7,7 +7,7 @@ import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { decideBeginWorksheet } from '../questions/worksheets.ts';
-import { againstAttempt, attemptWith } from '../state/assignments.ts';
+import { againstAttempt, assignmentIn, attemptWith, hasBegun } from '../state/assignments.ts';
 import { findGame, scopeOfRoom } from '../state/games.ts';
 import { everyStudent, isInstructorToken, studentWith } from '../state/students.ts';
 import { decideNextMission } from '../steps/missions.ts';
@@ -50,6 +50,11 @@ export function decideClassInternal(
     case 'deletion-declined':
     case 'signed-out':
       return done(command);
+    case 'homework-restarted': {
+      if (assignmentIn(state, command.assignment) === null) return refuse('unknown-assignment');
+      const people = command.people.filter((who) => hasBegun(state, command.assignment, who));
+      return done(...(people.length === 0 ? [] : [{ ...command, people }]));
+    }
     case 'rekey':
       return rekey(state, command.student, command.token);
     case 'mark':

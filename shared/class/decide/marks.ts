@@ -28,13 +28,14 @@ export function decideMarking(
 export function correctKey(
   protocols: Outlined,
   state: ClassState,
-  command: CorrectKey,
+  { seen, ...command }: CorrectKey,
   recalled = state,
 ): ClassDecision {
   const { meeting, question: index, key } = command;
   const question = state.term.ticketQuestions[meeting]?.[index];
   if (question?.options.some(({ id }) => id === key) !== true) return refuse('not-offered');
   if (correctedOptions(question, command).join() === rightOptions(question).join()) return done();
+  if (seen !== undefined && seen.join() !== rightOptions(question).join()) return refuse('changed-meanwhile');
   const event = { ...command, type: 'key-corrected' } as const;
   if (meeting === state.meeting) return done(event);
   const { portfolio } = state.shelves.has(scopeKey({ meeting })) ? recalled : state;

@@ -5,7 +5,8 @@
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { Task } from '../model/homework.ts';
 import type { ColumnId, MarkKind, MarkPair } from '../model/marks.ts';
-import type { Adjustment, RecordView } from '../students/records.ts';
+import type { Adjustment } from '../students/adjustments.ts';
+import type { RecordView } from '../students/records.ts';
 
 export type GradebookColumn = {
   readonly id: ColumnId;

@@ -9,14 +9,8 @@ import type { ClassState } from '../model/state.ts';
 import { assignmentIn, isAssignedTo, isTaking } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { askingIn } from '../state/students.ts';
-import {
-  recordViews,
-  recordsIn,
-  type Adjustment,
-  type NameOf,
-  type Register,
-  type StudentRecord,
-} from '../students/records.ts';
+import type { Adjustment } from '../students/adjustments.ts';
+import { recordViews, recordsIn, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
 import { homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from './gradebook.ts';
 import { marksIn, meetingsOf, worksheetScore } from './scope-marks.ts';
 

@@ -62,6 +62,8 @@ export type ClassCommand =
       readonly assignment: number;
       readonly open: boolean;
       readonly until: number | null;
+      /** The terms as the sender saw them. Only those that differ from these are changed. */
+      readonly seen?: { readonly open: boolean; readonly until: number | null };
     }
   /** Removes the assignment and its results. */
   | { readonly type: 'drop-assignment'; readonly assignment: number }
@@ -94,7 +96,7 @@ export type InternalClassCommand =
   | { readonly type: 'relink' | 'add-link'; readonly link: string }
   /** `student` has left earlier and comes back. A personal link is an invitation, even to a locked class. */
   | { readonly type: 'arrive'; readonly token: string; readonly student: Student | null; readonly isInvited: boolean }
-  | Extract<DepartureEvent, { type: 'deletion-declined' | 'deleted' | 'signed-out' }>
+  | Extract<DepartureEvent, { type: 'deletion-declined' | 'deleted' | 'signed-out' | 'homework-restarted' }>
   /** An absent student has opened the class. */
   | { readonly type: 'return'; readonly student: Student }
   | TermRecord
@@ -210,7 +212,8 @@ export type BeginWorksheet = Beginning & { readonly type: 'begin-worksheet'; rea
 
 export type WorksheetCommand = QuizCommand | Solve;
 
-export type CorrectKey = Correction & { readonly type: 'correct-key' };
+/** `seen`: the options that the sender saw counted as right. */
+export type CorrectKey = Correction & { readonly type: 'correct-key'; readonly seen?: readonly string[] };
 
 export interface GradeBy {
   readonly type: 'grade-by';

@@ -37,6 +37,8 @@ export type ClassRefusal =
   | 'class-full'
   /** This claim to rejoin is no longer pending. */
   | 'claim-over'
+  /** Somebody else has changed the same thing since the sender saw it. */
+  | 'changed-meanwhile'
   /** Not in this class. */
   | 'unknown-student'
   /** Not a room of this class. */

@@ -120,6 +120,8 @@ export type DepartureEvent =
   | { readonly type: 'deleted'; readonly who: readonly string[] }
   /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
   | { readonly type: 'signed-out'; readonly people: readonly Person[] | null }
+  /** These people's work on the assignment is deleted. Their students do it again under other pseudonyms. */
+  | { readonly type: 'homework-restarted'; readonly assignment: number; readonly people: readonly Person[] }
   /** Earlier releases deleted a student who left. */
   | { readonly type: 'left'; readonly student: Student };
 

@@ -39,9 +39,16 @@ export function isAssignedTo(state: ClassState, number: number, record: StudentR
   const chosen = state.assignments[number - 1]?.records;
   if (chosen === undefined) return true;
   if (record === null) return false;
-  const hasBegun = (who: string): boolean =>
-    [state.worksheets, state.attemptRooms].some((all) => all.get(number)?.has(who));
-  return record.parts.some(({ id }) => chosen.includes(id)) || record.pseudonyms.some(hasBegun);
+  const hasWorked = (who: string): boolean => hasBegun(state, number, who) || isRestarted(state, number, who);
+  return record.parts.some(({ id }) => chosen.includes(id)) || record.pseudonyms.some(hasWorked);
+}
+
+export function hasBegun({ worksheets, attemptRooms }: ClassState, assignment: number, who: Person): boolean {
+  return [worksheets, attemptRooms].some((all) => all.get(assignment)?.has(who));
+}
+
+export function isRestarted({ assignments }: Assigning, assignment: number, who: Person): boolean {
+  return assignments[assignment - 1]?.restarted?.includes(who) ?? false;
 }
 
 /** Whether the student has answered the last question, solved the last puzzle or played the lesson to its end. */
@@ -88,7 +95,8 @@ export function peopleIn(state: Assigning, known?: ReadonlySet<Person>): Readonl
 const PEOPLE = memo<ReadonlySet<Person>>();
 
 function findPeople(state: Assigning): ReadonlySet<Person> {
-  const seen = new Set<Person>();
+  // A restart must not cost a student their name and record.
+  const seen = new Set(state.assignments.flatMap(({ gone, restarted = [] }) => (gone ? [] : restarted)));
   for (const [assignment, sheets] of state.worksheets) {
     if (assignmentIn(state, assignment) !== null) for (const person of sheets.keys()) seen.add(person);
   }

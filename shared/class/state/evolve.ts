@@ -57,6 +57,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'deletion-declined':
     case 'deleted':
     case 'signed-out':
+    case 'homework-restarted':
       return evolveDepartures(state, event);
     case 'went-home':
     case 'legacy-graded':

@@ -1,6 +1,7 @@
 /** Who is in a class, and how students leave it. Leaving keeps their marks, and only the instructor can delete them. */
-import { withoutEntry } from '../collections.ts';
+import { withEntry, withoutEntry } from '../collections.ts';
 import type { DepartureEvent } from '../model/events.ts';
+import { scopeKey, workIn } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 
@@ -25,6 +26,8 @@ export function evolveDepartures(state: ClassState, event: DepartureEvent): Clas
       );
       return { ...state, worksheets, attempts };
     }
+    case 'homework-restarted':
+      return withoutHomework(state, event);
     case 'deleted':
       return withoutWork(event.who.reduce(withoutStudent, state), event.who);
   }
@@ -54,6 +57,9 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
   return {
     ...state,
     deleted: new Set([...state.deleted, ...who]),
+    assignments: state.assignments.map((one) =>
+      one.restarted ? { ...one, restarted: one.restarted.filter((person) => !who.includes(person)) } : one,
+    ),
     portfolio: mapped(state.portfolio, (work) => without(work, who)),
     worksheets: mapped(state.worksheets, (all) => without(all, who)),
     attempts: without(state.attempts, rooms),
@@ -74,6 +80,33 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
       ended: term.ended.map((meeting) => ({ ...meeting, marks: others(meeting.marks) })),
       legacyGrades: term.legacyGrades && others(term.legacyGrades),
     },
+  };
+}
+
+function withoutHomework(
+  state: ClassState,
+  { assignment, people }: Extract<DepartureEvent, { type: 'homework-restarted' }>,
+): ClassState {
+  const { portfolio, marking } = state;
+  const rooms = people.flatMap((person) => state.attemptRooms.get(assignment)?.get(person) ?? []);
+  const others = <Value>(all: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
+    mapped(all, (byPerson, number) => (number === assignment ? without(byPerson, people) : byPerson));
+  return {
+    ...state,
+    assignments: state.assignments.map((one, i) =>
+      i + 1 === assignment ? { ...one, restarted: [...(one.restarted ?? []), ...people] } : one,
+    ),
+    portfolio: withEntry(portfolio, scopeKey({ assignment }), without(workIn(portfolio, { assignment }), people)),
+    marking: { ...marking, changes: marking.changes + 1 },
+    worksheets: others(state.worksheets),
+    attemptRooms: others(state.attemptRooms),
+    attempts: without(state.attempts, rooms),
+    members: without(state.members, rooms),
+    // A game of an earlier release stays listed, because it decides the rule by which everyone else is graded.
+    played: state.played.flatMap((game) => {
+      if (!rooms.includes(game.room)) return game;
+      return marking.games.has(game.session) ? [] : { ...game, gone: true };
+    }),
   };
 }
 

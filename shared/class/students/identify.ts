@@ -4,10 +4,12 @@
  */
 import { MOST_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../room/names.ts';
 import { grouped } from '../collections.ts';
+import { clashesBetween } from './adjustments.ts';
 import {
   dormantIn,
   isUnused,
   linkOf,
+  mergedInto,
   recordsIn,
   rosterOf,
   withRecords,
@@ -171,10 +173,12 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
     .reduce((now, { record, entry }) => {
       const target = recordsIn(now).find(({ listed }) => listed?.entry === entry);
       if (target === undefined || (attends(target) && attends(record))) return now;
+      // Only the instructor can accept that something which they entered stops counting.
+      if (clashesBetween(target.adjustments, record.adjustments).length > 0) return now;
       const [own] = record.parts;
       const [line] = target.parts;
       const isBlank = isUnused(target) && line.link === undefined;
-      if (!isBlank) return withRecords(now, [{ ...own, into: line.id }]);
+      if (!isBlank) return mergedInto(now, record, target);
       // An assignment may name a record from before this upload, so its id must still lead to the student.
       const matched = withRecords(now, [{ ...own, entry, line: line.line }], [line.id]);
       return before.stored.has(line.id)

@@ -4,34 +4,34 @@
  */
 import { sameName } from '../../room/names.ts';
 import { grouped } from '../collections.ts';
-import type { ColumnId, MarkKind } from '../model/marks.ts';
+import type { ColumnId } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
+import {
+  combined,
+  onTheirOwn,
+  replacing,
+  withChanges,
+  type Adjustment,
+  type Adjustments,
+  type CellEdit,
+  type Holder,
+} from './adjustments.ts';
 import { keysOf, type RosterEntry, type StudentKey } from './roster.ts';
 
-export const LONGEST_NOTE = 300;
-
-/** The instructor's last word on one cell. A mark given here replaces the computed one. */
-export interface Adjustment extends Readonly<Partial<Record<MarkKind, number>>> {
-  readonly excused?: true;
-  readonly note?: string;
-  /** This student's deadline for a homework, in milliseconds since 1970. */
-  readonly until?: number;
-}
-
-/** Merging only sets `into`, so that undoing it restores both records exactly. */
-export interface StoredRecord {
-  readonly id: RecordId;
+/** Merging only sets `into` and `rank`, so that undoing it restores both records exactly. */
+export interface StoredRecord extends Holder {
   readonly pseudonyms: readonly string[];
   /** It outlasts the student's line on the roster, so that a later upload can tell them from a namesake. */
   readonly entry?: RosterEntry | undefined;
   /** The position on the roster. */
   readonly line?: number | undefined;
   readonly into?: RecordId | undefined;
+  /** Orders the merged records of one student. Missing if an earlier release merged it. */
+  readonly rank?: number | undefined;
   /** The student is known not to be the roster entry that their name suggests. */
   readonly apart?: true | undefined;
   /** The secret in the student's personal link. */
   readonly link?: string | undefined;
-  readonly adjustments?: Readonly<Record<ColumnId, Adjustment>> | undefined;
   /** What is legible of a row that was damaged beyond repair. It stays until the instructor has restored the record. */
   readonly damaged?: string | undefined;
 }
@@ -49,7 +49,7 @@ export interface StudentRecord {
   readonly listed: { readonly entry: RosterEntry; readonly key: StudentKey } | null;
   /** Those of meetings first, and each kind in order of arrival. */
   readonly pseudonyms: readonly string[];
-  readonly adjustments: Readonly<Record<ColumnId, Adjustment>>;
+  readonly adjustments: Adjustments;
   readonly parts: readonly [own: StoredRecord, ...merged: StoredRecord[]];
 }
 
@@ -70,6 +70,8 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly asksDeletion?: true;
   /** Overrides may have been lost, so computed marks are withheld. */
   readonly damaged?: true;
+  /** Only in the answer to `records`. A gradebook has them in its cells. */
+  readonly adjustments?: Adjustments;
 }
 
 export type RecordCommand =
@@ -78,6 +80,10 @@ export type RecordCommand =
   | { readonly type: 'unmerge' | 'delete' | 'keep' | 'restored' | 'replace-link'; readonly record: RecordId }
   /** Gives this pseudonym a record of its own. */
   | { readonly type: 'split'; readonly who: string }
+  /** Deletes the student's work on this homework, so that they can do it again. */
+  | { readonly type: 'restart'; readonly record: RecordId; readonly assignment: number }
+  /** Changes single fields. If one conflicts with somebody else's change, nothing is changed. */
+  | { readonly type: 'edit'; readonly record: RecordId; readonly cells: readonly CellEdit[] }
   /** Replaces the adjustment in each of these columns. An empty one clears it. */
   | {
       readonly type: 'adjust';
@@ -110,14 +116,12 @@ function indexOf(register: Register): Index {
   const roster = lines.flatMap(({ entry }) => entry ?? []);
   const keys = keysOf(roster);
   const joined = (own: StoredRecord, key?: StudentKey): StudentRecord => {
-    const parts = [own, ...(groups.get(own) ?? []).filter((part) => part !== own)] as const;
+    const parts = ranked(own, groups.get(own) ?? []);
     return {
       id: own.id,
       listed: own.entry && key !== undefined ? { entry: own.entry, key } : null,
       pseudonyms: parts.flatMap(({ pseudonyms }) => pseudonyms).sort(byArrival),
-      adjustments: Object.fromEntries(
-        parts.toReversed().flatMap(({ adjustments = {} }) => Object.entries(adjustments)),
-      ),
+      adjustments: combined(parts),
       parts,
     };
   };
@@ -136,6 +140,17 @@ function indexOf(register: Register): Index {
   const index = { records, dormant, roster, owners };
   INDEXES.set(register, index);
   return index;
+}
+
+/** In a merge by an earlier release, a record's adjustment of a cell replaced those of the later records entirely. */
+function ranked(own: StoredRecord, group: readonly StoredRecord[]): StudentRecord['parts'] {
+  const others = group.filter((part) => part !== own).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+  const upgraded = (part: StoredRecord, later: readonly StoredRecord[]): StoredRecord => {
+    const unranked = later.filter(({ rank }) => rank === undefined);
+    return Object.keys(part.adjustments ?? {}).reduce((now, column) => replacing(now, unranked, column), part);
+  };
+  const rest = others.map((part, i) => ({ ...upgraded(part, others.slice(i + 1)), rank: part.rank ?? 0 }));
+  return [upgraded(own, others), ...rest];
 }
 
 export function byArrival(a: string, b: string): number {
@@ -257,28 +272,37 @@ export function withoutPseudonyms(
 export function merged(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
   if (from.id === into.id) return register;
   if (from.listed !== null) return into.listed === null ? merged(register, into, from) : 'both-listed';
-  return withRecords(register, [{ ...from.parts[0], into: into.id }]);
+  return mergedInto(register, from, into);
+}
+
+export function mergedInto(register: Register, from: StudentRecord, into: StudentRecord): Register {
+  const added = onTheirOwn(from.parts).map((part) => ({ ...part, into: part.into ?? into.id }));
+  const parts = [...onTheirOwn(into.parts), ...added].map((part, rank) => (rank === 0 ? part : { ...part, rank }));
+  return withRecords(register, parts);
 }
 
 export function unmerged(register: Register, id: RecordId): Register {
   const part = register.stored.get(id);
-  return part?.into === undefined ? register : withRecords(register, [{ ...part, into: undefined, apart: true }]);
+  if (part?.into === undefined) return register;
+  return withRecords(register, [{ ...part, into: undefined, rank: undefined, apart: true }]);
 }
 
-/** A merged record keeps its own adjustments for the case of an undo, unless they are cleared. */
+/** Gives a pseudonym a record of its own. If it had one before a merge, it gets that back with its adjustments. */
+export function separated(register: Register, { parts }: StudentRecord, who: string): Register {
+  const isOwn = ({ id, pseudonyms }: StoredRecord): boolean =>
+    pseudonyms.join() === who && parts.every(({ into }) => into !== id);
+  const part = parts.slice(1).find(isOwn);
+  return part === undefined ? withPseudonym(register, who, null, true) : unmerged(register, part.id);
+}
+
 export function adjusted(
   register: Register,
   { parts }: StudentRecord,
-  columns: readonly ColumnId[],
-  adjustment: Adjustment,
+  cells: readonly Omit<CellEdit, 'seen'>[],
 ): Register {
-  const isCleared = Object.keys(adjustment).length === 0;
-  const change = (part: StoredRecord): StoredRecord => {
-    const others = Object.entries(part.adjustments ?? {}).filter(([column]) => !columns.includes(column));
-    const own = isCleared ? [] : columns.map((column) => [column, adjustment] as const);
-    return { ...part, adjustments: Object.fromEntries([...others, ...own]) };
-  };
-  return withRecords(register, (isCleared ? parts : [parts[0]]).map(change));
+  const edit = (now: readonly StoredRecord[], { column, changes }: (typeof cells)[number]) =>
+    withChanges(now, column, changes);
+  return withRecords(register, cells.reduce(edit, parts));
 }
 
 /** Gives each of these students a new link, and cancels their earlier ones. */

@@ -13,7 +13,9 @@ import {
   assignmentIn,
   attemptsAt,
   attemptWith,
+  hasBegun,
   isAssignedTo,
+  isRestarted,
   lessonOf,
   spareAttempt,
   worksheetWith,
@@ -155,8 +157,7 @@ export class Attempts {
   /** The pseudonym under which this student does an assignment. Null if they haven't begun it. */
   personIn({ pseudonyms, parts }: StudentRecord, assignment: number): Person | null {
     const { decided } = this.#log;
-    const begun = [decided.worksheets.get(assignment), decided.attemptRooms.get(assignment)];
-    const people = pseudonyms.filter((who) => this.#isPerson(who) && begun.some((all) => all?.has(who)));
+    const people = pseudonyms.filter((who) => this.#isPerson(who) && hasBegun(decided, assignment, who));
     const [first = null] = people;
     if (people.length < 2) return first;
     const scope = { assignment };
@@ -200,9 +201,10 @@ export class Attempts {
     if ('ok' in found) return found;
     const { record } = found;
     if (!isAssignedTo(this.#log.decided, assignment, record)) return refused('not-assigned');
+    const isFree = (who: string): boolean => this.#isPerson(who) && !isRestarted(this.#log.decided, assignment, who);
     const person =
       (record && this.personIn(record, assignment)) ??
-      this.#names.partOf(found)?.pseudonyms.find((who) => this.#isPerson(who)) ??
+      this.#names.partOf(found)?.pseudonyms.find(isFree) ??
       `p${this.#log.decided.people + 1}`;
     return { ...found, person, extension: extensionOf(record, assignment) };
   }

@@ -30,6 +30,7 @@ const ENDS: ReadonlySet<Asked['type']> = new Set([
   'remove',
   'dismiss',
   'deleted',
+  'homework-restarted',
   'leave',
   'enrol',
   'next-mission',

@@ -13,7 +13,7 @@ import { viewForVersion } from '../../compat/wire/own-questions.ts';
 import { withOldFields, withoutAbsence } from '../../compat/wire/views.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { InternalClassCommand, WorksheetCommand } from '../../class/model/commands.ts';
-import { peopleIn } from '../../class/state/assignments.ts';
+import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
 import { everyStudent, isInstructorToken, studentWith } from '../../class/state/students.ts';
@@ -293,7 +293,7 @@ export class Classroom implements Running {
       });
   }
 
-  /** Deletes the names and attempts of deleted students, and the names of people whose homework is all gone. */
+  /** Deletes the names and attempts of deleted students, restarted attempts, and the names of people whose homework is all gone. */
   async #forgetGone(before: ClassState): Promise<void> {
     const { state } = this;
     const isErased =
@@ -303,7 +303,9 @@ export class Classroom implements Running {
     const people = peopleIn(this.decided);
     const idle = [...peopleIn(before)].filter((person) => !people.has(person));
     for (const person of idle) this.attempts.forget(person);
-    const attempts = [...before.attempts.values()].filter(({ person }) => state.deleted.has(person));
+    const attempts = [...before.attempts.values()].filter(
+      ({ assignment, person }) => state.deleted.has(person) || isRestarted(state, assignment, person),
+    );
     await Promise.all([
       this.names.forget([...new Set([...deleted, ...idle])]),
       ...attempts.map((attempt) => this.attempts.delete(attempt)),

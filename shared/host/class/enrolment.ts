@@ -5,6 +5,7 @@
 import { peopleIn } from '../../class/state/assignments.ts';
 import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { Student, RecordId } from '../../class/model/people.ts';
+import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
 import { withRoster, type Introduction } from '../../class/students/identify.ts';
 import { everyStudent, isStudent, studentWith } from '../../class/state/students.ts';
 import {
@@ -15,6 +16,7 @@ import {
   recordOf,
   recordsIn,
   recordWithLink,
+  separated,
   unmerged,
   withNewLinks,
   withPseudonym,
@@ -175,8 +177,7 @@ export class Enrolment {
     const own = this.#names.recordOf(who);
     const target = recordsIn(this.#names.register).find(({ listed }) => listed?.key === key);
     if (key !== UNLISTED && target === undefined) return refused('not-on-roster', { name });
-    if (target === undefined)
-      return own?.listed === null ? null : this.run({ type: 'split', who }, this.#deps.ids.seed);
+    if (target === undefined) return own?.listed === null ? null : this.#separate(who);
     if (own === null || own.id === target.id) return null;
     if (own.listed === null) return this.#merge(own.id, target.id);
     return this.#edit((register) => withPseudonym(register, who, target.id));
@@ -220,9 +221,16 @@ export class Enrolment {
         ...first,
       );
     switch (command.type) {
-      case 'adjust':
-        if (Object.keys(command.adjustment).length > 0 && this.#isFull) return refused('log-full');
-        return change((register, current) => adjusted(register, current, command.columns, command.adjustment));
+      case 'adjust': {
+        const cells = command.columns.map((column) => ({ column, changes: changesTo(command.adjustment) }));
+        return this.#adjust(id, cells);
+      }
+      case 'edit':
+        return this.#adjust(id, command.cells);
+      case 'restart':
+        // A stale page must not delete the work of the student into whom this record has since been merged.
+        if (id !== command.record) return refused('changed-meanwhile');
+        return this.#log.record({ type: 'homework-restarted', assignment: command.assignment, people: pseudonyms });
       case 'keep':
         return change((register) => register, { type: 'deletion-declined', students: pseudonyms });
       case 'restored':
@@ -235,8 +243,7 @@ export class Enrolment {
       case 'unmerge':
         return change((register) => unmerged(register, command.record));
       case 'split':
-        if (record.listed === null && pseudonyms.length === 1) return null;
-        return change((register) => withPseudonym(register, command.who, null, true));
+        return record.listed === null && pseudonyms.length === 1 ? null : this.#split(record, command.who);
       case 'replace-link': {
         const signOut = () => ({ type: 'signed-out', people: this.#names.recordOf(id)?.pseudonyms ?? [] }) as const;
         const refusal = await change((register, current) => withNewLinks(register, [current], newLink), signOut());
@@ -247,6 +254,43 @@ export class Enrolment {
         // A stale page must not delete the student into whom this record has since been merged.
         return id === command.record ? this.#delete(record) : refused('unknown-student');
     }
+  }
+
+  /** An edit without `seen` overwrites whatever is there. */
+  async #adjust(id: RecordId, cells: readonly (Omit<CellEdit, 'seen'> & Partial<CellEdit>)[]): Promise<Refused | null> {
+    const isAdding = cells.some(({ changes }) => Object.values(changes).some((value) => value !== null));
+    if (isAdding && this.#isFull) return refused('log-full');
+    // Edits are stored in turn, so a conflict can be ruled out only when this one's turn has come.
+    let refusal: Refused | null = null;
+    const edit: Edit = (register) => {
+      const record = recordOf(register, id);
+      const hasConflict = cells.some(
+        ({ column, seen, changes }) =>
+          seen !== undefined && conflictsOf(record?.adjustments[column] ?? {}, { seen, changes }).length > 0,
+      );
+      if (record === null || hasConflict) refusal = refused(record === null ? 'unknown-student' : 'changed-meanwhile');
+      return record === null || refusal !== null ? register : adjusted(register, record, cells);
+    };
+    return (await this.#edit(edit)) ?? refusal;
+  }
+
+  /** Nothing says which device opened a worksheet or an attempt, so all of the student's are signed out. */
+  async #split({ id }: StudentRecord, who: string): Promise<Refused | null> {
+    const signOut = () =>
+      ({ type: 'signed-out', people: [...new Set([who, ...(this.#names.recordOf(id)?.pseudonyms ?? [])])] }) as const;
+    const rekey = isStudent(this.#log.decided, who)
+      ? [{ type: 'rekey', student: who, token: `revoked ${who}` } as const]
+      : [];
+    // The device may begin homework until its token is revoked.
+    return (await this.#separate(who, ...rekey, signOut())) ?? this.#log.record(signOut());
+  }
+
+  #separate(who: string, ...first: readonly InternalClassCommand[]): Promise<Refused | null> {
+    const edit: Edit = (register) => {
+      const record = recordOf(register, who);
+      return record === null ? register : separated(register, record, who);
+    };
+    return this.#edit(edit, ...first);
   }
 
   async #delete({ parts, pseudonyms }: StudentRecord): Promise<Refused | null> {

@@ -113,3 +113,25 @@ test('the dashboard warns before the limits on students, assignments and the dis
   for (const one of [instructor, ...students]) one.close();
   await server.close();
 });
+
+test('restarting shelved homework changes nothing else, and each homework’s activities add up to its mark', async () => {
+  await visit({ store: await filled(memoryStore(Date.now)) }, async (instructor) => {
+    const book = async () => (await instructor.request('gradebook', {})).gradebook;
+    const before = await book();
+    const [{ record }] = before.rows;
+    for (const assignment of [1, 4])
+      await instructor.request('records', { command: { type: 'restart', record, assignment } });
+    const { columns, rows } = await book();
+    const isRestarted = (i: number) => [1, 4].includes(columns[i].assignment);
+    expect(rows[0].marks).toEqual(before.rows[0].marks.map((marks, i) => (isRestarted(i) ? null : marks)));
+    expect(rows.slice(1)).toEqual(before.rows.slice(1));
+    for (const [i, { assignment }] of columns.entries()) {
+      if (assignment === undefined) continue;
+      for (const row of rows.slice(0, 3)) {
+        const { activities } = await instructor.request('evidence', { scope: { assignment }, who: row.record });
+        const share = activities.filter(({ done }) => done).length / activities.length;
+        expect(Math.round(100 * share)).toBe(row.marks[i]?.participation ?? 0);
+      }
+    }
+  });
+});

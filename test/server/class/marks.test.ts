@@ -82,4 +82,7 @@ test('a homework lesson is marked on its first attempt, which a later one cannot
   expect(await attempt()).toMatchObject({ work: { marks } });
   expect(await attempt()).toEqual({ ok: true, work: null });
   expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({ marks: { p1: marks } });
+  await instructor.request('records', { command: { type: 'restart', record: 'rp1', assignment: 1 } });
+  expect((await instructor.request('marks', { scope: { assignment: 1 } })).marks).toEqual({});
+  expect(await attempt(), 'after a restart, the next attempt counts').toMatchObject({ work: { marks } });
 });

@@ -261,6 +261,8 @@ describe('the exit ticket', () => {
     expect(await correct('b', true)).toEqual({ ok: true });
     await bo.until(() => bo.desk.corrections[1] === 1, 'word of the correction');
     expect((await marks()).flat()).toEqual([100, 'right', 100, 'right']);
+    const stale = { type: 'correct-key', meeting: 1, question: 0, key: 'b', seen: ['a'] } as const;
+    expect(await instructor.teach(stale)).toMatchObject({ code: 'changed-meanwhile' });
     expect(await correct('b')).toEqual({ ok: true });
     expect(await marks()).toEqual([
       [78, 'wrong'],
