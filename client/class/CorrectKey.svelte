@@ -45,8 +45,8 @@
 
   async function correct(): Promise<void> {
     if (!isChanged) return;
-    outcome =
-      (await model.teach({ type: 'correct-key', meeting, question: index, key, ...(keep && { keep }) })) ?? 'done';
+    const correction = { meeting, question: index, key, ...(keep && { keep }), seen: before };
+    outcome = (await model.teach({ type: 'correct-key', ...correction })) ?? 'done';
   }
 </script>
 

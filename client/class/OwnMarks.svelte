@@ -9,6 +9,7 @@
   import { conceptWords } from '../words/by-id.ts';
   import { questionWords } from '../questions/words.ts';
   import { outcomeWords } from '../words/marks.ts';
+  import ActivityList from './ActivityList.svelte';
   import EvidenceList from './EvidenceList.svelte';
 
   /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
@@ -69,6 +70,9 @@
       <dd class="small muted">{m.marks_own_activities(marks.activities)}</dd>
     </div>
   </dl>
+  {#if work.activities?.some(({ done }) => !done)}
+    <Fold heading={m.activity_own_missed()}><ActivityList activities={work.activities} /></Fold>
+  {/if}
   {#if corrected}<p>{m.marks_key_corrected()}</p>{/if}
   {#if last !== undefined && last.source.kind === 'question' && last.source.answered !== null}
     {@const { question, option } = last.source.answered}

@@ -14,6 +14,7 @@
   import { cellWordsInFull, columnDetail, columnWords } from '../words/gradebook.ts';
   import { markWords } from '../words/marks.ts';
   import { refusalWords } from '../words/refusals.ts';
+  import ActivityList from './ActivityList.svelte';
   import type { ClassModel } from './class-model.svelte.ts';
   import EvidenceList from './EvidenceList.svelte';
 
@@ -70,7 +71,7 @@
       <p><a class="button" href="/class/{view.code}/assignment/{assignment}">{m.homework_begin()}</a></p>
     {/if}
   {/if}
-  {#if cells.some(({ computed }) => computed !== null) && !('part' in column && column.part === 'legacy')}
+  {#if cells.some(({ state, computed }) => computed !== null || state === 'missing') && !('part' in column && column.part === 'legacy')}
     <Fold heading={m.own_term_evidence()}>
       {#if isAsked}
         <p class="muted">{m.own_term_later()}</p>
@@ -81,10 +82,15 @@
         {:then reply}
           {#if !reply.ok}
             <p role="alert">{refusalWords(reply)}</p>
-          {:else if reply.evidence.length === 0}
-            <p class="muted">{m.own_term_no_evidence()}</p>
           {:else}
-            <EvidenceList evidence={reply.evidence} />
+            <div class="stack-3">
+              <ActivityList activities={reply.activities} />
+              {#if reply.evidence.length === 0}
+                <p class="muted">{m.own_term_no_evidence()}</p>
+              {:else}
+                <EvidenceList evidence={reply.evidence} />
+              {/if}
+            </div>
           {/if}
         {/await}
       {/if}
@@ -93,8 +99,11 @@
 </li>
 
 <style>
-  li {
+  li,
+  div {
     grid-template-columns: minmax(0, 1fr);
+  }
+  li {
     padding-top: var(--s-3);
     border-top: 1px solid var(--edge);
   }

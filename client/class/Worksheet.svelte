@@ -6,6 +6,7 @@
   import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import { Connection } from '../net/connection.svelte.ts';
+  import { rememberPerson } from '../net/credentials.ts';
   import { openSocket } from '../net/open-socket.ts';
   import { withRetry, type Refusal } from '../net/retry-when-busy.ts';
   import Icon from '../parts/Icon.svelte';
@@ -42,7 +43,11 @@
     const request = { code, assignment, token, ...(command && { command }) };
     const reply = await withRetry(() => connection.request('worksheet', request));
     if (reply.ok) sheet = reply.worksheet;
-    else if (reply.code === 'bad-token') onleave();
+    else if (reply.code === 'bad-token') {
+      // This may be somebody else's homework, so the page must ask again before it continues under that name.
+      rememberPerson(code, null);
+      onleave();
+    }
     return reply.ok ? null : reply;
   }
 

@@ -34,7 +34,9 @@
   let refusal = $state.raw<RosterRefusal | null>(null);
   /** Counts changes of the source, so that a slow file doesn't replace a later one. */
   let changes = 0;
-  let only = $derived(view.rosterOnly);
+  /** A step apart from `only`, which would otherwise lose its tick whenever the view is replaced. */
+  const isOnly = $derived(view.rosterOnly);
+  let only = $derived(isOnly);
   let replaces = $state(false);
   let sent = $state(false);
 

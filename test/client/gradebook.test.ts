@@ -136,7 +136,7 @@ test('a meeting’s column shows the instructor’s own questions, whose keys ca
   await tick('Also accept the earlier answer');
   await screen.findByText('3 students gain this question’s point, and nobody loses it.');
   await fireEvent.click(screen.getByText('Mark everyone again'));
-  expect(taught).toEqual([{ type: 'correct-key', meeting: 2, question: 0, key: 'b', keep: true }]);
+  expect(taught).toEqual([{ type: 'correct-key', meeting: 2, question: 0, key: 'b', keep: true, seen: ['a'] }]);
 });
 
 test('namesakes are told apart, and homework that a student wasn’t given says so', async () => {
@@ -216,10 +216,11 @@ describe('a cell’s dialog', () => {
     await edit();
     await press(button);
     await waitFor(() => expect(sent('gradebook')).toHaveLength(2));
-    return sent('records').map(({ command }) => [command.record, command.columns, command.adjustment]);
+    const [{ command }] = sent('records');
+    return command.cells.map(({ column: id, changes }) => [command.record, id, changes]);
   }
 
-  test('overrides a mark with a note, after refusing a number out of range', async () => {
+  test('sends only the changed marks, after refusing a number out of range', async () => {
     const sent = await adjust(1, 2, async () => {
       screen.getByText(/Computed: 33/);
       await type(/^Override.*Participation/, '101');
@@ -228,7 +229,7 @@ describe('a cell’s dialog', () => {
       await type(/^Override.*Participation/, '０');
       await type(/^Override.*Understanding/, '');
     });
-    expect(sent).toEqual([['r-Ann', ['meeting_1'], { participation: 0, note: '=Regraded' }]]);
+    expect(sent).toEqual([['r-Ann', 'meeting_1', { participation: 0, understanding: null }]]);
   });
 
   test('excuses a late student from everything that they missed', async () => {
@@ -236,10 +237,7 @@ describe('a cell’s dialog', () => {
       await tick(/^Excuse/);
       await tick('Also excuse what they missed earlier: Meeting 1, Meeting 2');
     });
-    expect(sent).toEqual([
-      ['r-Zoe', ['meeting_3'], { excused: true }],
-      ['r-Zoe', ['meeting_1', 'meeting_2'], { excused: true }],
-    ]);
+    expect(sent).toEqual([3, 1, 2].map((number) => ['r-Zoe', `meeting_${number}`, { excused: true }]));
   });
 
   test('extends a deadline, but not to an earlier time', async () => {
@@ -249,7 +247,7 @@ describe('a cell’s dialog', () => {
       screen.getByText(/^Choose a time after the class’s deadline/);
       await type(/^Extend/, '2099-01-01T08:00');
     });
-    expect(sent).toEqual([['r-Zoe', ['homework_1'], { until: new Date('2099-01-01T08:00').getTime() }]]);
+    expect(sent).toEqual([['r-Zoe', 'homework_1', { until: new Date('2099-01-01T08:00').getTime() }]]);
   });
 
   test('warns before it discards what was typed, and again after more typing', async () => {
@@ -266,7 +264,9 @@ describe('a cell’s dialog', () => {
   });
 
   test('undoes everything', async () => {
-    expect(await adjust(1, 2, () => Promise.resolve(), 'Undo all changes')).toEqual([['r-Ann', ['meeting_1'], {}]]);
+    expect(await adjust(1, 2, () => Promise.resolve(), 'Undo all changes')).toMatchObject([
+      ['r-Ann', 'meeting_1', { understanding: null, note: null }],
+    ]);
   });
 });
 

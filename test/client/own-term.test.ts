@@ -38,7 +38,7 @@ async function show(rest: Partial<StudentView> = {}) {
   const view = studentView({ homework: [{ assignment: 1, title: 'Week 1', until: null, task }], ...rest });
   const { rerender } = render(OwnTerm, { model: { request }, view });
   const entries = await screen.findAllByRole('listitem');
-  const fold = screen.getByRole<HTMLDetailsElement>('group');
+  const [fold] = screen.getAllByRole<HTMLDetailsElement>('group');
   fold.open = true;
   await fireEvent(fold, new Event('toggle'));
   return { request, entries, view, rerender };

@@ -2,7 +2,13 @@
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { recallAttempt, recallPlace, rememberAttempt, rememberPlace } from '../../client/net/credentials.ts';
+import {
+  recallAttempt,
+  recallPlace,
+  rememberAttempt,
+  rememberPerson,
+  rememberPlace,
+} from '../../client/net/credentials.ts';
 import { classCredentials, keepPersonalLink } from '../../client/net/student-credentials.ts';
 import AssignmentPage from '../../client/pages/AssignmentPage.svelte';
 import type { AssignmentCard } from '../../shared/wire/class-view.ts';
@@ -161,4 +167,17 @@ test('homework leads to a meeting that begins while it is open, until that is ov
   await fireEvent(document, new Event('visibilitychange'));
   await showCard();
   expect(link()).toBeNull();
+});
+
+test('a browser that is signed out of a worksheet no longer claims to be that student', async () => {
+  rememberPerson(code, 'Ann');
+  open();
+  await showCard();
+  await press('Open homework');
+  expect(await answer('beginWorksheet', { ok: true, code, token: ANN })).toMatchObject({ returning: true });
+  await answer('worksheet', refused('bad-token'));
+  await showCard();
+  await fireEvent.input(nameField(), { target: { value: 'Ann' } });
+  await press('Open homework');
+  expect(await answer('beginWorksheet', refused('name-taken'))).toMatchObject({ returning: false });
 });

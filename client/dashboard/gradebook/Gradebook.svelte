@@ -1,7 +1,13 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import type { Scope } from '../../../shared/class/model/evidence.ts';
-  import { averageOf, cellOf, type GradebookColumn, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+  import {
+    averageOf,
+    cellOf,
+    type Gradebook,
+    type GradebookColumn,
+    type GradebookRow,
+  } from '../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../shared/class/model/marks.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
@@ -48,7 +54,13 @@
   let section = $state<HTMLElement>();
   let filter = $state('');
   let openedId = $state<string | null>(null);
-  let cell = $state.raw<{ record: string; column: string; concept: Concept | undefined } | null>(null);
+  /** As it was when it was opened. Its dialog may hold typed text, so it outlasts the row and the column. */
+  let cell = $state.raw<{
+    book: Gradebook;
+    row: GradebookRow;
+    column: GradebookColumn;
+    concept: Concept | undefined;
+  } | null>(null);
   let student = $state<string | null>(null);
   let isExporting = $state(false);
 
@@ -59,6 +71,14 @@
   const hasMarks = $derived(sorted.length > 0 && book?.columns.length !== 0);
   const rows = $derived(filter === '' ? sorted : sorted.filter((row) => fitsSearch(row, filter)));
 
+  /** The open cell as it is now. A merge moves it to another row. */
+  const current = $derived.by(() => {
+    const isIt = ({ record }: { record: string }): boolean => record === cell?.row.record;
+    const row = book?.rows.find((one) => isIt(one) || one.merged.some(isIt));
+    const column = book?.columns.find(({ id }) => id === cell?.column.id);
+    return book && row && column ? { book, row, column } : null;
+  });
+
   /** Shows a column, or with null the term. The pressed button may disappear, so the focus moves to its counterpart. */
   export async function open(id: string | null): Promise<void> {
     const before = openedId;
@@ -67,8 +87,8 @@
     section?.querySelector<HTMLElement>(id === null ? `[data-column="${before ?? ''}"]` : 'h2')?.focus();
   }
 
-  function openCell({ record }: GradebookRow, { id }: GradebookColumn, concept?: Concept): void {
-    cell = { record, column: id, concept };
+  function openCell(row: GradebookRow, column: GradebookColumn, concept?: Concept): void {
+    cell = book && { book, row, column, concept };
   }
 
   async function teach(command: Parameters<ClassModel['teach']>[0]): Promise<void> {
@@ -157,23 +177,6 @@
       <p class="small muted">{m.book_help()}</p>
     {/if}
     {#if diagnosed}{#key diagnosed.id}{@render diagnosis(scopeOf(diagnosed))}{/key}{/if}
-    {#if cell !== null}
-      {@const { record, column: id, concept } = cell}
-      {@const row = shown.rows.find((one) => one.record === record)}
-      {@const column = shown.columns.find((one) => one.id === id)}
-      {#if row && column}
-        <CellDialog
-          {model}
-          {view}
-          book={shown}
-          {row}
-          {column}
-          {concept}
-          onsaved={fetched.refresh}
-          onclose={() => (cell = null)}
-        />
-      {/if}
-    {/if}
     {#if isExporting}
       <ExportDialog
         {model}
@@ -184,6 +187,17 @@
         onclose={() => (isExporting = false)}
       />
     {/if}
+  {/if}
+  {#if cell !== null}
+    <CellDialog
+      {model}
+      {view}
+      {...current ?? cell}
+      concept={cell.concept}
+      isGone={current === null}
+      refresh={fetched.refresh}
+      onclose={() => (cell = null)}
+    />
   {/if}
   {#if student !== null}<StudentDialog {model} record={student} onclose={() => void closeStudent()} />{/if}
 </section>

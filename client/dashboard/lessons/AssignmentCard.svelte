@@ -36,6 +36,9 @@
   let field = $state<HTMLInputElement>();
   let deadline = $state<DeadlineField>();
   let isNameless = $state(false);
+  /** The deadline when the instructor began to edit it. */
+  let editedFrom: number | null | undefined;
+  let hasConflict = $state(false);
 
   const { assignment: number, until, records, attempts, scored } = $derived(assignment);
   const title = $derived(m.assign_about({ what: m.term_homework({ number }), title: homeworkTitle(assignment) }));
@@ -53,8 +56,19 @@
       : m.assign_counts({ attempts, over: scored }),
   ]);
 
-  function set(isOpen: boolean, due: number | null | 'invalid' = until): void {
-    if (due !== 'invalid') void model.teach({ type: 'set-assignment', assignment: number, open: isOpen, until: due });
+  function set(isOpen: boolean, due: number | null, seen = until) {
+    const terms = { open: isOpen, until: due, seen: { open: assignment.open, until: seen } };
+    return model.teach({ type: 'set-assignment', assignment: number, ...terms });
+  }
+
+  async function saveDeadline(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const due = deadline ? deadline.read() : 'invalid';
+    if (due === 'invalid') return;
+    const saving = set(assignment.open, due, editedFrom);
+    editedFrom = undefined;
+    hasConflict = (await saving)?.code === 'changed-meanwhile';
+    if (hasConflict) model.refusal = null;
   }
 
   async function attemptsText(lesson: LessonAssignmentView) {
@@ -92,20 +106,25 @@
           </p>
         </div>
       </div>
-      <form
-        class="line-2"
-        novalidate
-        onsubmit={(event) => (event.preventDefault(), set(assignment.open, deadline?.read()))}
-      >
-        <DeadlineField bind:this={deadline} initial={until} />
+      <form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
+        <DeadlineField
+          bind:this={deadline}
+          stored={until}
+          onedit={() => (editedFrom = editedFrom === undefined ? until : editedFrom)}
+        />
         <button class="button">{m.assign_until_save()}</button>
         <button class="button" aria-disabled={until === null} onclick={() => deadline?.clear()}>
           {m.assign_until_remove()}
         </button>
       </form>
+      {#if hasConflict}
+        <p class="fault-text" role="alert">
+          {until === null ? m.assign_until_theirs_none() : m.assign_until_theirs({ time: deadlineWords(until) })}
+        </p>
+      {/if}
       <div class="line-2">
         <button class="button" onclick={onresults}>{m.assign_results()}</button>
-        <button class="button" onclick={() => set(!taking, isOver ? null : until)}>
+        <button class="button" onclick={() => void set(!taking, isOver ? null : until)}>
           {taking ? m.assign_close() : isOver ? m.assign_reopen_unlimited() : m.assign_reopen()}
         </button>
         <SureButton sure={m.assign_drop_sure()} onsure={ondrop}>{m.assign_drop()}</SureButton>

@@ -1,4 +1,5 @@
 <script lang="ts" generics="Value">
+  import type { Snippet } from 'svelte';
   import { m } from '../../i18n/generated/messages.js';
 
   /** Picks one of many options, and acts on it when the button is pressed. Shows nothing if there are none. */
@@ -10,8 +11,10 @@
       readonly options: readonly { readonly label: string; readonly value: Value }[];
     }[];
     onpick: (value: Value) => void;
+    /** Says what the button would do with the selected option. */
+    effect?: Snippet<[Value]>;
   }
-  let { label, button, groups, onpick }: Props = $props();
+  let { label, button, groups, onpick, effect }: Props = $props();
 
   const uid = $props.id();
 
@@ -48,8 +51,13 @@
           </optgroup>
         {/each}
       </select>
-      <button class="button" aria-disabled={option === undefined}>{button}</button>
+      <button class="button" aria-disabled={option === undefined} aria-describedby={effect && `${uid}-effect`}>
+        {button}
+      </button>
     </div>
+    {#if effect}<div id="{uid}-effect" aria-live="polite">
+        {#if option}{@render effect(option.value)}{/if}
+      </div>{/if}
   </form>
 {/if}
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import { clashesBetween, type Clash } from '../../../shared/class/students/adjustments.ts';
   import type { RecordCommand } from '../../../shared/class/students/records.ts';
   import type { RecordId } from '../../../shared/class/model/people.ts';
   import { identifiersOf } from '../../../shared/class/students/roster.ts';
@@ -10,11 +11,15 @@
   import Fold from '../../parts/Fold.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import PersonName from '../../room/PersonName.svelte';
+  import { deadlineWords } from '../../words/dates.ts';
+  import { homeworkTitle } from '../../words/homework.ts';
+  import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import SeatActions from './SeatActions.svelte';
   import PickForm from './PickForm.svelte';
   import { watchRecords } from './records.svelte.ts';
-  import { mergesFor } from './search.ts';
+  import RestartHomework from './RestartHomework.svelte';
+  import { mergesFor, type Merge } from './search.ts';
   import StudentLink from './StudentLink.svelte';
 
   /** Everything about one student: their seat in this meeting, and their record with its names, link and deletion. */
@@ -34,6 +39,7 @@
   let refusal = $state.raw<Refusal | null>(null);
   let outcome = $state<HTMLElement>();
   let showsRecord = $state(untrack(() => who === undefined));
+  let restarting = $state<number | null>(null);
   let isBusy = false;
 
   /** After a merge, the dialog shows the record that this one has become part of. */
@@ -60,6 +66,21 @@
   }
 
   const run = (command: RecordCommand, words: () => string) => attempt(() => records.run(command), words);
+
+  function clashesOf({ from, into }: Merge): readonly Clash[] {
+    const adjustmentsOf = (id: RecordId) => records.all?.find((one) => one.record === id)?.adjustments ?? {};
+    return clashesBetween(adjustmentsOf(into), adjustmentsOf(from));
+  }
+
+  function clashWords({ column: id, field, counts, other }: Clash): string {
+    const [kind, number = '', part] = id.split('_');
+    const meeting = (part === undefined ? m.term_meeting : m.book_continued)({ meeting: Number(number) });
+    const column = kind === 'homework' ? m.term_homework({ number: Number(number) }) : meeting;
+    if (field === 'until')
+      return m.student_clash_until({ column, counts: deadlineWords(Number(counts)), other: deadlineWords(other) });
+    const words = { column, kind: markWords(field), other };
+    return counts === 'excused' ? m.student_clash_excused(words) : m.student_clash_mark({ ...words, counts });
+  }
 
   /** The second click of a double click would land on whichever button has taken the first one's place. */
   function unmerge({ detail }: MouseEvent, part: RecordId): void {
@@ -110,7 +131,31 @@
             {/if}
           </div>
         {/each}
+        {#if aliases.length > (student.key === undefined ? 1 : 0)}<p class="muted small">
+            {m.student_split_words()}
+          </p>{/if}
       </section>
+
+      {#if view !== null && view.assignments.length > 0 && aliases.some(({ who }) => who.startsWith('p'))}
+        <section class="stack-2">
+          <h4 class="heading-3" id="{uid}-restart">{m.restart_heading()}</h4>
+          <select
+            class="select wide-select"
+            aria-labelledby="{uid}-restart"
+            onchange={({ currentTarget: { value } }) => (restarting = value === '' ? null : Number(value))}
+          >
+            <option value="">{m.desk_choose()}</option>
+            {#each view.assignments as one (one.assignment)}
+              <option value={one.assignment}>
+                {m.assign_about({ what: m.term_homework({ number: one.assignment }), title: homeworkTitle(one) })}
+              </option>
+            {/each}
+          </select>
+          {#if restarting !== null}
+            {#key restarting}<RestartHomework {model} {record} {name} assignment={restarting} />{/key}
+          {/if}
+        </section>
+      {/if}
 
       <section class="stack-2">
         <h4 class="heading-3">{m.student_merge_heading()}</h4>
@@ -130,8 +175,23 @@
           label={m.student_merge_with()}
           button={m.student_merge()}
           groups={merges}
-          onpick={(command: RecordCommand) => void run(command, m.student_merge_done)}
-        />
+          onpick={(command: Merge) => void run(command, m.student_merge_done)}
+        >
+          {#snippet effect(merge: Merge)}
+            {@const clashes = clashesOf(merge)}
+            {#if clashes.length === 0}
+              <p class="muted small">{m.student_merge_keeps()}</p>
+            {:else}
+              <div class="request stack-1">
+                <p class="bold">{m.student_clashes()}</p>
+                <ul class="stack-1">
+                  {#each clashes as clash, i (i)}<li>{clashWords(clash)}</li>{/each}
+                </ul>
+                <p class="small">{m.student_clashes_rest()}</p>
+              </div>
+            {/if}
+          {/snippet}
+        </PickForm>
         {#if merges.every(({ options }) => options.length === 0)}<p class="quiet">{m.student_merge_none()}</p>{/if}
       </section>
 

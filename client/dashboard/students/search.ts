@@ -6,6 +6,8 @@ import { m } from '../../i18n/generated/messages.js';
 import { recordLabel } from '../../words/identities.ts';
 import { byName } from '../by-name.ts';
 
+export type Merge = Extract<RecordCommand, { type: 'merge' }>;
+
 const MOST_SUGGESTIONS = 5;
 
 function textsOf(record: RecordView): readonly string[] {
@@ -52,7 +54,7 @@ export function likelyMatches(record: RecordView, others: readonly RecordView[])
 export function mergesFor(own: RecordView, all: readonly RecordView[]) {
   const others = all.filter(({ record, key }) => record !== own.record && (key === undefined || own.key === undefined));
   const likely = likelyMatches(own, others);
-  const option = (other: RecordView): { readonly label: string; readonly value: RecordCommand } => {
+  const option = (other: RecordView): { readonly label: string; readonly value: Merge } => {
     const [from, into] = other.key === undefined ? [other, own] : [own, other];
     return { label: recordLabel(other), value: { type: 'merge', from: from.record, into: into.record } };
   };

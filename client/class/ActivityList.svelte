@@ -1,0 +1,59 @@
+<script lang="ts">
+  import type { ActivityView } from '../../shared/class/marks/activities.ts';
+  import { participationIn } from '../../shared/class/marks/marks.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Icon from '../parts/Icon.svelte';
+  import { offeredProtocols } from '../protocol.ts';
+  import { questionSummary } from '../questions/words.ts';
+  import { dateWords } from '../words/dates.ts';
+
+  /** Everything that a participation mark counts, whether it was done or missed. */
+  let { activities = [] }: { activities: readonly ActivityView[] | undefined } = $props();
+
+  const protocols = offeredProtocols();
+  const uid = $props.id();
+  const outcomes = $derived(activities.map(({ done }) => done));
+
+  function nameOf({ kind }: ActivityView, index: number): string {
+    const number = activities.slice(0, index + 1).filter((one) => one.kind === kind).length;
+    return {
+      game: () => m.activity_game({ number }),
+      vote: () => m.activity_vote({ number }),
+      'warm-up': m.plan_warm_up,
+      ticket: m.plan_ticket,
+      homework: m.activity_homework,
+      'homework end': m.activity_homework_end,
+    }[kind]();
+  }
+
+  function detailOf(one: ActivityView): string {
+    if (one.kind === 'game' && one.at !== null) return dateWords(one.at);
+    return one.kind === 'vote' && one.question !== null ? questionSummary(protocols, one.question) : '';
+  }
+</script>
+
+{#if activities.length > 0}
+  {@const done = outcomes.filter(Boolean).length}
+  <div class="stack-2">
+    <p class="bold" id={uid}>{m.activity_sum({ done, offered: outcomes.length, mark: participationIn(outcomes) })}</p>
+    <ul class="stack-2" aria-labelledby={uid}>
+      {#each activities as one, i (i)}
+        <li>
+          <p class="breaks">{nameOf(one, i)} <span class="small muted">{detailOf(one)}</span></p>
+          <span class="chip" class:soft-good={one.done}>
+            <Icon name={one.done ? 'check' : 'close'} />{one.done ? m.activity_done() : m.activity_missed()}
+          </span>
+        </li>
+      {/each}
+    </ul>
+  </div>
+{/if}
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: start;
+    gap: var(--s-2);
+  }
+</style>
