@@ -48,7 +48,7 @@ describe('a mark’s dialog', () => {
     const view = deskView();
     const { model, request } = fakeModel(view);
     const server = { adjustment: {}, rows: (ann) => [ann], commands: [] };
-    request.mockImplementation(async (name, { command }) => {
+    const answer = (name, { command }) => {
       if (name === 'evidence') return { ok: true, ...WORK };
       if (name === 'marks') return { ok: true, marks: {}, counted: {}, diagnosis: [], sessions: [] };
       if (command !== undefined) server.commands.push(command);
@@ -58,7 +58,8 @@ describe('a mark’s dialog', () => {
       }
       const ann = row('Ann', { adjusted: { homework_1: { adjustment: server.adjustment, computed: pair(50) } } });
       return { ok: true, records: [], gradebook: bookOf(server.rows(ann), [homework(1)]) };
-    });
+    };
+    request.mockImplementation((name, payload) => Promise.resolve(answer(name, payload)));
     const { rerender } = render(MarksTab, { model, view, onlead: vi.fn(), onstarted: vi.fn() });
     await fireEvent.click((await screen.findByRole('grid')).querySelector('tbody td:last-child button'));
     const tell = () => rerender({ view: { ...view, records: { ...view.records, changes: 1 } } });

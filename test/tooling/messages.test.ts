@@ -175,6 +175,7 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'wrong-identifier': [],
   'roster-full': ['most'],
   'both-listed': [],
+  'changed-meanwhile': [],
   'bad-personal-link': [],
   'link-required': [],
   'not-assigned': [],

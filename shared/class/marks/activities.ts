@@ -1,5 +1,5 @@
 /** The activities behind a participation mark: those that a student took part in, and those that they missed. */
-import { workIn, type Activity, type Scope } from '../model/evidence.ts';
+import { NO_WORK, workIn, type Scope, type Work } from '../model/evidence.ts';
 import type { ClassQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { hasLegacyGrades } from '../state/games.ts';
@@ -14,25 +14,30 @@ export type ActivityView = { readonly done: boolean } & (
 
 type Entry = readonly [activity: string, done: boolean];
 
-const HOMEWORK: readonly Activity[] = ['homework', 'homework end'];
+const NOT_BEGUN: readonly Entry[] = [
+  ['homework', false],
+  ['homework end', false],
+];
 
 /** In the order in which they were offered. The share that is done is the mark. */
 export function activitiesOf(state: ClassState, scope: Scope, who: string): readonly ActivityView[] {
   if ('meeting' in scope) return inMeeting(state, scope.meeting, who).map((entry) => viewOf(state, entry));
   if (hasLegacyGrades(state, scope)) return [];
-  const own = workIn(state.portfolio, scope).get(who)?.activities;
-  return HOMEWORK.map((activity) => viewOf(state, [activity, own?.[activity] === true]));
+  const own = entriesOf(workIn(state.portfolio, scope).get(who));
+  return (own.length === 0 ? NOT_BEGUN : own).map((entry) => viewOf(state, entry));
+}
+
+function entriesOf({ activities }: Work = NO_WORK): readonly Entry[] {
+  return Object.entries(activities).map(([activity, done]) => [activity, done === true]);
 }
 
 function inMeeting(state: ClassState, meeting: number, who: string): readonly Entry[] {
   const everyone = workIn(state.portfolio, { meeting });
-  const entriesOf = (one: string): readonly Entry[] =>
-    Object.entries(everyone.get(one)?.activities ?? {}).map(([activity, done]) => [activity, done === true]);
   const final = state.term.ended[meeting - 1]?.marks;
-  const own = final === undefined || who in final ? entriesOf(who) : [];
+  const own = final === undefined || who in final ? entriesOf(everyone.get(who)) : [];
   if (own.length === 0) {
     // Each room has its own games, so an absent student has missed as much as the busiest classmate was offered.
-    const [most = []] = [...everyone.keys()].map(entriesOf).sort((a, b) => b.length - a.length);
+    const [most = []] = [...everyone.values()].map((work) => entriesOf(work)).sort((a, b) => b.length - a.length);
     const isOpen = final === undefined && state.plan.steps[state.plan.at]?.kind === 'ticket';
     return most.flatMap(([activity]) => (isOpen && activity === 'ticket' ? [] : [[activity, false] as const]));
   }

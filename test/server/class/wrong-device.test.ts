@@ -35,8 +35,8 @@ describe('"This is someone else"', () => {
     accepted(await enterRoom(room));
     await term.records({ type: 'split', who });
     await eventually(async () => !(await enterRoom(room)).ok, 'the revocation');
-    for (const _ of ['running', 'restarted']) {
-      expect(await sheet(token)).toMatchObject({ code: 'bad-token' });
+    for (const server of ['running', 'restarted']) {
+      expect(await sheet(token), server).toMatchObject({ code: 'bad-token' });
       expect(await sheet(token, { type: 'pose' })).toMatchObject({ code: 'bad-token' });
       expect(await enterRoom(room)).toMatchObject({ code: 'bad-token' });
       expect(await term.phone.request('attemptEvidence', { code: term.code, token: room.token })).toMatchObject({
