@@ -1,8 +1,9 @@
 /** A bug costs the score of the fault that it needs, and no other. */
 import { expect, test } from 'vitest';
 import { AREAS, brokenRules, check } from '../../shared/paxos/programs/check.ts';
+import { explainFailure } from '../../shared/paxos/programs/explain.ts';
 import { paxos } from '../support/programs/paxos.mjs';
-import { sampleOf, subjectOf } from '../support/programs/subject.ts';
+import { firstFailure, sampleOf, subjectOf } from '../support/programs/subject.ts';
 
 const run = (role, subject) => check({ role, seed: '1', randomGames: 20, subject });
 const lost = ({ scores }) => AREAS.filter((area) => scores[area] === 0).join(' ');
@@ -22,6 +23,12 @@ test.each([
   const checked = await run(role, sampleOf(traits));
   expect(lost(checked)).toBe(areas);
   expect(checked.failed === null).toBe(areas === '');
+});
+
+test('a failure is explained with the message and the store that broke the rule', async () => {
+  expect(explainFailure(await firstFailure('acceptor', sampleOf('promise-not-raised')))).toMatch(
+    /Rule G9 is broken[^]*← accept\(\d, "\d\d:\d\d"\) from P\d\n {2}→ store \{"promised":0/,
+  );
 });
 
 test('a program that breaks a rule and later writes nonsense fails for the rule, and keeps only basic play', async () => {

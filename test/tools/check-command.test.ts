@@ -31,15 +31,16 @@ async function check(...args) {
   return { code, ...output, summary: JSON.parse(output.stdout.trim().split('\n').at(-1)) };
 }
 
+// This bug fails in basic play, which ends the check. grade.test.ts has a program that plays every game.
 test('a bug gives exit code 1, the rule, the messages and a record', async () => {
-  const { code, stdout, summary } = await check('acceptor', '--', ...SAMPLE, 'promise-not-raised', '--help');
+  const { code, stdout, summary } = await check('acceptor', '--', ...SAMPLE, 'invents-vote', '--help');
   expect(code).toBe(1);
   expect(summary).toEqual({
-    ...{ passed: false, games: expect.any(Number), rules: ['G9'], record: expect.any(String) },
+    ...{ passed: false, games: expect.any(Number), rules: ['G6'], record: expect.any(String) },
     ...{ seed: '1', role: 'acceptor', remarks: [] },
-    scores: { basic: 1, rivals: 1, network: 0, crashes: 1, progress: 1 },
+    scores: { basic: 0, rivals: 0, network: 0, crashes: 0, progress: 0 },
   });
-  expect(stdout).toMatch(/Rule G9 is broken[^]*← accept\(\d, "\d\d:\d\d"\) from P\d\n {2}→ store \{"promised":0/);
+  expect(stdout).toMatch(/Rule G6 is broken[^]*← prepare\(\d\) from P\d\n {2}→ store \{"promised":\d/);
   expect(readRecord(readFileSync(summary.record, 'utf8')).ok).toBe(true);
 });
 
