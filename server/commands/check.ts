@@ -20,7 +20,9 @@ import { cut, type Input, type Output } from '../../shared/paxos/programs/lines.
 import { playOn } from '../../shared/paxos/programs/play-on.ts';
 import { ForeignValue, Trial, type Subject } from '../../shared/paxos/programs/trial.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
+import { absentProgram } from '../programs/grading/command-words.ts';
 import { Program, ProgramError, type Patience } from '../programs/program.ts';
+import { showStderr } from '../programs/stderr.ts';
 import { TimeLimit } from '../programs/time-limit.ts';
 import { positiveNumber, UsageError, type Command } from './command.ts';
 import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
@@ -29,8 +31,8 @@ const RANDOM_GAMES = 400;
 /** How long to search for a game in which a violation does harm. */
 const PLAY_ON_MS = 2000;
 const DEFAULT_SEED = '1';
-/** How much of the program's stderr is shown with a failure. */
-const LOG_LINES = 20;
+/** How many characters of the program's stderr are kept. */
+const LOG_LENGTH = 100_000;
 
 const LEFTOVER = `
 The program seems to keep something from an earlier game: a new process plays the game below correctly.
@@ -113,7 +115,14 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       feedback += `${text}\n`;
       console.log(text);
     };
-    const run = new Run(command, cwd, verbose === true, patienceOf(more), new TimeLimit(timeLimit));
+    const patience = patienceOf(more);
+    const absent = absentProgram(command, cwd);
+    const search = absent === undefined ? null : await import('../programs/grading/misplaced-program.ts');
+    // On Gradescope the command is the instructor's, so a student can't correct its path.
+    const place = more.gradescope === undefined ? null : await search?.relocate(role, command, cwd);
+    const launch = place?.launch ?? { command, cwd };
+    if (place?.launch) say(place.note);
+    const run = new Run(launch.command, launch.cwd, verbose === true, patience, new TimeLimit(timeLimit));
     try {
       const checked = await run.check(role, seed);
       const { games, failed, remarks, longer, isLeftover } = checked;
@@ -139,7 +148,8 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       summary.error = error.message;
-      feedback = `${error.message}\n${run.log}`.trimEnd();
+      const advice = place?.note ?? (run.games === 0 ? search?.adviceOn(command, cwd) : undefined);
+      feedback = [advice, error.message, run.log].filter(Boolean).join('\n').trimEnd();
       throw new ProgramError(feedback);
     } finally {
       if (json) console.log(JSON.stringify({ ...summary, games: run.games, scores: run.scores }));
@@ -197,7 +207,7 @@ class Run implements Subject {
   constructor(command: readonly string[], cwd: string, isVerbose: boolean, patience: Patience, timeLimit: TimeLimit) {
     this.#timeLimit = timeLimit;
     this.#isVerbose = isVerbose;
-    const keep = (text: string): void => void (this.#stderr = (this.#stderr + text).slice(-LOG_LINES * 200));
+    const keep = (text: string): void => void (this.#stderr = (this.#stderr + text).slice(-LOG_LENGTH));
     const show = (text: string): void => void process.stderr.write(text);
     this.#start = () =>
       new Program(command, {
@@ -220,9 +230,7 @@ class Run implements Subject {
 
   /** The end of the program's stderr under a heading, or nothing. After a failure, it is that of the shrunk game. */
   get log(): string {
-    if (this.#stderr === '') return '';
-    const lines = this.#stderr.trimEnd().split('\n').slice(-LOG_LINES);
-    return `\nThe program's stderr ends with:\n${lines.map((line) => `  ${line}\n`).join('')}`;
+    return showStderr(this.#stderr);
   }
 
   async check(role: Role, seed: string): Promise<Checked & { longer: Trial | null; isLeftover: boolean }> {

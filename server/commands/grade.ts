@@ -1,19 +1,16 @@
 /** The `grade` command. docs/grading.md describes it. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { existsSync, mkdtempSync, realpathSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
 import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
-import { gradeSubmission, ungraded, type Plan } from '../programs/grading/grade-submission.ts';
-import {
-  gradesCsv,
-  isGradesCsv,
-  maximumOf,
-  oneLine,
-  statusOf,
-  totalOf,
-  type Row,
-} from '../programs/grading/grades-csv.ts';
-import { FEEDBACK_MARK, findSubmissions, type Entry } from '../programs/grading/submissions.ts';
+import { ArchiveError } from '../programs/grading/archives.ts';
+import { withSlashes } from '../programs/grading/command-words.ts';
+import { openDownload, type Entry } from '../programs/grading/download.ts';
+import type { Merged } from '../programs/grading/edits.ts';
+import { discard, gradeSubmission, ungraded, type Plan } from '../programs/grading/grade-submission.ts';
+import { maximumOf, oneLine, reasonOf, statusOf, totalOf, type Result } from '../programs/grading/grades-csv.ts';
+import type { Layout } from '../programs/grading/layouts.ts';
+import { Output } from '../programs/grading/output.ts';
 import { CommandError, positiveNumber, UsageError, type Command } from './command.ts';
 import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
 
@@ -36,11 +33,14 @@ const options = {
 } as const;
 
 export const grade: Command<typeof options> = {
-  usage: '[acceptor|proposer] FOLDER [OPTION...] [-- COMMAND]',
-  help: ({ name }) => `Checks every submission in FOLDER, one subfolder each, and writes the scores as CSV.
+  usage: '[acceptor|proposer] DOWNLOAD [OPTION...] [-- COMMAND]',
+  help: ({
+    name,
+  }) => `Checks every submission, and writes the scores as CSV. What you have typed into that file is kept.
+DOWNLOAD is a zip file from Moodle, Canvas or Gradescope, packed or unpacked, or a folder with a subfolder for each student.
 It finds acceptor.py, acceptor.mjs, acceptor.js or an executable named acceptor, and likewise the proposer.
 
-  ${name} submissions
+  ${name} submissions.zip
   ${name} submissions --acceptor "ruby acceptor.rb" --proposer "ruby proposer.rb"
   ${name} acceptor submissions -- python3 acceptor.py
 
@@ -63,9 +63,9 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
     const own = operands.slice(0, operands.length - command.length);
     const only = own.length > 1 ? ROLES.find((role) => role === own[0]) : undefined;
     const [folder, ...surplus] = only === undefined ? own : own.slice(1);
-    if (!folder || surplus.length > 0) throw new UsageError('Name one folder, with a subfolder for each submission.');
+    if (!folder || surplus.length > 0) throw new UsageError('Name one zip file or folder with the submissions.');
     if (args.includes('--') && (only === undefined || !command[0])) {
-      throw new UsageError("With --, name a role and the folder before it, and that role's command after it.");
+      throw new UsageError("With --, name a role and the download before it, and that role's command after it.");
     }
     const commands = new Map<Role, readonly string[] | null>();
     for (const role of ROLES) {
@@ -74,7 +74,8 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
       if (line !== undefined && (!isGraded || command.length > 0 || line.trim() === '')) {
         throw new UsageError(`--${role} needs a command, and goes with neither the other role nor --.`);
       }
-      if (isGraded) commands.set(role, line === undefined ? (command.length > 0 ? command : null) : [...SHELL, line]);
+      const words = line === undefined ? command : [...SHELL, line];
+      if (isGraded) commands.set(role, words.length > 0 ? words.map(withSlashes) : null);
     }
     const { first, later } = patienceOf(values);
     const plan: Plan = {
@@ -86,106 +87,152 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
     const jobs = Math.ceil(positiveNumber('--jobs', values.jobs) ?? DEFAULT_JOBS);
     if (values.out === '') throw new UsageError('--out needs the name of a file.');
     const out = path.resolve(cwd, values.out ?? DEFAULT_OUT);
-    await gradeAll(submissionsIn(path.resolve(cwd, folder), out), plan, jobs, out);
+    await withScratch(async (scratch, stop) => {
+      const layout = await submissionsIn(path.resolve(cwd, folder), out, scratch, stop);
+      await gradeAll(layout, { plan, jobs, out, scratch, stop });
+    });
   },
 };
 
-function submissionsIn(folder: string, out: string): readonly Entry[] {
-  let found;
+/** Runs the task with a temporary folder, and with a signal that fires on Ctrl+C. */
+async function withScratch(task: (scratch: string, stop: AbortSignal) => Promise<void>): Promise<void> {
+  let scratch;
   try {
-    found = findSubmissions(Buffer.from(folder));
+    scratch = realpathSync(mkdtempSync(path.join(tmpdir(), 'three-armies-grade-')));
   } catch (error) {
-    const { code = '', message } = error as NodeJS.ErrnoException;
-    const advice: Readonly<Record<string, string>> = {
-      ENOENT: 'there is no such folder.',
-      ENOTDIR: 'it is a file. If it is an archive, unpack it first.',
-    };
-    throw new CommandError(`Cannot read ${folder}: ${advice[code] ?? message}`);
+    throw new CommandError(`Cannot create a temporary folder: ${(error as Error).message}. Set TMPDIR to another.`);
   }
-  if (found.submissions.length === 0) {
-    throw new CommandError(`${folder} has no submissions. Put each student's files in a subfolder of their own.`);
+  const stop = new AbortController();
+  const interrupt = (): void => stop.abort();
+  for (const signal of SIGNALS) process.on(signal, interrupt);
+  // A closed terminal or pipe must not end this process before its children.
+  process.stderr.on('error', () => undefined);
+  try {
+    await task(scratch, stop.signal);
+  } finally {
+    await discard(scratch);
+    for (const signal of SIGNALS) process.off(signal, interrupt);
   }
-  const strays = found.strays.filter(({ location }) => location.toString() !== out).map(({ name }) => oneLine(name));
+}
+
+async function submissionsIn(
+  download: string,
+  out: string,
+  scratch: string,
+  stop: AbortSignal,
+): Promise<Layout<Entry>> {
+  const layout = await openDownload(download, scratch, stop).catch((error: unknown) => {
+    if (stop.aborted) throw new CommandError('Interrupted.');
+    const { code, message } = error as NodeJS.ErrnoException;
+    const cause = error instanceof ArchiveError ? `it ${message}. Download it again, or unpack it yourself.` : message;
+    throw new CommandError(
+      `Cannot read ${download}: ${code === 'ENOENT' ? 'there is no such file or folder.' : cause}`,
+    );
+  });
+  if (layout.submissions.length === 0) {
+    throw new CommandError(
+      `${download} has no submissions. Name a download from Moodle, Canvas or Gradescope, or a folder with a subfolder or an archive for each student.`,
+    );
+  }
+  const isOutput = ({ location }: Entry): boolean => location.toString().startsWith(out.replace(/csv$/i, ''));
+  const strays = layout.strays.filter((entry) => !isOutput(entry)).map(({ name }) => oneLine(name));
   if (strays.length > 0) console.error(`Skipping files that are in no submission's folder: ${strays.join(', ')}`);
-  return found.submissions;
+  return layout;
 }
 
 /** Resolves the links in a path whose end may not exist yet. */
 const real = (file: string): string =>
   existsSync(file) ? realpathSync(file) : path.join(real(path.dirname(file)), path.basename(file));
 
-/** Creates the folder for the feedback. Only what an earlier run has written may be replaced. */
-function prepareOutput(out: string, submissions: readonly Entry[]): string {
-  const feedback = `${out.replace(/\.csv$/i, '')}-feedback`;
-  const owner = submissions.find(({ location }) => real(out).startsWith(real(location.toString()) + path.sep));
-  if (owner !== undefined) throw new Error(`it is inside the submission "${oneLine(owner.name)}"`);
-  const earlier = existsSync(out) ? readFileSync(out, 'utf8') : '';
-  if (earlier !== '' && !isGradesCsv(earlier)) throw new Error('it already exists, and is not from this command');
-  mkdirSync(feedback, { recursive: true });
-  const files = readdirSync(feedback);
-  if (files.length > 0 && !files.includes(FEEDBACK_MARK)) throw new Error(`${feedback} contains other files`);
-  writeFileSync(path.join(feedback, FEEDBACK_MARK), '');
-  return feedback;
-}
-
-async function gradeAll(submissions: readonly Entry[], plan: Plan, jobs: number, out: string): Promise<void> {
+async function gradeAll(
+  { system, submissions }: Layout<Entry>,
+  { plan, jobs, out, scratch, stop }: { plan: Plan; jobs: number; out: string; scratch: string; stop: AbortSignal },
+): Promise<void> {
   const roles = [...plan.commands.keys()];
   const waiting = roles.map((role) => ungraded(role, 'The run had not got this far.'));
-  const rows = submissions.map(({ name }): Row => ({ name, marks: waiting }));
-  const writing = <Result>(write: () => Result): Result => {
-    try {
-      return write();
-    } catch (error) {
-      throw new CommandError(`Cannot write ${out}: ${(error as Error).message}. Name another file with --out.`);
-    }
-  };
-  const feedback = writing(() => prepareOutput(out, submissions));
-  // Renaming means that the file is whole at every moment.
-  const save = (): void => {
-    const draft = path.join(feedback, '.draft.csv');
-    writeFileSync(draft, gradesCsv(rows, roles, plan.seed, path.dirname(out)));
-    renameSync(draft, out);
-  };
-  writing(save);
+  const results = submissions.map((submission): Result => ({ submission, marks: waiting }));
+  let output: Output;
+  try {
+    const holdsOut = ({ entry }: { entry: Entry }): boolean =>
+      real(out).startsWith(real(entry.location.toString()) + path.sep);
+    const owner = submissions.find(({ parts }) => parts.some(holdsOut));
+    if (owner !== undefined) throw new Error(`it is inside the submission "${oneLine(owner.name)}"`);
+    output = new Output(out, roles, plan.seed);
+    output.save(results);
+  } catch (error) {
+    throw new CommandError(`Cannot write ${out}: ${(error as Error).message}. Name another file with --out.`);
+  }
 
-  const stop = new AbortController();
-  const interrupt = (): void => stop.abort();
-  for (const signal of SIGNALS) process.on(signal, interrupt);
-  // A closed terminal or pipe must not end this process before its children.
-  process.stderr.on('error', () => undefined);
-  console.error(
-    `Grading ${rows.length} ${rows.length === 1 ? 'submission' : 'submissions'} with seed ${plan.seed}, ${jobs} at a time. They are not sandboxed.`,
-  );
+  const count = `${results.length} ${results.length === 1 ? 'submission' : 'submissions'}`;
+  const source = system === null ? '' : ` from ${system}`;
+  console.error(`Grading ${count}${source} with seed ${plan.seed}, ${jobs} at a time. They are not sandboxed.`);
   const queue = submissions.entries();
   let done = 0;
   const work = async (): Promise<void> => {
     for (const [i, submission] of queue) {
-      const { name } = submission;
       const began = performance.now();
-      const marks = await gradeSubmission(submission, plan, path.join(feedback, name), stop.signal);
-      if (stop.signal.aborted) return;
-      const row = { name, marks };
-      rows[i] = row;
+      const marks = await gradeSubmission(submission, plan, scratch, stop);
+      if (stop.aborted) return;
+      const result = withSavedFeedback({ submission, marks }, output);
+      results[i] = result;
       done += 1;
-      const total = totalOf(row);
-      const score = total === null ? '' : `, ${total} of ${maximumOf(row)}`;
+      const total = totalOf(result);
       const seconds = Math.round((performance.now() - began) / 1000);
-      console.error(`[${done}/${rows.length}] ${oneLine(name)}: ${statusOf(row)}${score} (${seconds} s)`);
+      const outcome = total === null ? `. ${reasonOf(result)}` : `, ${total} of ${maximumOf(result)} (${seconds} s)`;
+      console.error(oneLine(`[${done}/${results.length}] ${submission.name}: ${statusOf(result)}${outcome}`));
       try {
-        save();
+        output.save(results);
       } catch {
         // A spreadsheet on Windows locks the file while it is open. The last attempt reports that.
       }
     }
   };
-  await Promise.all(Array.from({ length: Math.min(jobs, rows.length) }, work));
-  for (const signal of SIGNALS) process.off(signal, interrupt);
-  writing(save);
+  await Promise.all(Array.from({ length: Math.min(jobs, results.length) }, work));
 
-  if (stop.signal.aborted) throw new CommandError(`Interrupted. ${out} has the scores of ${done} of ${rows.length}.`);
-  const statuses = rows.map(statusOf);
+  const table = finish(output, results);
+  if (stop.aborted) throw new CommandError(`Interrupted. ${out} has the scores of ${done} of ${results.length}.`);
+  summarise(output, results, table);
+}
+
+function withSavedFeedback(result: Result, output: Output): Result {
+  try {
+    output.saveFeedback(result);
+    return result;
+  } catch (error) {
+    const reason = `Cannot save the feedback (${(error as Error).message}). Correct that, and grade again.`;
+    return { ...result, marks: result.marks.map(({ role }) => ungraded(role, reason)) };
+  }
+}
+
+/** Saves the table for the last time, and names the copies that the run has made. */
+function finish(output: Output, results: readonly Result[]): Merged {
+  try {
+    return output.save(results);
+  } catch (error) {
+    let advice;
+    try {
+      advice = `The scores of this run are in ${output.saveElsewhere(results)}`;
+    } catch {
+      advice = 'Name another file with --out.';
+    }
+    throw new CommandError(`Cannot write ${output.file}: ${(error as Error).message}. ${advice}`);
+  } finally {
+    for (const copy of output.backups) console.log(`Saved a copy of an earlier file as ${oneLine(copy)}`);
+  }
+}
+
+function summarise({ file, feedback }: Output, results: readonly Result[], { rows, unmatched }: Merged): void {
+  const statuses = results.map(statusOf);
   const counts = [...new Set(statuses)].map((status) => `${statuses.filter((one) => one === status).length} ${status}`);
-  console.log(`Wrote ${out}: ${counts.join(', ')}.\nThe feedback is in ${feedback}`);
-  const blank = rows.filter((row) => totalOf(row) === null).length;
+  console.log(`Wrote ${file}: ${counts.join(', ')}.\nThe feedback is in ${feedback}`);
+  for (const row of rows) {
+    const { submission, name, total, edited = '', computed_total: computed } = row;
+    const who = oneLine(name || submission || 'a row without a name');
+    if (unmatched.includes(row)) console.log(`Kept the edited row of ${who}, which matches no submission.`);
+    else if (edited.split(' ').includes('total')) {
+      console.log(`Kept the typed total of ${who}: ${oneLine(total || 'blank')} (computed: ${computed || 'blank'}).`);
+    }
+  }
+  const blank = rows.filter((row) => row['total'] === '' && !unmatched.includes(row)).length;
   if (blank > 0) console.log(`Rows without a total: ${blank}. Their "reason" says what to do.`);
 }

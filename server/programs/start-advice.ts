@@ -55,8 +55,8 @@ export function fileFault([file = '', script = '']: readonly string[], cwd: stri
     const hasCrlf = headOf(path.resolve(cwd, script))?.includes('\r\n') === true;
     return hasCrlf ? `${script} has Windows line ends (CRLF), which a shell can't read. ${USE_LF}` : null;
   }
-  const head = isPath(file) ? headOf(path.resolve(cwd, file)) : null;
-  if (head === null) return null;
+  const head = isPath(file) ? headOf(path.resolve(cwd, file))?.toString() : undefined;
+  if (head === undefined) return null;
   if (head.startsWith('\uFEFF#!')) {
     return `${file} has a byte-order mark before its #! line. Save it as UTF-8 without BOM.`;
   }
@@ -86,13 +86,14 @@ function kindOf(file: string): 'file' | 'folder' | null {
   }
 }
 
-function headOf(file: string): string | null {
+/** The first bytes of a file. Null if it is no file, or can't be read. */
+export function headOf(file: string): Buffer | null {
   if (kindOf(file) !== 'file') return null;
   try {
     const [descriptor, buffer] = [openSync(file, 'r'), Buffer.alloc(1024)];
     const length = readSync(descriptor, buffer);
     closeSync(descriptor);
-    return buffer.toString('utf8', 0, length);
+    return buffer.subarray(0, length);
   } catch {
     return null;
   }

@@ -1,47 +1,33 @@
 /** `grade` and Gradescope's file, with submissions as an LMS's download has them. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { writeGradescope } from '../../server/programs/gradescope.ts';
-import { findProgram, findSubmissions } from '../../server/programs/grading/submissions.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { AREAS, NO_SCORES } from '../../shared/paxos/programs/check.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
+import { folderWith, zipOf } from '../support/programs/uploads.ts';
 import { CLI } from '../support/server-process.ts';
 
 const ROOT = path.join(import.meta.dirname, '..', '..');
-const scratch = mkdtempSync(path.join(tmpdir(), 'grade-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
 
 const read = (...parts) => readFileSync(path.join(...parts), 'utf8');
 const shell = (script) => `#!/bin/sh\n${script}\n`;
 const sample = (trait = '') => shell(`exec "${process.execPath}" "${ROOT}/test/support/programs/paxos.mjs" ${trait}`);
-const STARTER = read(ROOT, 'examples/starters/python/acceptor.py');
 
 /** Ignores signals, and has a child in its own group and, on Linux, one in a session of its own. */
 const STUBBORN = `trap '' INT TERM HUP; sleep 600 & near=$!
 ${process.platform === 'linux' ? 'setsid' : ''} sleep 600 & echo $$ $near $! >> "$PIDS"`;
 
-/** A name that ends in a slash is an empty folder. No file is executable, as after unpacking a zip. */
-function folderWith(files) {
-  const folder = mkdtempSync(path.join(scratch, 'case-'));
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(path.join(folder, name.replace(/[^/]*$/, '')), { recursive: true });
-    if (!name.endsWith('/')) writeFileSync(path.join(folder, name), text);
-  }
-  return folder;
-}
-
 function start(cwd, ...args) {
   const env = { ...process.env, PIDS: path.join(cwd, 'pids') };
   const child = spawn(process.execPath, [...CLI, ...args], { cwd, env });
-  let stderr = '';
-  child.stderr.on('data', (text) => (stderr += text));
-  return { child, ended: once(child, 'close').then(([code]) => ({ code, stderr })) };
+  const output = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr']) child[name].on('data', (text) => (output[name] += text));
+  return { child, ended: once(child, 'close').then(([code]) => ({ code, ...output })) };
 }
 
 const PATIENT = [`--startup=${PATIENCE_MS / 1000}`, `--per-line=${PATIENCE_MS / 1000}`];
@@ -81,9 +67,9 @@ test('every kind of submission gets its row, and none is changed or left running
     ["'-empty", '0', 'missing', 'The submission has no files.'],
     ["'=1+1", '0', 'failed', expect.stringMatching(/G6/)],
     ['flood', '0', 'error', expect.stringContaining('not valid')],
-    ['late.zip', '', 'unopened', 'Unpack late.zip, and grade again.'],
+    ['late.zip', '', 'unopened', expect.stringMatching(/^late.zip is not a zip.*grade again/)],
     ['quits', '0', 'error', expect.stringContaining('exited with code 3')],
-    ['zipped', '', 'unopened', 'Unpack lab.zip, and grade again.'],
+    ['zipped', '', 'unopened', expect.stringMatching(/^lab.zip is not a zip.*grade again/)],
     ['王伟 2024', '5', 'passed', ''],
   ]);
   expect(AREAS.map((area) => rows[6][`acceptor_${area}`])).toEqual(['1', '1', '1', '1', '1']);
@@ -110,7 +96,7 @@ test('Ctrl+C keeps the finished rows, and leaves no process', async () => {
   const { child, ended } = start(cwd, 'grade', 'proposer', 'in', '--jobs=1', ...PATIENT, '--', 'sh', 'hang.sh');
   await expect.poll(() => pidsIn(cwd).map(isAlive), { timeout: PATIENCE_MS }).toEqual([true, true, true]);
   child.kill('SIGINT');
-  expect(await ended).toEqual({ code: 1, stderr: expect.stringContaining('the scores of 1 of 3') });
+  expect(await ended).toMatchObject({ code: 1, stderr: expect.stringContaining('the scores of 1 of 3') });
   expect(rowsIn(cwd).map(({ status, total }) => `${status} ${total}`)).toEqual(['missing 0', 'ungraded ', 'ungraded ']);
   expect(pidsIn(cwd).filter(isAlive)).toEqual([]);
 });
@@ -118,43 +104,50 @@ test('Ctrl+C keeps the finished rows, and leaves no process', async () => {
 test.each([
   ['in/ann/grades.csv', /inside the submission "ann"/],
   ['roster.csv', /already exists/],
+  ['roster.csv/grades.csv', /Cannot write.*--out/],
 ])('the output may not go to %s', async (out, message) => {
   const cwd = folderWith({ 'in/ann/': '', 'roster.csv': 'name' });
-  expect(await start(cwd, 'grade', 'in', '--out', out).ended).toEqual({
+  expect(await start(cwd, 'grade', 'in', '--out', out).ended).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(message),
   });
   expect(readdirSync(cwd, { recursive: true }).sort()).toEqual(['in', 'in/ann', 'roster.csv']);
 });
 
-test.each([
-  [
-    ['download/ann/acceptor.py', 'download/bo/', 'download/index.html', 'download.zip'],
-    ['ann', 'bo'],
-  ],
-  [['ann/acceptor/', 'ann/proposer/'], ['ann']],
-  [
-    ['ann/', 'ann.zip', 'bo.tar.gz', '.git/', 'old-feedback/.three-armies-feedback'],
-    ['ann', 'bo.tar.gz'],
-  ],
-])('the submissions among %j are %j', (files, names) => {
-  const folder = folderWith(Object.fromEntries(files.map((file) => [file, ''])));
-  expect(findSubmissions(Buffer.from(folder)).submissions.map(({ name }) => name)).toEqual(names);
+test("Canvas's zip file is graded as it comes, and a second run keeps a typed total", async () => {
+  const download = zipOf({
+    'holtmara_4410_99120_acceptor-1.js': 'const s = null; s.promised;',
+    'diazleo_LATE_4411_99121_lab.zip': zipOf({ 'lab\\acceptor.sh': shell('exec ruby0 a.rb').replaceAll('\n', '\r\n') }),
+    'lina_4412_link.html': '',
+  });
+  const cwd = folderWith({ 'submissions.zip': download });
+  const { code, stderr } = await start(cwd, 'grade', 'acceptor', 'submissions.zip', '--jobs=2', ...PATIENT).ended;
+  expect([code, stderr]).toEqual([0, expect.stringMatching(/3 submissions from Canvas[^]*ruby0 is not installed/)]);
+  expect(rowsIn(cwd).map(({ name, id, late, total, reason }) => [name, id, late, total, reason])).toEqual([
+    ['diazleo', '4411', 'late', '', expect.stringMatching(/^ruby0 is not installed/)],
+    ['holtmara', '4410', '', '0', expect.stringMatching(/TypeError: Cannot read properties of null \(.*\)$/)],
+    ['lina', '4412', '', '', expect.stringContaining('link.html')],
+  ]);
+
+  writeFileSync(path.join(cwd, 'grades.csv'), read(cwd, 'grades.csv').replace('lina_4412,,', 'lina_4412,4,'));
+  writeFileSync(path.join(cwd, 'submissions.zip'), zipOf({ 'lina_4412_link.html': '' }));
+  const { stdout } = await start(cwd, 'grade', 'acceptor', 'submissions.zip').ended;
+  expect(stdout).toMatch(/grades\.backup\.csv[^]*Kept the typed total of lina: 4/);
+  expect(rowsIn(cwd)).toMatchObject([{ total: '4', edited: 'total', computed_total: '' }]);
 });
 
-test.each([
-  [{ 'a/Acceptor.js': '', 'a/old/acceptor.py': '' }, null, { cwd: 'a', command: [process.execPath, './Acceptor.js'] }],
-  [{ 'acceptor.py': STARTER, 'acceptor.mjs': '' }, null, { cwd: '', command: [process.execPath, './acceptor.mjs'] }],
-  [{ 'acceptor.py': STARTER }, null, { command: ['python3', './acceptor.py'] }],
-  [{ 'v1/acceptor.py': '', 'v2/acceptor.py': '' }, null, { status: 'unclear' }],
-  [{ 'proposer.py': '', 'acceptor.c': '' }, null, { status: 'missing' }],
-  [{ 'lab/src/a.rb': '', 'notes.txt': '' }, ['ruby', 'src/a.rb'], { cwd: 'lab' }],
-  [{ 'lab/Makefile': '', 'lab.zip': '' }, ['make', 'run'], { cwd: 'lab' }],
-  [{ 'lab.zip': '' }, ['make', 'run'], { status: 'unopened' }],
-])('finding the acceptor, case %#', (files, command, expected) => {
-  const root = folderWith(files);
-  const found = findProgram(root, 'acceptor', command);
-  expect({ ...found, cwd: path.relative(root, found.cwd ?? root) }).toMatchObject(expected);
+test('a command with a Windows path runs the program', async () => {
+  const cwd = folderWith({ 'in/ann/src/acceptor.sh': 'echo It ran >&2' });
+  await start(cwd, 'grade', 'acceptor', 'in', '--acceptor', 'sh src\\acceptor.sh', ...PATIENT).ended;
+  expect(rowsIn(cwd)).toMatchObject([{ reason: expect.stringMatching(/It ran$/) }]);
+});
+
+test('on Gradescope, check finds a program in a folder, and elsewhere it names the folder', async () => {
+  const cwd = folderWith({ 'paxos-lab/acceptor.sh': 'echo It ran >&2' });
+  const check = (...args) => start(cwd, 'check', 'acceptor', ...args, ...PATIENT, '--', 'sh', 'acceptor.sh').ended;
+  const [, { stderr }] = await Promise.all([check('--gradescope=results.json'), check()]);
+  expect(JSON.parse(read(cwd, 'results.json')).tests[0].output).toMatch(/uses paxos-lab\/acceptor.sh[^]*It ran/);
+  expect(stderr).toContain('Did you mean paxos-lab/acceptor.sh?');
 });
 
 test("Gradescope's file is valid after exit code 2, and keeps the other role's tests", async () => {

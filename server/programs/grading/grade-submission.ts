@@ -1,13 +1,17 @@
-/** Grades one submission in a temporary copy, and saves its feedback. */
-import { copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+/** Grades one submission in a temporary copy. */
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { NO_SCORES, type Scores } from '../../../shared/paxos/programs/check.ts';
 import type { Role } from '../../../shared/paxos/programs/games.ts';
 import { cut } from '../../../shared/paxos/programs/lines.ts';
+import { errorMessageIn, stderrShownIn } from '../stderr.ts';
 import { timeLimitWords } from '../time-limit.ts';
+import { diagnose } from './diagnose.ts';
+import type { Entry } from './download.ts';
+import { findProgram, type Launch, type Obstacle } from './find-program.ts';
+import type { Submission } from './layouts.ts';
 import { runCheck, type Ended } from './run-check.ts';
-import { copySubmission, findProgram, notUnpacked, type Entry, type Launch, type Obstacle } from './submissions.ts';
+import { makeWorkingCopy, type WorkingCopy } from './working-copy.ts';
 
 /** A check stops itself at its limit. It is killed if it hasn't explained its result this much later. */
 const OVERTIME_SECONDS = 20;
@@ -25,13 +29,13 @@ export interface Plan {
 
 export interface Mark {
   readonly role: Role;
-  readonly status: 'passed' | 'failed' | 'error' | 'timeout' | 'ungraded' | Obstacle['status'];
+  readonly status: 'passed' | 'failed' | 'error' | 'timeout' | Obstacle['status'];
   /** Null if a person has to step in, so that an LMS doesn't import a zero. */
   readonly scores: Scores | null;
   readonly reason: string;
   readonly rules?: readonly string[];
   readonly remarks?: readonly string[];
-  /** The saved files. */
+  /** The text for the student, and the record of the failed game. */
   readonly feedback?: string;
   readonly record?: string;
 }
@@ -54,86 +58,90 @@ const obstructed = (role: Role, obstacle: Obstacle): Mark => ({
   scores: obstacle.status === 'missing' ? NO_SCORES : null,
 });
 
+/** A program can make its files impossible to delete. */
+export const discard = (folder: string): Promise<void> =>
+  rm(folder, { recursive: true, force: true, maxRetries: 2 }).catch(() => undefined);
+
 /** Returns a mark for each role, whatever goes wrong. Those that are returned after `stop` has fired mean nothing. */
 export async function gradeSubmission(
-  submission: Entry,
+  { parts }: Submission<Entry>,
   plan: Plan,
-  saveIn: string,
+  scratch: string,
   stop: AbortSignal,
 ): Promise<Mark[]> {
   const roles = [...plan.commands.keys()];
-  if (!submission.isFolder) return roles.map((role) => obstructed(role, notUnpacked(submission.name)));
+  if (parts.length === 0) return roles.map((role) => ungraded(role, 'The download lists it, but lacks its folder.'));
   const marks: Mark[] = [];
-  let scratch: string | undefined;
+  let folder: string | undefined;
   try {
-    scratch = await mkdtemp(path.join(tmpdir(), 'three-armies-grade-'));
-    const copy = path.join(scratch, 'submission');
-    await copySubmission(submission.location, copy, stop);
+    folder = await mkdtemp(path.join(scratch, 'run-'));
+    const commands = [...plan.commands.values()].flat().join(' ');
+    const copy = await makeWorkingCopy(parts, path.join(folder, 'submission'), commands, stop);
     // Both are found before either runs, because a program may write files.
     const programs = [...plan.commands].map(([role, command]) => ({ role, found: findProgram(copy, role, command) }));
-    await rm(saveIn, { recursive: true, force: true });
     const began = performance.now();
     for (const [i, { role, found }] of programs.entries()) {
       // A slow acceptor can't use up the proposer's share, but a quick one leaves it more.
       const left = plan.timeLimit - (performance.now() - began) / 1000;
       const seconds = Math.max(left / (roles.length - i), plan.timeLimit / roles.length);
       marks.push(
-        'status' in found ? obstructed(role, found) : await gradeRole(role, found, { plan, seconds, saveIn, stop }),
+        'status' in found ? obstructed(role, found) : await gradeRole(role, found, { copy, plan, seconds, stop }),
       );
     }
   } catch (error) {
-    marks.push(...roles.slice(marks.length).map((role) => ungraded(role, (error as Error).message)));
+    const reason = `This machine could not run it (${(error as Error).message}). Correct that, and grade again.`;
+    marks.push(...roles.slice(marks.length).map((role) => ungraded(role, reason)));
   } finally {
-    // A program can make its files impossible to delete.
-    if (scratch !== undefined)
-      await rm(scratch, { recursive: true, force: true, maxRetries: 2 }).catch(() => undefined);
+    if (folder !== undefined) await discard(folder);
   }
   return marks;
 }
 
 async function gradeRole(
   role: Role,
-  { cwd, command }: Launch,
-  { plan, seconds, saveIn, stop }: { plan: Plan; seconds: number; saveIn: string; stop: AbortSignal },
+  launch: Launch,
+  { copy, plan, seconds, stop }: { copy: WorkingCopy; plan: Plan; seconds: number; stop: AbortSignal },
 ): Promise<Mark> {
   const limit = Math.ceil(seconds);
   const overdue = AbortSignal.timeout((limit + OVERTIME_SECONDS) * 1000);
-  const args = [role, '--json', `--seed=${plan.seed}`, `--time-limit=${limit}`, ...plan.passedOn, '--', ...command];
-  const ended = await runCheck(args, cwd, AbortSignal.any([stop, overdue]));
+  const options = ['--json', `--seed=${plan.seed}`, `--time-limit=${limit}`, ...plan.passedOn];
+  const args = [role, ...options, '--', ...launch.command];
+  const ended = await runCheck(args, launch.cwd, AbortSignal.any([stop, overdue]));
   stop.throwIfAborted();
 
-  const { summary, text } = read(ended);
-  await mkdir(saveIn, { recursive: true });
-  const feedback = path.join(saveIn, `${role}.txt`);
+  const { summary, text } = read(ended, copy.root);
   const late = timeLimitWords(limit);
-  if (summary === null) {
-    const reason = overdue.aborted ? late : 'The check ended without a result.';
-    await writeFile(feedback, `${reason}\n${text}\n`);
+  if (summary === null || !hasVerdict(summary)) {
+    const reason = overdue.aborted ? late : `The check ended without a result. ${errorMessageIn(ended.stderr)}`.trim();
+    const feedback = `${reason}\n${text}\n`;
     if (overdue.aborted) return { role, status: 'timeout', scores: NO_SCORES, reason, feedback };
-    return { ...ungraded(role, reason), feedback };
+    return { ...ungraded(role, cut(reason, LONGEST_REASON)), feedback };
   }
 
-  const { passed, rules, scores, error } = summary;
-  const record = path.join(saveIn, `${role}.jsonl`);
-  if (summary.record !== null) await copyFile(summary.record, record);
-  await writeFile(feedback, `${summary.record === null ? text : text.replace(summary.record, `${role}.jsonl`)}\n`);
+  const { passed, rules, scores, error, record } = summary;
+  const stderr = stderrShownIn(text);
+  const obstacle = error === undefined ? null : diagnose({ copy, role, launch, error, stderr });
+  if (obstacle !== null) return { ...obstructed(role, obstacle), feedback: `${obstacle.reason}\n\n${text}\n` };
+
   // An error has a heading, the indented input and answer, and then what was expected.
   const lines = (error ?? text).split('\n').filter((line) => /^(?!Failed with seed )\S/.test(line));
-  // If the program has exited, its stderr usually ends with the exception.
-  const exception = /^The program exited[^]*stderr ends with:\n[^]*?([^\n]*)$/.exec(text.trimEnd())?.[1]?.trim();
-  const parts = error === undefined ? [lines[0]] : [lines[0], exception ?? lines[1]];
-  const cause = cut(parts.join(' ').trim(), LONGEST_REASON);
+  const exception = /^The program (exited|was ended)/.test(error ?? '') ? errorMessageIn(stderr) : '';
+  const parts = error === undefined ? [lines[0]] : [lines[0], exception || lines[1]];
   const isLate = !passed && (error === late || text.includes(`stopped the check: ${late}`));
   return {
-    ...{ role, scores, rules, feedback, remarks: summary.remarks.map(({ id }) => id) },
+    ...{ role, scores, rules, remarks: summary.remarks.map(({ id }) => id) },
     status: passed ? 'passed' : isLate ? 'timeout' : error === undefined ? 'failed' : 'error',
-    reason: passed ? '' : cause,
-    ...(summary.record !== null && { record }),
+    reason: passed ? '' : cut(parts.join(' ').trim(), LONGEST_REASON),
+    feedback: `${text.replace(/(?<=^The game is saved in ).*/m, `${role}.jsonl`)}\n`,
+    ...(record !== null && { record: await readFile(record, 'utf8') }),
   };
 }
 
-/** Separates the last line from the feedback, and drops the lines that only make sense at a terminal. */
-function read({ stdout, stderr }: Ended): { summary: Summary | null; text: string } {
+/** A check that fails itself, as on a full disk, still prints a summary. */
+const hasVerdict = ({ passed, error, record }: Summary): boolean => passed || error !== undefined || record !== null;
+
+/** Separates the last line from the feedback, and drops what only makes sense at a terminal or in the temporary copy. */
+function read({ stdout, stderr }: Ended, root: string): { summary: Summary | null; text: string } {
   const lines = stdout.trimEnd().split('\n');
   let summary: Summary | null = null;
   try {
@@ -143,5 +151,11 @@ function read({ stdout, stderr }: Ended): { summary: Summary | null; text: strin
     // The check was killed.
   }
   const text = [...lines, ...stderr.split('\n')].filter((line) => !/^(Played \d+ of |Add --open )/.test(line));
-  return { summary, text: text.join('\n').trim() };
+  return {
+    summary,
+    text: text
+      .join('\n')
+      .replaceAll(root + path.sep, '')
+      .trim(),
+  };
 }

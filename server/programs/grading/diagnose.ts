@@ -1,0 +1,177 @@
+/**
+ * Decides whether a program failed because of this machine or of where its files are. A program can print anything and
+ * exit with any code, so its output only says where to look, and every finding is confirmed on the machine itself.
+ */
+import { spawnSync } from 'node:child_process';
+import { accessSync, constants, existsSync, statfsSync } from 'node:fs';
+import path from 'node:path';
+import { MEGABYTE } from '../../../shared/files/text-file.ts';
+import type { Role } from '../../../shared/paxos/programs/games.ts';
+import { headOf } from '../start-advice.ts';
+import { errorMessageIn } from '../stderr.ts';
+import { filesNamedBy, folderEnteredBy, manifestsReadBy, shellLineOf } from './command-words.ts';
+import { CODE, originalName, wordPattern } from './file-names.ts';
+import { notFound, type Launch, type Obstacle } from './find-program.ts';
+import { isScript, sourceOf, type WorkingCopy } from './working-copy.ts';
+
+const ABSENCE =
+  /not found|no such file|(can[’']?t|cannot|could not|unable to) (open|find|cd|read|access)|not recognized|no (rule to make|targets)|ENOENT|no POM/i;
+/** A version manager or an app store may leave a stand-in for these on the PATH. */
+const OFTEN_STUBBED = /^(python|ruby|node)[\d.]*$/;
+/** How shells, `env`, `make` and `cmd` name a command that they can't find. */
+const UNKNOWN_COMMAND = [
+  /([\w./+-]+)[’']?: (?:(?:command )?not found|No such file or directory|bad interpreter|cannot execute: required)/gi,
+  /command not found: ([\w./+-]+)/g,
+  /'([\w./+-]+)' is not recognized/g,
+];
+const UNKNOWN_MODULE = /(?:No module named|Cannot find (?:module|package)) '([^']+)'/;
+const LOADER_ERROR =
+  /Exec format error|cannot execute|error while loading shared libraries|version `\w+_[\d.]+' not found/;
+const PROBE_MS = 10_000;
+
+export interface Failure {
+  readonly copy: WorkingCopy;
+  readonly role: Role;
+  readonly launch: Launch;
+  /** The check's own message, which a program can't forge. */
+  readonly error: string;
+  readonly stderr: string;
+}
+
+/** Null if the failure is the program's own. */
+export function diagnose(failure: Failure): Obstacle | null {
+  const { error } = failure;
+  const hasNotStarted = error.startsWith('Cannot run');
+  const hasAnswered = !hasNotStarted && !/^The program (exited|was ended).*\n {2}Input line 1:/.test(error);
+  const lasting = fullDisk(failure) ?? missingModule(failure);
+  if (lasting !== null || hasAnswered) return lasting;
+  return (
+    missingTool(failure) ??
+    unrunnableFile(failure) ??
+    absentFile(failure, hasNotStarted) ??
+    (hasNotStarted ? machineFault(error) : null)
+  );
+}
+
+const machineFault = (reason: string): Obstacle => ({ status: 'ungraded', reason });
+
+function fullDisk({ copy, stderr }: Failure): Obstacle | null {
+  if (!/No space left|ENOSPC/.test(stderr)) return null;
+  const { bavail, bsize } = statfsSync(copy.root);
+  // A compiler deletes its unfinished output, so some space is free again.
+  const isFull = bavail * bsize < 50 * MEGABYTE;
+  return isFull ? machineFault('The disk with the temporary folder is full. Free some space, and grade again.') : null;
+}
+
+/** A module counts if the student has sent it or declared it. */
+function missingModule({ copy, stderr }: Failure): Obstacle | null {
+  const name = UNKNOWN_MODULE.exec(stderr)?.[1];
+  if (name === undefined) return null;
+  const files = copy.levels.flat();
+  const declarations = files.filter((file) => /\b(requirements\.txt|pyproject\.toml|package\.json)$/.test(file));
+  const word = new RegExp(wordPattern(name), 'i');
+  if (declarations.some((file) => word.test(sourceOf(path.join(copy.root, file))))) {
+    return machineFault(`The package ${name} is not installed on this machine. Install it, and grade again.`);
+  }
+  const stemOf = (file: string): string => originalName(path.basename(file)).replace(CODE, '').toLowerCase();
+  const sent = files.find((file) => stemOf(file) === stemOf(name) && CODE.test(originalName(path.basename(file))));
+  // Where the command's own file is missing, `absentFile` has the better explanation.
+  if (sent === undefined || /requireStack: \[\]/.test(stderr)) return null;
+  // An ES module must spell out the extension, on any machine.
+  if (path.resolve(copy.root, name) === path.join(copy.root, sent.replace(CODE, ''))) return null;
+  const reason = `The program can't import ${path.basename(name)}, but there is ${sent}. Rename or move it, and grade again.`;
+  return { status: 'unclear', reason };
+}
+
+function missingTool({ copy, launch: { command, cwd }, error, stderr }: Failure): Obstacle | null {
+  const scripts = copy.levels.flat().flatMap((file) => {
+    const source = sourceOf(path.join(copy.root, file));
+    // Make has default compilers.
+    if (/\bmakefile$/i.test(file)) return `${source} cc g++`;
+    if (/^#!(?!.*sh\b)/.test(source)) return source.split('\n', 1);
+    return isScript(file, source) || path.basename(file) === 'package.json' ? source : [];
+  });
+  // In a message that a script merely prints, a colon follows the name.
+  const isCalled = (tool: string): boolean => {
+    const call = new RegExp(String.raw`(?<![./])${wordPattern(tool)}(?![:.])`);
+    return [...command, ...scripts].some((text) => call.test(text));
+  };
+  // A script may carry on without a command, and then fail for a reason of its own.
+  const isFatal = error.includes('code 127') || ABSENCE.test(errorMessageIn(stderr));
+  const matches = isFatal ? UNKNOWN_COMMAND.flatMap((pattern) => [...stderr.matchAll(pattern)]) : [];
+  const reported = matches.map(([, tool = '']) => tool);
+  // The instructor's command may hide its stderr.
+  const line = error.includes('code 127') ? (shellLineOf(command) ?? '') : '';
+  const steps = /PATH=|activate/.test(line) ? [] : line.replaceAll(/"[^"]*"|'[^']*'/g, '""').split(/&&|;|\|/);
+  const started = [command[0] ?? '', ...steps.map((step) => step.trim().split(' ', 1).join())];
+  const suspects = [
+    ...started,
+    ...[...started, ...reported].map((file) =>
+      file.includes('/') ? interpreterOf(path.resolve(cwd, file)) : undefined,
+    ),
+    ...reported.filter((tool) => isCalled(tool) && !CODE.test(tool) && !isArgument(tool, stderr)),
+  ];
+  const missing = suspects.find((tool) => tool !== undefined && isToolName(tool) && !isInstalled(tool));
+  return missing === undefined
+    ? null
+    : machineFault(`${missing} is not installed on this machine, or is not on the PATH. Install it, and grade again.`);
+}
+
+const isToolName = (word: string): boolean => path.isAbsolute(word) || /^\w[\w.+-]*$/.test(word);
+
+/** As in `cat: notes: No such file or directory`, which is about a file and not a command. */
+function isArgument(word: string, stderr: string): boolean {
+  const complaint = new RegExp(String.raw`^(.*)${wordPattern(word)}[’']?: No such file`, 'm').exec(stderr)?.[1];
+  return complaint !== undefined && !/\b(env|g?make(\[\d+\])?|line \d+): [‘']?$/.test(complaint);
+}
+
+function interpreterOf(script: string): string | undefined {
+  return /^#!\s*(?:\S*\/env\s+(?:-S\s+)?)?(\S+)/.exec(headOf(script)?.toString() ?? '')?.[1];
+}
+
+function isInstalled(tool: string): boolean {
+  const run = (file: string, ...args: string[]): boolean =>
+    spawnSync(file, args, { stdio: 'ignore', timeout: PROBE_MS }).status === 0;
+  if (OFTEN_STUBBED.test(tool)) return run(tool, '--version');
+  if (path.isAbsolute(tool)) return existsSync(tool);
+  return process.platform === 'win32' ? run('where', tool) : run('/bin/sh', '-c', 'command -v "$0"', tool);
+}
+
+function unrunnableFile({ launch: { command, cwd }, stderr }: Failure): Obstacle | null {
+  const own = headOf(process.execPath)?.toString('latin1') ?? '';
+  for (const file of filesNamedBy(command)) {
+    const head = headOf(path.resolve(cwd, file))?.toString('latin1');
+    if (head === undefined) continue;
+    const isElf = head.startsWith('\x7FELF');
+    const isBinary = isElf || (/^(MZ|\xCF\xFA\xED\xFE)/.test(head) && head.includes('\0'));
+    // Bytes 18 and 19 of an ELF file name its processor.
+    const isForeign = !own.startsWith(head.slice(0, 2)) || (isElf && head.slice(18, 20) !== own.slice(18, 20));
+    if (isBinary && (isForeign || LOADER_ERROR.test(stderr))) {
+      return machineFault(`${file} was built for another system. Build it on this machine, and grade again.`);
+    }
+  }
+  try {
+    // Every file of the copy is executable, unless its disk is mounted with `noexec`.
+    const file = filesNamedBy(command).find((one) => headOf(path.resolve(cwd, one)) !== null);
+    if (file !== undefined && /Permission denied/.test(stderr)) accessSync(path.resolve(cwd, file), constants.X_OK);
+    return null;
+  } catch {
+    return machineFault('Programs may not run in the temporary folder. Set TMPDIR to another, and grade again.');
+  }
+}
+
+/** A file that the command needs isn't there. If a build failed instead, nothing complains about the file. */
+function absentFile(
+  { copy, role, launch: { command, cwd }, stderr }: Failure,
+  hasNotStarted: boolean,
+): Obstacle | null {
+  const complaints = stderr.split('\n').filter((line) => ABSENCE.test(line));
+  const isMissed = (file: string): boolean =>
+    hasNotStarted || complaints.some((line) => new RegExp(wordPattern(path.basename(file)) + '(?!\\.\\w)').test(line));
+  const folder = folderEnteredBy(command);
+  const absent = [
+    ...[...(folder === undefined ? [] : [folder]), ...filesNamedBy(command)].filter(isMissed),
+    ...(complaints.length === 0 ? [] : manifestsReadBy(command)),
+  ].find((file) => !existsSync(path.resolve(cwd, file)));
+  return absent === undefined ? null : notFound(copy, role, absent);
+}

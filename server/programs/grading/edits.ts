@@ -1,0 +1,130 @@
+/** Finds what people have typed into an earlier `grades.csv`, and carries it over to the new one. */
+import Papa from 'papaparse';
+import { AREAS } from '../../../shared/paxos/programs/check.ts';
+import { ROLES } from '../../../shared/paxos/programs/games.ts';
+import { columnsFor, type Row } from './grades-csv.ts';
+
+const OWN_COLUMNS = columnsFor(ROLES);
+const STUDENT_COLUMNS = ['name', 'id', 'email'];
+/** A change to one of these is never carried over. */
+const FIXED_COLUMNS = ['submission', 'edited', 'computed_total'];
+
+export interface Table {
+  readonly columns: readonly string[];
+  readonly rows: readonly Row[];
+}
+
+export interface Merged extends Table {
+  /** The rows with edits that belong to nobody in this run. They come last. */
+  readonly unmatched: readonly Row[];
+}
+
+/** Reads the file as any spreadsheet may have saved it. Null if it isn't a table of grades. */
+export function readTable(text: string): Table | null {
+  const isHeader = (cells: readonly string[]): boolean => {
+    const headings = cells.map((cell) => cell.trim().toLowerCase());
+    return headings.includes('submission') && headings.includes('total');
+  };
+  for (const delimiter of [',', ';', '\t']) {
+    // Editors can leave a mixture of line ends.
+    const { data, errors } = Papa.parse<string[]>(text.replaceAll(/\r\n?/g, '\n'), { delimiter, newline: '\n' });
+    const start = data.findIndex(isHeader);
+    if (start === -1) continue;
+    if (errors.some(({ code }) => code === 'MissingQuotes')) return null;
+    const lines = data.slice(start + 1).filter((cells) => cells.some((cell) => cell.trim() !== ''));
+    const columns: string[] = [];
+    for (let i = 0; i < Math.max(...data.slice(start).map((cells) => cells.length)); i += 1) {
+      const typed = data[start]?.[i]?.trim() ?? '';
+      const heading = OWN_COLUMNS.includes(typed.toLowerCase()) ? typed.toLowerCase() : typed;
+      const isEmpty = heading === '' && lines.every((cells) => !cells[i]);
+      columns.push(
+        isEmpty || (heading !== '' && !columns.includes(heading)) ? heading : `${heading || 'column'} ${i + 1}`,
+      );
+    }
+    // Where cells are separated by semicolons, numbers have a decimal comma.
+    const cellOf = (cell = ''): string => (delimiter === ';' ? cell.replace(/^(-?\d+),(\d+)$/, '$1.$2') : cell);
+    const rows = lines.map((cells) =>
+      Object.fromEntries(columns.flatMap((column, i) => (column === '' ? [] : [[column, cellOf(cells[i])]]))),
+    );
+    return { columns: columns.filter(Boolean), rows };
+  }
+  return null;
+}
+
+/** Whether a cell is the computed one, perhaps as a spreadsheet rewrites it: 007 as 7, or a long ID as 2.02E+11. */
+function isSame(cell: string, computed: string): boolean {
+  const plain = (text: string): string => text.trim().replace(/^'/, '');
+  const [saved, original] = [plain(cell), plain(computed)];
+  if (saved === original) return true;
+  if (saved === '' || !/^\d+$/.test(original)) return false;
+  const decimals = /^\d(?:[.,](\d+))?E\+\d+$/i.exec(saved);
+  const rounded = decimals === null ? original : Number(original).toExponential(Math.min(decimals[1]?.length ?? 0, 20));
+  return Number(saved.replace(',', '.')) === Number(rounded);
+}
+
+const differences = (row: Row, computed: Row): string[] =>
+  Object.keys(row).filter((column) => !isSame(row[column] ?? '', computed[column] ?? ''));
+
+/**
+ * The computed row that this one was made from. A spreadsheet that has been open for a while saves the rows of an
+ * earlier run, and their cells must not count as typed, so all earlier versions are compared.
+ */
+function originOf(row: Row, history: readonly Row[]): Row {
+  const name = row['submission'] ?? '';
+  const exact = history.filter(({ submission }) => submission === name);
+  const versions = exact.length > 0 ? exact : history.filter(({ submission = '' }) => isSame(name, submission));
+  if (new Set(versions.map(({ submission }) => submission)).size !== 1) return inferOrigin(row);
+  // Among the members of a group, who it is counts before all else.
+  const distance = (version: Row): number =>
+    differences(row, version).reduce((sum, column) => sum + (STUDENT_COLUMNS.includes(column) ? 100 : 1), 0);
+  return versions.reduce((best, version) => (distance(version) <= distance(best) ? version : best));
+}
+
+/** Without a history, only added columns and a total that isn't the sum of the scores can be recognised as typed. */
+function inferOrigin(row: Row): Row {
+  const scores = ROLES.flatMap((role) => AREAS.flatMap((area) => row[`${role}_${area}`] ?? []));
+  const isComplete = scores.length > 0 && !scores.includes('');
+  const isOwn = (column: string): boolean =>
+    OWN_COLUMNS.includes(column) && ('computed_total' in row || !STUDENT_COLUMNS.includes(column));
+  return {
+    ...Object.fromEntries(Object.entries(row).filter(([column]) => isOwn(column) && row['status'])),
+    submission: row['submission'] ?? '',
+    total: isComplete ? String(scores.filter((score) => Number(score) === 1).length) : '',
+  };
+}
+
+const rolesIn = (row: Row): string => ROLES.filter((role) => `${role}_basic` in row).join(' and ');
+
+/** `history` has every row that has been computed for this file, oldest first. Throws if edits can't be carried over. */
+export function withEdits(fresh: Table, earlier: Table, history: readonly Row[]): Merged {
+  const rows = [...fresh.rows];
+  const taken = new Set<number>();
+  const unmatched: Row[] = [];
+  for (const row of earlier.rows) {
+    const origin = originOf(row, history);
+    const remembered = (row['edited'] ?? '').split(' ').filter((column) => column in row);
+    const edited = [...new Set([...remembered, ...differences(row, origin)])].filter(
+      (column) => !FIXED_COLUMNS.includes(column),
+    );
+    if (edited.length === 0) continue;
+
+    const places = [...fresh.rows.entries()].filter(
+      ([i, candidate]) =>
+        !taken.has(i) &&
+        candidate['submission'] === origin['submission'] &&
+        STUDENT_COLUMNS.every((column) => !(column in origin) || origin[column] === candidate[column]),
+    );
+    const own = edited.filter((column) => OWN_COLUMNS.includes(column));
+    if (places.length === 0) unmatched.push({ ...row, edited: own.join(' ') });
+    for (const [i, computed] of places) {
+      if (own.includes('total') && rolesIn(origin) !== '' && rolesIn(origin) !== rolesIn(computed)) {
+        throw new Error(`it has totals that were typed for the ${rolesIn(origin)}, and this run has another maximum`);
+      }
+      taken.add(i);
+      const typed = Object.fromEntries(edited.map((column) => [column, row[column] ?? '']));
+      rows[i] = { ...computed, ...typed, edited: own.join(' ') };
+    }
+  }
+  const added = earlier.columns.filter((column) => !OWN_COLUMNS.includes(column));
+  return { columns: [...fresh.columns, ...added], rows: [...rows, ...unmatched], unmatched };
+}

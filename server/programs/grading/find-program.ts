@@ -1,0 +1,169 @@
+/** Finds a role's program in the copy of a submission, or says what is in the way. */
+import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { ROLES, type Role } from '../../../shared/paxos/programs/games.ts';
+import { packageRoot } from '../../system/package-root.ts';
+import { filesNamedBy, manifestsReadBy, wordsOf } from './command-words.ts';
+import { ARCHIVE, CODE, DOCUMENT, originalName } from './file-names.ts';
+import { isMentioned, type WorkingCopy } from './working-copy.ts';
+
+const INTERPRETERS = new Map([
+  ['.py', [process.platform === 'win32' ? 'python' : 'python3']],
+  ['.mjs', [process.execPath]],
+  ['.cjs', [process.execPath]],
+  ['.js', [process.execPath]],
+  ['.sh', []],
+  ['.exe', []],
+  ['', []],
+]);
+
+/** What students add to the name of a later version. */
+const VERSION = /[ _-]?(v?\d{1,2}|final|new|fixed|latest)(?=\.\w+$)/;
+/** Where Moodle and Canvas put what was typed into a form. */
+const TYPED_TEXT = /^(onlinetext|text|link)\.html$/;
+const SETTINGS = /(makefile|dockerfile|\.(json|toml|ya?ml|lock|xml|mod|sum|cfg|ini|iml|csv|out|h))$/i;
+const MOST_NAMED = 4;
+
+export interface Launch {
+  readonly cwd: string;
+  readonly command: readonly string[];
+  /** The file that decided where the command runs, from the root of the submission. */
+  readonly file?: string;
+}
+
+/** Why a role has no result. `missing` earns nothing, and the others need a person. */
+export interface Obstacle {
+  readonly status: 'missing' | 'unopened' | 'unclear' | 'ungraded';
+  readonly reason: string;
+}
+
+/** How to run a role: by the given command, or else by the file that is named after the role. */
+export function findProgram(copy: WorkingCopy, role: Role, command: readonly string[] | null): Launch | Obstacle {
+  if (copy.levels.flat().length === 0) return notFound(copy, role, 'program');
+  return command === null ? byName(copy, role) : byCommand(copy, role, command);
+}
+
+function byName(copy: WorkingCopy, role: Role): Launch | Obstacle {
+  const found = choose(copy, role, (file) => {
+    const { name, ext } = path.parse(plainPath(file));
+    return name === role && INTERPRETERS.has(ext);
+  });
+  if (found === undefined) return notFound(copy, role, `${role}.py, ${role}.mjs, ${role}.js or executable ${role}`);
+  if (typeof found !== 'string') return found;
+  const { dir, base } = path.parse(found);
+  const ext = path.extname(originalName(base));
+  const name = path.extname(base) === ext ? base : supply(copy, found, role + ext);
+  const command = [...(INTERPRETERS.get(ext.toLowerCase()) ?? []), `.${path.sep}${name}`];
+  return { cwd: path.join(copy.root, dir), command, file: found };
+}
+
+/** The command runs in the outermost folder from which a file that it names, such as `src/acceptor.rb`, is found. */
+function byCommand(copy: WorkingCopy, role: Role, command: readonly string[]): Launch | Obstacle {
+  const files = copy.levels.flat();
+  const [first] = [...filesNamedBy(command), ...manifestsReadBy(command)]
+    .map((wanted) => ({ wanted, at: files.findIndex((file) => isNamed(file, wanted)) }))
+    .filter(({ at }) => at !== -1)
+    .sort((a, b) => a.at - b.at);
+  if (first === undefined) {
+    const hasOnlyPapers = files.every((file) => DOCUMENT.test(file) || ARCHIVE.test(file));
+    const obstacle = hasOnlyPapers ? notFound(copy, role, 'program') : undefined;
+    return obstacle !== undefined && obstacle.status !== 'missing' ? obstacle : { cwd: unwrap(copy, command), command };
+  }
+  const { wanted } = first;
+  const found = choose(copy, role, (file) => isNamed(file, wanted)) ?? notFound(copy, role, wanted);
+  if (typeof found !== 'string') return found;
+  supply(copy, found, path.basename(wanted));
+  const folders = found.split(path.sep).slice(0, -wanted.split(path.sep).length);
+  return { cwd: path.join(copy.root, ...folders), command, file: found };
+}
+
+/** A path in lower case, with its file's original name. */
+export const plainPath = (file: string): string =>
+  path.join(path.dirname(file), originalName(path.basename(file))).toLowerCase();
+
+const isNamed = (file: string, wanted: string): boolean =>
+  [file.toLowerCase(), plainPath(file)].some((name) => (path.sep + name).endsWith(path.sep + wanted.toLowerCase()));
+
+/** Picks the outermost file that fits. It never guesses between files that differ. */
+function choose(copy: WorkingCopy, role: Role, fits: (file: string) => boolean): string | Obstacle | undefined {
+  const contentOf = (file: string): Buffer => readFileSync(path.join(copy.root, file));
+  const isVersion = (file: string): boolean =>
+    (fits(file) || fits(plainPath(file).replace(VERSION, ''))) && isReadable(path.join(copy.root, file));
+  const versions = copy.levels.map((level) => level.filter(isVersion));
+  // A student may have left a starter beside the real program.
+  const written = versions.map((level) => level.filter((file) => !isStarter(file, contentOf(file))));
+  const level = written.find((files) => files.some(fits)) ?? written.flat();
+  const [file] = level;
+  if (file === undefined) {
+    const [starter] = versions.flat();
+    const obstacle =
+      starter === undefined ? undefined : notFound(copy, role, `${role} but the starter`, versions.flat());
+    return obstacle?.status === 'missing' ? starter : obstacle;
+  }
+  if (level.every((other) => contentOf(other).equals(contentOf(file)))) return file;
+  return { status: 'unclear', reason: `Found several programs: ${listOf(level)}. Keep one, and grade again.` };
+}
+
+/** False for a link that leads nowhere, or to a folder. */
+const isReadable = (file: string): boolean => existsSync(file) && !existsSync(file + path.sep);
+
+function isStarter(file: string, content: Buffer): boolean {
+  const name = path.basename(plainPath(file));
+  const starter = path.join(packageRoot(), 'examples/starters', name.endsWith('.py') ? 'python' : 'javascript', name);
+  const textOf = (bytes: Buffer): string => bytes.toString().replaceAll('\r\n', '\n');
+  return existsSync(starter) && textOf(readFileSync(starter)) === textOf(content);
+}
+
+/** Makes the file available under another name in its folder, and returns that name. */
+function supply({ root }: WorkingCopy, file: string, name: string): string {
+  const [source, target] = [path.join(root, file), path.join(root, path.dirname(file), name)];
+  if (isReadable(target) && readFileSync(target).equals(readFileSync(source))) return name;
+  // It may be a link, which must not be written through.
+  rmSync(target, { force: true });
+  copyFileSync(source, target);
+  return name;
+}
+
+/** A zero is only for a submission in which nothing could be the role's program. */
+export function notFound(copy: WorkingCopy, role: Role, wanted: string, ignored: readonly string[] = []): Obstacle {
+  const files = copy.levels.flat().filter((file) => !ignored.includes(file));
+  if (copy.unopened.length > 0) return { status: 'unopened', reason: copy.unopened.join(' ') };
+  if (files.length === 0) return { status: 'missing', reason: 'The submission has no files.' };
+
+  const isFor = (one: Role, file: string): boolean => path.basename(file).toLowerCase().includes(one);
+  const isUnexplained = (file: string): boolean =>
+    ![DOCUMENT, SETTINGS].some((kind) => kind.test(originalName(path.basename(file)))) &&
+    (path.dirname(file).toLowerCase().includes(role) ||
+      (!ROLES.some((one) => isFor(one, file)) && !isMentioned(copy.root, files, file)));
+  // Beside a starter, only code counts: the output of its check is no program.
+  const isCandidate = (file: string): boolean => isFor(role, file) && (ignored.length === 0 || CODE.test(file));
+  const named = files.filter((file) => isCandidate(file) && !file.endsWith('.jsonl'));
+  const candidates = named.length > 0 ? named : files.filter(isUnexplained);
+  if (candidates.length > 0) {
+    const advice = `If that is the ${role}, rename or move it, or give its command with --${role}, and grade again.`;
+    return { status: 'unclear', reason: `Found ${listOf(candidates)}, but no ${wanted}. ${advice}` };
+  }
+  const typed = files.find((file) => TYPED_TEXT.test(file));
+  if (typed !== undefined && files.every((file) => DOCUMENT.test(file))) {
+    return { status: 'unclear', reason: `Found text or a link instead of a program. Read ${typed}.` };
+  }
+  return { status: 'missing', reason: `Found no ${wanted}, only ${listOf(files)}.` };
+}
+
+export const listOf = (files: readonly string[]): string =>
+  files.slice(0, MOST_NAMED).join(', ') + (files.length > MOST_NAMED ? ` and ${files.length - MOST_NAMED} more` : '');
+
+/** Descends through the folders and archives that only wrap a project, perhaps beside a report. */
+function unwrap({ root, levels }: WorkingCopy, command: readonly string[]): string {
+  const named = new Set(wordsOf(command).map((word) => path.normalize(word).split(path.sep)[0]));
+  const descend = (paths: readonly (readonly string[])[]): string[] => {
+    const work = paths.filter(([name = '', ...below]) => below.length > 0 || !DOCUMENT.test(name));
+    const loose = work.filter(([name = '']) => !ARCHIVE.test(name));
+    const within = loose.length > 0 ? loose : work.filter((segments) => segments.length > 1);
+    const name = within[0]?.[0];
+    if (name === undefined || named.has(name) || (name === 'src' && work.length < paths.length)) return [];
+    const isWrapper = within.every((segments) => segments[0] === name && segments.length > 1);
+    return isWrapper ? [name, ...descend(within.map((segments) => segments.slice(1)))] : [];
+  };
+  return path.join(root, ...descend(levels.flat().map((file) => file.split(path.sep))));
+}

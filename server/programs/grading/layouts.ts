@@ -1,0 +1,171 @@
+/** Works out from the names in a download which files belong to which student. docs/grading.md lists the layouts. */
+import { parseAllDocuments } from 'yaml';
+import { ARCHIVE, segmentsOf } from './file-names.ts';
+
+export interface Named {
+  readonly name: string;
+  readonly isFolder: boolean;
+}
+
+export interface Student {
+  readonly name: string;
+  readonly id: string;
+  readonly email: string;
+}
+
+export interface Submission<Entry> {
+  /** Unique in its download. */
+  readonly name: string;
+  /** At least one. */
+  readonly students: readonly Student[];
+  readonly isLate: boolean;
+  /** Each entry with its path in the submission, which is empty for a folder that holds the submission's files. */
+  readonly parts: readonly { readonly entry: Entry; readonly path: string }[];
+}
+
+export interface Layout<Entry> {
+  readonly system: 'Moodle' | 'Canvas' | 'Gradescope' | null;
+  readonly submissions: readonly Submission<Entry>[];
+  /** The files that belong to nobody. */
+  readonly strays: readonly Entry[];
+}
+
+/** What a name says about its owner. Entries with the same `owner` form one submission. */
+interface Claim {
+  readonly owner: string;
+  readonly submission: string;
+  readonly student: Student;
+  readonly path: string;
+  readonly isLate?: boolean;
+}
+
+/**
+ * `NAME_ID_assignsubmission_PLUGIN` is a folder, with a final underscore in older versions, or the prefix of a file.
+ * The name may be a group's, and the default group has no ID.
+ */
+const MOODLE = /^(?<owner>(?<name>.*?)(?:_(?<id>\d+))?)_assignsubmission_(?<plugin>[a-z\d]+)(?:_(?<file>.*))?$/s;
+
+/**
+ * `NAME_LATE_USER_ATTACHMENT_FILE`, or `NAME_LATE_USER_text.html` or `_link.html`, where `LATE` is optional. With
+ * anonymous grading there is no name, and the user is `anon_ID`. A group's name may end in a number, as in `team_1`.
+ */
+const CANVAS_ENDING = String.raw`_(?:[1-9]\d*_(?<file>.+)|(?<page>(?:text|link)\.html))$`;
+const CANVAS_ANONYMOUS = new RegExp(
+  String.raw`^(?<late>LATE_)?(?<name>anon)_(?<id>[a-zA-Z\d]{5})${CANVAS_ENDING}`,
+  's',
+);
+const CANVAS = new RegExp(
+  String.raw`^(?<name>[^.]*?(?:_\d\d?(?=_\d{3,}_(?:\d{3,}_|text\.|link\.)))?)(?<late>_LATE|[_-]late)?_(?<id>[1-9]\d*)${CANVAS_ENDING}`,
+  's',
+);
+
+function moodleClaim({ name: entry, isFolder }: Named): Claim | null {
+  const match = MOODLE.exec(entry)?.groups;
+  if (match === undefined) return null;
+  const { owner = '', name = '', id = '', plugin = '', file = '' } = match;
+  const submission = isFolder && file === '' ? entry : `${owner}_assignsubmission_${plugin}_`;
+  return { owner, submission, student: { name, id, email: '' }, path: file };
+}
+
+function canvasClaim({ name: entry }: Named): Claim | null {
+  const match = (CANVAS_ANONYMOUS.exec(entry) ?? CANVAS.exec(entry))?.groups;
+  if (match === undefined) return null;
+  const { name = '', id = '', late, file, page = '' } = match;
+  const owner = `${name}_${id}`;
+  return { owner, submission: owner, student: { name, id, email: '' }, path: file ?? page, isLate: late !== undefined };
+}
+
+/** A folder is a submission, and so is an archive. One that has been unpacked beside itself joins that folder. */
+function plainClaim({ name: entry, isFolder }: Named, folders: ReadonlySet<string>): Claim | null {
+  if (!isFolder && !ARCHIVE.test(entry)) return null;
+  const name = isFolder ? entry : entry.replace(ARCHIVE, '');
+  const owner = folders.has(name) ? name : entry;
+  return { owner, submission: owner, student: { name, id: '', email: '' }, path: isFolder ? '' : entry };
+}
+
+/** Canvas's pattern also fits names that people choose, such as `lab_3_2024_ann.zip`, which must not be merged. */
+function isCanvas(entries: readonly Named[]): boolean {
+  const claimed = entries.filter((entry) => canvasClaim(entry) !== null);
+  const files = claimed.filter(({ isFolder }) => !isFolder);
+  const owners = new Set(claimed.map((entry) => canvasClaim(entry)?.owner));
+  const isNumberedAlike = files.length > 1 && owners.size === 1 && files.every(({ name }) => ARCHIVE.test(name));
+  const folders = entries.filter(({ isFolder }) => isFolder);
+  return files.length > 0 && files.length >= folders.length / 2 && !isNumberedAlike;
+}
+
+/** `submitters` comes from Gradescope's metadata, if the download has any. */
+export function layoutOf<Entry extends Named>(
+  entries: readonly Entry[],
+  submitters: ReadonlyMap<string, readonly Student[]> | null,
+): Layout<Entry> {
+  // Some tools unpack a zip file from Windows into files with names such as `ann\acceptor.py`.
+  const tops = entries.map((entry) => {
+    const [name = '', ...below] = entry.name.includes('\\') ? segmentsOf(entry.name) : [entry.name];
+    return { entry, name, below, isFolder: entry.isFolder || below.length > 0 };
+  });
+  const isMoodle = tops.some(({ name }) => MOODLE.test(name));
+  const system = submitters !== null ? 'Gradescope' : isMoodle ? 'Moodle' : isCanvas(tops) ? 'Canvas' : null;
+  const folders = new Set(tops.filter(({ isFolder }) => isFolder).map(({ name }) => name));
+
+  const byOwner = new Map<string, Submission<Entry>>();
+  const strays: Entry[] = [];
+  for (const top of tops) {
+    const { entry, name, below } = top;
+    const known = system === 'Moodle' ? moodleClaim(top) : system === 'Canvas' ? canvasClaim(top) : null;
+    const isDownload = system !== null && name === 'submissions.zip';
+    const claim = known ?? (isDownload ? null : plainClaim(top, folders));
+    if (claim === null) {
+      strays.push(entry);
+      continue;
+    }
+    const key = `${known === null ? 'plain' : system} ${claim.owner}`;
+    const earlier = byOwner.get(key);
+    byOwner.set(key, {
+      name: earlier?.name ?? claim.submission,
+      students: submitters?.get(claim.owner) ?? [claim.student],
+      isLate: earlier?.isLate === true || claim.isLate === true,
+      parts: [...(earlier?.parts ?? []), { entry, path: [claim.path, ...below].filter(Boolean).join('/') }],
+    });
+  }
+
+  const submissions = [...byOwner.values()];
+  for (const [name, students] of submitters ?? []) {
+    if (!submissions.some((one) => one.name === name)) submissions.push({ name, students, isLate: false, parts: [] });
+  }
+  return { system, submissions: withUniqueNames(submissions), strays };
+}
+
+/** The name is also that of the feedback's folder, on a file system that may ignore case. */
+function withUniqueNames<Entry>(submissions: readonly Submission<Entry>[]): Submission<Entry>[] {
+  const counts = new Map<string, number>();
+  return submissions.map((submission) => {
+    const count = (counts.get(submission.name.toLowerCase()) ?? 0) + 1;
+    counts.set(submission.name.toLowerCase(), count);
+    return count === 1 ? submission : { ...submission, name: `${submission.name} (${count})` };
+  });
+}
+
+/** Reads Gradescope's `submission_metadata.yml`, whose keys are Ruby's symbols. It throws if the YAML is invalid. */
+export function submittersIn(metadata: string): Map<string, Student[]> {
+  const fieldOf = (record: unknown, key: string): unknown =>
+    record instanceof Map ? (record.get(`:${key}`) ?? record.get(key)) : undefined;
+  const textOf = (record: unknown, key: string): string => {
+    const value = fieldOf(record, key);
+    return typeof value === 'string' && value !== '~' && value !== 'null' ? value : '';
+  };
+  const submitters = new Map<string, Student[]>();
+  // This schema has only strings, so an ID keeps its leading zeros. Some exports have several documents.
+  for (const document of parseAllDocuments(metadata, { schema: 'failsafe', uniqueKeys: false })) {
+    if (document.errors[0] !== undefined) throw document.errors[0];
+    const records: unknown = document.toJS({ mapAsMap: true, maxAliasCount: -1 });
+    for (const [folder, record] of records instanceof Map ? records : []) {
+      const listed = fieldOf(record, 'submitters');
+      if (!Array.isArray(listed) || listed.length === 0) continue;
+      submitters.set(
+        segmentsOf(String(folder)).join('_'),
+        listed.map((one) => ({ name: textOf(one, 'name'), id: textOf(one, 'sid'), email: textOf(one, 'email') })),
+      );
+    }
+  }
+  return submitters;
+}

@@ -1,0 +1,164 @@
+/** Writes `grades.csv` and the feedback, without losing anything that somebody has typed into them. */
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import Papa from 'papaparse';
+import { BYTE_ORDER_MARK } from '../../../shared/files/csv.ts';
+import { decodeFile } from '../../../shared/files/text-file.ts';
+import { ROLES, type Role } from '../../../shared/paxos/programs/games.ts';
+import { FEEDBACK_MARK } from './download.ts';
+import { readTable, withEdits, type Merged, type Table } from './edits.ts';
+import { unusedName } from './file-names.ts';
+import { columnsFor, rowsOf, type Result, type Row } from './grades-csv.ts';
+
+/** What earlier runs have written, which shows what people have changed. It is kept in the feedback's mark. */
+interface Memory {
+  /** The hash of each file, by its path from the CSV file's folder. */
+  readonly hashes: Record<string, string>;
+  history: readonly Row[];
+}
+
+const hashOf = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex');
+
+/** An LMS expects commas, whatever the language of the machine. */
+const csvOf = ({ columns, rows }: Table): string =>
+  BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data: [...rows] });
+
+export class Output {
+  readonly file: string;
+  readonly feedback: string;
+  /** The copies that this run has made of files that it didn't write itself. */
+  readonly backups: string[] = [];
+  readonly #roles: readonly Role[];
+  readonly #seed: string;
+  readonly #memory: Memory;
+
+  /** Throws if the file or the folder exists and isn't from `grade`. */
+  constructor(file: string, roles: readonly Role[], seed: string) {
+    this.file = file;
+    this.feedback = `${file.replace(/\.csv$/i, '')}-feedback`;
+    this.#roles = roles;
+    this.#seed = seed;
+    this.#read();
+    makeFolder(this.feedback);
+    const [files, mark] = [readdirSync(this.feedback), path.join(this.feedback, FEEDBACK_MARK)];
+    if (files.length > 0 && !files.includes(FEEDBACK_MARK)) throw new Error(`${this.feedback} contains other files`);
+    writeFileSync(mark, '', { flag: 'a' });
+    this.#memory = memoryIn(readFileSync(mark, 'utf8'));
+  }
+
+  /** The file is read again each time, because it may be edited during a run. */
+  save(results: readonly Result[]): Merged {
+    const fresh = this.#tableOf(results);
+    const earlier = this.#read();
+    const merged = withEdits(fresh, earlier, this.#memory.history);
+    const names = new Set(merged.rows.map(({ submission }) => submission));
+    if (earlier.rows.some(({ submission }) => !names.has(submission)) || this.#isChanged(this.file)) {
+      this.#backUp(this.file);
+    }
+    const versions = [...this.#memory.history, ...fresh.rows].map((row) => JSON.stringify(row));
+    this.#memory.history = [...new Set(versions.reverse())].reverse().map((text) => JSON.parse(text) as Row);
+    // If the table were newer than the history, its computed cells would look typed.
+    this.#remember();
+    this.#write(this.file, csvOf(merged));
+    this.#remember();
+    return merged;
+  }
+
+  /** For when the file can't be written at the end of a run. Returns where the scores are instead. */
+  saveElsewhere(results: readonly Result[]): string {
+    const file = path.join(mkdtempSync(path.join(tmpdir(), 'three-armies-')), path.basename(this.file));
+    writeFileSync(file, csvOf(this.#tableOf(results)));
+    return file;
+  }
+
+  /** Other files in the submission's folder stay. */
+  saveFeedback({ submission, marks }: Result): void {
+    const folder = path.join(this.feedback, submission.name);
+    for (const role of ROLES) {
+      const { feedback, record } = marks.find((mark) => mark.role === role) ?? {};
+      const [text, game] = [path.join(folder, `${role}.txt`), path.join(folder, `${role}.jsonl`)];
+      if (this.#isChanged(text) && readFileSync(text, 'utf8') !== feedback) this.#backUp(text);
+      for (const file of [text, game]) rmSync(file, { force: true });
+      if (feedback !== undefined) this.#write(text, feedback);
+      if (record !== undefined) this.#write(game, record);
+    }
+  }
+
+  #tableOf(results: readonly Result[]): Table {
+    const pathIn = (name: string) => (file: string) => this.#relative(path.join(this.feedback, name, file));
+    const rows = results.flatMap((result) => rowsOf(result, this.#seed, pathIn(result.submission.name)));
+    return { columns: columnsFor(this.#roles), rows };
+  }
+
+  #read(): Table {
+    const bytes = existsSync(this.file) ? readFileSync(this.file) : Buffer.alloc(0);
+    if (bytes.length === 0) return { columns: [], rows: [] };
+    const decoded = decodeFile(bytes);
+    const table = readTable(decoded.ok ? decoded.text : bytes.toString('latin1'));
+    if (table === null) throw new Error("it already exists, and can't be read as a table from this command");
+    if (!decoded.ok) throw new Error('its edits can be kept only if you save it as "CSV UTF-8"');
+    return table;
+  }
+
+  #relative(file: string): string {
+    return path.relative(path.dirname(this.file), file);
+  }
+
+  #isChanged(file: string): boolean {
+    const content = existsSync(file) ? readFileSync(file) : '';
+    return content.length > 0 && hashOf(content) !== this.#memory.hashes[this.#relative(file)];
+  }
+
+  #backUp(file: string): void {
+    const content = readFileSync(file);
+    const { dir, name, ext } = path.parse(file);
+    const isTaken = (other: string): boolean => existsSync(other) && !readFileSync(other).equals(content);
+    const copy = unusedName(path.join(dir, `${name}.backup${ext}`), isTaken);
+    writeFileSync(copy, content);
+    if (!this.backups.includes(copy)) this.backups.push(copy);
+  }
+
+  #write(file: string, content: string): void {
+    this.#replace(file, content);
+    this.#memory.hashes[this.#relative(file)] = hashOf(content);
+  }
+
+  #remember(): void {
+    this.#replace(path.join(this.feedback, FEEDBACK_MARK), JSON.stringify(this.#memory));
+  }
+
+  /** Renaming means that the file is whole at every moment. */
+  #replace(file: string, content: string): void {
+    const draft = path.join(this.feedback, '.draft');
+    makeFolder(path.dirname(file));
+    writeFileSync(draft, content);
+    renameSync(draft, file);
+  }
+}
+
+/** Node's own recursive version never returns on a file system such as /proc, which refuses new folders with ENOENT. */
+function makeFolder(folder: string): void {
+  if (existsSync(folder)) return;
+  if (path.dirname(folder) !== folder) makeFolder(path.dirname(folder));
+  mkdirSync(folder);
+}
+
+function memoryIn(text: string): Memory {
+  try {
+    return { hashes: {}, history: [], ...(JSON.parse(text) as Partial<Memory>) };
+  } catch {
+    // The mark is new, or from a release that left it empty. Every file then counts as changed.
+    return { hashes: {}, history: [] };
+  }
+}

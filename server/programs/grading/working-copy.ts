@@ -1,0 +1,164 @@
+/** Copies a submission to where it will run, and undoes what zipping, uploading and Windows have done to it. */
+import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { chmod, copyFile, mkdir, readlink, rename, rm, stat, symlink } from 'node:fs/promises';
+import path from 'node:path';
+import { MEGABYTE } from '../../../shared/files/text-file.ts';
+import { ArchiveError, Budget, unpack } from './archives.ts';
+import { inside, type Entry } from './download.ts';
+import {
+  ARCHIVE,
+  CLUTTER,
+  decodeName,
+  DOCUMENT,
+  originalName,
+  segmentsOf,
+  unusedName,
+  wordPattern,
+} from './file-names.ts';
+import type { Submission } from './layouts.ts';
+
+/** For all of a submission's archives together. */
+const LIMITS = { megabytes: 500, files: 50_000 };
+const DEEPEST_NESTING = 4;
+const VIRTUAL_ENVIRONMENT = /^venv$/;
+
+export interface WorkingCopy {
+  readonly root: string;
+  /** The paths from the root, one list for each level of folders. Archives' levels follow all the others. */
+  readonly levels: readonly (readonly string[])[];
+  /** A sentence about each archive that couldn't be unpacked whole. */
+  readonly unopened: readonly string[];
+}
+
+/** Each archive becomes a folder of the same name. `commands` is the text of the commands that will run in the copy. */
+export async function makeWorkingCopy(
+  parts: Submission<Entry>['parts'],
+  root: string,
+  commands: string,
+  stop: AbortSignal,
+): Promise<WorkingCopy> {
+  await mkdir(root);
+  const links: { destination: string; file: string }[] = [];
+  const copy = async (source: Buffer, name: string, isFolder: boolean): Promise<void> => {
+    stop.throwIfAborted();
+    const target = path.join(root, ...segmentsOf(name));
+    if (!isFolder && !name.endsWith('\\')) return copyExecutable(source, target);
+    await mkdir(target, { recursive: true });
+    for (const entry of isFolder ? readdirSync(source, { withFileTypes: true, encoding: 'buffer' }) : []) {
+      const [from, own] = [inside(source, entry.name), decodeName(entry.name)];
+      if (entry.isDirectory() || entry.isFile()) await copy(from, `${name}/${own}`, entry.isDirectory());
+      else if (entry.isSymbolicLink()) links.push({ destination: await readlink(from), file: path.join(target, own) });
+    }
+  };
+  for (const { entry, path: name } of parts) await copy(entry.location, name, entry.isFolder);
+  // Links come last, so that nothing is written through one.
+  for (const { destination, file } of links) await symlink(destination, file);
+
+  const unopened = await unpackArchives(root, stop);
+  const files = levelsOf(root).flat();
+  restoreNames(root, files, commands);
+  const levels = levelsOf(root);
+  if (process.platform !== 'win32') for (const file of levels.flat()) repairScript(path.join(root, file));
+  return { root, levels, unopened };
+}
+
+/** Unpacking often loses the permission to execute. */
+async function copyExecutable(source: Buffer, target: string): Promise<void> {
+  await mkdir(path.dirname(target), { recursive: true });
+  const file = unusedName(target, existsSync);
+  await copyFile(source, file);
+  await chmod(file, (await stat(source)).mode | 0o700);
+}
+
+async function unpackArchives(root: string, stop: AbortSignal): Promise<string[]> {
+  const budget = new Budget(LIMITS);
+  const unopened: string[] = [];
+  const tried = new Set<string>();
+  const isWaiting = (file: string): boolean =>
+    ARCHIVE.test(file) && !tried.has(file) && lstatSync(path.join(root, file)).isFile();
+  for (let depth = 0; depth <= DEEPEST_NESTING; depth += 1) {
+    const archives = levelsOf(root).flat().filter(isWaiting);
+    if (archives.length === 0) break;
+    for (const name of archives) {
+      tried.add(name);
+      const [file, moved] = [path.join(root, name), `${root}.archive`];
+      await rename(file, moved);
+      try {
+        if (depth === DEEPEST_NESTING) throw new ArchiveError('is inside too many other archives');
+        const links = (await unpack(moved, file, budget, stop)).map((link) => path.relative(root, link));
+        const lost = links.find((link) => !link.split(path.sep).some((one) => one === 'bin' || CLUTTER.test(one)));
+        if (lost !== undefined) unopened.push(`${lost} is a link to a file outside the archive. Ask for the file.`);
+      } catch (error) {
+        if (!(error instanceof ArchiveError)) throw error;
+        unopened.push(`${name} ${error.message}. Unpack it yourself or ask for another, and grade again.`);
+        await rm(file, { recursive: true, force: true });
+        await rename(moved, file);
+      }
+    }
+  }
+  return unopened;
+}
+
+/** Lists the files as `WorkingCopy.levels` does. Links to folders aren't followed, because they can form a circle. */
+export function levelsOf(root: string, depth = Infinity): string[][] {
+  const levels: string[][] = [];
+  let postponed: string[] = [];
+  for (let folders = ['']; folders.length > 0 && levels.length < depth;) {
+    const files: string[] = [];
+    const next: string[] = [];
+    for (const folder of folders) {
+      const entries = readdirSync(path.join(root, folder), { withFileTypes: true });
+      // Beginners sometimes keep their code in a virtual environment, but never in its subfolders.
+      const isEnvironment =
+        VIRTUAL_ENVIRONMENT.test(path.basename(folder)) || entries.some(({ name }) => name === 'pyvenv.cfg');
+      for (const entry of entries.filter(({ name }) => !CLUTTER.test(name))) {
+        const file = path.join(folder, entry.name);
+        if (!entry.isDirectory()) files.push(file);
+        else if (ARCHIVE.test(entry.name) || VIRTUAL_ENVIRONMENT.test(entry.name)) postponed.push(file);
+        else if (!isEnvironment || !/^(bin|lib|lib64|include|scripts|share)$/i.test(entry.name)) next.push(file);
+      }
+    }
+    levels.push(files.sort());
+    [folders, postponed] = next.length > 0 ? [next, postponed] : [postponed, []];
+  }
+  return levels;
+}
+
+/** The bytes of a file as Latin-1, or nothing if it is a link, large or binary. */
+export function sourceOf(file: string): string {
+  const stats = lstatSync(file, { throwIfNoEntry: false });
+  const text = stats?.isFile() === true && stats.size < MEGABYTE ? readFileSync(file, 'latin1') : '';
+  return text.includes('\0') ? '' : text;
+}
+
+/** Whether another of the files refers to this one by its name, as an import does. */
+export function isMentioned(root: string, files: readonly string[], file: string): boolean {
+  const word = new RegExp(wordPattern(path.parse(file).name));
+  return files.some((other) => other !== file && !DOCUMENT.test(other) && word.test(sourceOf(path.join(root, other))));
+}
+
+/** Renames `helper-1.py` to `helper.py`, so that it can be imported, unless the student has chosen that name. */
+function restoreNames(root: string, files: readonly string[], commands: string): void {
+  const originalOf = (file: string): string => path.join(path.dirname(file), originalName(path.basename(file)));
+  const originals = files.map(originalOf);
+  const sources = files.filter((file) => !DOCUMENT.test(originalOf(file)) && !ARCHIVE.test(file));
+  for (const file of sources) {
+    const original = originalOf(file);
+    if (original === file || originals.indexOf(original) !== originals.lastIndexOf(original)) continue;
+    const { name, base } = path.parse(file);
+    const hasMark = !path.basename(original).startsWith(name);
+    if (commands.includes(hasMark ? name : base) || (hasMark && isMentioned(root, sources, file))) continue;
+    const target = path.join(root, original);
+    if (statSync(target, { throwIfNoEntry: false })?.isDirectory() !== true) renameSync(path.join(root, file), target);
+  }
+}
+
+export const isScript = (file: string, source: string): boolean =>
+  /(\.(ba)?sh|\b(gnu)?makefile)$/i.test(file) || /^(\xEF\xBB\xBF)?#!/.test(source);
+
+/** Neither the system nor a shell can read a script with a byte order mark or CRLF. */
+function repairScript(file: string): void {
+  const source = sourceOf(file);
+  const repaired = source.replace(/^\xEF\xBB\xBF/, '').replaceAll('\r\n', '\n');
+  if (repaired !== source && isScript(file, source)) writeFileSync(file, repaired, 'latin1');
+}

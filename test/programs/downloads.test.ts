@@ -1,0 +1,165 @@
+/** Whose files are whose, in the downloads of Moodle, Canvas and Gradescope. */
+import { renameSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { copyOf, folderWith, open, zipOf } from '../support/programs/uploads.ts';
+
+const empty = (...names) => Object.fromEntries(names.map((name) => [name, '']));
+const within = (folder, files) =>
+  Object.fromEntries(Object.entries(files).map(([name, content]) => [`${folder}/${name}`, content]));
+
+/** A line for each student, with the files that they are graded on. */
+async function studentsIn(download) {
+  const lines = [];
+  for (const submission of (await open(download)).submissions) {
+    const files = (await copyOf(submission)).levels.flat().join(' ');
+    const late = submission.isLate ? ' late' : '';
+    lines.push(...submission.students.map(({ name, id }) => `${name} #${id}${late}: ${files}`));
+  }
+  return lines;
+}
+
+const METADATA = `---
+submission_5501:
+  :submitters:
+  - :name: Mara Holt
+    :sid: 00123
+    :email: mara@example.edu
+  - :name: "Leo D\\xEDaz"
+    :sid:
+  :created_at: 2026-03-01 10:00:00.000000000 Z
+  :results:
+    output: |
+      submission_9:
+  :history:
+  - :submitters:
+    - :name: A former partner
+...
+submission_5502:
+  :submitters:
+  - :name: 李娜
+    :sid: '77'
+submission_5503:
+  :submitters:
+  - :name: Lost Folder
+`;
+
+const DOWNLOADS = [
+  [
+    'Moodle in folders',
+    empty(
+      'Mara Holt_9140_assignsubmission_file_/acceptor.py',
+      'Mara Holt_9140_assignsubmission_onlinetext_/onlinetext.html',
+      'Mara Holt_9141_assignsubmission_file/lab/acceptor.py',
+    ),
+    ['Mara Holt #9140: acceptor.py onlinetext.html', 'Mara Holt #9141: lab/acceptor.py'],
+  ],
+  [
+    'Moodle without folders',
+    {
+      ...empty('李娜_7_assignsubmission_file_acceptor.py', '李娜_7_assignsubmission_file_my_helper.py'),
+      'Bo_8_assignsubmission_file_lab.zip': zipOf(empty('acceptor.py')),
+      'Bo_8_assignsubmission_onlinetext_onlinetext.html': '',
+    },
+    ['Bo #8: onlinetext.html lab.zip/acceptor.py', '李娜 #7: acceptor.py my_helper.py'],
+  ],
+  [
+    "Moodle's groups, with an upload that came by email",
+    empty('Default group_assignsubmission_file/a.py', 'Team 2_31_assignsubmission_file/b.py', 'zoe/c.py'),
+    ['Default group #: a.py', 'Team 2 #31: b.py', 'zoe #: c.py'],
+  ],
+  [
+    'Moodle with one student',
+    empty('Bo_8_assignsubmission_file/docs/a.md', 'Bo_8_assignsubmission_file/lab/a.py'),
+    ['Bo #8: docs/a.md lab/a.py'],
+  ],
+  [
+    'Canvas',
+    {
+      ...empty('holtmara_4410_99120_acceptor-1.py', 'holtmara_4410_99121_paxos_util-2.py', 'lina_4412_text.html'),
+      ...empty('team_1_4413_99123_acceptor.py', '王伟_4414_99124_2_notes.txt', 'old--ann-late_15_16_acceptor.py'),
+      'diazleo_LATE_4411_99122_lab.zip': zipOf(empty('lab/acceptor.py')),
+    },
+    [
+      'diazleo #4411 late: lab.zip/lab/acceptor.py',
+      'holtmara #4410: acceptor.py paxos_util.py',
+      'lina #4412: text.html',
+      'old--ann #15 late: acceptor.py',
+      'team_1 #4413: acceptor.py',
+      '王伟 #4414: 2_notes.txt',
+    ],
+  ],
+  [
+    'Canvas with anonymous grading',
+    empty('anon_a3Bx9_99120_acceptor.py', 'LATE_anon_12345_99121_acceptor.py'),
+    ['anon #a3Bx9: acceptor.py', 'anon #12345 late: acceptor.py'],
+  ],
+  [
+    'Gradescope',
+    within('assignment_12_export', {
+      ...empty('submission_5501/acceptor.py', 'submission_5502/lab/acceptor.py'),
+      'submission_metadata.yml': METADATA,
+    }),
+    ['Mara Holt #00123: acceptor.py', 'Leo Díaz #: acceptor.py', '李娜 #77: lab/acceptor.py', 'Lost Folder #: '],
+  ],
+  [
+    'archives that are numbered like those of Canvas',
+    { 'lab_3_1001_ann.zip': zipOf(empty('a.py')), 'lab_3_1002_bo.zip': zipOf(empty('b.py')) },
+    ['lab_3_1001_ann #: lab_3_1001_ann.zip/a.py', 'lab_3_1002_bo #: lab_3_1002_bo.zip/b.py'],
+  ],
+  [
+    'an archive beside an empty folder',
+    { 'ann/': '', 'ann.zip': zipOf(empty('a.py')), 'bo/': '' },
+    ['ann #: ann.zip/a.py', 'bo #: '],
+  ],
+  ['a zip file from Windows', empty('ann\\lab\\a.py', 'bo\\', 'bo\\b.py'), ['ann #: lab/a.py', 'bo #: b.py']],
+];
+
+describe.each(DOWNLOADS)('%s', (_, files, students) => {
+  test('has one entry for each student when it is unpacked', async () => {
+    expect(await studentsIn(folderWith(files))).toEqual(students);
+  });
+
+  test('has the same when it is zipped', async () => {
+    const folder = folderWith({ 'download.zip': zipOf({ ...files, '__MACOSX/._x': '' }) });
+    expect(await studentsIn(path.join(folder, 'download.zip'))).toEqual(students);
+    expect(await studentsIn(folder)).toEqual(students);
+  });
+});
+
+test.each([
+  [
+    ['download/ann/acceptor.py', 'download/bo/', 'download/index.html', 'download.zip'],
+    ['ann', 'bo'],
+  ],
+  [['ann/acceptor/', 'ann/proposer/'], ['ann']],
+  [
+    ['ann/', 'ann.zip', 'bo.tar.gz', '.git/', 'old-feedback/.three-armies-feedback'],
+    ['ann', 'bo.tar.gz'],
+  ],
+  [['Bo_8_assignsubmission_onlinetext_/', 'Bo_8_assignsubmission_file_/'], ['Bo_8_assignsubmission_file_']],
+])('the submissions among %j are called %j', async (files, names) => {
+  const { submissions } = await open(folderWith(empty(...files)));
+  expect(submissions.map(({ name }) => name)).toEqual(names);
+});
+
+test.each([
+  ['GBK', 'cdf5ceb0', '王伟'],
+  ['CP437', '4d816c6c', 'Müll'],
+  ['UTF-8 without its flag', 'c3a9c3a9', 'éé'],
+])('a name in %s is decoded', async (_, hex, name) => {
+  const bytes = Buffer.from(hex, 'hex');
+  const zip = zipOf(empty('NAME/NAME.py')).toString('latin1').replaceAll('NAME', bytes.toString('latin1'));
+  const folder = folderWith({ 'a.zip': Buffer.from(zip, 'latin1') });
+  expect(await studentsIn(path.join(folder, 'a.zip'))).toEqual([`${name} #: ${name}.py`]);
+  // Other systems refuse names that aren't Unicode.
+  if (process.platform !== 'linux') return;
+  const unpacked = folderWith(empty('x/a.py'));
+  renameSync(`${unpacked}/x`, Buffer.concat([Buffer.from(`${unpacked}/`), bytes]));
+  expect(await studentsIn(unpacked)).toEqual([`${name} #: a.py`]);
+});
+
+test('damaged metadata stops the run instead of leaving students unnamed', async () => {
+  const folder = folderWith({ 'submission_1/': '', 'submission_metadata.yml': 'submission_1: [' });
+  await expect(open(folder)).rejects.toThrow(/submission_metadata.yml is damaged/);
+});
