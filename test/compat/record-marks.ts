@@ -48,10 +48,14 @@ async function recordMarks(commit: string, earlier: string | undefined): Promise
   const release = await loadRelease(commit);
   const name = earlier === undefined ? commit : `${earlier}-${commit}`;
   const [database, copy] = [path.join(output, `${name}.db`), path.join(scratch, 'copy.db')];
-  async function visit<Result>(file: string, start: number, play: (recording: Recording, driver: Driver) => Result) {
+  async function visit<Result>(
+    file: string,
+    start: number,
+    play: (recording: Recording, driver: Driver) => Promise<Result>,
+  ) {
     let wallTime = () => start;
     const store = release.sqliteStore(file, () => wallTime());
-    const { result } = await record(release, { file: null, start, store }, async (recording, driver) => {
+    const { result } = await record(release, { file: null, start, store }, (recording, driver) => {
       // A socket reads this clock too, and would miss its heartbeats in a long visit.
       [Date.now, wallTime] = [realNow, driver.wallTime];
       return play(recording, driver);
