@@ -99,6 +99,7 @@ function withoutHomework(
     portfolio: withEntry(portfolio, scopeKey({ assignment }), without(workIn(portfolio, { assignment }), people)),
     marking: { ...marking, changes: marking.changes + 1 },
     worksheets: others(state.worksheets),
+    earlierWork: others(state.earlierWork),
     attemptRooms: others(state.attemptRooms),
     attempts: without(state.attempts, rooms),
     members: without(state.members, rooms),
