@@ -26,6 +26,12 @@
     }[kind]();
   }
 
+  /** Homework may not be due yet. */
+  function outcomeOf({ kind, done }: ActivityView): string {
+    if (done) return m.activity_done();
+    return kind.startsWith('homework') ? m.activity_not_done() : m.activity_missed();
+  }
+
   function detailOf(one: ActivityView): string {
     if (one.kind === 'game' && one.at !== null) return dateWords(one.at);
     return one.kind === 'vote' && one.question !== null ? questionSummary(protocols, one.question) : '';
@@ -41,7 +47,7 @@
         <li>
           <p class="breaks">{nameOf(one, i)} <span class="small muted">{detailOf(one)}</span></p>
           <span class="chip" class:soft-good={one.done}>
-            <Icon name={one.done ? 'check' : 'close'} />{one.done ? m.activity_done() : m.activity_missed()}
+            <Icon name={one.done ? 'check' : 'close'} />{outcomeOf(one)}
           </span>
         </li>
       {/each}
