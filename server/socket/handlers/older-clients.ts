@@ -2,7 +2,7 @@
 import { assignmentIn } from '../../../shared/class/state/assignments.ts';
 import { isStudent } from '../../../shared/class/state/students.ts';
 import { recordsIn } from '../../../shared/class/students/records.ts';
-import { attached, detached } from '../../../shared/compat/class/names.ts';
+import { attached, detached, setApart } from '../../../shared/compat/class/names.ts';
 import { scriptAt, scriptFor } from '../../../shared/compat/lessons/built-in.ts';
 import { questionResults } from '../../../shared/compat/poll/question-results.ts';
 import { sheetViews } from '../../../shared/compat/sheets/sheets.ts';
@@ -13,7 +13,6 @@ import { sameName, tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import { RECORDS_SINCE, SCENES_SINCE, WIRE_VERSION } from '../../../shared/wire/wire.ts';
-import { newToken } from '../../system/random-ids.ts';
 import type { Handlers, Session } from '../session.ts';
 import { ASSIGNMENT } from './assignment.ts';
 import { CLASS } from './class.ts';
@@ -82,20 +81,21 @@ const removeStudent = asInstructor(async (classroom, { id, student }: { id: stri
 });
 
 /** A name belonged to one pseudonym, so changing it leaves the student's other work under the name that it had. */
-const nameStudent = asInstructor(async ({ names, enrolment, state }, request: Requests['nameStudent'], session) => {
+const nameStudent = asInstructor(async ({ names, state }, request: Requests['nameStudent'], session) => {
   const { student: who, name, key } = request;
-  const split = (one: string) => enrolment.run({ type: 'split', who: one }, newToken);
+  // Unlike the `split` command, this signs nobody out.
+  const split = (one: string) => names.change((register) => setApart(register, one));
   if (name === null) {
     const answer = await RECORDS.nameStudent(session, request);
-    return (answer.ok ? await split(who) : null) ?? answer;
+    if (answer.ok) await split(who);
+    return answer;
   }
   // A roster entry had one student in meetings. Only one who had come before the roster could lose it to another.
   const entry = recordsIn(names.register).find(({ listed }) => listed !== null && listed.key === key);
   const rival = entry?.pseudonyms.find((one) => one !== who && isStudent(state, one));
   if (rival !== undefined && isStudent(state, who) && tidyName(name) !== null) {
     if (names.recordOf(`r${rival}`) !== entry) return refused('name-taken', { name });
-    const refusal = await split(rival);
-    if (refusal !== null) return refusal;
+    await split(rival);
   }
   if (sameName(names.of(who) ?? '', name)) return RECORDS.nameStudent(session, request);
   await names.change((register) => detached(register, who));

@@ -2,6 +2,7 @@
 import {
   recordOf,
   recordsIn,
+  separated,
   withPseudonym,
   type NameOf,
   type Register,
@@ -28,4 +29,10 @@ export function attached(register: Register, who: string, nameOf: NameOf): Regis
     (one) => one !== own && one.listed === null && one.pseudonyms.some((alias) => sameName(nameOf(alias) ?? '', name)),
   );
   return other === undefined ? register : withPseudonym(register, who, other.id);
+}
+
+/** Gives a pseudonym a record of its own, off the roster. */
+export function setApart(register: Register, who: string): Register {
+  const own = recordOf(register, who);
+  return own && (own.listed !== null || own.pseudonyms.length > 1) ? separated(register, own, who) : register;
 }
