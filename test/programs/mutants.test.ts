@@ -49,12 +49,9 @@ describe.each(ROLES)('the %s', (role) => {
     },
   );
 
-  test.each(mutants.filter(({ change }) => change in SURVIVORS))(
-    'passes with $change',
-    async (mutant) => {
-      expect(await fails(role, mutant.start)).toBe(false);
-    },
-  );
+  test.each(mutants.filter(({ change }) => change in SURVIVORS))('passes with $change', async (mutant) => {
+    expect(await fails(role, mutant.start)).toBe(false);
+  });
 });
 
 test('the manual says how many are caught', () => {
