@@ -102,7 +102,7 @@ test('two meetings and a homework, from the home page to the gradebook @journey'
 
   await test.step('a class of 30 fits on a laptop, in two blocks if there is room for them', async () => {
     const names = ['Ada', 'Bo', ...Array.from({ length: 28 }, (_, i) => `Student ${i + 1}`)];
-    const students = names.map((name) => ({ name, id: null, email: null, username: null }));
+    const students = names.map((name, i) => ({ name, id: `S${i + 1}`, email: null, username: null }));
     await besideDesk(page, (desk) => desk.request('roster', { students, only: false, mode: 'replace' }));
     await expect(page.getByRole('rowheader')).toHaveCount(30);
     for (const [width, height, blocks] of [
@@ -114,6 +114,19 @@ test('two meetings and a homework, from the home page to the gradebook @journey'
       await page.evaluate(() => scrollTo(0, 0));
       if (blocks !== null) await expect(page.getByRole('grid')).toHaveCount(blocks);
       await expect(page.getByRole('rowheader').last()).toBeInViewport({ ratio: 1 });
+    }
+  });
+
+  await test.step('the roster’s IDs carry the marks to Moodle and Canvas', async () => {
+    await instructor.button('Export grades').click();
+    for (const [format, row] of [
+      ['Moodle', /^S1,.*100,/m],
+      ['Canvas', /^Ada,,S1,S1,,100,EX/m],
+    ] as const) {
+      await page.getByRole('group', { name: 'Format' }).getByText(format).click();
+      const download = page.waitForEvent('download');
+      await instructor.button('Download CSV').click();
+      expect(await readFile(await (await download).path(), 'utf8')).toMatch(row);
     }
   });
 });
