@@ -28,6 +28,9 @@
   const { current, size, answered, right } = $derived(quiz);
   const id = $derived(current?.id);
   const number = $derived(current?.answer === null ? answered + 1 : answered);
+  const wasAnsweredElsewhere = $derived(
+    picked !== null && picked.question === id && (current?.answer ?? picked.option) !== picked.option,
+  );
 
   async function run(command: QuizCommand): Promise<void> {
     busy = true;
@@ -67,6 +70,7 @@
           />{m.marks_graded_rule()}{/if}
       </p>
       <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>
+      {#if wasAnsweredElsewhere}<p class="bold" role="alert">{m.quiz_answered_elsewhere()}</p>{/if}
       <QuestionCard
         question={current.question}
         answer={current.answer ?? (picked?.question === current.id ? picked.option : null)}

@@ -37,6 +37,7 @@
 
   let sheet = $state.raw<WorksheetView | null>(null);
   let trouble = $state.raw<Refusal | null>(null);
+  let wasClosed = $state(false);
   let puzzle = $state<PuzzleId | null>(null);
 
   async function send(command?: WorksheetCommand): Promise<Refusal | null> {
@@ -46,7 +47,8 @@
     else if (reply.code === 'bad-token') {
       // This may be somebody else's homework, so the page must ask again before it continues under that name.
       rememberPerson(code, null);
-      onleave();
+      if (sheet === null) onleave();
+      else wasClosed = true;
     }
     return reply.ok ? null : reply;
   }
@@ -57,7 +59,11 @@
   void load();
 </script>
 
-{#if sheet === null && trouble !== null}
+{#if wasClosed}
+  <RoomNote heading={m.worksheet_closed()} words={m.worksheet_closed_words()}>
+    <button class="button primary" onclick={onleave}>{m.assignment_to()}</button>
+  </RoomNote>
+{:else if sheet === null && trouble !== null}
   <RoomNote heading={m.assignment_not_here()} words={refusalWords(trouble)}>
     <button class="button primary" onclick={() => void load()}>{m.room_again()}</button>
   </RoomNote>

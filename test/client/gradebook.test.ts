@@ -145,6 +145,8 @@ test('namesakes are told apart, and homework that a student wasn’t given says 
   );
   await open(bookOf(rows, [homework(1)]));
   expect(table().slice(1)).toEqual(['1', '2'].map((id) => [`Wang Wei ${id}`, '–', '– Not assigned']));
+  await fireEvent.click(screen.getAllByRole('button', { name: /Not assigned/ })[1]);
+  screen.getByRole('dialog', { name: 'Wang Wei · 2: Homework 1' });
 });
 
 describe('assigning', () => {
@@ -263,10 +265,10 @@ describe('a cell’s dialog', () => {
     expect([await escape(), await escape()]).toEqual([false, true]);
   });
 
-  test('undoes everything', async () => {
-    expect(await adjust(1, 2, () => Promise.resolve(), 'Undo all changes')).toMatchObject([
-      ['r-Ann', 'meeting_1', { understanding: null, note: null }],
-    ]);
+  test('clears everything, but only after a confirmation', async () => {
+    expect(await adjust(1, 2, () => press('Clear all fields'), 'Yes, delete what anyone has saved here')).toMatchObject(
+      [['r-Ann', 'meeting_1', { understanding: null, note: null }]],
+    );
   });
 });
 
@@ -315,11 +317,11 @@ describe('the export dialog', () => {
   ])(
     '%s: the names say which mark was exported, unless the earlier ones are chosen',
     async (format, file, ...names) => {
-      const { answers } = await open();
+      const { taught } = await open();
       await press('Export grades');
       await tick(format);
-      // A colleague switches the mark while the dialog is open.
-      answers['gradebook'] = { gradebook: { ...TERM, gradeBy: 'participation' } };
+      await fireEvent.click(within(screen.getByRole('dialog')).getByLabelText('Participation'));
+      expect(taught).toEqual([]);
       const stem = `three-armies-K7Q4MX-term-${file}`;
       expect(await download()).toEqual([`${stem}-participation.csv`, expect.stringContaining(names[0])]);
       await tick(/^Leave the mark out of the names/);

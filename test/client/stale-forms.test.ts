@@ -92,7 +92,7 @@ describe('a mark’s dialog', () => {
     await type(/^Note/, 'Was ill');
     server.rows = (ann) => [{ ...ann, record: 'r1', name: 'Ann Wu', merged: [{ record: ann.record, name: 'Ann' }] }];
     await tell();
-    await vi.waitFor(() => screen.getByText(/just been merged with Ann Wu/), PATIENCE_MS);
+    await vi.waitFor(() => screen.getByText(/^Ann has just been merged with Ann Wu/), PATIENCE_MS);
     await press('Save');
     expect(server.commands).toMatchObject([{ record: 'r1', cells: [{ changes: { note: 'Was ill' } }] }]);
   });

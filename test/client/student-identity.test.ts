@@ -1,7 +1,8 @@
 /** Who a browser is at a homework's address: by personal link, by its class credential, or by name. */
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { tick } from 'svelte';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { m } from '../../client/i18n/generated/messages.js';
 import {
   recallAttempt,
   recallPlace,
@@ -11,6 +12,8 @@ import {
 } from '../../client/net/credentials.ts';
 import { classCredentials, keepPersonalLink } from '../../client/net/student-credentials.ts';
 import AssignmentPage from '../../client/pages/AssignmentPage.svelte';
+import { keyedOwn } from '../../shared/class/model/questions.ts';
+import { paxos } from '../../shared/paxos/index.ts';
 import type { AssignmentCard } from '../../shared/wire/class-view.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import type { RequestName } from '../../shared/wire/schemas.ts';
@@ -180,4 +183,40 @@ test('a browser that is signed out of a worksheet no longer claims to be that st
   await fireEvent.input(nameField(), { target: { value: 'Ann' } });
   await press('Open homework');
   expect(await answer('beginWorksheet', refused('name-taken'))).toMatchObject({ returning: false });
+});
+
+describe('open questions', () => {
+  const question = keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
+  const sheetWith = (given) => {
+    const quiz = { size: 2, answered: given === null ? 0 : 1, right: 0, current: { id: 'q', question, answer: given } };
+    return { ok: true, worksheet: { quiz, solved: [] } };
+  };
+
+  async function pickTwo() {
+    rememberPerson(code, 'Ann');
+    open();
+    await showCard();
+    await press('Open homework');
+    await answer('beginWorksheet', { ok: true, code, token: ANN });
+    await answer('worksheet', sheetWith(null));
+    await fireEvent.click(await screen.findByRole('button', { name: /two/ }));
+  }
+
+  test.each([
+    ['a', 1],
+    ['b', 0],
+  ])('say so if the stored answer %s came from another device', async (stored, notices) => {
+    await pickTwo();
+    await answer('worksheet', sheetWith(stored));
+    expect(screen.queryAllByText(/already answered on another device/)).toHaveLength(notices);
+  });
+
+  test('say why they have closed after the instructor restarted the homework', async () => {
+    await pickTwo();
+    await answer('worksheet', refused('bad-token'));
+    expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('This homework was closed on this device');
+    await press(m.assignment_to());
+    await showCard();
+    expect(nameField()).not.toBeNull();
+  });
 });

@@ -80,7 +80,7 @@ test('another roster entry is not offered for merging, and a refusal is shown', 
   expect(screen.queryByRole('option', { name: /Ann/ })).toBeNull();
   request.mockResolvedValueOnce(refused('bad-token'));
   await press('This is someone else');
-  await press('Yes, move this work out');
+  await press('Yes, move all of this homework out, from every device');
   expect(request).toHaveBeenCalledWith('records', { command: { type: 'split', who: 'p4' } });
   await screen.findByText(/Your access has expired/);
 });

@@ -21,6 +21,7 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
+  import SureButton from '../../parts/SureButton.svelte';
   import TextField from '../../parts/TextField.svelte';
   import { deadlineWords } from '../../words/dates.ts';
   import { cellWordsInFull, columnWords } from '../../words/gradebook.ts';
@@ -247,13 +248,12 @@
   <p class="line-2">
     <button class="button primary" aria-disabled={isGone}>{m.book_save()}</button>
     {#if Object.keys(stored).length > 0 && !isGone}
-      <button
-        class="button"
-        type="button"
-        onclick={() => void save({ column: column.id, seen: stored, changes: changesTo({}) })}
+      <SureButton
+        sure={m.book_undo_sure()}
+        onsure={() => void save({ column: column.id, seen: stored, changes: changesTo({}) })}
       >
         {m.book_undo()}
-      </button>
+      </SureButton>
       <span class="small quiet">{m.book_undo_one()}</span>
     {/if}
   </p>

@@ -20,6 +20,7 @@
   import Fold from '../../parts/Fold.svelte';
   import { conceptWords } from '../../words/by-id.ts';
   import { dateWords } from '../../words/dates.ts';
+  import { withIdentifier } from '../../words/identities.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import RestartHomework from '../students/RestartHomework.svelte';
   import AdjustmentForm from './AdjustmentForm.svelte';
@@ -60,8 +61,9 @@
   const protocols = classProtocols();
   const replays = replaysHere();
 
-  const opened = untrack(() => row.record);
+  const opened = untrack(() => row);
   const name = $derived(row.name ?? m.room_nameless());
+  const hasNamesake = $derived(book.rows.some((one) => one.record !== row.record && one.name === row.name));
   const isLegacy = $derived('part' in column && column.part === 'legacy');
 
   let replayError = $state<string | null>(null);
@@ -120,11 +122,13 @@
 {/snippet}
 
 <Dialog
-  title={m.assign_about({ what: name, title: columnWords(column) })}
+  title={m.assign_about({ what: hasNamesake ? withIdentifier(name, row) : name, title: columnWords(column) })}
   {onclose}
   mayClose={() => form?.mayClose() ?? true}
 >
-  {#if row.record !== opened}<p role="status">{m.book_merged({ name })}</p>{/if}
+  {#if row.record !== opened.record}
+    <p role="status">{m.book_merged({ former: opened.name ?? m.room_nameless(), name })}</p>
+  {/if}
   {#if concept !== undefined}{@render evidence()}{/if}
   <AdjustmentForm bind:this={form} {model} {book} {row} {column} {isGone} {refresh} />
   {#if 'assignment' in column && !isGone && !row.unassigned?.includes(column.id)}

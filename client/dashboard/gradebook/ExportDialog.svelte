@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { countedColumns, type Gradebook, type GradebookColumn } from '../../../shared/class/marks/gradebook.ts';
-  import type { MarkKind } from '../../../shared/class/model/marks.ts';
+  import { MARK_KINDS, type MarkKind } from '../../../shared/class/model/marks.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -28,7 +28,7 @@
     refresh: () => Promise<Gradebook | null>;
     onclose: () => void;
   }
-  let { model, view, book, only, refresh, onclose }: Props = $props();
+  let { model, view, book: shown, only, refresh, onclose }: Props = $props();
 
   const protocols = offeredProtocols();
 
@@ -47,6 +47,8 @@
   } as const satisfies Record<Omission['why'], unknown>;
 
   let format = $state<FileOptions['format']>('spreadsheet');
+  /** Choosing the file's mark here leaves alone the one that counts for the class, which students see. */
+  let gradeBy = $state(untrack(() => shown.gradeBy));
   /** Null until the instructor has chosen. */
   let picked = $state.raw(untrack(() => (only === undefined ? null : [only])));
   let isDetailed = $state(untrack(() => only !== undefined));
@@ -58,6 +60,7 @@
 
   onMount(() => void refresh());
 
+  const book = $derived({ ...shown, gradeBy });
   const isSheet = $derived(format === 'spreadsheet');
   const chosen = $derived.by(() => {
     const counted = countedColumns(book, book.gradeBy);
@@ -98,15 +101,14 @@
     if (!canSave) return;
     [isBusy, isSaved, error] = [true, false, null];
     const column = isSheet && !isDetailed ? undefined : single;
-    const [asked, stem] = [options, fileStem(column)];
+    const [asked, mark, name] = [options, gradeBy, fileName(fileStem(column), namedMark)];
     const details = isSheet && column ? await fetchDetails(protocols, model.request, view, column) : undefined;
     const current = await refresh();
     isBusy = false;
     if (details?.ok === false) error = () => refusalWords(details);
     else if (current === null) error = m.book_export_failed;
     else {
-      const name = fileName(stem, asked.namesMark ? current.gradeBy : null);
-      saveFile(name, gradeFile(current, { ...asked, details }).text, FILE_TYPES.csv);
+      saveFile(name, gradeFile({ ...current, gradeBy: mark }, { ...asked, details }).text, FILE_TYPES.csv);
       isSaved = true;
     }
   }
@@ -124,8 +126,14 @@
   {:else if preview.students === 0 && preview.omissions.every(({ why }) => why === 'missing' || why === 'unlisted')}
     <p role="alert">{m.grades_moodle_needs()}</p>
   {:else}
+    <Choice
+      legend={m.book_export_mark()}
+      options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
+      value={gradeBy}
+      onchange={(mark: MarkKind) => ([gradeBy, isSaved] = [mark, false])}
+    />
     <fieldset>
-      <legend class="legend">{m.book_columns({ mark: markWords(book.gradeBy) })}</legend>
+      <legend class="legend">{m.book_columns()}</legend>
       <div class="tick-columns">
         {#each book.columns as column (column.id)}
           <label class="option">

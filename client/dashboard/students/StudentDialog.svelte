@@ -115,16 +115,18 @@
         <h4 class="heading-3">{m.student_names()}</h4>
         {#if aliases.length === 0}<p class="quiet">{m.student_names_none()}</p>{/if}
         {#each aliases as { who, name: typed } (who)}
+          {@const isHomework = who.startsWith('p')}
           <div class="spread">
             <p class="breaks" id="{uid}-{who}">
               <b><PersonName name={typed} /></b>
-              <span class="muted small">{who.startsWith('p') ? m.student_in_homework() : m.student_in_meetings()}</span>
+              <span class="muted small">{isHomework ? m.student_in_homework() : m.student_in_meetings()}</span>
             </p>
             {#if student.key !== undefined || aliases.length > 1}
               <SureButton
-                sure={m.student_split_sure()}
+                sure={isHomework ? m.student_split_homework_sure() : m.student_split_sure()}
                 describedby="{uid}-{who}"
-                onsure={() => void run({ type: 'split', who }, m.student_split_done)}
+                onsure={() =>
+                  void run({ type: 'split', who }, isHomework ? m.student_split_homework_done : m.student_split_done)}
               >
                 {m.student_split()}
               </SureButton>
