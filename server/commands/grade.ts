@@ -226,13 +226,27 @@ function summarise({ file, feedback }: Output, results: readonly Result[], { row
   const counts = [...new Set(statuses)].map((status) => `${statuses.filter((one) => one === status).length} ${status}`);
   console.log(`Wrote ${file}: ${counts.join(', ')}.\nThe feedback is in ${feedback}`);
   for (const row of rows) {
-    const { submission, name, total, edited = '', computed_total: computed } = row;
-    const who = oneLine(name || submission || 'a row without a name');
-    if (unmatched.includes(row)) console.log(`Kept the edited row of ${who}, which matches no submission.`);
-    else if (edited.split(' ').includes('total')) {
+    const { submission, name, id, email, total, edited = '', computed_total: computed } = row;
+    const detail = id || email || submission;
+    const who = oneLine(
+      name && detail && name !== detail ? `${name} (${detail})` : name || detail || 'a row without a name',
+    );
+    if (unmatched.includes(row)) {
+      console.log(
+        `Warning: the edited row of ${who} matches no submission, and was kept. If that student has another row, move your edits there and delete this one.`,
+      );
+    } else if (edited.split(' ').includes('total')) {
       console.log(`Kept the typed total of ${who}: ${oneLine(total || 'blank')} (computed: ${computed || 'blank'}).`);
     }
   }
   const blank = rows.filter((row) => row['total'] === '' && !unmatched.includes(row)).length;
   if (blank > 0) console.log(`Rows without a total: ${blank}. Their "reason" says what to do.`);
+  for (const role of ROLES) {
+    const checked = results.flatMap(({ marks }) => marks.filter((mark) => mark.role === role && 'hasAnswered' in mark));
+    if (checked.length > 0 && checked.every(({ hasAnswered }) => !hasAnswered)) {
+      console.log(
+        `Warning: every ${role} that ran failed before its first answer. Try your command on a correct solution before you use these scores.`,
+      );
+    }
+  }
 }

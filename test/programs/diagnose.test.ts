@@ -60,6 +60,17 @@ test.each([
     'unclear',
     'no src/acceptor.js',
   ],
+  ["make's echo", { Makefile: 'all:\n\ttouch a\n' }, 'make && ./acceptor', 'ungraded', 'make'],
+  ['the wrong interpreter', { 'acceptor.py': 'def f(): pass' }, 'node acceptor.py', 'ungraded', "node can't run"],
+  ['a file without an interpreter', { 'acceptor.py': '' }, 'acceptor.py', 'ungraded', 'Put its interpreter'],
+  ['Python without an extension', { acceptor: 'def f():\n  print(1)\n' }, null, 'unclear', 'no #! line'],
+  ['a Python package', { 'lab/acceptor.py': 'import lab.a', 'lab/a.py': '' }, null, 'unclear', 'as a package'],
+  ['a relative import', { 'acceptor.py': 'from . import a', 'a.py': '' }, null, 'unclear', 'as a package'],
+  [
+    'a package with another name',
+    { 'acceptor.py': 'import lo4', 'requirements.txt': 'left-out4==1.0' },
+    ...[null, 'ungraded', 'left-out4'],
+  ],
   ['another name', { 'main.sh': '' }, 'sh acceptor.sh', 'unclear', 'main.sh'],
   ['no program', { 'proposer.sh': '' }, 'sh acceptor.sh', 'missing', 'no acceptor.sh'],
 ])('%s is not taken for a crash', async (_, files, line, status, words) => {
@@ -75,6 +86,9 @@ test.each([
   ['reads a file that it lacks', script('cat notes'), null],
   ['crashes after a harmless complaint', script('clear0; echo "TypeError: x" >&2; exit 1'), null],
   ['crashes and has an unused #! line', { 'acceptor.js': '#!/opt/none/node\nnull.x' }, null],
+  ['prints a greeting', script('echo Hi'), 'sh acceptor.sh'],
+  ['imports what it never declared', { 'acceptor.py': 'import lo4' }, null],
+  ['is a shell script without a #! line', { acceptor: 'exit 1' }, null],
   ['omits an extension', { 'acceptor.mjs': "import './util'", 'util.mjs': '' }, null],
   ['imports what it never sent', { 'acceptor.js': "require('./util')" }, null],
   [
@@ -84,6 +98,16 @@ test.each([
   ],
 ])('a program that %s is itself to blame', async (_, files, line) => {
   expect(await obstacleOf(files, line)).toBeNull();
+});
+
+test.each([
+  [['java', 'Acceptor'], 'The program exited\n  Input line 1:', 'Could not find or load main class', 'Run javac first'],
+  [['java'], 'The program did not answer\n  Input line 1:', '', 'no program to run'],
+  [['java Acceptor.java'], 'Cannot run', '', 'in quotes'],
+])('the command %j is blamed, and not the student', async (command, error, stderr, words) => {
+  const copy = await uploaded({ 'Acceptor.java': '' }, command);
+  const obstacle = diagnose({ copy, role: 'acceptor', launch: { cwd: copy.root, command }, error, stderr });
+  expect(obstacle).toEqual({ status: 'ungraded', reason: expect.stringContaining(words) });
 });
 
 const FRAMES = '    at f (a.js:1:1)\n'.repeat(40);

@@ -90,6 +90,33 @@ const DOWNLOADS = [
     ],
   ],
   [
+    'Moodle in its folder, with a late student beside it',
+    empty('Lab 3/Mara_1_assignsubmission_file/a.py', 'Lab 3/Bo_2_assignsubmission_file/b.py', 'Jo/c.py'),
+    ['Jo #: c.py', 'Bo #2: b.py', 'Mara #1: a.py'],
+  ],
+  [
+    "Moodle in teams' folders, with a student in two of them",
+    empty(
+      'A/Bo_2_assignsubmission_file/a.py',
+      'B/x/Bo_2_assignsubmission_file/b.py',
+      'B/x/Cy_3_assignsubmission_file_c.py',
+    ),
+    ['Bo #2: a.py b.py', 'Cy #3: c.py'],
+  ],
+  [
+    "a section's zip file from Canvas, beside a student with numbered files",
+    {
+      'one.zip': zipOf(empty('bo_11_91_acceptor.py', 'cy_12_92_acceptor.py')),
+      ...empty('jo/case_1_1_in.txt', 'jo/case_2_1_in.txt'),
+    },
+    ['jo #: case_1_1_in.txt case_2_1_in.txt', 'bo #11: acceptor.py', 'cy #12: acceptor.py'],
+  ],
+  [
+    'Canvas with names that are empty or a number',
+    empty('4417_99127_a.py', '4418_link.html', '20240_4419_99128_b.py', 'LATE_4427_99147_c.py'),
+    [' #4417: a.py', ' #4418: link.html', '20240 #4419: b.py', ' #4427 late: c.py'],
+  ],
+  [
     'Canvas with anonymous grading',
     empty('anon_a3Bx9_99120_acceptor.py', 'LATE_anon_12345_99121_acceptor.py'),
     ['anon #a3Bx9: acceptor.py', 'anon #12345 late: acceptor.py'],

@@ -132,7 +132,7 @@ test("Canvas's zip file is graded as it comes, and a second run keeps a typed to
   writeFileSync(path.join(cwd, 'grades.csv'), read(cwd, 'grades.csv').replace('lina_4412,,', 'lina_4412,4,'));
   writeFileSync(path.join(cwd, 'submissions.zip'), zipOf({ 'lina_4412_link.html': '' }));
   const { stdout } = await start(cwd, 'grade', 'acceptor', 'submissions.zip').ended;
-  expect(stdout).toMatch(/grades\.backup\.csv[^]*Kept the typed total of lina: 4/);
+  expect(stdout).toMatch(/grades\.backup\.csv[^]*Kept the typed total of lina \(4412\): 4/);
   expect(rowsIn(cwd)).toMatchObject([{ total: '4', edited: 'total', computed_total: '' }]);
 });
 
@@ -140,6 +140,13 @@ test('a command with a Windows path runs the program', async () => {
   const cwd = folderWith({ 'in/ann/src/acceptor.sh': 'echo It ran >&2' });
   await start(cwd, 'grade', 'acceptor', 'in', '--acceptor', 'sh src\\acceptor.sh', ...PATIENT).ended;
   expect(rowsIn(cwd)).toMatchObject([{ reason: expect.stringMatching(/It ran$/) }]);
+});
+
+test('a version that was passed over is named, and a run in which nothing answers ends with a warning', async () => {
+  const cwd = folderWith({ 'in/ann/acceptor.sh': shell('exit 1'), 'in/ann/old/acceptor.sh': '' });
+  const { stdout } = await start(cwd, 'grade', 'acceptor', 'in', ...PATIENT).ended;
+  expect(stdout).toContain('Warning: every acceptor that ran failed before its first answer');
+  expect(rowsIn(cwd)).toMatchObject([{ total: '0', reason: expect.stringContaining('passed over old/acceptor.sh') }]);
 });
 
 test('on Gradescope, check finds a program in a folder, and elsewhere it names the folder', async () => {

@@ -45,7 +45,53 @@ function edit(file, change, options = {}) {
 test('files that nobody has touched are replaced without copies', () => {
   const file = graded();
   expect(grade(file, { '007': 5, team: 2 }).backups).toEqual([]);
+  expect(readdirSync(path.dirname(file))).toEqual(['grades-feedback', 'grades.csv']);
   expect(totalsIn(file)).toEqual(["'=Bo 5", 'Mara 2', '李娜 2']);
+});
+
+test('totals that a run leaves blank are kept in a copy', () => {
+  const file = graded();
+  const before = read(file);
+  const output = new Output(file, ['acceptor'], '1');
+  const marks = [ungraded('acceptor', 'Waiting.')];
+  const bo = [{ name: '=Bo', id: '', email: '' }];
+  output.save(
+    Object.entries({ '007': bo, team: GROUP }).map(([name, students]) => ({ submission: { name, students }, marks })),
+  );
+  expect(output.backups.map(read)).toEqual([before]);
+});
+
+test.each([
+  ['an unpacked archive', ['ann.zip', 'ann', ''], [['ann', 'ann', '']], ['4']],
+  [
+    'a new submission',
+    ['submission_1', 'Ann', '7'],
+    [
+      ['submission_2', 'Ann', '8'],
+      ['submission_3', 'Ann', '7'],
+    ],
+    ['', '4'],
+  ],
+  ['no namesake', ['submission_1', 'Ann', ''], [['submission_2', 'Ann', '']], ['', '4']],
+  [
+    'neither of two candidates',
+    ['a', 'Ann', '7'],
+    [
+      ['b', 'Ann', '7'],
+      ['c', 'Ann', '7'],
+    ],
+    ['', '', '4'],
+  ],
+])('a typed total moves to %s', (_, earlier, later, totals) => {
+  const file = path.join(temporaryFolder(), 'grades.csv');
+  const resultOf = ([submission, name, id]) => ({
+    submission: { name: submission, students: [{ name, id, email: '' }] },
+    marks: [ungraded('acceptor', 'Waiting.')],
+  });
+  new Output(file, ['acceptor'], '1').save([resultOf(earlier)]);
+  edit(file, (rows) => void (rows[0].total = '4'));
+  new Output(file, ['acceptor'], '1').save(later.map(resultOf));
+  expect(rowsIn(file).map(({ total }) => total)).toEqual(totals);
 });
 
 test('typed totals outlast any number of runs, until their rows are deleted', () => {

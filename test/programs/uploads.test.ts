@@ -1,6 +1,7 @@
 /** Finding the program among what a student has uploaded. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { create } from 'tar';
 import { describe, expect, test } from 'vitest';
 import { Budget, unpack } from '../../server/programs/grading/archives.ts';
@@ -44,7 +45,8 @@ test.each([
   ['a zip file in a zip file', { 'all.zip': zipOf({ 'lab.zip': LAB }) }],
   ['a zip file with another extension', { 'lab.rar': LAB }],
   ['a tar.gz file that Canvas has numbered', () => ({ 'lab.tar-1.gz': tarOf({ 'lab/acceptor.py': 'mine' }) })],
-  ['an archive that was unpacked and repaired', { 'a.zip': zipOf({ 'acceptor.py': '' }), 'b/c/acceptor.py': 'mine' }],
+  ['an archive that was unpacked and repaired', { 'a.zip': zipOf({ 'acceptor.py': '' }), 'a/acceptor.py': 'mine' }],
+  ['UTF-16', { 'acceptor.py': Buffer.from('\uFEFFmine', 'utf16le') }],
   ['a folder with the name of its archive', { 'lab.zip': LAB, 'lab/report.pdf': '' }],
   ['an unreadable archive beside it', { 'acceptor.py': 'mine', 'notes.7z': '' }],
   ['a link within its archive', { 'a.zip': zipOf({ 'acceptor.py': { link: 'src/a.py' }, 'src/a.py': 'mine' }) }],
@@ -60,6 +62,11 @@ test.each([
   ['two versions', { 'acceptor.py': 'a', 'acceptor (1).py': 'b' }, 'unclear', 'acceptor (1).py, acceptor.py'],
   ['a final version', { 'acceptor.py': 'a', 'acceptor_final.py': 'b' }, 'unclear', 'acceptor_final.py'],
   ['two folders', { 'v1/acceptor.py': 'a', 'v2/acceptor.py': 'b' }, 'unclear', 'v1/acceptor.py, v2/acceptor.py'],
+  ['a deeper folder', { 'old/acceptor.py': 'a', 'lab/src/acceptor.py': 'b' }, 'unclear', 'lab/src/acceptor.py'],
+  ['two archives', { 'a.zip': zipOf({ 'acceptor.py': '' }), 'b.zip': LAB }, 'unclear', 'b.zip/lab/acceptor.py'],
+  ['a folder and an archive', { 'old/acceptor.py': '', 'b.zip': LAB }, 'unclear', 'b.zip/lab/acceptor.py'],
+  ['only a link', { 'README.md': 'See https://example.edu/lab' }, 'unclear', 'Read README.md'],
+  ['a compressed file', { 'acceptor.py.gz': gzipSync('mine') }, 'unopened', 'one compressed file'],
   ['another language', { 'proposer.py': '', 'acceptor.c': '' }, 'unclear', 'acceptor.c'],
   ['another name', { 'accepter.py': '' }, 'unclear', 'accepter.py'],
   ['a starter and another name', { 'acceptor.py': STARTER, 'my_acceptor.py': '' }, 'unclear', 'my_acceptor.py'],
@@ -89,6 +96,7 @@ test.each([
   [{ 'a.zip': zipOf({ 'lab/A.java': '' }), 'report.pdf': '' }, ['java', 'A'], { folder: 'a.zip/lab' }],
   [{ 'src/A.java': '' }, ['java', '-cp', 'src', 'A'], { folder: '' }],
   [{ 'lab/part-1.py': 'a', 'lab/part-2.py': 'b' }, ['python3', 'part-1.py'], { file: 'lab/part-1.py' }],
+  [{ 'acceptor.py': 'a', 'b/acceptor.py': 'b' }, null, { file: 'acceptor.py', passedOver: ['b/acceptor.py'] }],
   [{ 'lab.zip': '' }, ['make', 'run'], { status: 'unopened' }],
 ])('the command and its folder are chosen, case %#', async (files, command, expected) => {
   expect(await find(files, command)).toMatchObject(expected);

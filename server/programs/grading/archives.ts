@@ -1,7 +1,7 @@
 /** Unpacks zip and tar files that nobody has vetted: within a budget, and only into the given folder. */
 import { appendFileSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { crc32 } from 'node:zlib';
+import { constants, crc32, gunzipSync } from 'node:zlib';
 import { list } from 'tar';
 import { getFileNameLowLevel, openPromise, type Entry } from 'yauzl';
 import { MEGABYTE } from '../../../shared/files/text-file.ts';
@@ -50,8 +50,21 @@ export async function unpack(archive: string, folder: string, budget: Budget, st
   } catch (error) {
     stop.throwIfAborted();
     if (error instanceof ArchiveError) throw error;
+    if (isCompressedFile(Buffer.from(head, 'latin1')))
+      throw new ArchiveError('is one compressed file, not a tar.gz file');
     const { syscall, message } = error as NodeJS.ErrnoException;
     throw new ArchiveError(syscall === undefined ? 'is damaged or incomplete' : `could not be unpacked (${message})`);
+  }
+}
+
+/** Whether these first bytes are from gzip, and hold something other than a tar file. */
+function isCompressedFile(head: Buffer): boolean {
+  try {
+    const start = gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH });
+    // A tar file pads the name of its first entry with zeros.
+    return start.length > 0 && !start.includes(0);
+  } catch {
+    return false;
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Decides whether a program failed because of this machine or of where its files are. A program can print anything and
+ * Decides whether a program failed because of this machine, its command or where its files are. A program can print anything and
  * exit with any code, so its output only says where to look, and every finding is confirmed on the machine itself.
  */
 import { spawnSync } from 'node:child_process';
@@ -9,9 +9,10 @@ import { MEGABYTE } from '../../../shared/files/text-file.ts';
 import type { Role } from '../../../shared/paxos/programs/games.ts';
 import { headOf } from '../start-advice.ts';
 import { errorMessageIn } from '../stderr.ts';
-import { filesNamedBy, folderEnteredBy, manifestsReadBy, shellLineOf } from './command-words.ts';
-import { CODE, originalName, wordPattern } from './file-names.ts';
-import { notFound, type Launch, type Obstacle } from './find-program.ts';
+import { commandFault } from './command-faults.ts';
+import { filesNamedBy, folderEnteredBy, manifestsReadBy, shellLineOf, wordsOf } from './command-words.ts';
+import { ARCHIVE, CODE, originalName, wordPattern } from './file-names.ts';
+import { listOf, notFound, type Launch, type Obstacle } from './find-program.ts';
 import { isScript, sourceOf, type WorkingCopy } from './working-copy.ts';
 
 const ABSENCE =
@@ -38,16 +39,22 @@ export interface Failure {
   readonly stderr: string;
 }
 
+export const isBeforeFirstAnswer = (error: string): boolean =>
+  /^(Cannot run|The output begins|(?!The program wrote too many).*\n {2}Input line 1:)/.test(error);
+
 /** Null if the failure is the program's own. */
 export function diagnose(failure: Failure): Obstacle | null {
-  const { error } = failure;
+  const { copy, launch, error, stderr } = failure;
+  const fault = isBeforeFirstAnswer(error) ? commandFault(copy, launch, error, stderr) : null;
+  if (fault !== null) return machineFault(`${fault}, and grade again.`);
   const hasNotStarted = error.startsWith('Cannot run');
   const hasAnswered = !hasNotStarted && !/^The program (exited|was ended).*\n {2}Input line 1:/.test(error);
-  const lasting = fullDisk(failure) ?? missingModule(failure);
+  const lasting = fullDisk(failure) ?? missingModule(failure) ?? pythonPackaging(failure);
   if (lasting !== null || hasAnswered) return lasting;
   return (
     missingTool(failure) ??
     unrunnableFile(failure) ??
+    unknownLanguage(failure) ??
     absentFile(failure, hasNotStarted) ??
     (hasNotStarted ? machineFault(error) : null)
   );
@@ -80,6 +87,55 @@ function missingModule({ copy, stderr }: Failure): Obstacle | null {
   // An ES module must spell out the extension, on any machine.
   if (path.resolve(copy.root, name) === path.join(copy.root, sent.replace(CODE, ''))) return null;
   const reason = `The program can't import ${path.basename(name)}, but there is ${sent}. Rename or move it, and grade again.`;
+  return { status: 'unclear', reason };
+}
+
+/** A Python package may be imported under another name than it is installed by, or be the program's own folder. */
+function pythonPackaging({ copy, role, launch: { command }, stderr }: Failure): Obstacle | null {
+  const name = /^ModuleNotFoundError: No module named '(\w+)'/m.exec(stderr)?.[1];
+  const files = copy.levels.flat();
+  const sourcesOf = (kind: RegExp): string[] =>
+    files.filter((file) => kind.test(file)).map((file) => sourceOf(path.join(copy.root, file)));
+  const isInPackage =
+    name === undefined
+      ? /^ImportError: attempted relative import/m.test(stderr) &&
+        sourcesOf(/\.py$/).some((text) => /^\s*from \./m.test(text))
+      : files.some(
+          (file) =>
+            file.endsWith('.py') &&
+            path
+              .dirname(file)
+              .split(path.sep)
+              .some((one) => one.replace(ARCHIVE, '') === name),
+        );
+  if (isInPackage) {
+    const reason = `The program imports its own files as a package. Add a script that starts it with "python3 -m" as ${role}.sh in the folder above, and grade again.`;
+    return { status: 'unclear', reason };
+  }
+  if (name === undefined) return null;
+  const listed = sourcesOf(/\bpyproject\.toml$/).map(
+    (text) => /^dependencies *= *\[([^]*?)\] *$/m.exec(text)?.[1] ?? '',
+  );
+  const declared = [
+    ...sourcesOf(/\brequirements\.txt$/).flatMap((text) => text.match(/^[a-z\d][\w.-]*/gim) ?? []),
+    ...listed.flatMap((text) => text.match(/(?<=(^|,)\s*["'])[a-z\d][\w.-]*/gi) ?? []),
+  ];
+  if (declared.length === 0) return null;
+  const python = wordsOf(command).find((word) => /^python[\d.]*$/.test(word)) ?? 'python3';
+  const probe = 'import sys, importlib.metadata as m; [m.version(name) for name in sys.argv[1:]]';
+  if (succeeds(python, '-c', probe, ...declared)) return null;
+  return machineFault(
+    `The program can't import ${name}, and this machine lacks a package that it declares (${listOf(declared)}). Install them, and grade again.`,
+  );
+}
+
+/** A file without an extension or a #! line is run by the shell, whatever its language. */
+function unknownLanguage({ launch: { command, cwd } }: Failure): Obstacle | null {
+  const file = wordsOf(command).find((word) => /^\.\/[^.]+$/.test(word));
+  const source = file === undefined ? '' : sourceOf(path.resolve(cwd, file));
+  if (file === undefined || source === '' || source.startsWith('#!')) return null;
+  if (succeeds('/bin/sh', '-n', path.resolve(cwd, file))) return null;
+  const reason = `${path.basename(file)} has no extension and no #! line, and is not a shell script. Add one of them, and grade again.`;
   return { status: 'unclear', reason };
 }
 
@@ -129,12 +185,13 @@ function interpreterOf(script: string): string | undefined {
   return /^#!\s*(?:\S*\/env\s+(?:-S\s+)?)?(\S+)/.exec(headOf(script)?.toString() ?? '')?.[1];
 }
 
+const succeeds = (file: string, ...args: string[]): boolean =>
+  spawnSync(file, args, { stdio: 'ignore', timeout: PROBE_MS }).status === 0;
+
 function isInstalled(tool: string): boolean {
-  const run = (file: string, ...args: string[]): boolean =>
-    spawnSync(file, args, { stdio: 'ignore', timeout: PROBE_MS }).status === 0;
-  if (OFTEN_STUBBED.test(tool)) return run(tool, '--version');
+  if (OFTEN_STUBBED.test(tool)) return succeeds(tool, '--version');
   if (path.isAbsolute(tool)) return existsSync(tool);
-  return process.platform === 'win32' ? run('where', tool) : run('/bin/sh', '-c', 'command -v "$0"', tool);
+  return process.platform === 'win32' ? succeeds('where', tool) : succeeds('/bin/sh', '-c', 'command -v "$0"', tool);
 }
 
 function unrunnableFile({ launch: { command, cwd }, stderr }: Failure): Obstacle | null {

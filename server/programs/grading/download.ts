@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, statSync } from 'no
 import path from 'node:path';
 import { ArchiveError, Budget, unpack } from './archives.ts';
 import { ARCHIVE, CLUTTER, decodeName } from './file-names.ts';
-import { layoutOf, submittersIn, type Layout, type Named } from './layouts.ts';
+import { isPlain, joined, layoutOf, submittersIn, type Layout, type Named, type Submission } from './layouts.ts';
 
 /** A folder with this file holds feedback, so it is no submission. */
 export const FEEDBACK_MARK = '.three-armies-feedback';
@@ -18,13 +18,15 @@ export interface Entry extends Named {
   readonly location: Buffer;
 }
 
+type Open = (entry: Omit<Entry, 'name'>) => Promise<Layout<Entry>>;
+
 export const inside = (folder: Buffer, name: Buffer | string): Buffer =>
   Buffer.concat([folder, Buffer.from(path.sep), Buffer.from(name)]);
 
 /** Archives are unpacked into `scratch`. */
 export async function openDownload(download: string, scratch: string, stop: AbortSignal): Promise<Layout<Entry>> {
   const budget = new Budget(LIMITS);
-  const open = async ({ location, isFolder }: Omit<Entry, 'name'>): Promise<Layout<Entry>> => {
+  const open: Open = async ({ location, isFolder }) => {
     if (isFolder) return layoutIn(location);
     const folder = mkdtempSync(path.join(scratch, 'download-'));
     await unpack(location.toString(), folder, budget, stop);
@@ -32,28 +34,63 @@ export async function openDownload(download: string, scratch: string, stop: Abor
   };
 
   const outermost = await open({ location: Buffer.from(download), isFolder: statSync(download).isDirectory() });
+  return withNested(await unwrapped(outermost, open), open);
+}
+
+/** What is in a submission's folder or archive. Null if that can't be read, which its row will explain. */
+async function layoutWithin({ parts }: Submission<Entry>, open: Open): Promise<Layout<Entry> | null> {
+  // A folder comes before the archive that it was unpacked from.
+  const entry = parts[0]?.entry;
+  if (entry === undefined || entry.name.includes('\\')) return null;
+  try {
+    return await open(entry);
+  } catch (error) {
+    if (error instanceof ArchiveError || 'syscall' in (error as Error)) return null;
+    throw error;
+  }
+}
+
+/** Descends through the folders and archives that only wrap the submissions. */
+async function unwrapped(outermost: Layout<Entry>, open: Open): Promise<Layout<Entry>> {
   let layout = outermost;
-  for (let depth = 0; depth < WRAPPERS && layout.system === null && layout.submissions.length === 1; depth += 1) {
-    // A folder comes before the archive that it was unpacked from.
-    const only = layout.submissions[0]?.parts[0];
-    if (only === undefined || only.entry.name.includes('\\')) break;
-    try {
-      layout = await open(only.entry);
-    } catch (error) {
-      // It may be one student's archive, whose row will say what is wrong with it.
-      if (error instanceof ArchiveError) break;
-      throw error;
-    }
-    if (layout.system !== null || (depth === 0 && holdsClass(layout))) return layout;
+  for (let depth = 0; depth < WRAPPERS; depth += 1) {
+    const [only, ...others] = layout.submissions;
+    const inner =
+      only === undefined || others.length > 0 || layout.system !== null ? null : await layoutWithin(only, open);
+    if (inner === null) break;
+    layout = inner;
+    if (layout.system !== null || (depth === 0 && layout.submissions.length > 1 && !isOneStudents(layout)))
+      return layout;
   }
   return outermost;
 }
 
-/** One student's folder has programs of its own, or a folder for each role. */
-function holdsClass({ submissions, strays }: Layout<Entry>): boolean {
-  const isOwn = (name: string): boolean => /^(acceptor|proposer)\b|^src$/i.test(name);
-  return submissions.length > 1 && ![...submissions, ...strays].some(({ name }) => isOwn(name.replace(ARCHIVE, '')));
+/** Replaces each folder or archive that holds submissions from an LMS, such as a section's, with those submissions. */
+async function withNested(layout: Layout<Entry>, open: Open, depth = 0): Promise<Layout<Entry>> {
+  const own: Submission<Entry>[] = [];
+  const nested: Layout<Entry>[] = [];
+  for (const submission of layout.submissions) {
+    // An archive beside an LMS's files may be the one that they came from.
+    const mayHold = submission.parts[0]?.entry.isFolder === true || (depth === 0 && layout.system === null);
+    const within = depth < WRAPPERS && mayHold && isPlain(submission) ? await layoutWithin(submission, open) : null;
+    const inner = within === null ? null : await withNested(within, open, depth + 1);
+    if (inner !== null && isFromLms(inner)) nested.push(inner);
+    else own.push(submission);
+  }
+  return joined([{ ...layout, submissions: own }, ...nested]);
 }
+
+/** A student's own files, such as `case_1_2_input.txt`, can look like those of Canvas. */
+function isFromLms(layout: Layout<Entry>): boolean {
+  const listed = layout.submissions.filter((submission) => !isPlain(submission));
+  if (layout.system !== 'Canvas') return listed.length > (isOneStudents(layout) ? 1 : 0);
+  const isWork = (file: string): boolean => /acceptor|proposer/i.test(file) || ARCHIVE.test(file);
+  return !isOneStudents(layout) && listed.filter(({ parts }) => parts.some((part) => isWork(part.path))).length > 1;
+}
+
+/** One student's folder has programs of its own, or a folder for each role. */
+const isOneStudents = ({ submissions, strays }: Layout<Entry>): boolean =>
+  [...submissions, ...strays].some(({ name }) => /^(acceptor|proposer)\b|^src$/i.test(name.replace(ARCHIVE, '')));
 
 function layoutIn(folder: Buffer): Layout<Entry> {
   const entries = readdirSync(folder, { encoding: 'buffer' })

@@ -2,6 +2,7 @@
 import Papa from 'papaparse';
 import { AREAS } from '../../../shared/paxos/programs/check.ts';
 import { ROLES } from '../../../shared/paxos/programs/games.ts';
+import { ARCHIVE } from './file-names.ts';
 import { columnsFor, type Row } from './grades-csv.ts';
 
 const OWN_COLUMNS = columnsFor(ROLES);
@@ -95,24 +96,42 @@ function inferOrigin(row: Row): Row {
 
 const rolesIn = (row: Row): string => ROLES.filter((role) => `${role}_basic` in row).join(' and ');
 
+/** What stays the same when a student submits again, or a download is unpacked. An LMS's name alone is not enough. */
+function identityOf({ submission = '', name, id, email }: Row): string {
+  const stem = submission.replace(ARCHIVE, '').replace(/(?<=_assignsubmission_).*/s, '');
+  return JSON.stringify([name ?? stem, id || email || stem]);
+}
+
+/** The rows of this run that continue an earlier one. `origins` has those of all earlier rows. */
+function successorsOf(origin: Row, origins: readonly Row[], fresh: readonly Row[]): Row[] {
+  const exact = fresh.filter(
+    (row) =>
+      row['submission'] === origin['submission'] &&
+      STUDENT_COLUMNS.every((column) => !(column in origin) || origin[column] === row[column]),
+  );
+  if (exact.length > 0) return exact;
+  const isSameStudent = (row: Row): boolean => identityOf(row) === identityOf(origin);
+  const renamed = fresh.filter(isSameStudent);
+  return renamed.length === 1 && origins.filter(isSameStudent).length === 1 ? renamed : [];
+}
+
 /** `history` has every row that has been computed for this file, oldest first. Throws if edits can't be carried over. */
 export function withEdits(fresh: Table, earlier: Table, history: readonly Row[]): Merged {
   const rows = [...fresh.rows];
   const taken = new Set<number>();
   const unmatched: Row[] = [];
-  for (const row of earlier.rows) {
-    const origin = originOf(row, history);
+  const traced = earlier.rows.map((row) => ({ row, origin: originOf(row, history) }));
+  const origins = traced.map(({ origin }) => origin);
+  for (const { row, origin } of traced) {
     const remembered = (row['edited'] ?? '').split(' ').filter((column) => column in row);
     const edited = [...new Set([...remembered, ...differences(row, origin)])].filter(
       (column) => !FIXED_COLUMNS.includes(column),
     );
     if (edited.length === 0) continue;
 
+    const successors = successorsOf(origin, origins, fresh.rows);
     const places = [...fresh.rows.entries()].filter(
-      ([i, candidate]) =>
-        !taken.has(i) &&
-        candidate['submission'] === origin['submission'] &&
-        STUDENT_COLUMNS.every((column) => !(column in origin) || origin[column] === candidate[column]),
+      ([i, candidate]) => !taken.has(i) && successors.includes(candidate),
     );
     const own = edited.filter((column) => OWN_COLUMNS.includes(column));
     if (places.length === 0) unmatched.push({ ...row, edited: own.join(' ') });

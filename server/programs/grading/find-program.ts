@@ -5,7 +5,7 @@ import { ROLES, type Role } from '../../../shared/paxos/programs/games.ts';
 import { packageRoot } from '../../system/package-root.ts';
 import { filesNamedBy, manifestsReadBy, wordsOf } from './command-words.ts';
 import { ARCHIVE, CODE, DOCUMENT, originalName } from './file-names.ts';
-import { isMentioned, type WorkingCopy } from './working-copy.ts';
+import { isMentioned, sourceOf, type WorkingCopy } from './working-copy.ts';
 
 const INTERPRETERS = new Map([
   ['.py', [process.platform === 'win32' ? 'python' : 'python3']],
@@ -29,7 +29,11 @@ export interface Launch {
   readonly command: readonly string[];
   /** The file that decided where the command runs, from the root of the submission. */
   readonly file?: string;
+  /** The versions of that file which differ from it, and aren't run. */
+  readonly passedOver?: readonly string[];
 }
+
+type Choice = Required<Pick<Launch, 'file' | 'passedOver'>>;
 
 /** Why a role has no result. `missing` earns nothing, and the others need a person. */
 export interface Obstacle {
@@ -49,12 +53,12 @@ function byName(copy: WorkingCopy, role: Role): Launch | Obstacle {
     return name === role && INTERPRETERS.has(ext);
   });
   if (found === undefined) return notFound(copy, role, `${role}.py, ${role}.mjs, ${role}.js or executable ${role}`);
-  if (typeof found !== 'string') return found;
-  const { dir, base } = path.parse(found);
+  if ('status' in found) return found;
+  const { dir, base } = path.parse(found.file);
   const ext = path.extname(originalName(base));
-  const name = path.extname(base) === ext ? base : supply(copy, found, role + ext);
+  const name = path.extname(base) === ext ? base : supply(copy, found.file, role + ext);
   const command = [...(INTERPRETERS.get(ext.toLowerCase()) ?? []), `.${path.sep}${name}`];
-  return { cwd: path.join(copy.root, dir), command, file: found };
+  return { cwd: path.join(copy.root, dir), command, ...found };
 }
 
 /** The command runs in the outermost folder from which a file that it names, such as `src/acceptor.rb`, is found. */
@@ -71,10 +75,10 @@ function byCommand(copy: WorkingCopy, role: Role, command: readonly string[]): L
   }
   const { wanted } = first;
   const found = choose(copy, role, (file) => isNamed(file, wanted)) ?? notFound(copy, role, wanted);
-  if (typeof found !== 'string') return found;
-  supply(copy, found, path.basename(wanted));
-  const folders = found.split(path.sep).slice(0, -wanted.split(path.sep).length);
-  return { cwd: path.join(copy.root, ...folders), command, file: found };
+  if ('status' in found) return found;
+  supply(copy, found.file, path.basename(wanted));
+  const folders = found.file.split(path.sep).slice(0, -wanted.split(path.sep).length);
+  return { cwd: path.join(copy.root, ...folders), command, ...found };
 }
 
 /** A path in lower case, with its file's original name. */
@@ -84,8 +88,8 @@ export const plainPath = (file: string): string =>
 const isNamed = (file: string, wanted: string): boolean =>
   [file.toLowerCase(), plainPath(file)].some((name) => (path.sep + name).endsWith(path.sep + wanted.toLowerCase()));
 
-/** Picks the outermost file that fits. It never guesses between files that differ. */
-function choose(copy: WorkingCopy, role: Role, fits: (file: string) => boolean): string | Obstacle | undefined {
+/** Picks the outermost file that fits. It never guesses between files that differ, unless one supersedes the others. */
+function choose(copy: WorkingCopy, role: Role, fits: (file: string) => boolean): Choice | Obstacle | undefined {
   const contentOf = (file: string): Buffer => readFileSync(path.join(copy.root, file));
   const isVersion = (file: string): boolean =>
     (fits(file) || fits(plainPath(file).replace(VERSION, ''))) && isReadable(path.join(copy.root, file));
@@ -96,12 +100,26 @@ function choose(copy: WorkingCopy, role: Role, fits: (file: string) => boolean):
   const [file] = level;
   if (file === undefined) {
     const [starter] = versions.flat();
-    const obstacle =
-      starter === undefined ? undefined : notFound(copy, role, `${role} but the starter`, versions.flat());
-    return obstacle?.status === 'missing' ? starter : obstacle;
+    if (starter === undefined) return undefined;
+    const obstacle = notFound(copy, role, `${role} other than the starter`, versions.flat());
+    return obstacle.status === 'missing' ? { file: starter, passedOver: [] } : obstacle;
   }
-  if (level.every((other) => contentOf(other).equals(contentOf(file)))) return file;
-  return { status: 'unclear', reason: `Found several programs: ${listOf(level)}. Keep one, and grade again.` };
+  const passedOver = written.flat().filter((other) => !contentOf(other).equals(contentOf(file)));
+  if (passedOver.every((other) => !level.includes(other) && supersedes(file, other))) return { file, passedOver };
+  const reason = `Found several programs: ${listOf([file, ...passedOver])}. Keep one, and grade again.`;
+  return { status: 'unclear', reason };
+}
+
+/** Whether the other file is below this one's folder, in a virtual environment, or in the archive that this one is from. */
+function supersedes(file: string, other: string): boolean {
+  const foldersOf = (one: string): string[] => one.split(path.sep).slice(0, -1);
+  const [own, others] = [foldersOf(file), foldersOf(other)];
+  if (others.includes('venv')) return true;
+  if (own.length < others.length && own.every((folder, i) => folder === others[i])) return true;
+  // An archive is unpacked beside itself, or into a folder of its name.
+  const unpacked = [others.filter((one) => !ARCHIVE.test(one)), others.map((one) => one.replace(ARCHIVE, ''))];
+  const isOrigin = (folders: readonly string[]): boolean => `/${folders.join('/')}`.endsWith(`/${own.join('/')}`);
+  return others.some((one) => ARCHIVE.test(one)) && unpacked.some(isOrigin);
 }
 
 /** False for a link that leads nowhere, or to a folder. */
@@ -140,10 +158,15 @@ export function notFound(copy: WorkingCopy, role: Role, wanted: string, ignored:
   const named = files.filter((file) => isCandidate(file) && !file.endsWith('.jsonl'));
   const candidates = named.length > 0 ? named : files.filter(isUnexplained);
   if (candidates.length > 0) {
-    const advice = `If that is the ${role}, rename or move it, or give its command with --${role}, and grade again.`;
+    const advice = `If that is the ${role}, rename or move it, and grade again. A command given with --${role} applies to everyone, so use it with another --out.`;
     return { status: 'unclear', reason: `Found ${listOf(candidates)}, but no ${wanted}. ${advice}` };
   }
-  const typed = files.find((file) => TYPED_TEXT.test(file));
+  const hasLink = (file: string): boolean =>
+    /https?:\/\/|\bgit(hub|lab|ee)\.com\b/.test(sourceOf(path.join(copy.root, file)));
+  // The starter's own documents have links too.
+  const typed = files.find(
+    (file) => TYPED_TEXT.test(file) || (ignored.length === 0 && !file.endsWith('.pdf') && hasLink(file)),
+  );
   if (typed !== undefined && files.every((file) => DOCUMENT.test(file))) {
     return { status: 'unclear', reason: `Found text or a link instead of a program. Read ${typed}.` };
   }

@@ -6,9 +6,9 @@ import type { Role } from '../../../shared/paxos/programs/games.ts';
 import { cut } from '../../../shared/paxos/programs/lines.ts';
 import { errorMessageIn, stderrShownIn } from '../stderr.ts';
 import { timeLimitWords } from '../time-limit.ts';
-import { diagnose } from './diagnose.ts';
+import { diagnose, isBeforeFirstAnswer } from './diagnose.ts';
 import type { Entry } from './download.ts';
-import { findProgram, type Launch, type Obstacle } from './find-program.ts';
+import { findProgram, listOf, type Launch, type Obstacle } from './find-program.ts';
 import type { Submission } from './layouts.ts';
 import { runCheck, type Ended } from './run-check.ts';
 import { makeWorkingCopy, type WorkingCopy } from './working-copy.ts';
@@ -33,6 +33,8 @@ export interface Mark {
   /** Null if a person has to step in, so that an LMS doesn't import a zero. */
   readonly scores: Scores | null;
   readonly reason: string;
+  /** Whether the program got as far as a valid answer. Absent if it has no scores from a check. */
+  readonly hasAnswered?: boolean;
   readonly rules?: readonly string[];
   readonly remarks?: readonly string[];
   /** The text for the student, and the record of the failed game. */
@@ -128,11 +130,14 @@ async function gradeRole(
   const exception = /^The program (exited|was ended)/.test(error ?? '') ? errorMessageIn(stderr) : '';
   const parts = error === undefined ? [lines[0]] : [lines[0], exception || lines[1]];
   const isLate = !passed && (error === late || text.includes(`stopped the check: ${late}`));
+  const { file, passedOver = [] } = launch;
+  const choice = passedOver.length === 0 ? '' : `Used ${file}, and passed over ${listOf(passedOver)}.`;
   return {
+    hasAnswered: error === undefined || !isBeforeFirstAnswer(error),
     ...{ role, scores, rules, remarks: summary.remarks.map(({ id }) => id) },
     status: passed ? 'passed' : isLate ? 'timeout' : error === undefined ? 'failed' : 'error',
-    reason: passed ? '' : cut(parts.join(' ').trim(), LONGEST_REASON),
-    feedback: `${text.replace(/(?<=^The game is saved in ).*/m, `${role}.jsonl`)}\n`,
+    reason: `${passed ? '' : cut(parts.join(' ').trim(), LONGEST_REASON)} ${choice}`.trim(),
+    feedback: `${text.replace(/(?<=^The game is saved in ).*/m, `${role}.jsonl`)}\n${choice && `\n${choice}\n`}`,
     ...(record !== null && { record: await readFile(record, 'utf8') }),
   };
 }

@@ -54,6 +54,11 @@ const CANVAS_ANONYMOUS = new RegExp(
   String.raw`^(?<late>LATE_)?(?<name>anon)_(?<id>[a-zA-Z\d]{5})${CANVAS_ENDING}`,
   's',
 );
+/** Canvas may drop every letter of a name. If a third number follows, the first is a name. */
+const CANVAS_NAMELESS = new RegExp(
+  String.raw`^(?:(?<late>LATE_)|(?!\d+_\d+_(?:\d{3,}_|text\.html|link\.html)))(?<id>[1-9]\d{2,})${CANVAS_ENDING}`,
+  's',
+);
 const CANVAS = new RegExp(
   String.raw`^(?<name>[^.]*?(?:_\d\d?(?=_\d{3,}_(?:\d{3,}_|text\.|link\.)))?)(?<late>_LATE|[_-]late)?_(?<id>[1-9]\d*)${CANVAS_ENDING}`,
   's',
@@ -68,7 +73,7 @@ function moodleClaim({ name: entry, isFolder }: Named): Claim | null {
 }
 
 function canvasClaim({ name: entry }: Named): Claim | null {
-  const match = (CANVAS_ANONYMOUS.exec(entry) ?? CANVAS.exec(entry))?.groups;
+  const match = (CANVAS_ANONYMOUS.exec(entry) ?? CANVAS_NAMELESS.exec(entry) ?? CANVAS.exec(entry))?.groups;
   if (match === undefined) return null;
   const { name = '', id = '', late, file, page = '' } = match;
   const owner = `${name}_${id}`;
@@ -85,7 +90,10 @@ function plainClaim({ name: entry, isFolder }: Named, folders: ReadonlySet<strin
 
 /** Canvas's pattern also fits names that people choose, such as `lab_3_2024_ann.zip`, which must not be merged. */
 function isCanvas(entries: readonly Named[]): boolean {
-  const claimed = entries.filter((entry) => canvasClaim(entry) !== null);
+  const claimed = entries.filter((entry) => {
+    const claim = canvasClaim(entry);
+    return claim !== null && (claim.student.name !== '' || !ARCHIVE.test(entry.name));
+  });
   const files = claimed.filter(({ isFolder }) => !isFolder);
   const owners = new Set(claimed.map((entry) => canvasClaim(entry)?.owner));
   const isNumberedAlike = files.length > 1 && owners.size === 1 && files.every(({ name }) => ARCHIVE.test(name));
@@ -133,6 +141,29 @@ export function layoutOf<Entry extends Named>(
     if (!submissions.some((one) => one.name === name)) submissions.push({ name, students, isLate: false, parts: [] });
   }
   return { system, submissions: withUniqueNames(submissions), strays };
+}
+
+/** Whether only the name of its folder or archive says whose it is. */
+export const isPlain = ({ name, students: [student] }: Submission<unknown>): boolean =>
+  student?.id === '' && [name, name.replace(ARCHIVE, '')].includes(student.name);
+
+/** Joins the parts of a download. A student whom an LMS lists in several of them gets one submission. */
+export function joined<Entry>(layouts: readonly Layout<Entry>[]): Layout<Entry> {
+  const byOwner = new Map<unknown, Submission<Entry>>();
+  for (const layout of layouts) {
+    const before = new Map(byOwner);
+    for (const submission of layout.submissions) {
+      const owner = submission.students.every(({ id }) => id !== '') ? JSON.stringify(submission.students) : submission;
+      const earlier = before.has(owner) ? byOwner.get(owner) : undefined;
+      if (earlier === undefined) byOwner.set(byOwner.has(owner) ? submission : owner, submission);
+      else byOwner.set(owner, { ...earlier, parts: [...earlier.parts, ...submission.parts] });
+    }
+  }
+  return {
+    system: layouts.find(({ system }) => system !== null)?.system ?? null,
+    submissions: withUniqueNames([...byOwner.values()]),
+    strays: layouts.flatMap(({ strays }) => strays),
+  };
 }
 
 /** The name is also that of the feedback's folder, on a file system that may ignore case. */

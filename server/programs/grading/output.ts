@@ -34,14 +34,23 @@ const hashOf = (content: string | Buffer): string => createHash('sha256').update
 const csvOf = ({ columns, rows }: Table): string =>
   BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data: [...rows] });
 
+function losesTotals(earlier: Table, later: Table): boolean {
+  const markedIn = ({ rows }: Table): string[] =>
+    rows.filter(({ total }) => total).map(({ submission, name, id }) => JSON.stringify([submission, name, id]));
+  const kept = new Set(markedIn(later));
+  return markedIn(earlier).some((student) => !kept.has(student));
+}
+
 export class Output {
   readonly file: string;
   readonly feedback: string;
-  /** The copies that this run has made of files that it didn't write itself. */
+  /** The copies that this run has made of edited files, and of totals that it has replaced with blanks. */
   readonly backups: string[] = [];
   readonly #roles: readonly Role[];
   readonly #seed: string;
   readonly #memory: Memory;
+  /** A copy that was made only because totals were blanked. It is removed once they all have a value again. */
+  #spare: { readonly copy: string; readonly table: Table } | null = null;
 
   /** Throws if the file or the folder exists and isn't from `grade`. */
   constructor(file: string, roles: readonly Role[], seed: string) {
@@ -64,7 +73,10 @@ export class Output {
     const merged = withEdits(fresh, earlier, this.#memory.history);
     const names = new Set(merged.rows.map(({ submission }) => submission));
     if (earlier.rows.some(({ submission }) => !names.has(submission)) || this.#isChanged(this.file)) {
-      this.#backUp(this.file);
+      if (this.#backUp(this.file).copy === this.#spare?.copy) this.#spare = null;
+    } else if (losesTotals(earlier, merged)) {
+      const { copy, isNew } = this.#backUp(this.file);
+      if (isNew) this.#spare = { copy, table: earlier };
     }
     const versions = [...this.#memory.history, ...fresh.rows].map((row) => JSON.stringify(row));
     this.#memory.history = [...new Set(versions.reverse())].reverse().map((text) => JSON.parse(text) as Row);
@@ -72,6 +84,11 @@ export class Output {
     this.#remember();
     this.#write(this.file, csvOf(merged));
     this.#remember();
+    if (this.#spare !== null && !losesTotals(this.#spare.table, merged)) {
+      rmSync(this.#spare.copy, { force: true });
+      this.backups.splice(this.backups.indexOf(this.#spare.copy), 1);
+      this.#spare = null;
+    }
     return merged;
   }
 
@@ -120,13 +137,15 @@ export class Output {
     return content.length > 0 && hashOf(content) !== this.#memory.hashes[this.#relative(file)];
   }
 
-  #backUp(file: string): void {
+  #backUp(file: string): { copy: string; isNew: boolean } {
     const content = readFileSync(file);
     const { dir, name, ext } = path.parse(file);
     const isTaken = (other: string): boolean => existsSync(other) && !readFileSync(other).equals(content);
     const copy = unusedName(path.join(dir, `${name}.backup${ext}`), isTaken);
+    const isNew = !existsSync(copy);
     writeFileSync(copy, content);
     if (!this.backups.includes(copy)) this.backups.push(copy);
+    return { copy, isNew };
   }
 
   #write(file: string, content: string): void {

@@ -2,12 +2,13 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { chmod, copyFile, mkdir, readlink, rename, rm, stat, symlink } from 'node:fs/promises';
 import path from 'node:path';
-import { MEGABYTE } from '../../../shared/files/text-file.ts';
+import { decodeStrictly, MEGABYTE, unicodeOf } from '../../../shared/files/text-file.ts';
 import { ArchiveError, Budget, unpack } from './archives.ts';
 import { inside, type Entry } from './download.ts';
 import {
   ARCHIVE,
   CLUTTER,
+  CODE,
   decodeName,
   DOCUMENT,
   originalName,
@@ -56,6 +57,7 @@ export async function makeWorkingCopy(
 
   const unopened = await unpackArchives(root, stop);
   const files = levelsOf(root).flat();
+  for (const file of files) repairEncoding(path.join(root, file));
   restoreNames(root, files, commands);
   const levels = levelsOf(root);
   if (process.platform !== 'win32') for (const file of levels.flat()) repairScript(path.join(root, file));
@@ -155,6 +157,17 @@ function restoreNames(root: string, files: readonly string[], commands: string):
 
 export const isScript = (file: string, source: string): boolean =>
   /(\.(ba)?sh|\b(gnu)?makefile)$/i.test(file) || /^(\xEF\xBB\xBF)?#!/.test(source);
+
+/** Notepad and PowerShell can write UTF-16, which interpreters and compilers don't read. */
+function repairEncoding(file: string): void {
+  const name = originalName(path.basename(file));
+  const stats = CODE.test(name) || name === 'requirements.txt' ? lstatSync(file) : null;
+  if (stats?.isFile() !== true || stats.size >= MEGABYTE) return;
+  const bytes = readFileSync(file);
+  const hasMark = ['fffe', 'feff'].includes(bytes.toString('hex', 0, 2));
+  const text = hasMark ? decodeStrictly(bytes, unicodeOf(bytes)) : null;
+  if (text !== null) writeFileSync(file, text);
+}
 
 /** Neither the system nor a shell can read a script with a byte order mark or CRLF. */
 function repairScript(file: string): void {
