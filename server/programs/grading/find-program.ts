@@ -106,7 +106,7 @@ function choose(copy: WorkingCopy, role: Role, fits: (file: string) => boolean):
   }
   const passedOver = written.flat().filter((other) => !contentOf(other).equals(contentOf(file)));
   if (passedOver.every((other) => !level.includes(other) && supersedes(file, other))) return { file, passedOver };
-  const reason = `Found several programs: ${listOf([file, ...passedOver])}. Keep one, and grade again.`;
+  const reason = `Found several programs: ${listOf([file, ...passedOver])}. Keep one, or move each student's folder to the top, and grade again.`;
   return { status: 'unclear', reason };
 }
 
