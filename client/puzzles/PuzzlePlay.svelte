@@ -31,7 +31,7 @@
   });
 
   const score = $derived.by(() => {
-    const par = search.win?.length;
+    const par = run.attempt.par(search.win?.length);
     if (run.stage !== 'attack') return '';
     const count = run.attempt.spent;
     return par === undefined ? m.puzzle_moves({ count }) : m.puzzle_moves_par({ count, par });

@@ -61,7 +61,7 @@
     firstHint={words.hint}
     unaided={puzzle.isImpossible ? giveUp : undefined}
     won={{
-      heading: scoreWords(attempt.spent, search.win?.length),
+      heading: scoreWords(attempt.spent, attempt.par(search.win?.length)),
       stars: attempt.stars(search.win?.length),
       faulty: flaw?.line,
       words: words.why,

@@ -17,7 +17,7 @@ export class Attempt<T extends Types = Types> {
   readonly positions: readonly T['position'][];
   readonly position: T['position'];
   readonly isWon: boolean;
-  /** Moves that are made for the student at every start. Unlike a prologue, they are stored and count towards par. */
+  /** Moves that are made for the student at every start. Unlike a prologue, they are stored with the student's own. */
   #headStart: readonly T['move'][] = [];
 
   constructor(kit: Kit<T>, challenge: T['challenge'], moves: readonly T['move'][] = []) {
@@ -60,14 +60,19 @@ export class Attempt<T extends Types = Types> {
     return this.moves.length === this.#fixed;
   }
 
-  /** Every move made, including those that were undone. */
+  /** The student's own moves, including those that were undone. */
   get spent(): number {
-    return this.moves.length + this.undone;
+    return this.moves.length - this.#fixed + this.undone;
   }
 
-  stars(par: number | undefined): Earned {
+  /** The student's share of the shortest win, which has `shortest` moves and begins with the head start. */
+  par(shortest: number | undefined): number | undefined {
+    return shortest === undefined ? undefined : shortest - this.#fixed;
+  }
+
+  stars(shortest: number | undefined): Earned {
     const solved = this.isWon;
-    return { solved, par: solved && this.spent <= (par ?? 0), unaided: solved && !this.isAided };
+    return { solved, par: solved && this.spent <= (this.par(shortest) ?? 0), unaided: solved && !this.isAided };
   }
 
   get allMoves(): readonly T['move'][] {

@@ -136,10 +136,23 @@ test('first-report begins half set up, returns there, and can still be won on pa
   expect(attempt.stars(14)).toEqual({ solved: true, par: true, unaided: true });
 });
 
+test.each([
+  ['first-report', 14, 's20 d22 d23 d22 d23 s30 d31 d32 d31 d32'],
+  ['memory-only', 11, 'r01 s20 d21 d23 d21 d23'],
+] as const)('%s counts only the student’s moves, and stores the whole game’s', async (id, shortest, ids) => {
+  const run = open(id, '');
+  const own = ids.split(' ').length;
+  expect([run.attempt.spent, run.attempt.par(shortest)]).toEqual([0, own]);
+  await move(ids);
+  expect([run.attempt.spent, run.attempt.stars(shortest).par]).toEqual([own, true]);
+  run.markDone();
+  expect(progress.kept.items[id]).toEqual({ fewest: shortest });
+});
+
 test('a game that was stored without the head start goes on, and restarts with it', async () => {
   const { attempt } = open('first-report', 'attack s20.d21 ');
   await press('Undo');
-  expect(attempt.moveIds).toEqual(['s20']);
+  expect([attempt.moveIds, attempt.spent, attempt.par(14)]).toEqual([['s20'], 2, 14]);
   await press('Restart');
   expect(attempt.saved).toBe('s10.d11.d12.d11');
 });
