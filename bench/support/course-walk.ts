@@ -58,6 +58,8 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   if (puzzle.flaw !== null) {
     await reader.press(page.locator(ONWARD));
     await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));
+    // A student who makes no mistakes would predict correctly, but every option costs one press.
+    await reader.press(page.locator('[data-guess="0"]'));
   }
   await pressUntil(reader, ONWARD, `${NEXT}, ${ASK}`);
   while ((await page.locator(NEXT).count()) === 0) {

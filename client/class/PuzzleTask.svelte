@@ -60,6 +60,7 @@
 {#if begun}
   <AttackScreen
     {attempt}
+    task={kit.taskWords(id, attempt.position)}
     intro={kit.howWords()}
     firstHint={words.hint}
     won={{
@@ -78,7 +79,7 @@
 {:else}
   <Screen heading={m.assign_about({ what: eyebrow, title: puzzleTitle(id) })} code={{ plan: kit.planOf(puzzle) }}>
     <p>{words.brief}</p>
-    <p class="bold">{kit.goalWords(puzzle)}</p>
+    <p class="bold">{m.puzzle_goal()} {kit.taskWords(id)}</p>
     {#if solved}<Note tone="good">{m.quiz_solution_sent()}</Note>{/if}
     {#snippet actions()}
       {@render leave?.()}

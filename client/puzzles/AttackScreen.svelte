@@ -11,6 +11,8 @@
 
   interface Props {
     attempt: Attempt<T>;
+    /** Left out, it is the challenge's goal. */
+    task?: string;
     /** Shown before the first move. */
     intro: string;
     /** Comes before the hints that the search finds, and points at the faulty line. */
@@ -31,7 +33,7 @@
     /** Leaves the game without winning it. */
     onleave?: () => void;
   }
-  let { attempt, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
+  let { attempt, task, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
 
   /** After this many moves a hint is suggested anyway, because some lost games never run out. */
   const LONG = 24;
@@ -92,7 +94,9 @@
 
 <Screen
   bind:this={screen}
-  heading={isWon ? won.heading : kit.goalWords(challenge, position)}
+  task={task ?? kit.goalWords(challenge, position)}
+  isAttacking
+  heading={isWon ? won.heading : undefined}
   board={{
     scene: kit.sceneOf(challenge, positions),
     onmove: isWon ? undefined : play,

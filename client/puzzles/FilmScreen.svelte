@@ -6,12 +6,16 @@
   import Icon from '../parts/Icon.svelte';
   import type { Kit } from './kit.ts';
   import { paceOf, QUICK } from './pace.ts';
+  import type { Guess } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
 
   /** Plays a game by itself. The student can pause it, step through it, or skip to the end. */
   interface Props {
     kit: Kit<T>;
-    heading: string;
+    task?: string;
+    heading?: string;
+    /** Replaces the heading once the verdict is shown, because it would give that away. */
+    conclusion?: string;
     setup: T['challenge'];
     positions: readonly T['position'][];
     /** The lines that a repair has changed. */
@@ -31,15 +35,19 @@
      */
     stopAt?: number | undefined;
     opensAtStop?: boolean;
+    /** The student's prediction, which is marked along with the verdict. */
+    guess?: Guess | undefined;
     /** The text before the first move. */
-    intro: string;
+    intro?: string;
     /** The text and the controls after the last move. */
     verdict: Snippet;
     onward: Snippet;
   }
   let {
     kit,
+    task,
     heading,
+    conclusion,
     setup,
     positions,
     added = [],
@@ -48,7 +56,8 @@
     dawn,
     stopAt,
     opensAtStop = false,
-    intro,
+    guess,
+    intro = '',
     verdict,
     onward,
   }: Props = $props();
@@ -87,7 +96,7 @@
   });
 
   $effect(() => {
-    screen?.focus();
+    void tick().then(screen?.focus);
     if (isOver || isStopped) void tick().then(() => text && screen?.reveal(text));
   });
 
@@ -109,7 +118,8 @@
 
 <Screen
   bind:this={screen}
-  {heading}
+  {task}
+  heading={isOver || isStopped ? (conclusion ?? heading) : heading}
   isFitted={stop !== undefined && frame >= stop}
   board={{
     scene: kit.sceneOf(setup, shown),
@@ -120,7 +130,17 @@
 >
   {#snippet status()}<kit.Status {position} />{/snippet}
   <div class="stack-1" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
-    {#if isStopped}<p class="bold">{kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)}</p>{/if}
+    {#if guess !== undefined && (stop === undefined ? isOver : isStopped)}
+      {@const isRight = guess.picked === guess.answer}
+      <p class="guess">
+        <Icon name={isRight ? 'check' : 'close'} />
+        <b>{isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong({ guess: guess.picked })}</b>
+        {guess.outcome}
+      </p>
+    {/if}
+    {#if isStopped && (guess === undefined || guess.at !== stopAt)}
+      <p class="bold">{kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)}</p>
+    {/if}
     {#if isOver || isStopped}{@render verdict()}
     {:else if frame === from}<p>{intro}</p>
     {:else if isPlaying}<p>{captions[told]}</p>
@@ -155,9 +175,22 @@
       <button class="button square" aria-label={m.puzzle_film_forward()} onclick={() => step(frame + 1)}>
         <Icon name="forward" />
       </button>
-      <button class="button" onclick={() => step(stop !== undefined && frame < stop ? stop : positions.length)}>
-        {m.puzzle_film_skip()}
+      <button
+        class="button"
+        aria-label={m.puzzle_film_skip()}
+        onclick={() => step(stop !== undefined && frame < stop ? stop : positions.length)}
+      >
+        {m.puzzle_film_skip_short()}
       </button>
     {/if}
   {/snippet}
 </Screen>
+
+<style>
+  .guess :global(.icon) {
+    display: inline;
+    width: 1.1em;
+    height: 1.1em;
+    vertical-align: -0.2em;
+  }
+</style>

@@ -11,6 +11,7 @@
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import PuzzleSummary from './PuzzleSummary.svelte';
   import RepairChoice from './RepairChoice.svelte';
+  import RepairPrediction from './RepairPrediction.svelte';
   import RepairTrial from './RepairTrial.svelte';
   import ReplayLink from './ReplayLink.svelte';
   import type { Search } from './search.svelte.ts';
@@ -43,6 +44,7 @@
 {#if stage === 'old-attack'}
   <FilmScreen
     {kit}
+    task={kit.taskWords(id)}
     heading={m.puzzle_old_attack()}
     setup={puzzle}
     positions={kit.model.positionsOf(puzzle, run.attack)}
@@ -57,6 +59,7 @@
 {:else if stage === 'attack'}
   <AttackScreen
     {attempt}
+    task={kit.taskWords(id, attempt.position)}
     intro={knowsMoves ? brief : m.puzzle_sentences({ first: brief, second: kit.howWords() })}
     firstHint={words.hint}
     unaided={puzzle.isImpossible ? giveUp : undefined}
@@ -78,6 +81,8 @@
   </AttackScreen>
 {:else if stage === 'choose' && flaw !== null}
   <RepairChoice {run} {flaw} />
+{:else if typeof stage === 'object' && stage.step === 'predict'}
+  <RepairPrediction {run} repair={stage.repair} />
 {:else if typeof stage === 'object'}
   <RepairTrial {run} repair={stage.repair} />
 {:else if stage === 'interlude' && run.Interlude !== undefined}

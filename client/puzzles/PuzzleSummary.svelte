@@ -20,8 +20,9 @@
   const film = $derived.by(() => {
     if (puzzle.flaw !== null) return run.trial(puzzle.flaw.right);
     const positions = kit.model.positionsOf(puzzle, run.attack);
-    return { challenge: puzzle, added: [], positions, attackEnds: Infinity, turnsAt: positions.length - 1 };
+    return { challenge: puzzle, added: [], positions, attackEnds: Infinity, stopAt: positions.length - 1 };
   });
+  const guess = $derived(puzzle.flaw === null ? undefined : run.guess(puzzle.flaw.right));
 </script>
 
 {#snippet verdict()}<Note tone="good">{words.takeaway}</Note>{/snippet}
@@ -49,22 +50,24 @@
 {/snippet}
 
 {#if puzzle.isImpossible}
-  <Screen heading={words.earned} code={{ plan: kit.planOf(puzzle) }} actions={onward}>
+  <Screen task={kit.taskWords(id)} heading={words.earned} code={{ plan: kit.planOf(puzzle) }} actions={onward}>
     <SearchStatus {search} />
     {@render verdict()}
   </Screen>
 {:else}
   <FilmScreen
     {kit}
-    heading={words.earned}
+    task={kit.taskWords(id)}
+    conclusion={words.earned}
     setup={film.challenge}
     positions={film.positions}
     added={film.added}
     attackEnds={film.attackEnds}
-    stopAt={film.turnsAt}
-    opensAtStop={!run.hasJustPicked}
+    stopAt={film.stopAt}
+    opensAtStop={guess === undefined}
+    {guess}
     dawn
-    intro={puzzle.flaw === null ? kit.goalWords(puzzle) : m.puzzle_rematch_intro()}
+    intro={puzzle.flaw === null ? '' : m.puzzle_rematch()}
     {verdict}
     {onward}
   />

@@ -23,13 +23,13 @@
   );
 </script>
 
-<Screen heading={m.puzzle_rewrite()}>
+<Screen task={kit.taskWords(id)} heading={m.puzzle_rewrite()}>
   <p>{kit.puzzleWords(id).question}</p>
   <PlanEditor
     plan={kit.planOf(puzzle)}
     choices={{ [flaw.line]: choices }}
     faulty={[flaw.line]}
-    onpick={(_, repair) => run.pick(repair)}
+    onpick={(_, repair) => (run.stage = { step: 'predict', repair })}
   />
   {#snippet actions()}
     <button class="button" onclick={() => run.showAttack()}>{m.puzzle_see_attack()}</button>

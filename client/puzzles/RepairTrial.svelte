@@ -11,11 +11,9 @@
   /** Shows by play that a repair is wrong: with the student's own attack or, if it stops that, with a new one. */
   let { run, repair }: { run: PuzzleRun; repair: string } = $props();
 
-  const { kit, puzzle } = $derived(run);
-  const { challenge, added, positions, isBroken, attackEnds, turnsAt } = $derived(run.trial(repair));
+  const { kit, id, puzzle } = $derived(run);
+  const { challenge, added, positions, isBroken, attackEnds, stopAt } = $derived(run.trial(repair));
   const reason = $derived(kit.failureWords(repair));
-  /** The plan might fail if other letters arrived, so the film must not pick some and then look safe. */
-  const shown = $derived(kit.isAboutProgress?.(puzzle) ? positions : positions.slice(0, attackEnds + 1));
   const attempt = untrack(() => new Attempt(kit, challenge));
   let stage = $state<'rematch' | 'attack' | 'watch'>('rematch');
 
@@ -31,14 +29,15 @@
 {#if stage === 'rematch'}
   <FilmScreen
     {kit}
-    heading={m.puzzle_rematch()}
+    task={kit.taskWords(id)}
     setup={challenge}
-    positions={shown}
+    {positions}
     {added}
     {attackEnds}
-    stopAt={isBroken ? undefined : Math.min(turnsAt, shown.length - 1)}
+    {stopAt}
+    guess={run.guess(repair)}
     dawn={isBroken}
-    intro={m.puzzle_rematch_intro()}
+    intro={m.puzzle_rematch()}
   >
     {#snippet verdict()}
       {#if isBroken}{@render failure()}
@@ -57,11 +56,11 @@
 {:else if stage === 'watch' && search.win !== null}
   <FilmScreen
     {kit}
-    heading={m.puzzle_new_attack()}
+    task={kit.goalWords(challenge)}
     setup={challenge}
     positions={kit.model.positionsOf(challenge, search.win)}
     {added}
-    intro={kit.goalWords(challenge)}
+    intro={m.puzzle_new_attack()}
     verdict={failure}
     onward={another}
   />

@@ -10,8 +10,12 @@
 
   /** The layout of every stage of a puzzle. On a phone, the plan folds down to one line while the board is shown. */
   interface Props {
-    heading: string;
-    /** Stands beside the heading. */
+    /** Stays at the top, and the heading then goes above the text. Without a heading, it serves as one. */
+    task?: string | undefined;
+    /** The student is pursuing the task, rather than watching an attack or repairing the plan. */
+    isAttacking?: boolean;
+    heading?: string | undefined;
+    /** Stands at the top, beside the task or the heading. */
     status?: Snippet;
     /** Left out for a picture that needs the room. */
     code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
@@ -23,7 +27,18 @@
     children: Snippet;
     actions: Snippet;
   }
-  let { heading, status, code, board, isWide = false, isFitted = false, children, actions }: Props = $props();
+  let {
+    task,
+    isAttacking = false,
+    heading,
+    status,
+    code,
+    board,
+    isWide = false,
+    isFitted = false,
+    children,
+    actions,
+  }: Props = $props();
 
   const wide = new MediaQuery('min-width: 60rem');
   const sideways = new MediaQuery('(max-height: 500px) and (min-width: 36rem) and (max-width: 59.99rem)');
@@ -56,6 +71,12 @@
   });
 </script>
 
+{#snippet headline()}
+  <h2 class="no-outline" class:heading-4={!board} tabindex="-1" bind:this={title}>{heading}</h2>
+{/snippet}
+
+{#snippet goal()}<b>{isAttacking ? m.puzzle_goal() : m.puzzle_goal_red()}</b> {task}{/snippet}
+
 <div
   class="screen"
   class:wide={isWide}
@@ -65,7 +86,9 @@
   class:sideways={board && sideways.current}
 >
   <div class="head">
-    <h2 class="no-outline" class:heading-4={!board} tabindex="-1" bind:this={title}>{heading}</h2>
+    {#if task === undefined}{@render headline()}
+    {:else if heading === undefined}<h2 class="task no-outline" tabindex="-1" bind:this={title}>{@render goal()}</h2>
+    {:else}<p class="task">{@render goal()}</p>{/if}
     {@render status?.()}
   </div>
   {#if board}
@@ -74,7 +97,10 @@
       <p class="hidden" aria-live="polite">{dawnWords}</p>
     </div>
   {/if}
-  <div class="say stack-2">{@render children()}</div>
+  <div class="say stack-2">
+    {#if task !== undefined && heading !== undefined}{@render headline()}{/if}
+    {@render children()}
+  </div>
   {#if code}
     <div class="code">
       <PlanCard {...code} {folded} active={folded ? (code.active ?? []).slice(-1) : (code.active ?? [])} />
@@ -109,6 +135,17 @@
   .playing h2 {
     font-size: 0.875rem;
     line-height: 1.15;
+  }
+  .head .task {
+    font: 600 0.875rem / 1.15 var(--font-body);
+  }
+  .task b {
+    float: left;
+    margin-right: 0.3em;
+    color: var(--violation);
+  }
+  .playing .say {
+    gap: var(--s-1);
   }
   /* The board's size doesn't depend on the text around it, so a letter never moves away from a finger. */
   .board {
@@ -237,6 +274,9 @@
     }
     .playing h2 {
       font: 700 var(--text-4) / 1.2 var(--font-display);
+    }
+    .head .task {
+      font-size: var(--text-3);
     }
     .playing .say,
     .playing .say :global(:lang(zh)) {

@@ -27,6 +27,15 @@ export interface PuzzleWords {
   readonly takeaway: string;
 }
 
+/** A question about one move of a game, which is asked in the position before it. */
+export interface Prediction {
+  readonly question: string;
+  readonly options: readonly string[];
+  /** The option that comes true, and the same as a sentence. */
+  readonly answer: string;
+  readonly outcome: string;
+}
+
 /** How a protocol shows its puzzles. */
 export interface Kit<T extends Types = Types> {
   readonly model: Model<T>;
@@ -43,6 +52,8 @@ export interface Kit<T extends Types = Types> {
   readonly linesRun: (challenge: T['challenge'], position: T['position']) => readonly string[];
   /** A few words on the last move, if it matters enough for a film to dwell on it. */
   readonly highlight: (challenge: T['challenge'], positions: readonly T['position'][]) => string | null;
+  /** Asks about the last move, if it puts the plan to the test. */
+  readonly predictionOf: (challenge: T['challenge'], positions: readonly T['position'][]) => Prediction | null;
   readonly endingOf: (challenge: T['challenge'], position: T['position']) => Ending;
   /** Each gives away more of the solution than the one before. */
   readonly hints: (
@@ -52,10 +63,13 @@ export interface Kit<T extends Types = Types> {
   ) => readonly Hint<T>[];
 
   readonly puzzleWords: (id: string) => PuzzleWords;
+  /** The puzzle's own goal, as a phrase that fits on two lines of a phone. It stays on screen in every stage. */
+  readonly taskWords: (id: string, position?: T['position']) => string;
   /** Why a wrong repair fails. */
   readonly failureWords: (repair: string) => string;
   /** How to make a move. */
   readonly howWords: () => string;
+  /** Stands in for the task in any other challenge, such as an attack on a repair. */
   readonly goalWords: (challenge: T['challenge'], position?: T['position']) => string;
   /** The goal and the powers of an attack on a repair, which may differ from the puzzle's. */
   readonly powerWords: (challenge: T['challenge']) => string;

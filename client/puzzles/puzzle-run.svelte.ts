@@ -7,18 +7,32 @@ import type { Puzzle, Rematch } from '../../shared/puzzles/part.ts';
 import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
 import { finish, search } from '../../shared/puzzles/search.ts';
 import { recall, remember } from '../browser/storage.ts';
+import { m } from '../i18n/generated/messages.js';
 import { progress } from '../lessons/progress.svelte.ts';
 import { changedLines } from '../parts/plan-sections.ts';
 import { Attempt } from './attempt.svelte.ts';
-import type { Kit } from './kit.ts';
+import type { Kit, Prediction } from './kit.ts';
 
-/** `old-attack` replays an earlier puzzle's attack, a `repair` is a wrong one on trial, and `end` is the summary. */
-export type Stage = 'old-attack' | 'attack' | 'choose' | { readonly repair: string } | 'end' | 'interlude';
+/** A repair that awaits the student's prediction, or a wrong one on trial. */
+interface Repairing {
+  readonly step: 'predict' | 'trial';
+  readonly repair: string;
+}
+
+/** `old-attack` replays an earlier puzzle's attack, and `end` is the summary. */
+export type Stage = 'old-attack' | 'attack' | 'choose' | Repairing | 'end' | 'interlude';
+
+/** A prediction about the move that leads to the position at this index. */
+type Asked = Prediction & { readonly at: number };
+
+export type Guess = Asked & { readonly picked: string };
 
 interface Trial extends Rematch<object> {
   readonly challenge: object;
   /** The lines that the repair has changed. The one that the student rewrote comes last. */
   readonly added: readonly string[];
+  /** Where the film waits with its verdict, unless the attack still works. */
+  readonly stopAt: number | undefined;
 }
 
 function recalled(id: string): Readonly<Record<'stage' | 'moves' | 'tried', string>> {
@@ -35,8 +49,8 @@ export class PuzzleRun {
   readonly isPreview: boolean;
   stage = $state.raw<Stage>('attack');
   tried = $state.raw<readonly string[]>([]);
-  /** The summary follows straight from picking the right repair, so its film plays from the start. */
-  hasJustPicked = $state(false);
+  /** The index of the option that the student has just predicted. Without one, the summary opens at its verdict. */
+  #picked = $state<number | null>(null);
 
   /** Continues where the student was. A finished puzzle opens at its summary, and a trial at the choice of repairs. */
   constructor(kit: Kit, id: PuzzleId, atSummary = false) {
@@ -83,7 +97,36 @@ export class PuzzleRun {
     const isRewritten = (line: string): number => Number(line === puzzle.flaw?.line);
     const changed = changedLines(kit.planOf(puzzle), kit.planOf(challenge));
     const added = changed.toSorted((a, b) => isRewritten(a) - isRewritten(b));
-    return { ...kit.model.rematch(puzzle, this.attack, challenge), challenge, added };
+    const rematch = kit.model.rematch(puzzle, this.attack, challenge);
+    // A wrong plan might fail if other letters arrived, so its film must not pick some and then look safe.
+    const playsOn = repair === puzzle.flaw?.right || kit.isAboutProgress?.(puzzle) === true;
+    const positions = playsOn ? rematch.positions : rematch.positions.slice(0, rematch.attackEnds + 1);
+    const stopAt = rematch.isBroken ? undefined : Math.min(rematch.turnsAt, positions.length - 1);
+    return { ...rematch, positions, challenge, added, stopAt };
+  }
+
+  /** Asks about the last move before the verdict that puts the plan to the test, or else about the whole attack. */
+  prediction(repair: string): Asked {
+    const { challenge, positions, isBroken, stopAt: last = positions.length - 1 } = this.trial(repair);
+    for (let at = last; at > 0; at -= 1) {
+      const prediction = this.kit.predictionOf(challenge, positions.slice(0, at + 1));
+      if (prediction !== null) return { ...prediction, at };
+    }
+    const [works, stopped] = [m.puzzle_predict_works(), m.puzzle_predict_stopped()];
+    return {
+      at: 0,
+      question: m.puzzle_predict_attack(),
+      options: [works, stopped],
+      answer: isBroken ? works : stopped,
+      outcome: isBroken ? m.puzzle_attack_works() : '',
+    };
+  }
+
+  /** What the student has just predicted about this repair. */
+  guess(repair: string): Guess | undefined {
+    if (this.#picked === null) return undefined;
+    const prediction = this.prediction(repair);
+    return { ...prediction, picked: prediction.options[this.#picked] ?? '' };
   }
 
   /** Starts a new attack by hand. The repairs are then a fresh choice too. */
@@ -97,18 +140,18 @@ export class PuzzleRun {
     this.stage = this.puzzle.repeats === undefined || this.attempt.isWon ? 'attack' : 'old-attack';
   }
 
-  pick(repair: string): void {
+  /** Replays the attack against the repair, now that the student has picked this option of its prediction. */
+  predict(repair: string, option: number): void {
     if (!this.tried.includes(repair)) this.tried = [...this.tried, repair];
-    if (repair === this.puzzle.flaw?.right) {
-      this.finish();
-      this.hasJustPicked = true;
-    } else this.stage = { repair };
+    if (repair === this.puzzle.flaw?.right) this.finish();
+    else this.stage = { step: 'trial', repair };
+    this.#picked = option;
   }
 
   /** Goes to the summary. */
   finish(): void {
     this.markDone();
-    this.hasJustPicked = false;
+    this.#picked = null;
     this.stage = 'end';
   }
 

@@ -57,7 +57,7 @@
         </div>
         <div class="brief">
           <p>{kit.puzzleWords(id).brief}</p>
-          <p class="bold">{kit.goalWords(puzzle)}</p>
+          <p class="bold">{m.puzzle_goal()} {kit.taskWords(id)}</p>
         </div>
       </div>
     {:else}
@@ -65,10 +65,10 @@
         <h1 class="hidden">{m.plan_warm_up()}</h1>
         <FilmScreen
           {kit}
+          task={kit.taskWords(id)}
           heading={m.quiz_solution_by({ name: shown.name ?? m.room_nameless() })}
           setup={puzzle}
           positions={kit.model.positionsOf(puzzle, kit.model.movesNamed(puzzle, moves.split(' ')))}
-          intro={kit.goalWords(puzzle)}
         >
           {#snippet verdict()}<Note tone="good">{kit.puzzleWords(id).why}</Note>{/snippet}
           {#snippet onward()}{/snippet}

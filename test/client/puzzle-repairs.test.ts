@@ -1,5 +1,6 @@
 /** From a won attack to the summary: the choice of a repair, its trial, and what the browser remembers. */
 import { cleanup, render, screen } from './support/render.ts';
+import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import paxosKit from '../../client/paxos/puzzles/kit.ts';
@@ -8,7 +9,7 @@ import { PuzzleRun } from '../../client/puzzles/puzzle-run.svelte.ts';
 import PuzzleStages from '../../client/puzzles/PuzzleStages.svelte';
 import { Search } from '../../client/puzzles/search.svelte.ts';
 import commitKit from '../../client/two-phase-commit/puzzles/kit.ts';
-import { protocolOfPuzzle, allPuzzles, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
+import { protocolOfPuzzle, allPuzzles, shortestSolution, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
 import { analyse, finish } from '../../shared/puzzles/search.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { tap } from './support/desk.ts';
@@ -39,7 +40,9 @@ function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
   return run;
 }
 
-describe.each(allPuzzles(PROTOCOLS).filter((id) => kitOf(id).model.puzzle(id).flaw !== null))('%s', (id) => {
+const FLAWED = allPuzzles(PROTOCOLS).filter((id) => kitOf(id).model.puzzle(id).flaw !== null);
+
+describe.each(FLAWED)('%s', (id) => {
   const kit = kitOf(id);
   const puzzle = kit.model.puzzle(id);
   const { line = '', repairs = [], right = '' } = puzzle.flaw ?? {};
@@ -81,9 +84,10 @@ test('the right repair runs to the move that fails, and waits there for the stud
   vi.useFakeTimers();
   open('accept-everything', `choose ${ATTACK} `);
   await press(/^Accept the first proposal/);
+  await press('Refuse');
   expect(progress.isDone('accept-everything')).toBe(true);
   await vi.advanceTimersByTimeAsync(2500);
-  expect(text()).toContain('Does the attack still work?');
+  expect(text()).toContain('The same attack, against your repair');
   await vi.advanceTimersByTimeAsync(60_000);
   expect(text()).toContain('General 1 refuses 07:00');
   expect(document.querySelector('.added')?.textContent).toContain('Accept the first proposal');
@@ -93,10 +97,94 @@ test('the right repair runs to the move that fails, and waits there for the stud
   expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
 });
 
+describe('before a repair is replayed', () => {
+  const won = (id: PuzzleId) => `choose ${shortestSolution(PROTOCOLS, id).join('.')} `;
+  const choose = (repair: string) => tap(document.querySelector(`[data-choice=${repair}]`));
+
+  function runOf(id: PuzzleId): PuzzleRun {
+    localStorage.setItem(`puzzle:${id}`, won(id));
+    return new PuzzleRun(kitOf(id), id);
+  }
+
+  test.each(FLAWED)('every repair of %s offers two or three options, and one comes true', (id) => {
+    const run = runOf(id);
+    for (const repair of run.puzzle.flaw.repairs) {
+      const { options, answer } = run.prediction(repair);
+      expect(options).toContain(answer);
+      expect([2, 3]).toContain(new Set(options).size);
+    }
+  });
+
+  test.each([
+    ['no-report', 'ask', '06:00', 'You predicted it! Officer 2 adopts 06:00.'],
+    ['no-report', 'ask', '07:00', 'Your prediction, “07:00”, was wrong. Officer 2 adopts 06:00.'],
+    ['no-report', 'ask_latest', '07:00', 'You predicted it! Officer 2 proposes 07:00.'],
+    ['first-order-wins', 'same_time', 'It’s stopped', 'was wrong. The attack still works.'],
+    [
+      'majority-commit',
+      'quiet_majority',
+      'Commit',
+      'was wrong. The officer gets yes from general 2. That isn’t enough',
+    ],
+  ])(
+    '%s, %s: the student taps “%s”, and the replay marks it, with the task in view',
+    async (id, repair, option, mark) => {
+      const { kit } = open(id, won(id));
+      for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
+        expect(text()).toContain(`Red army’s goal: ${kit.taskWords(id)}`);
+        for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
+        await next();
+      }
+      expect(text()).toContain(kit.taskWords(id));
+      expect(text()).toContain(mark);
+    },
+  );
+
+  test.each([
+    ['accept-everything', 'first_only', 'What will general 1 do with 07:00?', 'Refuse'],
+    ['accept-everything', 'later_time', 'What will general 2 do with 07:00?', 'Accept'],
+    ['first-order-wins', 'numbers', 'What will general 1 do with #2 07:00?', 'Accept'],
+    ['first-order-wins', 'same_time', 'Will the same attack still work?', 'It still works'],
+    ['one-reply', 'ask_majority', 'what will officer 2 propose?', '06:00'],
+    ['first-report', 'highest_report', 'what will officer 3 propose?', '07:00'],
+    ['first-report', 'commonest_report', 'what will officer 3 propose?', '08:00'],
+    ['paxos-stall', 'leader', 'do with #3 06:00?', 'Accept'],
+    ['late-promise', 'count_generals', 'what will officer 1 propose?', 'Nothing yet'],
+    ['leave-after-yes', 'attack_anyway', 'do after timing out?', 'Attack'],
+    ['leave-after-yes', 'keep_waiting', 'do after timing out?', 'Keep waiting'],
+  ])('%s, %s: the answer to “%s” is “%s”', (id, repair, question, answer) => {
+    expect(runOf(id).prediction(repair)).toMatchObject({ question: expect.stringContaining(question), answer });
+  });
+
+  test('the question follows the student’s own attack', () => {
+    const run = open('accept-everything', 'choose s20.d23.d22.s10.d13.d11 ');
+    expect(run.prediction('first_only').question).toBe('What will general 3 do with 06:00?');
+    expect(run.prediction('later_time').answer).toBe('Refuse');
+  });
+
+  test('nothing is marked as tried or done, and a reload returns to the choice', async () => {
+    const run = open('accept-everything', `choose ${ATTACK} `);
+    await choose('first_only');
+    run.save();
+    expect(progress.isDone('accept-everything')).toBe(false);
+    expect(new PuzzleRun(run.kit, run.id)).toMatchObject({ stage: 'choose', tried: [] });
+  });
+});
+
+test.each(allPuzzles(PROTOCOLS))('the task of %s is its own, and stays after a move and a hint', async (id) => {
+  const run = open(id, 'attack  ');
+  const task = run.kit.taskWords(id);
+  await tap(document.querySelector('[data-move]'));
+  if (!run.puzzle.isImpossible) await press('Hint');
+  expect(screen.getByRole('heading', { name: `Goal: ${task}` })).toBeTruthy();
+  expect(allPuzzles(PROTOCOLS).filter((other) => kitOf(other).taskWords(other) === task)).toEqual([id]);
+});
+
 test('a wrong repair that stops the attack falls to a new one, shown or found by hand', async () => {
   open('accept-everything', `choose ${ATTACK} `);
   const tryEarlier = async () => {
     await press(/an earlier time/);
+    await press('Refuse');
     await press('Skip to the result');
   };
   await tryEarlier();

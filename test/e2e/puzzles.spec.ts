@@ -64,6 +64,7 @@ unwatched(
         await button(page, 'Repair the plan').click();
         const choices = new Dice(`${id}/repairs`).shuffled(puzzle.flaw.repairs);
         await page.locator('.choice').nth(choices.indexOf(puzzle.flaw.right)).click();
+        await page.locator('[data-guess]').first().click();
       }
       if (id === 'one-reply') await button(page, 'Continue').click();
       if (id === 'first-report') {
@@ -134,12 +135,16 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await press('Repair the plan');
   await check(page, 'the choice of a repair');
   await press('Use the latest time');
+  await check(page, 'a prediction');
+  expect(await fits()).toBe(true);
+  await press('07:00');
   await expect(page.getByText('Officer 1 adopts 07:00.')).toBeVisible();
   await press('Show me');
   await press('Skip to the result');
   await expect(page.getByText('This repair fails.')).toBeVisible();
   await press('Try another repair');
   await press('Use the first time reported');
+  await press('06:00');
   await expect(page.getByRole('heading', { name: 'Ask first, then propose' })).toBeVisible();
   await expect.poll(fits).toBe(true);
   await check(page, 'the end of a puzzle');
@@ -238,6 +243,8 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await page.getByRole('link', { name: 'Back to the puzzle' }).click();
   await button(page, 'Repair the plan').click();
   await button(page, /keep waiting/i).click();
+  await button(page, 'Keep waiting').click();
+  await expect(page.getByText('You predicted it!')).toBeVisible();
   await expect(page.getByText('Blocked', { exact: true })).toBeVisible();
   await expect(page.getByText('This is why two-phase commit blocks')).toBeVisible();
 

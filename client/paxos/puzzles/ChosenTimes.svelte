@@ -5,7 +5,7 @@
   let { position }: { position: Position } = $props();
 </script>
 
-<p class="row-2 small">
+<p class="small">
   {#each timesChosen(position) as value (value)}
     <b class="chip">
       <svg class="icon" role="img" aria-label={m.puzzle_vote_chosen()}><use href="#lozenge" /></svg>{value}
@@ -16,12 +16,19 @@
 </p>
 
 <style>
+  /* The width stays the same, so that the task beside it never wraps differently and moves the board. */
   p {
-    flex: none;
-    gap: var(--s-1);
+    display: grid;
+    flex: 0 0 4.5rem;
+    justify-items: end;
+    gap: 1px;
+    line-height: 1.15;
+    text-align: end;
   }
   .chip {
     gap: 0.15rem;
+    min-height: 0;
+    line-height: inherit;
     padding: 0 0.4rem 0 0.25rem;
     background: var(--chosen-soft);
   }

@@ -1,8 +1,16 @@
-/** What a film of a Paxos puzzle dwells on, and how its night ends. */
+/** What a film of a Paxos puzzle dwells on, what it asks beforehand, and how its night ends. */
 import { acceptorOf, armiesOf } from '../../../shared/game/seats.ts';
-import { generalIn, timesChosen, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
+import { hasPhaseOne } from '../../../shared/paxos/puzzles/plan.ts';
+import {
+  generalIn,
+  officerIn,
+  timesChosen,
+  type Position,
+  type Setup,
+} from '../../../shared/paxos/puzzles/position.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Ending } from '../../puzzles/dawn.svelte.ts';
+import type { Prediction } from '../../puzzles/kit.ts';
 import { ballotLabel } from '../words/letters.ts';
 import { lateWords, proposalLabel, turnWords } from './words.ts';
 
@@ -31,6 +39,54 @@ export function highlight(setup: Setup, positions: readonly Position[]): string 
   const { value, from } = proposed;
   if (from !== null) return m.puzzle_short_adopts({ officer, value });
   return position.chosen.some((one) => one.value !== value) ? m.puzzle_short_proposes({ officer, value }) : null;
+}
+
+const MOST_OPTIONS = 3;
+
+/**
+ * Asks about an accept letter that its general has a reason to refuse or that makes the first choice, or about a reply
+ * that may make an officer propose after some general has accepted a time.
+ */
+export function predictionOf({ plan }: Setup, positions: readonly Position[]): Prediction | null {
+  const [before, after] = positions.slice(-2);
+  const { move, request, reply, proposed, chose } = after?.last ?? {};
+  if (before === undefined || move?.officer === undefined || move.general === undefined) return null;
+  const { officer, general } = move;
+
+  if (request?.value) {
+    const { n, value } = request;
+    const { promised, accepted } = generalIn(before, general);
+    const holdsAnother = accepted !== null && accepted.value !== value;
+    const isAccepted = reply?.kind === 'accepted';
+    const isFirstChoice = chose !== undefined && before.chosen.length === 0;
+    if (isAccepted && !isFirstChoice && promised <= n && (hasPhaseOne(plan) || !holdsAnother)) return null;
+    const about = { general, proposal: proposalLabel(plan, { n, value }) };
+    const [accepts, refuses] = [m.puzzle_predict_accept(), m.puzzle_predict_refuse()];
+    return {
+      question: m.puzzle_predict_general(about),
+      options: [accepts, refuses],
+      answer: isAccepted ? accepts : refuses,
+      outcome: isAccepted ? m.puzzle_turn_accept(about) : m.puzzle_short_refuse(about),
+    };
+  }
+
+  const held = positions.flatMap(({ generals }) => generals.flatMap(({ accepted }) => accepted?.value ?? []));
+  const isRepeat = move.kind !== 'deliver' && request === undefined;
+  if (held.length === 0 || (proposed === undefined && !isRepeat)) return null;
+  const waits = m.puzzle_predict_nothing();
+  const answer = proposed?.value ?? waits;
+  const options = [...new Set([answer, officerIn(before, officer).wish, ...held, waits])].slice(0, MOST_OPTIONS);
+  return {
+    question: (isRepeat ? m.puzzle_predict_repeat : m.puzzle_predict_officer)({ officer, general }),
+    options: [...options.filter((one) => one !== waits).sort(), ...options.filter((one) => one === waits)],
+    answer,
+    outcome:
+      proposed === undefined
+        ? m.puzzle_predict_waits({ officer })
+        : proposed.from === null
+          ? m.puzzle_turn_propose({ officer, proposal: answer })
+          : m.puzzle_short_adopts({ officer, value: answer }),
+  };
 }
 
 /**

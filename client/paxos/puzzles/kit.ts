@@ -10,10 +10,10 @@ import type { Kit } from '../../puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
 import ChosenTimes from './ChosenTimes.svelte';
 import Comeback from './Comeback.svelte';
-import { endingOf, highlight } from './film.ts';
+import { endingOf, highlight, predictionOf } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
-import { failureWords, puzzleWords } from './texts.ts';
+import { failureWords, puzzleWords, taskWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 
 const INTERLUDES: Readonly<Partial<Record<RepairId, typeof Overlap>>> = {
@@ -45,6 +45,7 @@ const kit: Kit<Types> = {
   planOf: ({ plan }) => planSections(plan),
   linesRun: ({ plan }, { last }) => linesRun(plan, last),
   highlight,
+  predictionOf,
   endingOf,
   hints: (challenge, position, solution) =>
     hintsFor(challenge, position, solution).map((hint) => ({
@@ -52,6 +53,7 @@ const kit: Kit<Types> = {
       move: hint.kind === 'move' ? hint.move : undefined,
     })),
   puzzleWords: (id) => puzzleWords(id as PuzzleId),
+  taskWords: (id, position) => taskWords(id as PuzzleId, position),
   failureWords: (repair) => failureWords(repair as RepairId),
   howWords: m.puzzle_how,
   goalWords: ({ goal }, position) => goalWords(goal, position),

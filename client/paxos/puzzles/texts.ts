@@ -1,16 +1,20 @@
 /** The texts of puzzles and their repairs, in the reader's language. */
-import type { PuzzleId, RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
+import type { Position } from '../../../shared/paxos/puzzles/position.ts';
+import { PUZZLES, type PuzzleId, type RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { PuzzleWords } from '../../puzzles/kit.ts';
+import { goalWords } from './words.ts';
 
 type Message = () => string;
 
 /** A puzzle without a flaw has no `question`, and one without a win has no `hint` or `why`. */
-type PuzzleTexts = Record<'brief' | 'earned' | 'takeaway', Message> & Partial<Record<keyof PuzzleWords, Message>>;
+type PuzzleTexts = Record<'brief' | 'earned' | 'takeaway', Message> &
+  Partial<Record<keyof PuzzleWords | 'task', Message>>;
 
-const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
+const TEXTS: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   'accept-everything': {
     brief: m.puzzle_accept_everything_brief,
+    task: m.puzzle_accept_everything_task,
     hint: m.puzzle_accept_everything_hint,
     why: m.puzzle_accept_everything_why,
     question: m.puzzle_accept_everything_question,
@@ -19,6 +23,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'first-order-wins': {
     brief: m.puzzle_first_order_wins_brief,
+    task: m.puzzle_first_order_wins_task,
     hint: m.puzzle_first_order_wins_hint,
     why: m.puzzle_first_order_wins_why,
     question: m.puzzle_first_order_wins_question,
@@ -27,6 +32,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'no-report': {
     brief: m.puzzle_no_report_brief,
+    task: m.puzzle_no_report_task,
     hint: m.puzzle_no_report_hint,
     why: m.puzzle_no_report_why,
     question: m.puzzle_no_report_question,
@@ -35,6 +41,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'one-reply': {
     brief: m.puzzle_one_reply_brief,
+    task: m.puzzle_one_reply_task,
     hint: m.puzzle_one_reply_hint,
     why: m.puzzle_one_reply_why,
     question: m.puzzle_one_reply_question,
@@ -43,6 +50,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'no-promise': {
     brief: m.puzzle_no_promise_brief,
+    task: m.puzzle_no_promise_task,
     hint: m.puzzle_no_promise_hint,
     why: m.puzzle_no_promise_why,
     question: m.puzzle_no_promise_question,
@@ -51,6 +59,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'first-report': {
     brief: m.puzzle_first_report_brief,
+    task: m.puzzle_first_report_task,
     headStart: m.puzzle_first_report_head_start,
     hint: m.puzzle_first_report_hint,
     why: m.puzzle_first_report_why,
@@ -60,6 +69,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'same-number': {
     brief: m.puzzle_same_number_brief,
+    task: m.puzzle_same_number_task,
     hint: m.puzzle_same_number_hint,
     why: m.puzzle_same_number_takeaway,
     earned: m.puzzle_same_number_earned,
@@ -67,6 +77,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   paxos: {
     brief: m.puzzle_paxos_brief,
+    task: m.puzzle_paxos_task,
     earned: m.puzzle_paxos_earned,
     takeaway: m.puzzle_paxos_takeaway,
   },
@@ -80,6 +91,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'memory-only': {
     brief: m.puzzle_memory_only_brief,
+    task: m.puzzle_memory_only_task,
     hint: m.puzzle_memory_only_hint,
     why: m.puzzle_memory_only_why,
     question: m.puzzle_memory_only_question,
@@ -88,6 +100,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'count-copies': {
     brief: m.puzzle_count_copies_brief,
+    task: m.puzzle_count_copies_task,
     hint: m.puzzle_count_copies_hint,
     why: m.puzzle_count_copies_why,
     question: m.puzzle_count_copies_question,
@@ -96,6 +109,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'late-promise': {
     brief: m.puzzle_late_promise_brief,
+    task: m.puzzle_late_promise_task,
     hint: m.puzzle_late_promise_hint,
     why: m.puzzle_late_promise_why,
     question: m.puzzle_late_promise_question,
@@ -104,6 +118,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'reused-number': {
     brief: m.puzzle_reused_number_brief,
+    task: m.puzzle_reused_number_task,
     hint: m.puzzle_reused_number_hint,
     why: m.puzzle_reused_number_why,
     question: m.puzzle_reused_number_question,
@@ -112,6 +127,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'unraised-promise': {
     brief: m.puzzle_unraised_promise_brief,
+    task: m.puzzle_unraised_promise_task,
     hint: m.puzzle_unraised_promise_hint,
     why: m.puzzle_unraised_promise_why,
     question: m.puzzle_unraised_promise_question,
@@ -145,7 +161,7 @@ const FAILURES: Readonly<Partial<Record<RepairId, Message>>> = {
 };
 
 export function puzzleWords(id: PuzzleId): PuzzleWords {
-  const { brief, headStart, hint, why, question, earned, takeaway } = PUZZLES[id];
+  const { brief, headStart, hint, why, question, earned, takeaway } = TEXTS[id];
   return {
     brief: brief(),
     headStart: headStart?.(),
@@ -155,6 +171,11 @@ export function puzzleWords(id: PuzzleId): PuzzleWords {
     earned: earned(),
     takeaway: takeaway(),
   };
+}
+
+/** A goal that counts the student's progress serves as its own task. */
+export function taskWords(id: PuzzleId, position?: Position): string {
+  return TEXTS[id].task?.() ?? goalWords(PUZZLES[id].goal, position);
 }
 
 export function failureWords(id: RepairId): string {

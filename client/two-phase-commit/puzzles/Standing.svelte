@@ -14,7 +14,10 @@
 </p>
 
 <style>
+  /* The width stays the same, so that the task beside it never wraps differently and moves the board. */
   p {
-    flex: none;
+    flex: 0 0 4.5rem;
+    line-height: 1.15;
+    text-align: end;
   }
 </style>

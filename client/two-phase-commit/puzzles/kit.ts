@@ -2,7 +2,7 @@
 import { puzzles, type PuzzleId, type RepairId, type Types } from '../../../shared/two-phase-commit/puzzles/model.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Kit, PuzzleWords } from '../../puzzles/kit.ts';
-import { endingOf, highlight } from './film.ts';
+import { endingOf, highlight, predictionOf } from './film.ts';
 import { remark, sceneOf } from './scene.ts';
 import Standing from './Standing.svelte';
 import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
@@ -26,6 +26,11 @@ const PUZZLES: Readonly<Record<PuzzleId, () => PuzzleWords>> = {
   }),
 };
 
+const TASKS: Readonly<Record<PuzzleId, () => string>> = {
+  'majority-commit': m.tpc_puzzle_majority_commit_task,
+  'leave-after-yes': m.tpc_puzzle_leave_after_yes_task,
+};
+
 /** Why each wrong repair fails. */
 const FAILURES: Readonly<Partial<Record<RepairId, () => string>>> = {
   quiet_majority: m.tpc_puzzle_fix_quiet_majority_verdict,
@@ -42,9 +47,11 @@ const kit: Kit<Types> = {
   planOf,
   linesRun,
   highlight,
+  predictionOf,
   endingOf,
   hints,
   puzzleWords: (id) => PUZZLES[id as PuzzleId](),
+  taskWords: (id) => TASKS[id as PuzzleId](),
   failureWords: (repair) => FAILURES[repair as RepairId]?.() ?? '',
   howWords: m.tpc_puzzle_how,
   goalWords: () => m.tpc_puzzle_goal(),
