@@ -91,7 +91,7 @@
     from={{ x: 878, y: 424 }}
     via={{ x: 820, y: 372 }}
     to={{ x: 754, y: 343.5 }}
-    plate={m.map_plate_ok()}
+    plate={m.map_plate_promise()}
   />
   <Walk
     army={2}

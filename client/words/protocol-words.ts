@@ -72,7 +72,7 @@ export function defineCast(own: Pick<Cast, 'outline' | 'title'> & Partial<Cast>)
   };
 }
 
-/** What a letter says, short enough for a card: "ok #4" over "had #2 07:00". */
+/** What a letter says, short enough for a card: "promise #4" over "reports #2 07:00". */
 export interface Face {
   readonly title: string;
   readonly detail?: string | undefined;

@@ -142,7 +142,7 @@ describe('the cause', () => {
 
   test.each([
     ['break-g2', 'Had Bo written down #2, agreement would have held.'],
-    ['break-g3', 'Had Bo rejected #1, agreement would have held.'],
+    ['break-g3', 'Had Bo refused #1, agreement would have held.'],
     ['break-g8', 'Had Bo written down #1 06:00, Pia would have proposed 06:00.'],
     ['break-o1', 'Without that proposal, agreement would have held.'],
     ['break-o3', 'Had Pia proposed 06:00, as the rules required, agreement would have held.'],

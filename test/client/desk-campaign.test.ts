@@ -45,7 +45,7 @@ async function inRoom(game: SeatedGame, campaign = {}, rest = {}) {
 }
 
 const openRow = () => document.querySelector('.desk [role=group][aria-current]')?.getAttribute('aria-label');
-const ok = (general: number) => new RegExp(`^ok #1,.* from general ${general}$`);
+const promise = (general: number) => new RegExp(`^promise #1,.* from general ${general}$`);
 const accepted = (general: number) => `accepted #1, 06:00, from general ${general}`;
 
 describe('an officer', () => {
@@ -103,7 +103,7 @@ describe('an officer', () => {
     const game = await promised(paxos('P1', NIGHT)).sit();
     expect([prompt(), openRow(), canTap(m.help_button())]).toEqual([m.turn_propose(), 'Propose', false]);
     expect(canTap(/^Attack/)).toBe(false);
-    await tap(ok(1), ok(2), 'Propose 06:00');
+    await tap(promise(1), promise(2), 'Propose 06:00');
     game.answer('A1', 'A2');
     await settled();
     expect([prompt(), openRow()]).toEqual([m.turn_prove(), 'Prove']);
@@ -119,7 +119,7 @@ describe('an officer', () => {
 
   test('may propose on too few promises, unwarned', async () => {
     const game = await paxos('P1', NIGHT).by('P1', prepare(1)).answer('A1').sit();
-    await tap(ok(1), 'Propose 06:00');
+    await tap(promise(1), 'Propose 06:00');
     expect(warning()).toBe('');
     expect(game.broken()).toEqual(['O1']);
   });
@@ -128,7 +128,7 @@ describe('an officer', () => {
     const game = await promised(paxos('P1', NIGHT)).sit();
     await tap('Propose 06:00');
     expect([warning(), game.moves]).toEqual([m.desk_pick_promises(), []]);
-    await tap(ok(1), 'Propose 06:00');
+    await tap(promise(1), 'Propose 06:00');
     expect([warning(), game.moves]).toEqual(['', [accept(1, '06:00')]]);
   });
 });

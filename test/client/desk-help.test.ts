@@ -13,7 +13,7 @@ afterEach(() => {
 });
 
 const write = (n: number) => `Write down #${n} as promised`;
-const PROMISES = [/^ok #4,.* general 1$/, /^ok #4,.* general 2$/];
+const PROMISES = [/^promise #4,.* general 1$/, /^promise #4,.* general 2$/];
 const asked = (level: string) => paxos('A2', { level }).by('P1', prepare(1)).wait();
 
 describe('a warning', () => {

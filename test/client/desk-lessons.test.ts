@@ -38,10 +38,10 @@ function paxosTaps(move, { received, notebook, header, proposer }): readonly (st
       return [`Ask with #${move.n}`];
     case 'accept':
       if (proposer.accepts.has(move.n) && canTap(/^Resend accept/)) return [/^Resend accept/];
-      return [...originals(new RegExp(`^ok #${move.n},`)), `Propose ${move.value}`];
+      return [...originals(new RegExp(`^promise #${move.n},`)), `Propose ${move.value}`];
     case 'claim':
       return [
-        ...originals(new RegExp(`accepted #${move.n}, ${move.value}`)),
+        ...originals(new RegExp(`(accepted|reports) #${move.n}, ${move.value}`)),
         new RegExp(`^Announce|${move.value} is chosen`),
       ];
     case 'announce':

@@ -33,7 +33,7 @@ interface Mistake {
 const write = (n: number) => `Write down #${n} as promised`;
 const VOTE = 'Write down #1 06:00 as accepted';
 const NOTHING = 'Enclose nothing';
-const ok = (n: number, general: number) => new RegExp(`^ok #${n},.* from general ${general}$`);
+const promise = (n: number, general: number) => new RegExp(`^promise #${n},.* from general ${general}$`);
 const accepted = (general: number) => `accepted #1, 06:00, from general ${general}`;
 
 const asked = (game: SeatedGame) => game.by('P1', prepare(1)).wait();
@@ -116,7 +116,7 @@ const PAXOS: readonly Mistake[] = [
     what: 'proposing too early',
     ...OFFICER,
     after: (game) => asked(game).answer('A1'),
-    wrong: [ok(1, 1), 'Propose 06:00'],
+    wrong: [promise(1, 1), 'Propose 06:00'],
     right: ['Resend prepare #1'],
   },
   {
@@ -124,7 +124,7 @@ const PAXOS: readonly Mistake[] = [
     what: 'counting a copy of a promise',
     ...OFFICER,
     after: (game) => copied(asked(game), 'A1'),
-    wrong: [ok(1, 1), /^ok #1,.* again$/, 'Propose 06:00'],
+    wrong: [promise(1, 1), /^promise #1,.* again$/, 'Propose 06:00'],
     right: ['Resend prepare #1'],
   },
   {
@@ -132,7 +132,7 @@ const PAXOS: readonly Mistake[] = [
     what: 'counting an old reply',
     ...OFFICER,
     after: (game) => asked(game).answer('A1').by('P1', prepare(4)).answer('A2'),
-    wrong: [ok(1, 1), ok(4, 2), 'Propose 06:00'],
+    wrong: [promise(1, 1), promise(4, 2), 'Propose 06:00'],
     right: ['Resend prepare #4'],
   },
   {
@@ -140,23 +140,23 @@ const PAXOS: readonly Mistake[] = [
     what: 'keeping one’s own time',
     ...OFFICER,
     after: reported,
-    wrong: [ok(4, 1), ok(4, 2), 'Propose 06:00'],
-    right: [ok(4, 1), ok(4, 2), 'Propose 07:00'],
+    wrong: [promise(4, 1), promise(4, 2), 'Propose 06:00'],
+    right: [promise(4, 1), promise(4, 2), 'Propose 07:00'],
   },
   {
     rule: 'O4',
     what: 'taking the lower report',
     ...OFFICER,
     after: crossing,
-    wrong: [ok(4, 1), ok(4, 2), 'Propose 06:00'],
-    right: [ok(4, 1), ok(4, 2), 'Propose 07:00'],
+    wrong: [promise(4, 1), promise(4, 2), 'Propose 06:00'],
+    right: [promise(4, 1), promise(4, 2), 'Propose 07:00'],
   },
   {
     rule: 'O5',
     what: 'two times under one number',
     ...OFFICER,
     after: (game) => reported(game).answer('A3').by('P1', accept(4, '07:00')),
-    wrong: [ok(4, 1), ok(4, 3), 'Propose 06:00'],
+    wrong: [promise(4, 1), promise(4, 3), 'Propose 06:00'],
     right: ['Resend accept #4, 07:00'],
   },
   {
@@ -329,7 +329,7 @@ test('D4: a time that two empty promises allow is sent at once, although a third
   const game = await reported(paxos('P1', { level: 'guided' }))
     .answer('A3')
     .sit();
-  await tap(ok(4, 1), ok(4, 3), 'Propose 06:00');
+  await tap(promise(4, 1), promise(4, 3), 'Propose 06:00');
   expect(game.broken()).toEqual(['D4']);
   expect(warning()).toContain('That time is safe');
 });

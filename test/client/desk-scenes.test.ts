@@ -48,7 +48,7 @@ describe('prompts', () => {
     expect(prompt()).toBe(m.officer_advice_prepare({ n: 1 }));
     await send(game, 'Ask with #1');
     expect(prompt()).toBe(m.officer_advice_accept({ n: 1, time: '06:00' }));
-    await send(game, ...from('ok #1', 1, 2), 'Propose 06:00');
+    await send(game, ...from('promise #1', 1, 2), 'Propose 06:00');
     expect(game.view().sent.map(({ to }) => to)).toEqual(['A1', 'A2', 'A3', 'A1', 'A2']);
     expect(prompt()).toBe(m.officer_advice_again({ n: 3 }));
     await send(game, 'Ask with #3');
@@ -59,7 +59,7 @@ describe('prompts', () => {
     const game = await soloLesson('one-after-another', 'P2');
     await send(game, 'Ask with #2');
     expect(prompt()).toBe(m.table_what_now());
-    await send(game, ...from('ok #2', 2, 3), 'Propose 06:00');
+    await send(game, ...from('promise #2', 2, 3), 'Propose 06:00');
     await send(game, ...from('accepted #2', 2, 3), '06:00 is chosen');
     expect(game.view().claims).toEqual([{ n: 2, value: '06:00' }]);
     expect(prompt()).toBe(m.officer_advice_announce({ time: '06:00' }));
@@ -97,7 +97,7 @@ describe('prompts', () => {
 });
 
 describe('a lesson’s decision', () => {
-  const PROMISES = from('ok #3', 1, 2);
+  const PROMISES = from('promise #3', 1, 2);
 
   async function atDecision() {
     const game = await soloLesson('crossing', 'P1');

@@ -138,7 +138,7 @@ describe('the debrief', () => {
     answered(false);
     await over({ lesson: CROSSING });
     const judgement = screen.getByRole('heading', { name: 'A question to revisit' });
-    expect(judgement.previousElementSibling?.textContent).toContain('A general who has promised a number rejects');
+    expect(judgement.previousElementSibling?.textContent).toContain('A general who has promised a number refuses');
     expect(document.querySelector('.ending .mark')).toBeNull();
   });
 

@@ -26,11 +26,11 @@ describe('a letter in words', () => {
   test('on the slip', () => {
     expect(LETTERS.map(letterWords)).toEqual([
       'prepare #3',
-      'ok #3, nothing accepted',
-      'ok #3, previously accepted #2, 07:00',
+      'promise #3, reports nothing',
+      'promise #3, reports #2, 07:00',
       'accept #1, 06:00',
       'accepted #1, 06:00',
-      'rejected #1: promised #2',
+      'refused #1: promised #2',
       'we attack at 06:00',
     ]);
   });
@@ -38,24 +38,24 @@ describe('a letter in words', () => {
   test('in a list', () => {
     expect(LETTERS.map(letterLabel)).toEqual([
       'prepare #3',
-      'ok #3',
-      'ok #3 (#2, 07:00)',
+      'promise #3',
+      'promise #3 (#2, 07:00)',
       'accept #1, 06:00',
       'accepted #1, 06:00',
-      'rejected #1: promised #2',
+      'refused #1: promised #2',
       'attack at 06:00',
     ]);
   });
 
-  test("in Chinese, in the story's own terms", () => {
+  test('in Chinese, with the words that the puzzles use', () => {
     language.choose('zh');
     expect(LETTERS.map(letterWords)).toEqual([
       'prepare #3',
-      'ok #3；我还没有接受过进攻时间',
-      'ok #3；我接受过（#2，07:00）',
+      '承诺 #3，报告：没接受过',
+      '承诺 #3，报告（#2，07:00）',
       'commit（#1，06:00）',
-      'Accepted（#1，06:00）',
-      'Rejected（#1）；我已承诺 #2',
+      '已接受（#1，06:00）',
+      '拒绝 #1：已承诺 #2',
       '我们在 06:00 进攻',
     ]);
   });

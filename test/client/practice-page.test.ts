@@ -61,7 +61,7 @@ describe('a question card', () => {
     const copied = firstQuestion('unreliable', ({ position: { letters } }) => new Set(letters).size < letters.length);
     render(QuestionCard, { question: copied, answer: null, onanswer: () => undefined });
     const promises = copied.position.letters.filter(({ kind }) => kind === 'promise');
-    expect(screen.getAllByText(/^ok #/, { selector: 'b' })).toHaveLength(promises.length);
+    expect(screen.getAllByText(/^promise #/, { selector: 'b' })).toHaveLength(promises.length);
   });
 });
 

@@ -82,12 +82,13 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
 
   test('a question about a report does not show that report in an earlier promise', () => {
     language.choose(locale);
+    const title = { en: 'promise #', zh: '承诺 #' }[locale];
     const promises = QUESTIONS.filter(({ prompt }) => prompt.form === 'report').flatMap((question) =>
       pictureOf(question)
         .story.map(faceWords)
-        .filter((text) => text.startsWith('ok')),
+        .filter((text) => text.startsWith(title)),
     );
-    expect(new Set(promises.map((text) => text.replace(/\d+/, 'n')))).toEqual(new Set(['ok #n']));
+    expect(new Set(promises.map((text) => text.replace(/\d+/, 'n')))).toEqual(new Set([`${title}n`]));
   });
 
   test('questions for the first lessons use no later term', () => {

@@ -39,7 +39,7 @@ describe('in Paxos', () => {
     ],
     [
       'declares any time chosen, with any letter',
-      { Move: m.free_prove(), Number: '9', 'Attack time': '23:59', Proof: [/^rejected #1/] },
+      { Move: m.free_prove(), Number: '9', 'Attack time': '23:59', Proof: [/^refused #1/] },
       { type: 'claim', ...FORGED, evidence: [re] },
     ],
     [

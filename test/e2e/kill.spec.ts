@@ -89,7 +89,7 @@ test('a game reaches consensus although its server is killed twice, and no lette
   // Whether it has been sent by now or not, it is sent once.
   await third.page.reload();
 
-  await expect(officer.cards('ok #1, nothing accepted')).toHaveCount(3);
+  await expect(officer.cards('promise #1, reports nothing')).toHaveCount(3);
   await propose(officer, 1, '06:00');
   for (const general of ALL) await accept(table.at(general), 1, '06:00');
   await expect(officer.cards('accepted #1, 06:00')).toHaveCount(3);

@@ -110,7 +110,7 @@ test('an officer, a general and their instructor see the first night of a class'
   ]);
   await officer.move(officer.stamp(`Ask with #${first.n}`));
   for (const other of [first.at('A1'), first.at('A2')]) await promise(other, first);
-  await pick(officer, `ok #${first.n},`);
+  await pick(officer, `promise #${first.n},`);
   await preparePromise(general, first.n);
   await expect(page.getByRole('listitem', { name: 'Room 2' })).toContainText('Night 1');
 

@@ -22,7 +22,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await ask(saboteur, 3);
   // By the rules it would be 07:00.
   await expect(secret).toContainText('send 06:00, even though general 2 reported 07:00');
-  await expect(saboteur.cards('ok #3, previously accepted #1, 06:00, from general 1')).toBeVisible();
+  await expect(saboteur.cards('promise #3, reports #1, 06:00, from general 1')).toBeVisible();
   await expect(page.getByRole('dialog')).toBeVisible();
   await (await rightOption(page)).click();
   await saboteur.button('Continue').click();

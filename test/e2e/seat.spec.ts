@@ -115,7 +115,7 @@ test('five armies fit a small phone, and a phone on its side', async ({ browser,
   const officer = await takeOver(table.at('P1'), browser, IPHONE);
   await ask(officer, 1);
   await grant(table, 5, 'prepare');
-  await pick(officer, 'ok #1', 3);
+  await pick(officer, 'promise #1', 3);
   await officer.move(officer.stamp('Propose 06:00'));
   await grant(table, 5, 'accept');
   await pick(officer, 'accepted #1', 5);

@@ -44,7 +44,11 @@ test('a lesson: what to do next, a warning, each letter that comes, a question, 
   await startLesson(page, 'one-officer');
   const officer = new Person(page, 'Player');
   await ask(officer, 1);
-  await ear.hears(/^Letter from general 1: ok #1\.$/, /^Letter from general 2: ok #1\.$/, /^Tap the “ok #1” replies/);
+  await ear.hears(
+    /^Letter from general 1: promise #1\.$/,
+    /^Letter from general 2: promise #1\.$/,
+    /^Tap the promises for #1/,
+  );
   await officer.press(officer.stamp('Propose 06:00'));
   await ear.hears(/^First tap the promises that you rely on/);
   await propose(officer, 1, '06:00');

@@ -61,7 +61,7 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
     await ask(omar, 2);
     await expect(bo.prompt).toHaveText('Omar asks for your promise');
     for (const general of [bo, cem]) await promise(general, 2);
-    await expect(olga.cards('ok #1')).toHaveCount(2);
+    await expect(olga.cards('promise #1')).toHaveCount(2);
     await expectUnaware(olga, /#2\b/);
     await expectUnaware(ann, /#2\b/);
   });
@@ -74,7 +74,7 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
     for (const general of [bo, cem]) await accept(general, 2, '07:00');
     await announce(omar, '07:00', 'accepted #2, 07:00');
     await expect(olga.cards('accepted #1, 06:00, from Ann')).toBeVisible();
-    await expect(olga.page.locator('.field').getByText('rejected #1: promised #2, from Bo')).toBeAttached();
+    await expect(olga.page.locator('.field').getByText('refused #1: promised #2, from Bo')).toBeAttached();
     for (const person of [olga, ann, otto]) await expectUnaware(person, /07:00/);
     for (const person of [omar, cem, otto]) await expectUnaware(person, /06:00|#1\b/);
   });
@@ -83,7 +83,7 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
     await ask(olga, 3);
     await promise(ann, 3, [1, '06:00']);
     await promise(bo, 3, [2, '07:00']);
-    await expect(olga.cards('ok #3, previously accepted #2, 07:00, from Bo')).toBeVisible();
+    await expect(olga.cards('promise #3, reports #2, 07:00, from Bo')).toBeVisible();
     await propose(olga, 3, '07:00');
     for (const general of [ann, bo]) await accept(general, 3, '07:00');
     for (const person of [omar, cem, otto]) await expectUnaware(person, /#3\b.07:00|06:00/);
@@ -122,7 +122,7 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   await announce(first, '06:00', 'accepted #1, 06:00');
   await ask(second, 2);
   for (const general of generals) await promise(general, 2, [1, '06:00']);
-  await announce(second, '06:00', 'ok #2, previously accepted #1, 06:00');
+  await announce(second, '06:00', 'promise #2, reports #1, 06:00');
   await endGame(table);
   const { record, page } = await judgedTwice(table.at('P1'));
   expect(record).toMatchObject({
@@ -151,7 +151,7 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   for (const general of [ann, bo]) await promise(general, 1);
   await ask(second, 2);
   for (const general of [bo, cem]) await promise(general, 2);
-  await expect(first.cards('ok #1')).toHaveCount(2);
+  await expect(first.cards('promise #1')).toHaveCount(2);
   await first.move(await writeFreely(first, 'accept', { n: 1, time: '06:00', to: ['A1', 'A2'] }));
   await accept(ann, 1, '06:00');
   await refuse(bo);
@@ -160,7 +160,7 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   await first.move(await writeFreely(first, 'prepare', { n: 3, to: ALL }));
   await promise(ann, 3, [1, '06:00']);
   await promise(bo, 3, [2, '07:00']);
-  await expect(first.cards('ok #3')).toHaveCount(2);
+  await expect(first.cards('promise #3')).toHaveCount(2);
   await first.press(await writeFreely(first, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] }));
   await expect(first.warning).toContainText('“Use the reported time with the highest number”');
   await expect(first.warning).toContainText('The highest-numbered report is 07:00 under number 2.');

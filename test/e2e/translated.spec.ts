@@ -64,7 +64,7 @@ test('an officer proposes, and sees what comes of it', async ({ page }) => {
   await page.getByRole('button', { name: 'Start game' }).click();
   const officer = new Person(page, 'Li');
   await ask(officer, 1);
-  await expect(officer.cards('ok #1').first()).toContainText('had nothing');
+  await expect(officer.cards('promise #1').first()).toContainText('reports nothing');
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeHidden();

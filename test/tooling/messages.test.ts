@@ -351,8 +351,8 @@ describe('messages', () => {
 
 /** docs/words.md has the terms to use instead. */
 test.each([
-  ['en', /\b(anew|whoever|mend(s|ed)?|hand(ed)? (in|out)|desk|wall|sessions?)\b/i],
-  ['zh', /许诺|回报|被告知|一票|几票|座位|同席|黎明/],
+  ['en', /\b(anew|whoever|mend(s|ed)?|hand(ed)? (in|out)|desk|wall|sessions?|oks?|(?<![“"])reject\w*)\b/i],
+  ['zh', /许诺|回报|被告知|一票|几票|座位|同席|黎明|\b(ok|Accepted|Rejected)\b/],
 ] as const)('messages and lessons in %s use no retired term', (language, retired) => {
   const lessons = LESSONS.flatMap(({ title, idea, before, after, cards }) =>
     [title, idea, ...before, ...after, ...cards.map(({ text }) => text)].map((text) => text[language] ?? ''),

@@ -5,7 +5,7 @@ import { parametersOf, storyTexts } from '../../tools/messages.ts';
 
 test.each([
   ['A general tells an officer. The Officer waits.', 'An acceptor tells a proposer. The Proposer waits.'],
-  ['Generals write an ok in a notebook.', 'Acceptors write a promise in stable storage.'],
+  ['Generals write a promise in a notebook.', 'Acceptors write a promise in stable storage.'],
   ['A majority of the generals accepted this time.', 'A quorum of acceptors accepted this value.'],
   ['This time, accept this time.', 'This time, accept this value.'],
   ['In general, trust in general 1.', 'In general, trust in acceptor 1.'],
@@ -20,7 +20,7 @@ test.each([
 
 test.each([
   ['参谋1给将军{army}送了两封信', '提议者1给接受者{army}送了两条消息'],
-  ['先回 ok，再等 commit 信', '先回 promise，再等 accept 消息'],
+  ['先承诺，再等 commit 信', '先承诺，再等 accept 消息'],
   ['蓝军在 {value} 进攻', '节点执行 {value}'],
   ['过一段时间，相信进攻时间已经选定', '过一段时间，相信值已经选定'],
 ])('Chinese: %s', (story, textbook) => {
@@ -28,8 +28,8 @@ test.each([
 });
 
 const STORY = {
-  en: /\b(generals?|officers?|letters?|messengers?|notebooks?|arm(y|ies)|valleys?|oks?|attack(s|ed|ing)|attack (at|time|alone|together)|captured?|raid(s|ed)?|rain|dawn)\b/i,
-  zh: /将军|参谋|通信兵|记录本|[红蓝各本]军|军队|山谷|进攻|[封回写送]信|信件|俘|突袭|天亮|\b(ok|commit)\b/,
+  en: /\b(generals?|officers?|letters?|messengers?|noteboarm(y|ies)|valleys?|attack(s|ed|ing)|attack (at|time|alone|together)|captured?|raid(s|ed)?|rain|dawn)\b/i,
+  zh: /将军|参谋|通信兵|记录本|[红蓝各本]军|军队|山谷|进攻|[封回写送]信|信件|俘|突袭|天亮|\bcommit\b/,
 };
 
 /** The product's name, the values of fields in files, and everyday senses. */

@@ -1,4 +1,4 @@
-/** Paxos's exam. It shows a question as the core path would: in the puzzles' words, with only the letters that bear on it. */
+/** Paxos's exam. It shows a question as the core path would: with only the letters that bear on it. */
 import type { Letter } from '../../../shared/paxos/letters.ts';
 import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../../shared/paxos/questions/generate.ts';
@@ -7,19 +7,9 @@ import type { DrawExam } from '../../course/exam.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { terms } from '../../i18n/terms.svelte.ts';
 import type { Picture } from '../../questions/presenter.ts';
-import type { Face } from '../../words/protocol-words.ts';
 import { pictureOf } from '../questions/picture.ts';
 import { cast } from '../words/cast.ts';
-import { faceOf, pairSign } from '../words/letters.ts';
 import { examQuestions, itemTeaching } from './exam-questions.ts';
-
-/** Only a desk calls a promise "ok", and the core path has no desk. */
-function cardOf(letter: Letter): Face {
-  if (letter.kind !== 'promise') return faceOf(letter);
-  const { n, accepted } = letter;
-  const detail = accepted === null ? m.exam_no_report() : m.exam_report({ pair: pairSign(accepted) });
-  return { title: m.exam_promise({ n }), detail };
-}
 
 /** Within one round, a promise implies its prepare, and an acceptance settles more than the promises before it. */
 function tellingLetters({ prompt, position: { letters, seat } }: Question): readonly Letter[] {
@@ -32,7 +22,7 @@ function tellingLetters({ prompt, position: { letters, seat } }: Question): read
 
 function examPicture(question: Question): Picture | null {
   const { prompt, position } = question;
-  const picture = pictureOf({ ...question, position: { ...position, letters: tellingLetters(question) } }, cardOf);
+  const picture = pictureOf({ ...question, position: { ...position, letters: tellingLetters(question) } });
   const who = cast.label(position.seat);
   const term = cast.term(position.seat);
   const you = terms.textbook ? m.question_you({ who, armies: position.armies }) : m.exam_you({ who, term });

@@ -21,21 +21,17 @@ const ON_KNOWLEDGE: ReadonlySet<Form> = new Set(['is-chosen', 'is-open', 'has-ac
 /** These use the word "chosen" without testing its definition, so the definition gives nothing away. */
 const definesChosen = (form: Form): boolean => form.startsWith('is-') || form.startsWith('duel-');
 
-export function pictureOf({ prompt, position }: PosedQuestion, cardOf = faceOf): Picture | null {
+export function pictureOf({ prompt, position }: PosedQuestion): Picture | null {
   if (prompt.form === 'two-generals') return null;
-  const picture = pictureOfPosition(position, prompt.form, cardOf);
+  const picture = pictureOfPosition(position, prompt.form);
   const wish = prompt.form === 'allowed-times' ? [m.question_wish(prompt)] : [];
   const definition = definesChosen(prompt.form) ? [m.question_chosen_means()] : [];
   return { ...picture, setting: [...picture.setting, ...wish, ...definition] };
 }
 
 /** Shows as much of a position as a question of this form needs. */
-export function pictureOfPosition(
-  { armies, seat, letters, votes, notebook }: Position,
-  form: Form,
-  cardOf = faceOf,
-): Picture {
-  const whole = storyOf(seat, letters, form, cardOf);
+export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Position, form: Form): Picture {
+  const whole = storyOf(seat, letters, form);
   const isLong = ON_KNOWLEDGE.has(form) && whole.length > MANY_CARDS;
   const telling = letters.filter(({ kind }) => kind !== 'prepare' && kind !== 'reject');
   const isAnswering = form === 'report' || (notebook !== null && !ON_KNOWLEDGE.has(form));
@@ -43,7 +39,7 @@ export function pictureOfPosition(
     seat,
     far: isAcceptor(seat) ? proposersOf(armies) : acceptorsOf(armies),
     setting: [m.question_you({ who: seatLabel(seat), armies })],
-    story: isLong ? storyOf(seat, telling, form, cardOf) : whole,
+    story: isLong ? storyOf(seat, telling, form) : whole,
     partial: isLong || isAnswering,
     aside: (isAcceptor(seat) ? [] : (votes ?? [])).map((vote) => ({
       caption: m.question_own_vote(),
@@ -77,10 +73,10 @@ function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | n
 }
 
 /** The same letter sent to several seats is one entry. */
-function storyOf(seat: Seat, letters: readonly Letter[], form: Form, cardOf: typeof faceOf): readonly Entry[] {
+function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly Entry[] {
   const story: Entry[] = [];
   for (const letter of letters) {
-    const { title, detail } = cardOf(letter);
+    const { title, detail } = faceOf(letter);
     // When the question asks for a report, earlier promises must not show it.
     const face = form === 'report' && letter.kind === 'promise' ? { title } : { title, detail };
     const last = story.at(-1);
@@ -126,7 +122,7 @@ export function optionFace({ prompt }: PosedQuestion, option: Option): OptionFac
       return { title: '', notebook: notebookLines(option.notebook) };
     case 'report':
       return {
-        title: option.accepted === null ? m.face_had_nothing() : m.face_had({ pair: pairSign(option.accepted) }),
+        title: option.accepted === null ? m.face_no_report() : m.face_report({ pair: pairSign(option.accepted) }),
       };
     case 'time':
       return { title: prompt.form === 'allowed-times' ? m.question_only_time(option) : option.value };

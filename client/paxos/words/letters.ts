@@ -71,7 +71,7 @@ export function faceOf(letter: Letter): Face {
       return { title: kind, detail: pairSign(letter) };
     case 'promise': {
       const { n, accepted } = letter;
-      const detail = accepted === null ? m.face_had_nothing() : m.face_had({ pair: pairSign(accepted) });
+      const detail = accepted === null ? m.face_no_report() : m.face_report({ pair: pairSign(accepted) });
       return { title: `${kind} ${ballotLabel(n)}`, detail };
     }
     case 'reject':

@@ -16,7 +16,7 @@ export async function pick(officer: Person, words: string, count = 2): Promise<v
 
 /** Relies on the first promises for this number that make a majority of three armies. */
 export async function propose(officer: Person, n: number, time: string): Promise<void> {
-  await pick(officer, `ok #${n},`);
+  await pick(officer, `promise #${n},`);
   await officer.move(officer.stamp(`Propose ${time}`));
 }
 

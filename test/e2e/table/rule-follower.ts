@@ -12,7 +12,7 @@ import type { Person } from './person.ts';
 const MOST_MOVES = 60;
 
 interface Reply {
-  readonly kind: 'ok' | 'accepted';
+  readonly kind: 'promise' | 'accepted';
   readonly n: number;
   /** The acceptance that the reply reports or confirms. */
   readonly pair: Pair | null;
@@ -40,7 +40,7 @@ export class RuleFollower {
       [/^Order your army|Give your army its order|give your last order/, () => this.#order()],
       [/^(Tell the other army|Send the time back)/, () => this.#tell()],
       [/^(Ask the generals|Which number|No majority yet)/, () => this.#ask()],
-      [/^(Which time will you propose|Tap the “ok)/, () => this.#propose()],
+      [/^(Which time will you propose|Tap the promises)/, () => this.#propose()],
       [/^(Which time do your letters prove|Tap the letters that prove)/, () => this.#prove()],
       [/Announce it to everyone/, () => this.#person.move(this.#person.stamp(/^Announce/))],
       [/^What will you do next/, () => this.#chooseStep()],
@@ -109,7 +109,7 @@ export class RuleFollower {
     const secret = await this.#page.getByText('For your eyes only').allInnerTexts();
     const reports = promises.flatMap(({ pair }) => (pair === null ? [] : [pair]));
     const time = timeIn(secret.join()) ?? reports.sort(([a], [b]) => b - a)[0]?.[1];
-    await pick(this.#person, `ok #${promises[0]?.n},`, promises.length);
+    await pick(this.#person, `promise #${promises[0]?.n},`, promises.length);
     const stamps = this.#person.stamp(/^Propose/);
     await this.#person.move(stamps.filter({ hasText: time ?? 'your wish' }));
   }
@@ -122,7 +122,7 @@ export class RuleFollower {
 
   /** The promises for the highest number that a majority has promised. */
   #promised(replies: readonly Reply[]): readonly Reply[] {
-    const promisesFor = (n: number) => replies.filter((one) => one.kind === 'ok' && one.n === n);
+    const promisesFor = (n: number) => replies.filter((one) => one.kind === 'promise' && one.n === n);
     const rounds = replies.map(({ n }) => n).sort((a, b) => b - a);
     return rounds.map(promisesFor).find(({ length }) => length >= this.#quorum) ?? [];
   }
@@ -136,10 +136,10 @@ export class RuleFollower {
   /** The pinned promises and acceptances, without copies. */
   async #replies(): Promise<readonly Reply[]> {
     const labels = await this.#person
-      .cards(/^(ok|accepted) #(?!.* again$)/)
+      .cards(/^(promise|accepted) #(?!.* again$)/)
       .evaluateAll((cards) => cards.map((card) => card.ariaLabel ?? ''));
     return labels.map((label) => ({
-      kind: label.startsWith('ok') ? 'ok' : 'accepted',
+      kind: label.startsWith('promise') ? 'promise' : 'accepted',
       n: numberIn(label),
       pair: pairIn(label),
     }));

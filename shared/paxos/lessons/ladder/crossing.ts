@@ -17,7 +17,7 @@ export const crossing: SceneLesson = {
   ...LESSON_DEFAULTS,
   ...outlineOf('crossing'),
   idea: text(
-    'A general who has promised a number rejects lower ones. If the promises report several times, the officer proposes the one with the highest number.',
+    'A general who has promised a number refuses lower ones. If the promises report several times, the officer proposes the one with the highest number.',
     '承诺之后，更小的编号一律拒绝；承诺带回几个进攻时间时，用编号最大的那个。',
   ),
   before: [

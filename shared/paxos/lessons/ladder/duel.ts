@@ -14,7 +14,7 @@ export const duel: SceneLesson = {
       'Two honest officers are in a hurry. Each has collected promises.',
       '两个诚实的参谋都很着急，各自拿到了承诺。',
     ),
-    text('Whenever one of them is rejected, they try a higher number at once.', '谁被拒绝，谁就立刻换更大的编号再试。'),
+    text('Whenever one of them is refused, they try a higher number at once.', '谁被拒绝，谁就立刻换更大的编号再试。'),
     text('Will they agree before dawn?', '天亮之前，他们能达成共识吗？'),
   ],
   after: [
@@ -71,7 +71,7 @@ export const duel: SceneLesson = {
     {
       cites: 'duty',
       text: text(
-        'A general who has promised a higher number must reject older letters, even if it means that nothing is chosen.',
+        'A general who has promised a higher number must refuse older letters, even if it means that nothing is chosen.',
         '承诺了更大的编号之后，将军就不接受旧的 commit。这是他的义务，哪怕因此什么也没选定。',
       ),
     },

@@ -12,23 +12,23 @@ export const ghostLetter: SceneLesson = {
   before: [
     text('Officer 1 has asked for promises, but only one has come back.', '参谋1请将军们承诺，却只等到一封回信。'),
     text(
-      'Somewhere in the valley, another messenger is hiding with an “ok”.',
-      '山谷里还藏着一个通信兵，带着另一个 ok。',
+      'Somewhere in the valley, another messenger is hiding with a promise.',
+      '山谷里还藏着一个通信兵，带着另一份承诺。',
     ),
     text('When it finally arrives, does it count?', '等它终于送到，还算数吗？'),
   ],
   after: [
     text(
-      'General 2’s late “ok” was for the old number. Only general 1 had promised the new one, and one general isn’t a majority.',
-      '将军2迟到的 ok 是给旧编号的。承诺了新编号的只有将军1一个，不是多数派。',
+      'General 2’s late promise was for the old number. Only general 1 had promised the new one, and one general isn’t a majority.',
+      '将军2迟到的承诺是给旧编号的。承诺了新编号的只有将军1一个，不是多数派。',
     ),
     text(
       'While that letter was hiding, 07:00 had been chosen. An officer who counted it would have proposed 06:00 and could have broken agreement. A fresh promise from general 2 reported 07:00 instead.',
       '那封信藏在山谷里的时候，07:00 已经选定了。如果把它算进来，参谋就会提议 06:00，可能破坏一致性。而将军2新的承诺带回了 07:00。',
     ),
     text(
-      'A bare “ok” would be dangerous, because nobody could tell which round it belongs to. That’s why every letter carries its number.',
-      '回信如果只写一个 ok 就很危险：谁也分不清它属于哪一轮。所以每封信都带着编号。',
+      'A promise without a number would be dangerous, because nobody could tell which round it belongs to. That’s why every letter carries its number.',
+      '承诺如果不写编号就很危险：谁也分不清它属于哪一轮。所以每封信都带着编号。',
     ),
   ],
   seats: ['P1'],
@@ -48,7 +48,7 @@ export const ghostLetter: SceneLesson = {
       {
         ...prepare('P1', 'A1', 'A2'),
         open: true,
-        say: { P1: text('General 2’s “ok” has arrived at last.', '将军2的 ok 终于到了。') },
+        say: { P1: text('General 2’s promise has arrived at last.', '将军2的承诺终于到了。') },
       },
       accept('P1', 'A1', 'A2'),
       announce('P1'),

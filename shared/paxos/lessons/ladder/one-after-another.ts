@@ -20,11 +20,11 @@ export const oneAfterAnother: SceneLesson = {
   ],
   after: [
     text(
-      'The replies to officer 2 said more than “ok”: they also reported the time that the generals had already accepted. So officer 2 adopted officer 1’s time instead of proposing a new one.',
-      '给参谋2的回信不只是 ok，还带回了将军们已经接受的（编号 1，进攻时间 1）。参谋2因此不再提出新的进攻时间，接受参谋1提出的时间。',
+      'The promises to officer 2 reported the time that the generals had already accepted. So officer 2 adopted officer 1’s time instead of proposing a new one.',
+      '给参谋2的承诺还报告了将军们已经接受的（编号 1，进攻时间 1）。参谋2因此不再提出新的进攻时间，接受参谋1提出的时间。',
     ),
     text(
-      'In most protocols, a reply says only whether the request succeeded or failed. In Basic Paxos, a general also reports what has already happened. Even a rejection does this: it gives the number that the general has promised.',
+      'In most protocols, a reply says only whether the request succeeded or failed. In Basic Paxos, a general also reports what has already happened. Even a refusal does this: it gives the number that the general has promised.',
       '常规的通信协议，写操作只返回成功或失败。Basic Paxos 的将军还会把之前已经发生的状态带回给参谋。拒绝时也一样：会带回将军承诺过的编号。',
     ),
     text(

@@ -7,8 +7,8 @@ export const oneGeneral: SceneLesson = {
   ...LESSON_DEFAULTS,
   ...outlineOf('one-general'),
   idea: text(
-    'A general’s “ok” is a promise to reject every lower number.',
-    '将军回了 ok，就是承诺：从此拒绝更小的编号。',
+    'A general who promises a number must refuse every lower one.',
+    '将军承诺了一个编号，从此就要拒绝更小的编号。',
   ),
   before: [
     text('Now play by the rules yourself. You are general 2.', '现在轮到你亲手执行规则。你是将军2。'),
@@ -80,10 +80,7 @@ export const oneGeneral: SceneLesson = {
   cards: [
     {
       cites: 'duty',
-      text: text(
-        'An “ok” is a promise. It rules out lower numbers, but not higher ones.',
-        'ok 是承诺：它拒绝更小的编号，不拒绝更大的。',
-      ),
+      text: text('A promise rules out lower numbers, but not higher ones.', '承诺只挡住更小的编号，不挡更大的。'),
     },
     {
       cites: 'G2',

@@ -22,7 +22,7 @@ export const oneOfficer: SceneLesson = {
   ],
   after: [
     text(
-      'The prepare letter did two jobs. It asked the generals what they had already accepted (nothing, this time), and it got them to promise to reject lower numbers. Only then did the accept letter ask them to accept a time.',
+      'The prepare letter did two jobs. It asked the generals what they had already accepted (nothing, this time), and it got them to promise to refuse lower numbers. Only then did the accept letter ask them to accept a time.',
       'prepare 做了两件事：问清将军以前接受过什么（这次什么也没有）；让将军从此拒绝更小的编号。commit 才让将军接受进攻时间。',
     ),
     text(

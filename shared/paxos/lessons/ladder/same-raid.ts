@@ -22,7 +22,7 @@ export const sameRaid: SceneLesson = {
   ],
   after: [
     text(
-      'General 1 had accepted 06:00, but couldn’t act on one accept letter. Generals 2 and 3 had accepted nothing and promised to reject the old number, so that proposal could never be chosen.',
+      'General 1 had accepted 06:00, but couldn’t act on one accept letter. Generals 2 and 3 had accepted nothing and promised to refuse the old number, so that proposal could never be chosen.',
       '将军1接受了 06:00，但不能只凭这一封信就行动。将军2和将军3什么都没接受过，又承诺了拒绝旧编号，所以那个旧提议再也不可能选定。',
     ),
     text(

@@ -19,7 +19,7 @@ export const sleepingOfficer: SceneLesson = {
   ],
   after: [
     text(
-      'While officer 1 slept, 07:00 was chosen under number 2. The late accept letter broke no rule and did no harm: general 2 had promised number 2, and rejected it.',
+      'While officer 1 slept, 07:00 was chosen under number 2. The late accept letter broke no rule and did no harm: general 2 had promised number 2, and refused it.',
       '他睡着的时候，参谋2的 07:00 已经选定。迟到的 commit 没有违反规则，也没有造成危害：将军2已经承诺了编号 2，拒绝了它。',
     ),
     text(

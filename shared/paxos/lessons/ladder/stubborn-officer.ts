@@ -38,7 +38,7 @@ export const stubbornOfficer: SceneLesson = {
         ...prepare('P1', 'A1', 'A2'),
         say: {
           P1: text(
-            'Your first try for 06:00 has failed: general 2 rejected it.',
+            'Your first try for 06:00 has failed: general 2 refused it.',
             '你第一次提议 06:00 没有成功：将军2拒绝了。',
           ),
         },
