@@ -27,7 +27,7 @@ afterEach(() => {
 
 const write = (n: number) => `Write down #${n} as promised`;
 const promise = (n: number) => [write(n), 'Enclose nothing', 'Promise'];
-const promised = (n: number, general: number) => new RegExp(`^promise #${n},.* from general ${general}$`);
+const promiseCard = (n: number, general: number) => new RegExp(`^promise #${n},.* from general ${general}$`);
 const accepted = (general: number) => `accepted #1, 06:00, from general ${general}`;
 const pressed = () => screen.queryAllByRole('button', { pressed: true });
 
@@ -125,7 +125,7 @@ describe('an officer', () => {
     expect(stamps()).toEqual(['Ask with #1', 'Ask with #4', 'Ask with #7']);
     await tap('Ask with #1');
     game.answer('A1', 'A2');
-    await tap(promised(1, 1), promised(1, 2), 'Propose 06:00');
+    await tap(promiseCard(1, 1), promiseCard(1, 2), 'Propose 06:00');
     game.answer('A1', 'A2');
     await tap(accepted(1), accepted(2), 'Announce 06:00', 'Attack at 06:00');
     const evidence = game.views.A1.sent.concat(game.views.A2.sent).filter(({ kind }) => kind === 'accepted');
@@ -149,7 +149,7 @@ describe('an officer', () => {
 
   test('has to pick the promises and the proof, even with a majority on the board', async () => {
     const game = await promised(paxos('P1')).sit();
-    await tap(promised(1, 1), promised(1, 2), promised(1, 2), 'Propose 06:00');
+    await tap(promiseCard(1, 1), promiseCard(1, 2), promiseCard(1, 2), 'Propose 06:00');
     expect(warning()).toBe(m.desk_pick_promises());
     game.by('P1', accept(1, '06:00')).answer('A1', 'A2');
     await tap(accepted(1), 'Announce 06:00');
@@ -169,7 +169,7 @@ describe('an officer', () => {
 
   test('can prove a time with the reports in promises', async () => {
     const game = await chosen(paxos('P2')).by('P2', prepare(2)).answer('A1', 'A2').sit();
-    await tap(promised(2, 1), promised(2, 2), 'Announce 06:00');
+    await tap(promiseCard(2, 1), promiseCard(2, 2), 'Announce 06:00');
     expect(game.moves).toMatchObject([{ type: 'claim', n: 1, value: '06:00' }, { type: 'announce' }]);
     expect(game.broken()).toEqual([]);
   });
@@ -188,9 +188,9 @@ describe('an officer', () => {
     const game = await paxos('P1', { armies: 5 }).sit();
     await tap('Ask with #6');
     game.answer(...all);
-    await tap(promised(6, 1), promised(6, 5), 'Propose 06:00');
+    await tap(promiseCard(6, 1), promiseCard(6, 5), 'Propose 06:00');
     expect([letters().length, warning()]).toEqual([5, m.desk_pick_promises()]);
-    await tap(promised(6, 4), 'Propose 06:00');
+    await tap(promiseCard(6, 4), 'Propose 06:00');
     expect(game.moves).toEqual([prepare(6, all), accept(6, '06:00', all)]);
   });
 
@@ -298,7 +298,7 @@ describe('at dawn', () => {
 describe('a raid', () => {
   test('burns an officer’s letters, and nothing can be stamped until the camp recovers', async () => {
     const game = await promised(paxos('P1')).sit();
-    await tap(promised(1, 1));
+    await tap(promiseCard(1, 1));
     game.by('host', { type: 'raid', seat: 'P1' });
     await settled();
     expect([letters(), stamps(), page()]).toEqual([[], [], expect.stringContaining(m.table_raided())]);

@@ -9,7 +9,7 @@ export async function ask(officer: Person, n: number): Promise<void> {
 }
 
 /** Waits for `count` pinned letters with these words, and picks them. */
-export async function pick(officer: Person, words: string, count = 2): Promise<void> {
+export async function pick(officer: Person, words: string | RegExp, count = 2): Promise<void> {
   const unpicked = officer.cards(words).and(officer.page.locator('[aria-pressed=false]'));
   for (let picked = 0; picked < count; picked += 1) await officer.press(unpicked.first());
 }

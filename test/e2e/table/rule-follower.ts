@@ -116,7 +116,7 @@ export class RuleFollower {
 
   async #prove(): Promise<void> {
     const [n, time] = this.#proven(await this.#replies()) ?? [];
-    await pick(this.#person, `accepted #${n}, ${time}`, this.#quorum);
+    await pick(this.#person, new RegExp(`(accepted|reports) #${n}, ${time}`), this.#quorum);
     await this.#person.move(this.#person.stamp(/^Announce|is chosen$/));
   }
 
