@@ -2,7 +2,7 @@
   import type { Component } from 'svelte';
   import { itemWith, type PageId } from '../../shared/course/course.ts';
   import { route } from '../browser/navigation.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import CourseBar from '../course/CourseBar.svelte';
   import Later from '../parts/Later.svelte';
   import Page from '../parts/Page.svelte';
   import { itemTitle } from '../words/course.ts';
@@ -32,7 +32,7 @@
   <NotFoundPage />
 {:else}
   <Page title={itemTitle(item)} footer={false}>
-    {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
+    {#snippet bar()}<CourseBar {item} />{/snippet}
     {#key body}
       <Later part={body}>{#snippet children(Body)}<Body />{/snippet}</Later>
     {/key}

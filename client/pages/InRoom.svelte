@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import CourseBar from '../course/CourseBar.svelte';
   import { m } from '../i18n/generated/messages.js';
   import CodeAndStatus from '../parts/CodeAndStatus.svelte';
   import Later from '../parts/Later.svelte';
@@ -18,6 +19,7 @@
   import SeatBar, { hasSeatBar } from '../seat/SeatBar.svelte';
   import ResumedNotice from '../room/ResumedNotice.svelte';
   import { RoomModel } from '../play/room-model.svelte.ts';
+  import { courseItemIn } from '../play/room-view.ts';
   import RoomNote from '../parts/RoomNote.svelte';
   import RoomPages from './RoomPages.svelte';
 
@@ -30,6 +32,7 @@
   const title = $derived(m.room_title({ code: formatCode(place.code) }));
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
+  const item = $derived(view === null ? null : courseItemIn(view));
   const acts = $derived(model.pending.some(({ kind }) => kind === 'act'));
   /** The game whose debrief the host presents from this page. */
   const presented = $derived(view?.you.host === true ? searchOf('debrief') : null);
@@ -57,10 +60,9 @@
 
 <Page {title} footer={view?.phase !== 'playing'} seat={hasSeatBar(model) ? seat : undefined}>
   {#snippet bar()}
-    {#if isAlone(place.code)}<span class="quiet">{m.alone_here()}</span>{:else}<CodeAndStatus
-        code={place.code}
-        status={model.status}
-      />{/if}
+    {#if item !== null}<CourseBar item={hasSeatBar(model) ? null : item} />
+    {:else if isAlone(place.code)}<span class="quiet">{m.alone_here()}</span>
+    {:else}<CodeAndStatus code={place.code} status={model.status} />{/if}
     <!-- During play the header bar is a menu, which has room for these controls. -->
     {#if view !== null && hasSeatBar(model)}
       <SoundSwitch {view} />

@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { lessonItem } from '../../shared/course/course.ts';
   import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
   import type { Role } from '../../shared/lessons/goals.ts';
+  import CourseBar from '../course/CourseBar.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
@@ -34,7 +36,7 @@
 </script>
 
 <Page title={lesson ? localized(lesson.title) : m.course_title()}>
-  {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
+  {#snippet bar()}<CourseBar item={lessonItem(id)} />{/snippet}
   <WithProtocol of={named}>
     {#if lesson === null}
       <RoomNote heading={m.lesson_unknown()} words={m.lesson_unknown_words()}>

@@ -61,6 +61,22 @@
     padding: 0 var(--s-5);
     border-bottom: 1px solid var(--edge);
   }
+  /* The place in the course stays on screen. Whatever else sticks to the top does so at `--pinned`. */
+  @media (min-height: 501px) {
+    header:has(:global(.course-place)) {
+      position: sticky;
+      z-index: 4;
+      top: 0;
+      background: var(--paper);
+    }
+    :global(html:has(.course-place)) {
+      --pinned: 3.5rem;
+      scroll-padding-top: var(--pinned);
+    }
+    :global(html:has(.seated .course-place)) {
+      --pinned: 3.25rem;
+    }
+  }
   .wordmark {
     font: 700 var(--text-4) / 1 var(--font-display);
     color: var(--ink);

@@ -1,8 +1,10 @@
 /** What a room's view says about its lesson and its people. */
+import { lessonItem, type Item } from '../../shared/course/course.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { Lessons } from '../../shared/lessons/part.ts';
 import type { LessonView, RoomView } from '../../shared/wire/room-view.ts';
 import type { Role } from '../../shared/lessons/goals.ts';
+import { isAlone as isInBrowser } from '../net/alone-room-code.ts';
 
 /** A built-in lesson, or the host's own. Null if the room plays none, or one that isn't among `lessons`. */
 export function lessonAt(lessons: Lessons | undefined, view: LessonView | null): LessonForPlayers | null {
@@ -12,6 +14,11 @@ export function lessonAt(lessons: Lessons | undefined, view: LessonView | null):
 /** Also null if the room has since switched lessons, so that this game is not credited to the new lesson. */
 export function lessonPlayed(lessons: Lessons | undefined, { lesson }: RoomView): LessonForPlayers | null {
   return lesson?.played === lesson?.id ? lessonAt(lessons, lesson) : null;
+}
+
+/** The item of the course that a student plays here. Null in a class, a shared room, a fork or an author's own lesson. */
+export function courseItemIn({ code, lesson, fork }: RoomView): Item | null {
+  return isInBrowser(code) && lesson?.own === null && fork === null ? lessonItem(lesson.id) : null;
 }
 
 /** True if nobody waits for this player: the room is theirs, and no other person has a seat. */

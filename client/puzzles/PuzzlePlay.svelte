@@ -38,4 +38,4 @@
   });
 </script>
 
-<PuzzleFrame title={puzzleTitle(id)} {score}><PuzzleStages {run} {search} /></PuzzleFrame>
+<PuzzleFrame {id} title={puzzleTitle(id)} {score}><PuzzleStages {run} {search} /></PuzzleFrame>

@@ -75,7 +75,7 @@
   .way {
     position: sticky;
     z-index: 1;
-    top: 0;
+    top: var(--pinned, 0);
     justify-content: space-between;
     padding: 0 var(--s-3) 0 var(--s-1);
     border-bottom: 1px solid var(--edge);

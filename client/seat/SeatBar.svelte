@@ -8,14 +8,16 @@
 </script>
 
 <script lang="ts">
+  import CoursePlace from '../course/CoursePlace.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { provideCast, castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import Term from '../parts/Term.svelte';
+  import { courseItemIn } from '../play/room-view.ts';
   import NightClock from './NightClock.svelte';
 
-  /** Shows the seat, what it has been dealt in secret, and a campaign's clock. */
+  /** Shows the seat, what it has been dealt in secret, and a campaign's clock or the place in the course. */
   let { model }: { model: Pick<RoomModel, 'view' | 'play' | 'now' | 'ends'> } = $props();
 
   const { play, view } = $derived(model);
@@ -23,6 +25,7 @@
   const cast = castHere();
   const secret = $derived(play === null ? '' : cast.secret(play.header));
   const campaign = $derived(view?.campaign ?? null);
+  const item = $derived(view === null ? null : courseItemIn(view));
   const lastOrders = $derived(view?.game?.header.campaign?.ends);
 </script>
 
@@ -40,8 +43,11 @@
 {/if}
 {#if campaign !== null && lastOrders !== undefined}
   <NightClock {model} {campaign} {lastOrders} />
-{:else if secret !== ''}
-  <p class="secret muted">{secret}</p>
+{:else}
+  <div class="aside">
+    {#if item !== null}<CoursePlace {item} />{/if}
+    {#if secret !== ''}<p class="secret muted">{secret}</p>{/if}
+  </div>
 {/if}
 
 <style>
@@ -63,8 +69,15 @@
       font-size: var(--text-3);
     }
   }
+  .aside {
+    flex: 1 1 0;
+    text-align: right;
+  }
+  .aside :global(.course-place) {
+    justify-content: flex-end;
+    contain: inline-size;
+  }
   .secret {
-    margin-left: auto;
     font-size: 1rem;
   }
   .red {

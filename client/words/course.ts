@@ -1,5 +1,5 @@
 /** The names of the course's chapters and items, in the reader's language. */
-import { chapterOfLesson, type Chapter, type Item } from '../../shared/course/course.ts';
+import { chapterOfLesson, type Chapter, type Item, type Path } from '../../shared/course/course.ts';
 import { outlineOf } from '../../shared/course/lesson-outlines.ts';
 import { m } from '../i18n/generated/messages.js';
 import { localized } from './lesson-texts.ts';
@@ -35,6 +35,12 @@ export function itemTitle(item: Item): string {
 
 export function chapterTitle({ id }: Chapter): string {
   return CHAPTER_TITLES[id]();
+}
+
+/** What a header calls a path, with the most useful name first. */
+export function pathNames(path: Path): readonly string[] {
+  if (!('chapter' in path)) return [path.kind === 'core' ? m.course_path() : m.course_story()];
+  return [...(path.kind === 'extras' ? [m.course_extras()] : []), chapterTitle(path.chapter)];
 }
 
 /** The title of a lesson's chapter. Empty for a lesson that is not in the course. */

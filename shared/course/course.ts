@@ -131,6 +131,36 @@ export const CHAPTERS: readonly Chapter[] = [
 
 export const ITEMS: readonly Item[] = CHAPTERS.flatMap(({ items }) => items);
 
+/** Items that a student takes one after another. Every item is on exactly one path. */
+export type Path = { readonly items: readonly Item[] } & (
+  | { readonly kind: 'core' | 'story' }
+  /** `extras`: the optional items of a chapter of the core path. `chapter`: a whole chapter that stands alone. */
+  | { readonly kind: 'extras' | 'chapter'; readonly chapter: Chapter }
+);
+
+const CORE_PATH: Path = { kind: 'core', items: ITEMS.filter((item) => item.core) };
+
+export const PATHS: readonly Path[] = [
+  CORE_PATH,
+  { kind: 'story', items: STORY },
+  ...CHAPTERS.map((chapter): Path => {
+    const items = chapter.items.filter((item) => !item.core && !STORY.includes(item));
+    return { kind: items.length < chapter.items.length ? 'extras' : 'chapter', chapter, items };
+  }),
+];
+
+export interface Place {
+  readonly path: Path;
+  /** Counts from 1. */
+  readonly number: number;
+  readonly count: number;
+}
+
+export function placeOf(item: Item): Place {
+  const path = PATHS.find(({ items }) => items.includes(item)) ?? CORE_PATH;
+  return { path, number: path.items.indexOf(item) + 1, count: path.items.length };
+}
+
 /** The boss fight, with which the core path ends. */
 export const FINALE = ITEMS.find((item) => item.core && item.kind === 'workshop');
 
@@ -141,13 +171,18 @@ export function itemWith(id: string | null): Item | null {
   return ITEMS.find((item) => item.id === id || FORMER_IDS.get(item.id) === id) ?? null;
 }
 
+/** Null for a lesson outside the course, even if it shares its id with a puzzle. */
+export function lessonItem(id: string): Item | null {
+  return ITEMS.find((item) => item.kind === 'lesson' && item.id === id) ?? null;
+}
+
 /** Lessons outside the course come last. */
 export function inCourseOrder<Lesson extends { readonly id: string }>(lessons: readonly Lesson[]): readonly Lesson[] {
-  const placeOf = ({ id }: Lesson): number => {
+  const rankOf = ({ id }: Lesson): number => {
     const place = ITEMS.findIndex((item) => item.id === id);
     return place === -1 ? ITEMS.length : place;
   };
-  return lessons.toSorted((a, b) => placeOf(a) - placeOf(b));
+  return lessons.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** The chapter that has this lesson. Null for any other id, even if a custom lesson shares it with a puzzle. */

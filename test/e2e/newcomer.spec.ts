@@ -40,7 +40,7 @@ test('a newcomer climbs through the first lessons @journey', async ({ page }) =>
   await look(page, 'lesson-debrief', 'newcomer');
 
   await expect(page.getByRole('link', { name: /^下一步：/ })).toHaveAttribute('href', '/puzzles/accept-everything');
-  await page.getByRole('link', { name: '课程', exact: true }).tap();
+  await page.getByRole('banner').getByRole('link', { name: '课程', exact: true }).tap();
   await page.getByRole('group').getByText('承诺与报告').tap();
   await page.getByRole('link', { name: '一个将军' }).tap();
   await page.getByRole('button', { name: '开始', exact: true }).tap();
@@ -57,7 +57,7 @@ test('a newcomer climbs through the first lessons @journey', async ({ page }) =>
   await expect(reached).toBeVisible();
 
   await expect(page.getByRole('link', { name: /^下一步：/ })).toHaveAttribute('href', '/lessons/one-officer');
-  await page.getByRole('link', { name: '课程', exact: true }).tap();
+  await page.getByRole('banner').getByRole('link', { name: '课程', exact: true }).tap();
   const chapter = page.getByRole('group').filter({ hasText: '承诺与报告' });
   await expect(chapter).toContainText('1/5');
   await page.reload();

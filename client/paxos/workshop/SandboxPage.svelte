@@ -74,6 +74,7 @@
 {/snippet}
 
 <PuzzleFrame
+  id="sandbox"
   title={m.sandbox_title()}
   score={stage === 'attack' && !isSearching ? m.puzzle_moves({ count: attempt.moves.length }) : ''}
 >

@@ -57,6 +57,7 @@
 </script>
 
 <PuzzleFrame
+  {id}
   {title}
   score={bench.battles > 0 && stage !== 'won' ? m.workshop_battles({ count: bench.battles, par: task.par }) : ''}
 >

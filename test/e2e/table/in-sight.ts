@@ -38,9 +38,10 @@ export async function inSight(page: Page): Promise<InSight> {
       return width > 1 && height > 1 && bottom > 0 && top < window.innerHeight;
     }
 
-    /** What is for screen readers alone is cut to nothing. */
+    /** What is for screen readers alone is cut to nothing. The header's place in the course doesn't count. */
     function isShown(element: Element): boolean {
-      if (element.closest('symbol') !== null || !element.checkVisibility({ visibilityProperty: true })) return false;
+      if (element.closest('symbol, .course-place') !== null) return false;
+      if (!element.checkVisibility({ visibilityProperty: true })) return false;
       for (let at: Element | null = element; at !== null; at = at.parentElement) {
         if (getComputedStyle(at).clipPath !== 'none') return false;
       }

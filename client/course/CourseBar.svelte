@@ -1,0 +1,37 @@
+<script lang="ts">
+  import type { Item } from '../../shared/course/course.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import CoursePlace from './CoursePlace.svelte';
+
+  /** The header's link to the course, above the place of the item on this page. `item` is null outside the course. */
+  let { item }: { item: Item | null } = $props();
+</script>
+
+<div>
+  <a class="bold" href="/lessons">{m.course_title()}</a>
+  {#if item !== null}<CoursePlace {item} />{/if}
+</div>
+
+<style>
+  div {
+    position: relative;
+    display: grid;
+    align-content: center;
+    min-height: var(--touch);
+    padding-inline: var(--s-1);
+  }
+  a {
+    min-height: 1.5rem;
+    color: var(--ink);
+    text-decoration: none;
+  }
+  a:hover {
+    text-decoration: underline;
+  }
+  /* Both lines are the link's target. */
+  a::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
+</style>

@@ -1,0 +1,65 @@
+/** The header says where the student is in the course. */
+import { cleanup, render, screen } from './support/render.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import * as navigation from '../../client/browser/navigation.ts';
+import { language } from '../../client/i18n/language.svelte.ts';
+import CoursePage from '../../client/pages/CoursePage.svelte';
+import LessonPage from '../../client/pages/LessonPage.svelte';
+import PuzzlePage from '../../client/pages/PuzzlePage.svelte';
+import { Search } from '../../client/puzzles/search.svelte.ts';
+import SeatBar from '../../client/seat/SeatBar.svelte';
+import { roomView } from './support/rooms.ts';
+
+beforeEach(() => language.choose('en'));
+afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
+});
+
+const place = () => document.querySelector('.course-place')?.textContent.replaceAll(/\s+/g, ' ') ?? null;
+
+async function open(Page, id: string) {
+  vi.spyOn(navigation.route, 'params', 'get').mockReturnValue({ id });
+  vi.spyOn(navigation, 'searchOf').mockReturnValue(null);
+  vi.spyOn(Search.prototype, 'start').mockReturnValue(() => undefined);
+  render(Page);
+  await vi.dynamicImportSettled();
+  await screen.findAllByRole('heading', { level: 1 });
+}
+
+test.each([
+  ['replicas', CoursePage, '1 of 13 · Core path'],
+  ['exam', CoursePage, '12 of 13 · Core path'],
+  ['workshop', CoursePage, '13 of 13 · Core path'],
+  ['no-promise', PuzzlePage, '6 of 13 · Core path'],
+  ['crossing', LessonPage, '2 of 2 · The story'],
+  ['one-officer', LessonPage, '2 of 5 · Extras · Promises and reports'],
+  ['leave-after-yes', PuzzlePage, '3 of 8 · Two-phase commit'],
+])('the header of %s counts within its own path', async (id, Page, words) => {
+  await open(Page, id);
+  expect(place()).toBe(words);
+  expect(document.querySelector('header .course-place')).not.toBeNull();
+});
+
+test('a lesson outside the course has no place, even under a puzzle’s id', async () => {
+  for (const id of ['saboteur', 'no-promise']) {
+    await open(LessonPage, id);
+    expect(place(), id).toBeNull();
+    cleanup();
+  }
+});
+
+const LESSON = { id: 'one-general', own: null, played: 'one-general', saboteurs: [] };
+
+test.each([
+  ['a lesson of the course', {}, '1 of 5 · Extras · Promises and reports'],
+  ['a friend’s room', { code: 'K7Q4MX' }, null],
+  ['a class’s room', { code: 'K7Q4MX', class: 'C7Q4MX' }, null],
+  ['homework', { code: 'K7Q4MX', class: 'C7Q4MX', attempt: 1 }, null],
+  ['an author’s own lesson with the same id', { lesson: { ...LESSON, own: { id: 'one-general' } } }, null],
+  ['a game with bots', { lesson: null }, null],
+])('a seat shows a place only where it is true: %s', (_, rest, words) => {
+  const view = roomView({ rest: { code: '0K7Q4MX', lesson: LESSON, ...rest } });
+  render(SeatBar, { model: { view, play: null, now: () => 0, ends: null } });
+  expect(place()).toBe(words);
+});
