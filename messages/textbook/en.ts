@@ -38,7 +38,6 @@ const PHRASES: readonly Rule[] = [
   ['the notebook’s accepted entry', 'the accepted entry in stable storage'],
   ['(?<=follows? the (?:\\w+ ){1,2})to the letter', 'exactly'],
   ['when to attack', 'which value to act on'],
-  ['attack then', 'act on it'],
   ['and attack(?=$)', 'and act on it'],
   ['a majority of the armies', 'a majority of the nodes'],
   ['a majority of (?=them attack|\\{)'],

@@ -53,7 +53,7 @@ describe('who knows', () => {
     await press(/to general 1$/, /to general 3$/, /to general 1$/, /to general 2$/);
     expect(progress.isDone('who-knows')).toBe(false);
     await press(/to general 3$/);
-    expect(caption()).toContain('or else be told');
+    expect(caption()).toContain('or get an announcement');
     expect(progress.isDone('who-knows')).toBe(true);
   });
 });

@@ -75,7 +75,7 @@ describe('a break with several liars', () => {
     const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times had been chosen.';
     expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
     expect(story.misses.together).toBe('Attacking together was luck, not an agreed plan.');
-    expect(story.misses.clean).toContain('Al, Bo and Cy broke the rule “Only attack at a time');
+    expect(story.misses.clean).toContain('Al, Bo and Cy broke the rule “Never attack on a guess');
     const { headline, cause } = asRed({ ...story, catches: ['“prepare #1”'] });
     expect(headline).toEqual({ words: 'You win: their agreement broke', won: true });
     expect(cause).toEqual([...story.cause, 'You won because it broke, not because of your catches.']);

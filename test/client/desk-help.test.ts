@@ -46,7 +46,7 @@ describe('a warning', () => {
     );
     await tap('Refuse', 'Refuse');
     expect(told).toEqual([]);
-    await tap('Refuse', write(1), 'Enclose nothing', 'Promise');
+    await tap('Refuse', write(1), 'Report nothing', 'Promise');
     expect(told).toEqual([{ session: 'g', rule: 'L1', since: 1000 }, null]);
   });
 });
@@ -91,7 +91,7 @@ describe('at the guided level, help fades', () => {
   async function promises(game: SeatedGame, ...numbers: readonly number[]): Promise<void> {
     for (const n of numbers) {
       game.by('P1', prepare(n)).wait();
-      await tap(write(n), 'Enclose nothing', 'Promise');
+      await tap(write(n), 'Report nothing', 'Promise');
     }
   }
   const general = (level = 'guided') => paxos('A2', { level }).sit();
@@ -120,7 +120,7 @@ describe('at the guided level, help fades', () => {
     const game = await general();
     await promises(game, 1, 4);
     game.by('P1', prepare(7)).wait();
-    await tap('Enclose nothing', 'Promise', write(7), 'Promise');
+    await tap('Report nothing', 'Promise', write(7), 'Promise');
     expect([game.moves.length, progress.can('answer-prepare')]).toEqual([3, false]);
   });
 

@@ -53,7 +53,7 @@ function paxosTaps(move, { received, notebook, header, proposer }): readonly (st
       if (move.reply.kind === 'reject') return ['Refuse'];
       const raise = letter.n > notebook.promised ? [`Write down #${letter.n} as promised`] : [];
       if (letter.kind === 'accept') return [...raise, `Write down ${pair(letter)} as accepted`, 'Accept'];
-      return [...raise, `Enclose ${move.reply.accepted === null ? 'nothing' : pair(move.reply.accepted)}`, 'Promise'];
+      return [...raise, `Report ${move.reply.accepted === null ? 'nothing' : pair(move.reply.accepted)}`, 'Promise'];
     }
   }
 }

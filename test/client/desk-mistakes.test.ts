@@ -32,7 +32,7 @@ interface Mistake {
 
 const write = (n: number) => `Write down #${n} as promised`;
 const VOTE = 'Write down #1 06:00 as accepted';
-const NOTHING = 'Enclose nothing';
+const NOTHING = 'Report nothing';
 const promise = (n: number, general: number) => new RegExp(`^promise #${n},.* from general ${general}$`);
 const accepted = (general: number) => `accepted #1, 06:00, from general ${general}`;
 
@@ -85,7 +85,7 @@ const PAXOS: readonly Mistake[] = [
     ...GENERAL,
     after: (game) => chosen(game).by('P2', prepare(2)).wait(),
     wrong: [write(2), NOTHING, 'Promise'],
-    right: [write(2), 'Enclose #1 06:00', 'Promise'],
+    right: [write(2), 'Report #1 06:00', 'Promise'],
   },
   {
     rule: 'G1',

@@ -173,7 +173,7 @@ describe('the board shows', () => {
     await answer();
     expect(page()).toContain(RAIN);
     expect(notebook()).not.toContain('#1');
-    expect(page()).toContain('Answer from what’s in the notebook now.');
+    expect(page()).toContain('Reply from what’s in the notebook now.');
     await answer();
     expect(page()).not.toContain(RAIN);
   });

@@ -109,7 +109,7 @@ describe('a general', () => {
     expect(page()).toContain('unsure, from general 3');
     expect([prompt(), notebook()]).toEqual([
       m.tpc_waiting_attacks(),
-      expect.stringMatching(/struck out: prepared.*committed/),
+      expect.stringMatching(/crossed out: prepared.*committed/),
     ]);
   });
 

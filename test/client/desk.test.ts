@@ -26,7 +26,7 @@ afterEach(() => {
 });
 
 const write = (n: number) => `Write down #${n} as promised`;
-const promise = (n: number) => [write(n), 'Enclose nothing', 'Promise'];
+const promise = (n: number) => [write(n), 'Report nothing', 'Promise'];
 const promiseCard = (n: number, general: number) => new RegExp(`^promise #${n},.* from general ${general}$`);
 const accepted = (general: number) => `accepted #1, 06:00, from general ${general}`;
 const pressed = () => screen.queryAllByRole('button', { pressed: true });
@@ -38,10 +38,10 @@ describe('a general', () => {
   test('writes the number, encloses the report and promises', async () => {
     const game = await chosen(paxos('A2')).by('P2', prepare(2)).wait().sit();
     expect(pressed()).toEqual([]);
-    await tap(write(2), 'Enclose #1 06:00', 'Promise');
+    await tap(write(2), 'Report #1 06:00', 'Promise');
     const reply = { kind: 'promise', accepted: { n: 1, value: '06:00' } };
     expect(game.moves).toEqual([{ type: 'answer', re: expect.any(String), entry: { promised: 2 }, reply }]);
-    expect(notebook()).toMatch(/struck out: #1.*#2/);
+    expect(notebook()).toMatch(/crossed out: #1.*#2/);
     expect(prompt()).toBe(m.lesson_free());
   });
 
@@ -49,7 +49,7 @@ describe('a general', () => {
     const game = await asked().sit();
     await tap(write(1), 'Promise');
     expect([warning(), game.moves]).toEqual([m.desk_enclose_first(), []]);
-    await tap('Enclose nothing');
+    await tap('Report nothing');
     expect(warning()).toBe('');
   });
 
@@ -75,7 +75,7 @@ describe('a general', () => {
 
   test('keeps what is written while another letter arrives', async () => {
     const game = await asked().sit();
-    await tap(write(1), 'Enclose nothing');
+    await tap(write(1), 'Report nothing');
     game.by('P2', prepare(2)).wait();
     await tap('Promise');
     expect(game.moves).toMatchObject([{ entry: { promised: 1 }, reply: { kind: 'promise' } }]);
@@ -93,7 +93,7 @@ describe('a general', () => {
     const game = await paxos('A2').by('P1', prepare(1)).copy().wait(60_000).sit();
     await tap(...promise(1));
     expect(page()).toContain('from officer 1, arrived twice');
-    await tap('Reply to officer 1: prepare #1', 'Enclose nothing', 'Promise');
+    await tap('Reply to officer 1: prepare #1', 'Report nothing', 'Promise');
     expect(game.moves.map(({ entry }) => entry)).toEqual([{ promised: 1 }, {}]);
     expect(canTap('Promise')).toBe(false);
   });

@@ -40,13 +40,13 @@ test.each([
 });
 
 test('without a score there is no why, and the best of other games still stands', () => {
-  const said = words(/^No score this time$/, null, 5);
+  const said = words(/^No score$/, null, 5);
   expect(said).toContain('Best so far: 5');
   expect(said).not.toContain('Why');
 });
 
 test('where nothing was ever scored no best is made up', () => {
-  expect(words(/^No score this time$/, null, null)).not.toMatch(/best/i);
+  expect(words(/^No score$/, null, null)).not.toMatch(/best/i);
 });
 
 test('in Chinese as well', () => {

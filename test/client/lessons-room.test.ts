@@ -106,7 +106,7 @@ describe('the table of a lesson', () => {
     await press('Goal');
     const goal = screen.getByRole('dialog', { name: 'Goal' });
     expect(goal.textContent).toContain('Promises');
-    expect(goal.textContent).toContain('exactly one time is chosen');
+    expect(goal.textContent).toContain('exactly one attack time is chosen');
   });
 
   test('the rule card has what was needed so far; what is new is new once', async () => {

@@ -43,7 +43,7 @@ describe('a letter in words', () => {
       'accept #1, 06:00',
       'accepted #1, 06:00',
       'refused #1: promised #2',
-      'attack at 06:00',
+      'announce 06:00',
     ]);
   });
 

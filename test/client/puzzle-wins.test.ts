@@ -58,8 +58,8 @@ describe('at dawn', () => {
     endingOf(challenge, position).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
 
   test.each([
-    ['the general who chose both times stays', WIN, ['06:00 repelled', 'stays stays', '07:00 repelled']],
-    ['so does one who chose neither', 's10 d11 d12 s20 d21 d22', ['06:00 repelled', '07:00 repelled', 'stays stays']],
+    ['an army whose general chose both attack times holds', WIN, ['06:00 repelled', 'holds stays', '07:00 repelled']],
+    ['so does one who chose neither', 's10 d11 d12 s20 d21 d22', ['06:00 repelled', '07:00 repelled', 'holds stays']],
   ])('%s', (_, ids, orders) => {
     expect(ordersOf(after(FIRST, ids))).toEqual(orders);
   });
@@ -67,7 +67,7 @@ describe('at dawn', () => {
   test('one chosen time is a victory, and a deadlock moves nobody', () => {
     expect(new Set(ordersOf(after(FIRST, 's10 d11 d12')))).toEqual(new Set(['06:00 attacks']));
     const deadlock = after(PUZZLES['first-order-wins'], 's10 d11 s20 d22 s30 d33');
-    expect(new Set(ordersOf(deadlock))).toEqual(new Set(['stays stays']));
+    expect(new Set(ordersOf(deadlock))).toEqual(new Set(['holds stays']));
   });
 
   test('in two-phase commit, one army attacks while another goes home', () => {
@@ -79,7 +79,7 @@ describe('at dawn', () => {
     vi.useFakeTimers();
     attack(after(FIRST, WIN));
     expect(
-      screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 stays and army 3 attacks at 07:00/),
+      screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 holds and army 3 attacks at 07:00/),
     ).toBeTruthy();
     const seen = new Set<string>();
     for (let ms = 0; ms < 4200; ms += 50) {

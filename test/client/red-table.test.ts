@@ -207,7 +207,7 @@ describe('the red table', () => {
       ]);
     await take(departed('L1', 'P1', 'A2'), diverted('L1', true), diverted('L1', false), gone('captured', 'L1'));
     await take(departed('L2', 'P1', 'A3'), gone('delivered', 'L2'), ...captures(19, 1000));
-    expect(screen.getByText('Catches left: 0 of 20')).toBeTruthy();
+    expect(screen.getByText('Captures left: 0 of 20')).toBeTruthy();
     await take(...captures(1, 59_999), ...captures(1, 60_000));
     expect(screen.getByText('Over budget: 21 stopped, 20 allowed')).toBeTruthy();
   });
@@ -290,7 +290,7 @@ describe('the red table', () => {
     test('one tap catches a messenger, and there is no other command', async () => {
       openNight();
       expect(screen.getByText(/You command the red army\. Tap/)).toBeTruthy();
-      expect(screen.getByText(/2 catches stop one majority/)).toBeTruthy();
+      expect(screen.getByText(/2 captures stop one majority/)).toBeTruthy();
       await take(departed('L1', 'P1', 'A2'));
       expect(screen.getAllByRole('button')).toEqual([button(way)]);
       await Promise.all([press(way), press(way)]);
@@ -304,11 +304,11 @@ describe('the red table', () => {
         gone('captured', 'L1'),
         caught('L2'),
       );
-      expect(screen.getByText('Catches left: 1 of 2')).toBeTruthy();
+      expect(screen.getByText('Captures left: 1 of 2')).toBeTruthy();
       await take(caught('L3'));
       await press(way);
       expect(ordered).toEqual([]);
-      expect(screen.getByText(/no catches left/)).toBeTruthy();
+      expect(screen.getByText(/no captures left/)).toBeTruthy();
     });
 
     test('a tap that comes too late is explained at the near edge', async () => {

@@ -50,7 +50,7 @@ describe('as one player saw it', () => {
 
   test('a general: its notebook with what it struck out, and the letter of the moment', () => {
     const head = open(crossing, 31, 'A2');
-    expect(notebook()).toMatch(/struck out: #1.*#2 07:00/);
+    expect(notebook()).toMatch(/crossed out: #1.*#2 07:00/);
     expect(screen.getByRole('article', { name: 'accept, from officer 2' }).textContent).toContain('07:00');
     head.seek(12);
     flushSync();

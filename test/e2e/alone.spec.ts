@@ -79,7 +79,7 @@ test.describe('by keyboard', () => {
     await keys.press('Put bots in the 5 empty seats');
     await keys.press('Start game');
     await new Person(page, 'Wu').atTable('A1');
-    for (const stamp of ['Write down #1 as promised', 'Enclose nothing', 'Promise']) await keys.press(stamp);
+    for (const stamp of ['Write down #1 as promised', 'Report nothing', 'Promise']) await keys.press(stamp);
     for (const stamp of ['Write down #1 06:00 as accepted', 'Accept']) await keys.press(stamp);
     await expect(page.getByRole('article')).toBeHidden();
     await expect(page.getByRole('region', { name: 'Your notebook' })).toContainText('#1 06:00');

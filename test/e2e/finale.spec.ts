@@ -62,7 +62,7 @@ test('a student repairs the workshop’s design until the red army is beaten @jo
   };
   await page.goto('/course/assemble');
   await press('Face the red army', 'Skip to the result');
-  await expect(page.getByText('Two times are chosen.')).toBeVisible();
+  await expect(page.getByText('Two different attack times are chosen.')).toBeVisible();
   await press('Repair the plan', 'Hint');
   await expect(page.getByText('At fault:')).toBeVisible();
   await press(/Use number 1/, /nobody has used/, /time that you want/);

@@ -19,7 +19,7 @@ test('a dropped record is judged in words', async ({ page }) => {
   await expect(card.getByText('What broke agreement')).toBeVisible();
   await expect(card.getByRole('img', { name: 'Rule O3' })).toHaveCount(2);
   await expect(card).toContainText('army 3');
-  await expect(card).toContainText('Rule broken: Only attack at a time you know or were told');
+  await expect(card).toContainText('Rule broken: Never attack on a guess');
   await expect(page.getByRole('status')).toContainText('fatal.jsonl: Agreement broken.');
 });
 

@@ -74,7 +74,7 @@ async function check(browser: DrivenBrowser, state: string): Promise<void> {
 
 /** Answers a general's first letter, a prepare, with a promise. */
 async function promise(browser: DrivenBrowser, state: string): Promise<void> {
-  for (const stamp of [/^Write down #1 as promised$/, /^Enclose nothing$/]) {
+  for (const stamp of [/^Write down #1 as promised$/, /^Report nothing$/]) {
     await browser.click('button', stamp);
     await browser.see('button[aria-pressed=true]', stamp);
   }

@@ -143,7 +143,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await press('Skip to the result');
   await expect(page.getByText('This repair fails.')).toBeVisible();
   await press('Try another repair');
-  await press('Use the first time reported');
+  await press('Use whichever time is reported first');
   await press('06:00');
   await expect(page.getByRole('heading', { name: 'Ask first, then propose' })).toBeVisible();
   await expect.poll(fits).toBe(true);

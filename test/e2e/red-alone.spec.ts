@@ -26,7 +26,7 @@ test('the red army’s board fits a phone either way up, and a messenger is capt
   await messenger.press('Enter');
   await expect(page.getByRole('button', { name: 'Capture' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByText('Catches left: 19 of 20')).toBeVisible();
+  await expect(page.getByText('Captures left: 19 of 20')).toBeVisible();
 });
 
 test('a red army that captures only accept letters holds out within its budget, and reads why it worked', async ({
@@ -37,7 +37,7 @@ test('a red army that captures only accept letters holds out within its budget, 
   await startLesson(page, 'red-army');
   await expect(page.getByText('Failures and real systems')).toBeVisible();
   await expect(page.getByText('Stop them agreeing for 60 s.')).toBeInViewport();
-  await expect(page.getByText(/^Catches left: \d+ of 20$/)).toBeInViewport();
+  await expect(page.getByText(/^Captures left: \d+ of 20$/)).toBeInViewport();
   await expect(red.button('End now')).toBeInViewport();
   for (const left of [/0:3\d/, /0:0\d/]) await expect(page.getByRole('timer')).toContainText(left);
   await expect(page.getByRole('heading', { name: 'You held them off for 60 seconds' })).toBeVisible();

@@ -31,7 +31,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await saboteur.move(saboteur.stamp('Attack at 06:00'));
 
   await expect(verdictOn(page)).toBeVisible();
-  await expect(page.getByRole('heading', { name: 'One broken rule, two chosen times' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'One broken rule, two different attack times' })).toBeVisible();
   const debrief = page.getByRole('region', { name: 'All goals reached' });
   for (const goal of ['You saw what happens without the rule', 'You saw agreement break']) {
     await expect(debrief.getByRole('listitem').filter({ hasText: goal })).toContainText(/\.\s*reached/);

@@ -78,7 +78,7 @@ function roadOf(kind: Kind, general: number): Stop {
 
 function letterOf(kind: Kind, general: number): Stop {
   const road = roadOf(kind, general);
-  const title = kind === 'announce' ? m.knows_announcement() : kindWords(kind);
+  const title = kind === 'announce' ? m.face_announce() : kindWords(kind);
   const detail = { accept: VOTE, accepted: VOTE, prepare: ballotLabel(PROPOSAL.n + 1), announce: PROPOSAL.value }[kind];
   const label = m.knows_deliver({ letter: `${title} ${detail}`, from: seatLabel(road.from), to: seatLabel(road.to) });
   return { ...road, letter: { id: `${general}`, title, detail, label, look: kind === 'prepare' ? 'ask' : 'tell' } };

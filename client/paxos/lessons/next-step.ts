@@ -76,7 +76,7 @@ function inCampaign(view: PlayerView, now: number, cast: Cast): NextStep {
   const move = dueInCampaign(view, now);
   if (isAcceptor(view.seat)) {
     const who = cast.label(proposerOf(armyOf(view.seat)));
-    if (move?.type === 'order') return helped(view, ask(m.turn_step_in({ who }), move), []);
+    if (move?.type === 'order') return helped(view, ask(m.turn_step_in(), move), []);
     return waitFor(
       hasLearnt(view) && view.order === undefined ? m.turn_officer_orders({ who }) : m.lesson_wait_letters(),
     );
@@ -203,7 +203,7 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
     const heard = firstKnownAt(knowledge.known) ?? firstKnownAt(knowledge.told);
     if (heard === null) return waitFor(m.lesson_wait_letters(), view.received.size > 0);
     const move = { type: 'order', value: heard.value } as const;
-    return helped(view, ask(isGuided ? adviceWords(move, view) : m.order_heading(), move), []);
+    return helped(view, ask(isGuided ? adviceWords(move, view) : m.turn_step_in(), move), []);
   }
   const move = adviceForOfficer(view, now, here.company);
   if (move === null) {

@@ -1,9 +1,10 @@
-/** Describes an officer's next correct action. Each call reads the current language, so callers redraw. */
+/** Describes a player's next correct move, other than a reply. Each call reads the current language, so callers redraw. */
+import { isAcceptor } from '../../../shared/game/seats.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { m } from '../../i18n/generated/messages.js';
 
-export function adviceWords(advice: PlayerCommand | null, { order, sent }: PlayerView): string {
+export function adviceWords(advice: PlayerCommand | null, { order, seat, sent }: PlayerView): string {
   switch (advice?.type) {
     case 'prepare':
       return sent.some(({ kind }) => kind === 'prepare')
@@ -16,7 +17,8 @@ export function adviceWords(advice: PlayerCommand | null, { order, sent }: Playe
     case 'announce':
       return m.officer_advice_announce({ time: advice.value });
     case 'order':
-      return advice.value === null ? m.officer_advice_hold() : m.officer_advice_order({ time: advice.value });
+      if (advice.value === null) return m.officer_advice_hold();
+      return (isAcceptor(seat) ? m.general_advice_order : m.officer_advice_order)({ time: advice.value });
     case undefined:
     case 'answer':
     case 'write':

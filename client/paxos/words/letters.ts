@@ -77,7 +77,7 @@ export function faceOf(letter: Letter): Face {
     case 'reject':
       return { title: `${kind} ${ballotLabel(letter.n)}`, detail: m.face_promised({ n: letter.promised }) };
     case 'announce':
-      return { title: m.face_attack(), detail: letter.value };
+      return { title: m.face_announce(), detail: letter.value };
   }
 }
 

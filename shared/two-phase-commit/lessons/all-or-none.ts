@@ -17,13 +17,13 @@ export const allOrNone: Lesson = {
     ),
     text(
       'You are the officer. Ask the generals, then decide for everyone: commit (attack) or abort (go home).',
-      '你是参谋。先问各位将军，再替大家做决定：提交（进攻），还是中止（撤回）。',
+      '你是参谋。先问各位将军，再替大家做决定：提交（进攻），还是中止（撤兵）。',
     ),
   ],
   after: [
     text(
-      'Three yes letters arrived, but two of them came from general 1. General 3 had said no and gone home, and the red army caught that messenger.',
-      '三封 yes 里，有两封都是将军1的。将军3其实回了 no，已经撤兵，只是通信兵被红军抓了。',
+      'Three yes letters arrived, but two of them came from general 1. General 3 had said no and gone home, and the red army captured that messenger.',
+      '三封 yes 里，有两封都是将军1的。将军3其实回了 no，已经撤兵，只是通信兵被红军俘虏了。',
     ),
     text(
       'From your camp, a lost no looks just like a lost yes. Until you have decided, aborting is safe in both cases, because nobody attacks without your word.',

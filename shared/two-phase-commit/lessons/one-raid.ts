@@ -19,8 +19,8 @@ export const oneRaid: Lesson = {
   ],
   after: [
     text(
-      'The officer committed, but only general 1 got the letter. Army 1 attacked, and then both camps fell.',
-      '参谋决定了提交，但只有将军1收到了信。他带兵进攻之后，两座营地都陷落了。',
+      'The officer committed, but only general 1 got the letter. Army 1 attacked, and then both camps were raided.',
+      '参谋决定了提交，但只有将军1收到了信。他带兵进攻之后，两座营地都遭到突袭了。',
     ),
     text(
       'If general 1 had said no and gone home, you and general 3 would hold exactly the same letters. You are a majority, and still neither attacking nor leaving is safe.',

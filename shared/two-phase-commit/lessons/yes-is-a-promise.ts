@@ -13,14 +13,14 @@ export const yesIsAPromise: Lesson = {
   before: [
     text('You are general 2, and your army is ready.', '你是将军2，你的军队准备好了。'),
     text(
-      'Once you say yes, your soldiers wait in the open for the officer’s decision. It’s a cold night, and messengers get caught.',
-      '一旦回了 yes，士兵们就得在野外列阵，等参谋的决定。夜里很冷，通信兵还可能被抓。',
+      'Once you say yes, your soldiers wait in the open for the officer’s decision. It’s a cold night, and messengers get captured.',
+      '一旦回了 yes，士兵们就得在野外列阵，等参谋的决定。夜里很冷，通信兵还可能被俘。',
     ),
   ],
   after: [
     text(
-      'The officer had three yes votes and committed. Armies 1 and 3 got the order and attacked, counting on you. Only your messenger was caught.',
-      '参谋收齐了三个 yes，决定提交。另外两支军队接到命令就进攻了，都指望着你。被抓的只有给你送信的通信兵。',
+      'The officer had three yes votes and committed. Armies 1 and 3 got the decision and attacked, counting on you. Only your messenger was captured.',
+      '参谋收齐了三个 yes，决定提交。另外两支军队收到决定就进攻了，都指望着你。被俘的只有给你送信的通信兵。',
     ),
     text(
       'A lost abort would have been just as silent, so you couldn’t attack on a guess either. You had to ask someone who knew.',

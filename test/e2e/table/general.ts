@@ -9,7 +9,7 @@ const sign = ([n, time]: Pair): string => `#${n} ${time}`;
 /** The two taps before a promise's stamp. */
 export async function preparePromise(general: Person, n: number, report: Pair | null = null): Promise<void> {
   await general.press(general.stamp(`Write down #${n} as promised`));
-  await general.press(general.stamp(`Enclose ${report === null ? 'nothing' : sign(report)}`));
+  await general.press(general.stamp(`Report ${report === null ? 'nothing' : sign(report)}`));
 }
 
 export async function promise(general: Person, n: number, report: Pair | null = null): Promise<void> {

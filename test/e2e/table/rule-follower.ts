@@ -37,7 +37,7 @@ export class RuleFollower {
     const page = this.#page;
     const moves: readonly (readonly [prompt: RegExp, move: () => Promise<void>])[] = [
       [/asks for your promise\s*$|proposes a time\s*$/, () => this.#reply()],
-      [/^Order your army|Give your army its order|give your last order/, () => this.#order()],
+      [/^Order your army|so step in|Give your army its order|give your last order/, () => this.#order()],
       [/^(Tell the other army|Send the time back)/, () => this.#tell()],
       [/^(Ask the generals|Which number|No majority yet)/, () => this.#ask()],
       [/^(Which time will you propose|Tap the promises)/, () => this.#propose()],
@@ -111,7 +111,7 @@ export class RuleFollower {
     const time = timeIn(secret.join()) ?? reports.sort(([a], [b]) => b - a)[0]?.[1];
     await pick(this.#person, `promise #${promises[0]?.n},`, promises.length);
     const stamps = this.#person.stamp(/^Propose/);
-    await this.#person.move(stamps.filter({ hasText: time ?? 'your wish' }));
+    await this.#person.move(stamps.filter({ hasText: time ?? 'your own' }));
   }
 
   async #prove(): Promise<void> {

@@ -17,8 +17,8 @@ export const crossing: SceneLesson = {
   ...LESSON_DEFAULTS,
   ...outlineOf('crossing'),
   idea: text(
-    'A general who has promised a number refuses lower ones. If the promises report several times, the officer proposes the one with the highest number.',
-    '承诺之后，更小的编号一律拒绝；承诺带回几个进攻时间时，用编号最大的那个。',
+    'A general who has promised a number refuses lower ones. If the promises report different times, the officer proposes the one with the highest number.',
+    '承诺之后，更小的编号一律拒绝；承诺报告几个进攻时间时，用编号最大的那个。',
   ),
   before: [
     text(
@@ -29,15 +29,15 @@ export const crossing: SceneLesson = {
       'Each sends “prepare” to collect two promises, and then “accept” with a time.',
       '参谋先发 prepare，拿到两个承诺，再发 commit 送出时间。',
     ),
-    text('Some letters are lost. Can they still agree on one time?', '有的信送不到。他们还能约定同一个时间吗？'),
+    text('Some letters are lost. Can they still agree on one attack time?', '有的信送不到。他们还能约定同一个时间吗？'),
   ],
   after: [
     text(
       'When officer 1 tried again, the promises reported two proposals: general 1 had accepted officer 1’s, and general 2 had accepted officer 2’s. Officer 1 took the one with the higher number, so officer 2’s time was chosen again.',
-      '参谋1重新发起提议时，承诺带回了两个提议：将军1接受的是参谋1的，将军2接受的是参谋2的。参谋1比较编号大小，选择大编号对应的进攻时间，于是参谋2的时间再次被多数派接受。',
+      '参谋1重新发起提议时，承诺报告了两个提议：将军1接受的是参谋1的，将军2接受的是参谋2的。参谋1比较编号大小，选择大编号对应的进攻时间，于是参谋2的时间再次被多数派接受。',
     ),
     text(
-      'The officers aren’t rivals: everyone wants to agree on one time. If officer 1 had insisted on another time, two different times would have been chosen.',
+      'The officers aren’t rivals: everyone wants to agree on one attack time. If officer 1 had insisted on their own, two different attack times would have been chosen.',
       '参与的各方不是要针锋相对，而是要合作共赢，最终达成一个共识。如果参谋1逞英雄，强行提交别的时间，就会选定两个不同的时间，无法达成共识。那是违反了规则，相当于产生了拜占庭错误。',
     ),
     text(
@@ -92,7 +92,7 @@ export const crossing: SceneLesson = {
       cites: 'O4',
       text: text(
         'If the promises report different times, it’s always safe to use the one with the highest number.',
-        '承诺带回不同的进攻时间时，沿用编号最大的那个总是对的。',
+        '承诺报告不同的进攻时间时，采用编号最大的那个总是对的。',
       ),
     },
     {

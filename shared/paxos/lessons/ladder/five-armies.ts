@@ -7,7 +7,7 @@ export const fiveArmies: SceneLesson = {
   ...outlineOf('five-armies'),
   idea: text(
     'The officer uses the reported time with the highest number, not the time that is reported most often.',
-    '沿用哪个进攻时间，看谁的编号最大，不看人数。',
+    '采用哪个进攻时间，看谁的编号最大，不看人数。',
   ),
   before: [
     text('With five armies, a majority is three generals.', '现在有五支蓝军，三个将军才是多数派。'),
@@ -20,7 +20,7 @@ export const fiveArmies: SceneLesson = {
   after: [
     text(
       'Two generals reported 06:00 under number 1, and only one reported 10:00 under number 2. Even so, 10:00 was right, because its number is higher.',
-      '两个将军带回编号 1 的 06:00，一个将军带回编号 2 的 10:00。二比一，但对的还是 10:00，因为编号更大。',
+      '两个将军报告编号 1 的 06:00，一个将军报告编号 2 的 10:00。二比一，但对的还是 10:00，因为编号更大。',
     ),
     text(
       'A majority had promised number 2 without having accepted anything, so 06:00 could no longer be chosen under number 1. But 10:00 might already have been chosen.',
@@ -51,7 +51,7 @@ export const fiveArmies: SceneLesson = {
       cites: 'O4',
       text: text(
         'Compare the numbers in the reports. It doesn’t matter how many generals report each time.',
-        '沿用哪个进攻时间，看编号大小，从来不数人头。',
+        '采用哪个进攻时间，看编号大小，从来不数人头。',
       ),
     },
     {
@@ -64,8 +64,8 @@ export const fiveArmies: SceneLesson = {
     {
       cites: 'chosen',
       text: text(
-        'Two acceptances out of five aren’t consensus yet, but they could still lead to it.',
-        '五个里有两个接受，还不是共识，但可能成为共识。',
+        'Two acceptances out of five don’t choose a time, but it could still be chosen.',
+        '五个里有两个接受，还不算选定，但以后仍可能选定。',
       ),
     },
   ],

@@ -24,7 +24,7 @@ export const ghostLetter: SceneLesson = {
     ),
     text(
       'While that letter was hiding, 07:00 had been chosen. An officer who counted it would have proposed 06:00 and could have broken agreement. A fresh promise from general 2 reported 07:00 instead.',
-      '那封信藏在山谷里的时候，07:00 已经选定了。如果把它算进来，参谋就会提议 06:00，可能破坏一致性。而将军2新的承诺带回了 07:00。',
+      '那封信藏在山谷里的时候，07:00 已经选定了。如果把它算进来，参谋就会提议 06:00，可能破坏一致性。而将军2新的承诺报告了 07:00。',
     ),
     text(
       'A promise without a number would be dangerous, because nobody could tell which round it belongs to. That’s why every letter carries its number.',
@@ -42,7 +42,7 @@ export const ghostLetter: SceneLesson = {
     steps: [
       {
         ...prepare('P1', 'A1'),
-        say: { P1: text('Only general 1 has answered. Start a new round.', '只有将军1回了信。重新开始一轮吧。') },
+        say: { P1: text('Only general 1 has replied. Start a new round.', '只有将军1回了信。重新开始一轮吧。') },
       },
       { do: 'release' },
       {

@@ -6,8 +6,8 @@ export const lostNotebook: SceneLesson = {
   ...LESSON_DEFAULTS,
   ...outlineOf('lost-notebook'),
   idea: text(
-    'A general who forgets an acceptance will honestly answer “nothing accepted”, and then two times can be chosen.',
-    '将军忘了自己接受过，就会老实地回答“没有”，一致性可能因此被破坏。',
+    'A general who forgets an acceptance will honestly report nothing, and then two different attack times can be chosen.',
+    '将军忘了自己接受过，就会老实地报告“没接受过”，一致性可能因此被破坏。',
   ),
   before: [
     text('You are general 2, and you have promised number 1.', '你是将军2，已经承诺了编号 1。'),
@@ -16,19 +16,19 @@ export const lostNotebook: SceneLesson = {
   ],
   after: [
     text(
-      'A time had already been chosen when the rain fell. A general with an empty notebook then answered “nothing accepted”, which was honest but false. That left an officer free to propose another time, and a second time was chosen.',
-      '下雨的时候，已经有一个时间选定了。记录本被毁的将军随后回答“什么也没接受过”，他真心这样以为，但这不是事实。参谋因此可以提出别的时间，于是选定了第二个进攻时间。',
+      'A time had already been chosen when the rain fell. A general with an empty notebook then reported nothing, which was honest but false. That left an officer free to propose a different time, which was chosen too.',
+      '下雨的时候，已经有一个时间选定了。记录本被毁的将军随后报告“没接受过”，他真心这样以为，但这不是事实。参谋因此可以提议别的时间，于是选定了第二个进攻时间。',
     ),
     text(
-      'The referee looks for the root cause. The false answer was only a consequence of losing the notebook, and neither counts against you.',
-      '裁判找的是根源：错误的答复只是记录本丢失的结果。这两件事都不算你的错。',
+      'The referee looks for the root cause. The false report was only a consequence of losing the notebook, and neither counts against you.',
+      '裁判找的是根源：错误的回复只是记录本丢失的结果。这两件事都不算你的错。',
     ),
     text(
       'A server that knows it has lost its memory can stay safe by staying silent. One that doesn’t know is a danger to everyone, which is why real systems write to stable storage before they reply.',
       '如果服务器知道自己丢了记忆，保持沉默就是安全的；不知道的话，就会害了所有人。所以真实的系统先写入持久存储，再送出回信。',
     ),
   ],
-  headline: text('One storm, two chosen times', '一场大雨，两个时间都被选定'),
+  headline: text('One storm, two different attack times', '一场大雨，两个时间都被选定'),
   seats: ['A2'],
   scene: {
     officers: ['P1', 'P3', 'P2'],
@@ -41,8 +41,8 @@ export const lostNotebook: SceneLesson = {
         on: 'A2',
         say: {
           A2: text(
-            'You’re playing a server that doesn’t even know it has lost anything. Answer from what’s in the notebook now.',
-            '你扮演的是一台服务器，它根本不知道自己丢了东西。请照记录本上现在写的来答复。',
+            'You’re playing a server that doesn’t even know it has lost anything. Reply from what’s in the notebook now.',
+            '你扮演的是一台服务器，它根本不知道自己丢了东西。请照记录本上现在写的来回复。',
           ),
         },
       },
@@ -69,8 +69,8 @@ export const lostNotebook: SceneLesson = {
     {
       cites: 'G4',
       text: text(
-        '“Nothing accepted” leaves the officer free to propose any time, so it has to be true.',
-        '“什么也没接受过”，会让参谋可以自由选择进攻时间。这句话必须是真的。',
+        'Reporting nothing leaves the officer free to propose any time, so it has to be true.',
+        '报告“没接受过”，会让参谋可以自由选择进攻时间。这句话必须是真的。',
       ),
     },
     {

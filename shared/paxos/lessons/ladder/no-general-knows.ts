@@ -6,7 +6,7 @@ import { BOTH_PREPARE, BOTH_PROPOSE, LESSON_DEFAULTS, announce, ask, text } from
 export const noGeneralKnows: SceneLesson = {
   ...LESSON_DEFAULTS,
   ...outlineOf('no-general-knows'),
-  idea: text('Consensus can be reached without any general knowing it.', '系统已经达成共识，可没有一个将军能确定。'),
+  idea: text('A time can be chosen without any general knowing it.', '时间已经选定，可没有一个将军能确定。'),
   before: [
     text(
       'Two officers are proposing at once. You’re a general, and you’ve already given your promise.',
@@ -18,7 +18,7 @@ export const noGeneralKnows: SceneLesson = {
   after: [
     text(
       'Generals 2 and 3 accepted 07:00, so it was chosen. Officer 2 has both replies and knows it. Meanwhile, general 1’s notebook says 06:00, a time that was never chosen.',
-      '将军2和将军3接受了进攻时间 2，所以达成了共识。参谋2拿着两封回信，他知道。而将军1记录的是进攻时间 1，其实是一个错误的进攻时间。',
+      '将军2和将军3接受了进攻时间 2，所以它选定了。参谋2拿着两封回信，他知道。而将军1记录的是进攻时间 1，其实是一个错误的进攻时间。',
     ),
     text(
       'Generals 2 and 3 had the right time, but no way of knowing it, because each knew only what they themselves had accepted. For all any general can tell, they might be in general 1’s position.',
@@ -46,14 +46,14 @@ export const noGeneralKnows: SceneLesson = {
       cites: 'knows',
       text: text(
         'A general can’t know on their own that a time is chosen, because they never see the other generals’ acceptances.',
-        '将军单凭自己无法知道是否达成了共识：没有人告诉他其他将军接受了什么。',
+        '将军单凭自己无法知道时间是否已经选定：没有人告诉他其他将军接受了什么。',
       ),
     },
     {
       cites: 'knows',
       text: text(
         'Proof takes acceptances from a majority of the generals under the same number. It’s the officer who collects them.',
-        '要证明达成共识，得亲自收到多数将军在同一个编号下的接受。参谋收集的正是这些回信。',
+        '要证明时间已经选定，得亲自收到多数将军在同一个编号下的接受。参谋收集的正是这些回信。',
       ),
     },
     {

@@ -39,8 +39,8 @@ export const oneGeneral: SceneLesson = {
         ...BOTH_PREPARE[0],
         say: {
           A2: text(
-            'Tap the letter’s number to write it down. You haven’t accepted anything, so enclose “nothing”. Then stamp Promise.',
-            '点信上的编号，把它记下来。你还没接受过时间，就附上“没有”，再点“承诺”。',
+            'Tap the letter’s number to write it down. You haven’t accepted anything, so report “nothing”. Then stamp Promise.',
+            '点信上的编号，把它记下来。你还没接受过时间，就报告“没有”，再点“承诺”。',
           ),
         },
       },
@@ -67,8 +67,8 @@ export const oneGeneral: SceneLesson = {
         ...announce('P2'),
         say: {
           A2: text(
-            'Two of the three generals accepted, so the time is chosen. When officer 2 announces it, order the attack.',
-            '三个将军里有两个接受了，这个时间就选定了。收到参谋2的通告后，下令进攻吧。',
+            'Two of the three generals accepted, so the time is chosen. Your officer is busy announcing it, so step in and order the attack.',
+            '三个将军里有两个接受了，这个时间就选定了。你的参谋忙着发通告，就由你代为下令进攻。',
           ),
         },
       },

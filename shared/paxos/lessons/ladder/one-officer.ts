@@ -10,7 +10,10 @@ export const oneOfficer: SceneLesson = {
     '提议进攻时间要分两个阶段，每个阶段只要多数将军答应就够了。',
   ),
   before: [
-    text('Officer 1 wants to attack at 06:00, but the generals decide.', '参谋1想在 06:00 进攻。要将军们批准才行。'),
+    text(
+      'Officer 1 wants to attack at 06:00, but the generals must accept it.',
+      '参谋1想在 06:00 进攻。要将军们批准才行。',
+    ),
     text(
       'First comes “prepare”: the officer sends a number and asks for promises.',
       '参谋先送出编号，请将军们承诺。这叫 prepare。',
@@ -22,7 +25,7 @@ export const oneOfficer: SceneLesson = {
   ],
   after: [
     text(
-      'The prepare letter did two jobs. It asked the generals what they had already accepted (nothing, this time), and it got them to promise to refuse lower numbers. Only then did the accept letter ask them to accept a time.',
+      'The prepare letter did two jobs. It asked the generals what they had already accepted (nothing yet), and it got them to promise to refuse lower numbers. Only then did the accept letter ask them to accept a time.',
       'prepare 做了两件事：问清将军以前接受过什么（这次什么也没有）；让将军从此拒绝更小的编号。commit 才让将军接受进攻时间。',
     ),
     text(
@@ -46,7 +49,7 @@ export const oneOfficer: SceneLesson = {
         say: {
           P1: text(
             'Phase 2: tap the two promises. They report no earlier time, so you may tap your own to propose it.',
-            '第二阶段：点选这两个承诺。它们没有带回以前的时间，所以你可以点自己的时间来提议。',
+            '第二阶段：点选这两个承诺。它们没有报告以前的时间，所以你可以点自己的时间来提议。',
           ),
         },
       },
@@ -94,8 +97,8 @@ export const oneOfficer: SceneLesson = {
     {
       cites: 'chosen',
       text: text(
-        'Consensus is reached the moment a majority of the generals have accepted the same time under the same number, even if nobody knows it yet.',
-        '多数将军接受了同一个编号和进攻时间，那一刻就达成了共识，哪怕还没有人知道。',
+        'A time is chosen the moment a majority of the generals have accepted it under the same number, even if nobody knows it yet.',
+        '多数将军接受了同一个编号和进攻时间，那一刻它就选定了，哪怕还没有人知道。',
       ),
     },
   ],

@@ -11,7 +11,7 @@ export const overtaken: SceneLesson = {
   ),
   before: [
     text('Once again, officer 1 is raided in the middle of a proposal.', '参谋1又一次在提议到一半时遭到突袭。'),
-    text('Officer 2 takes over. This time, different generals answer.', '参谋2接着提议。这次答复他的将军换了人。'),
+    text('Officer 2 takes over. Now different generals reply.', '参谋2接着提议。这次回复他的将军换了人。'),
     text('Can officer 2 pick the time now?', '这次他可以自己选时间吗？'),
   ],
   after: [
@@ -48,7 +48,7 @@ export const overtaken: SceneLesson = {
       cites: 'chosen',
       text: text(
         'One general’s acceptance doesn’t make a time chosen. That takes a majority under the same number.',
-        '一个将军接受，不等于达成共识。共识要有同一个编号下的多数派。',
+        '一个将军接受，不等于选定。选定要有同一个编号下的多数派。',
       ),
     },
     {
@@ -62,7 +62,7 @@ export const overtaken: SceneLesson = {
       cites: 'O3',
       text: text(
         'If a majority of the generals promise without reporting a time, the officer is free to propose any time.',
-        '多数将军的承诺都没有带回进攻时间，参谋就可以自由提出。',
+        '多数将军的承诺都没有报告进攻时间，参谋就可以自由提议。',
       ),
     },
   ],

@@ -21,7 +21,7 @@ export const redArmy: SceneLesson = {
     ),
     text(
       'You can capture or delay them and copy their letters, but never alter one.',
-      '你可以抓人、拖延、把信再送一遍，但改不了信。',
+      '你可以俘虏通信兵、拖延、把信再送一遍，但改不了信。',
     ),
     text(
       `Keep the blue armies from agreeing for one minute. You may stop only ${BUDGET} messengers.`,
@@ -31,7 +31,7 @@ export const redArmy: SceneLesson = {
   after: [
     text(
       'Nothing you did to the messengers broke agreement. Any two majorities have a general in common, and although you can hold letters back, you can’t make that general lie.',
-      '不管你怎样对付通信兵，一致性都没有被破坏。任意两个多数派必有一个共同的将军。你扣下再多的信，也不能让他说谎。',
+      '不管你怎样对付通信兵，一致性都没有被破坏。任意两个多数派必有一个共同的将军。你扣住再多的信，也不能让他说谎。',
     ),
     text(
       'What you can do is stop the armies from choosing a time. If no letters get through, nobody can agree, and no protocol can change that.',

@@ -7,7 +7,7 @@ export const retry: SceneLesson = {
   ...outlineOf('retry'),
   idea: text(
     'To retry, start again: send prepare with a higher number, then go by what the new promises report.',
-    '重试就是从头开始：用更大的编号，先走 prepare，再看新的承诺带回了什么进攻时间。',
+    '重试就是从头开始：用更大的编号，先走 prepare，再看新的承诺报告了什么进攻时间。',
   ),
   before: [
     text(
@@ -23,7 +23,7 @@ export const retry: SceneLesson = {
   after: [
     text(
       'One general had accepted 06:00, and that acceptance wasn’t lost: general 1 reported it in their next promise. Proposing 06:00 again is always correct here, and it’s required if only two generals have promised and general 1 is one of them.',
-      '第一次其实已经有一个将军接受了 06:00。这次接受没有丢：第二轮里，将军1的承诺把它带了回来。沿用它总是对的。如果只有两个将军承诺，其中又有将军1，那就必须沿用。',
+      '第一次其实已经有一个将军接受了 06:00。这次接受没有丢：第二轮里，将军1的承诺报告了它。采用它总是对的。如果只有两个将军承诺，其中又有将军1，那就必须采用。',
     ),
     text(
       'Promises from the first round still bind the generals, but they don’t count towards the second round. Each number needs its own majority.',
@@ -72,7 +72,7 @@ export const retry: SceneLesson = {
     {
       cites: 'O5',
       text: text(
-        'Each number carries only one time. To propose a different time, pick a new number and send prepare again.',
+        'Each number carries only one attack time. To propose a different time, pick a new number and send prepare again.',
         '一个编号只能有一个进攻时间。想换时间，就要换编号，重新 prepare。',
       ),
     },

@@ -7,17 +7,17 @@ export const sameRaid: SceneLesson = {
   ...LESSON_DEFAULTS,
   ...outlineOf('same-raid'),
   idea: text(
-    'One accept letter decides nothing, so any majority can carry on without the camps that fell.',
-    '单凭一封第二阶段的信什么也定不下来，所以哪怕有营地陷落，剩下的多数也能继续。',
+    'One accept letter decides nothing, so any majority can carry on without the raided camps.',
+    '单凭一封第二阶段的信什么也定不下来，所以哪怕有营地遭到突袭，剩下的多数也能继续。',
   ),
   before: [
     text(
-      'The same raid, under Paxos. Only general 1 got officer 1’s second letter, and then both camps fell.',
-      '还是那场突袭，这次用 Paxos。参谋1的第二封信只送到了将军1手里，随后两人的营地都陷落了。',
+      'The same raid, under Paxos. Only general 1 got officer 1’s second letter, and then both camps were raided.',
+      '还是那场突袭，这次用 Paxos。参谋1的第二封信只送到了将军1手里，随后两人的营地都遭到突袭了。',
     ),
     text(
-      'You are officer 2, and share general 2’s camp and flag. Must you wait for the fallen camps?',
-      '你是参谋2，和将军2同在一座营地，共用一面旗。你也只能等陷落的营地恢复吗？',
+      'You are officer 2, and share general 2’s camp and flag. Must you wait for the raided camps?',
+      '你是参谋2，和将军2同在一座营地，共用一面旗。你也只能等遭到突袭的营地恢复吗？',
     ),
   ],
   after: [
@@ -57,8 +57,8 @@ export const sameRaid: SceneLesson = {
     {
       cites: 'chosen',
       text: text(
-        'Accepting isn’t acting. An army moves only once a majority has accepted.',
-        '接受不等于行动。多数将军都接受之后，军队才能出动。',
+        'Accepting isn’t acting. An officer orders the attack only once a majority has accepted.',
+        '接受不等于行动。多数将军都接受之后，参谋才能下令进攻。',
       ),
     },
   ],

@@ -9,12 +9,12 @@ export const stubbornOfficer: SceneLesson = {
   idea: text('Paxos can’t tolerate players who break its rules.', 'Paxos 不能容忍违反规则的参与者（拜占庭错误）。'),
   before: [
     text('The two officers are proposing at once again, and you are officer 1.', '两个参谋又交叉提议了，你是参谋1。'),
-    text('This time you have secret orders to break one rule.', '这次你接到秘密任务：违反一条规则。'),
+    text('Now you have secret orders to break one rule.', '这次你接到秘密任务：违反一条规则。'),
     text('Everyone else follows the rules. Is that enough?', '其他人都守规则。这样就够了吗？'),
   ],
   after: [
     text(
-      'Every general did their duty, yet two times were chosen. To generals 1 and 2, officer 1’s last accept letter looked like any other: they couldn’t see what had been reported to officer 1.',
+      'Every general did their duty, yet two different attack times were chosen. To generals 1 and 2, officer 1’s last accept letter looked like any other: they couldn’t see what had been reported to officer 1.',
       '每个将军都尽了义务，还是选定了两个不同的进攻时间。在将军1和将军2看来，参谋1最后那封 commit  和别的没有两样。参谋1收到过什么回信，他们看不见。',
     ),
     text(
@@ -26,7 +26,7 @@ export const stubbornOfficer: SceneLesson = {
       '能容忍这种参与者的协议是有的，它们需要更多的将军、更多的信。',
     ),
   ],
-  headline: text('One broken rule, two chosen times', '违反一条规则，两个时间都被选定'),
+  headline: text('One broken rule, two different attack times', '违反一条规则，两个时间都被选定'),
   seats: ['P1'],
   level: 'exam',
   saboteur: { seat: 'P1', rule: 'O4' },
@@ -54,13 +54,13 @@ export const stubbornOfficer: SceneLesson = {
       cites: 'O4',
       text: text(
         'Of the reported times, only the one with the highest number is guaranteed to be safe.',
-        '带回的进攻时间里，只有编号最大的那个肯定是安全的。',
+        '报告的进攻时间里，只有编号最大的那个肯定是安全的。',
       ),
     },
     {
       cites: 'blame',
       text: text(
-        'A single unsafe move can lead to two times being chosen. Correct that move, and agreement holds.',
+        'A single unsafe move can lead to two different attack times being chosen. Correct that move, and agreement holds.',
         '只要一个不安全的操作，就可能选定两个进攻时间。改正它，就只会选定一个。',
       ),
     },

@@ -32,7 +32,7 @@ export const twoArmies: SceneLesson = {
       '如果约定离不开最后这封信，发信的一方就不能确信。如果用不着它，就把它去掉。这样一封一封去掉，最后一封信也不剩。所以永远有一个在途的确认（ACK），没有哪种约定能让双方都确信。',
     ),
     text(
-      'Paxos doesn’t solve this problem. It guarantees something else: no matter which letters are lost, the armies never settle on two different times. The rest of the course shows how.',
+      'Paxos doesn’t solve this problem. It guarantees something else: no matter which letters are lost, the armies never choose two different attack times. The rest of the course shows how.',
       'Paxos 并没有解决这个问题，它保证的是另一件事。不管丢了什么信，各军都不会定下两个不同的进攻时间。接下来就讲它是怎么做到的。',
     ),
   ],

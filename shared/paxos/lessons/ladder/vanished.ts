@@ -15,12 +15,12 @@ export const vanished: SceneLesson = {
       'Nobody knows how far that proposal got. Officer 2, who wants 07:00, takes over.',
       '谁也不知道那个提议进行到了哪一步。参谋2接着提议，他想要 07:00。',
     ),
-    text('Can officer 2 propose 07:00?', '他可以提出自己的时间吗？'),
+    text('Can officer 2 propose 07:00?', '他可以提议自己的时间吗？'),
   ],
   after: [
     text(
-      'One acceptance isn’t consensus. But general 3 never answered, so officer 2 couldn’t rule out a second acceptance and had to propose 06:00.',
-      '一个将军接受，还不是共识。但将军3没有回音，参谋2无法断定是不是只有这一个。所以他只能沿用 06:00。',
+      'One acceptance doesn’t choose a time. But general 3 never replied, so officer 2 couldn’t rule out a second acceptance and had to propose 06:00.',
+      '一个将军接受，还不算选定。但将军3没有回音，参谋2无法断定是不是只有这一个。所以他只能采用 06:00。',
     ),
     text(
       'Officer 1 was gone, but their time survived in the notebooks and was chosen without them.',
@@ -53,7 +53,7 @@ export const vanished: SceneLesson = {
       cites: 'O3',
       text: text(
         'If only two of the three generals have promised and one of them reports a time, the officer must use that time.',
-        '三个将军里只有两个承诺时，只要有一个带回进攻时间，参谋就必须用它。',
+        '三个将军里只有两个承诺时，只要有一个报告进攻时间，参谋就必须用它。',
       ),
     },
     {

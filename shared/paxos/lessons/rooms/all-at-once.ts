@@ -21,7 +21,7 @@ export const allAtOnce: SceneLesson = {
   title: text('All officers write at once', '三个参谋同时提议'),
   idea: text(
     'If a promise reports a time, the officer proposes that time instead of their own.',
-    '承诺带回了进攻时间，参谋就沿用它，而不是自己想要的。',
+    '承诺报告了进攻时间，参谋就采用它，而不是自己想要的。',
   ),
   minutes: 5,
   before: [
@@ -30,15 +30,15 @@ export const allAtOnce: SceneLesson = {
       '三个参谋现在就写信，各有各想要的时间。',
     ),
     text('Officer 1 is a little faster than the others.', '参谋1比别人快一点。'),
-    text('Can they still agree on one time?', '他们还能约定同一个时间吗？'),
+    text('Can they still agree on one attack time?', '他们还能约定同一个时间吗？'),
   ],
   after: [
     text(
       'General 1 accepted officer 1’s time first. When officer 2 asked for a promise, general 1 gave it and reported that time.',
-      '将军1先接受了参谋1的时间。参谋2来请他承诺时，他承诺了，并带回这个时间。',
+      '将军1先接受了参谋1的时间。参谋2来请他承诺时，他承诺了，并报告这个时间。',
     ),
     text(
-      'So officer 2 proposed officer 1’s time, and officer 3 had to do the same. That’s why only one time was chosen.',
+      'So officer 2 proposed officer 1’s time, and officer 3 had to do the same. That’s why only one attack time was chosen.',
       '于是参谋2提议的是参谋1的时间，参谋3也只能这样做。所以只选定了一个时间。',
     ),
   ],
@@ -59,14 +59,14 @@ export const allAtOnce: SceneLesson = {
       cites: 'O3',
       text: text(
         'A reported time may already have been chosen, so the officer proposes it again.',
-        '承诺带回的进攻时间，可能已经选定了。所以参谋沿用它。',
+        '承诺报告的进攻时间，可能已经选定了。所以参谋采用它。',
       ),
     },
     {
       cites: 'quorum',
       text: text(
         'Any two majorities have a general in common, and that general reports what they accepted.',
-        '任意两个多数派必有一个共同的将军。他会带回自己接受过的时间。',
+        '任意两个多数派必有一个共同的将军。他会报告自己接受过的时间。',
       ),
     },
   ],

@@ -20,14 +20,14 @@ export const saboteur: SceneLesson = {
   after: [
     text(
       'Two generals had accepted a time, so it was chosen, and general 2’s promise reported it to officer 3.',
-      '两个将军接受了一个时间，它就选定了。将军2的承诺把它带回给了参谋3。',
+      '两个将军接受了一个时间，它就选定了。将军2的承诺把它报告给了参谋3。',
     ),
     text(
-      'Officer 3 sent another time anyway. The generals can’t see what an officer has been told, so they accepted it, and two different times were chosen.',
+      'Officer 3 sent a different time anyway. The generals can’t see what an officer has been told, so they accepted it, and two different times were chosen.',
       '参谋3还是发出了别的时间。将军看不见参谋收到过什么，所以接受了它，结果选定了两个时间。',
     ),
   ],
-  headline: text('One saboteur, two chosen times', '一人违规，两个时间都被选定'),
+  headline: text('One saboteur, two different attack times', '一人违规，两个时间都被选定'),
   wishes: allAtOnce.wishes,
   seats: ['P3'],
   level: 'exam',
@@ -38,8 +38,8 @@ export const saboteur: SceneLesson = {
     {
       cites: 'O3',
       text: text(
-        'An officer who ignores the reported times can cause a second time to be chosen.',
-        '参谋不理会承诺带回的时间，就可能让将军们选定第二个时间。',
+        'An officer who ignores the reported times can cause a different time to be chosen.',
+        '参谋不理会承诺报告的时间，就可能让将军们选定第二个时间。',
       ),
     },
     {
