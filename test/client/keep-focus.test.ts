@@ -6,12 +6,15 @@ import { keepFocusNear } from '../../client/browser/keep-focus.ts';
 import Dialog from '../../client/parts/Dialog.svelte';
 import SureButton from '../../client/parts/SureButton.svelte';
 
+/** Not `runAllTimers`: the page is shared, and a repeating timer that another file left behind would never end. */
+const settle = () => vi.advanceTimersByTimeAsync(100);
+
 afterEach(async () => {
   vi.useFakeTimers();
   cleanup();
   document.body.replaceChildren();
   // Emptying the page removes a watched element too, and that must not move the next test's focus.
-  await vi.runAllTimersAsync();
+  await settle();
   vi.useRealTimers();
 });
 
@@ -44,7 +47,7 @@ test('a place that a component has chosen is respected', async () => {
   keepFocusNear(byId('one'));
   byId('first').remove();
   byId('two').focus();
-  await vi.runAllTimersAsync();
+  await settle();
   expect(document.activeElement).toBe(byId('two'));
 });
 

@@ -116,14 +116,14 @@ describe.each(DATABASES)('a class in %s', (_kind, create) => {
     expect(await everything()).not.toMatch(/Robert|lee@/);
   });
 
-  const GARBLE = `UPDATE names SET name = replace(name, '"pseudonyms"', 'xxxxxxxxxxxx')`;
+  const GARBLE = `UPDATE names SET name = replace(name, '"pseudonyms"', '~~~~~~~~~~~~')`;
 
   test('a running server restores worse damage from memory', async () => {
-    await db.sql(`${GARBLE}, member = 'xxxxxxxxx' ${ROBERT}`);
-    await db.sql(`UPDATE names SET name = 'xxx' WHERE name = 'Ann Wu'`);
+    await db.sql(`${GARBLE}, member = '~~~~~~~~~' ${ROBERT}`);
+    await db.sql(`UPDATE names SET name = '~~~' WHERE name = 'Ann Wu'`);
     await term.restart(db.open);
     expect(await state()).toEqual(before);
-    expect(await everything()).not.toContain('xxx');
+    expect(await everything()).not.toContain('~~~');
   });
 
   test('a record that is beyond repair is reported, exported as blank, and can be restored', async () => {
@@ -145,14 +145,14 @@ describe.each(DATABASES)('a class in %s', (_kind, create) => {
     await term.records({ type: 'restored', record: 'r1' });
     await term.restart(db.open);
     expect(await state()).toEqual({ ...before, links: expect.anything() });
-    expect(await everything()).not.toContain('xxx');
+    expect(await everything()).not.toContain('~~~');
   });
 
   test.each([
     ['a student who never came', `${GARBLE} WHERE member = 'record r3'`, 'Never Came'],
-    ['a record whose key is damaged too', `${GARBLE}, member = 'xxxxxxxxx' ${ROBERT}`, 'Robert Lee'],
+    ['a record whose key is damaged too', `${GARBLE}, member = '~~~~~~~~~' ${ROBERT}`, 'Robert Lee'],
     ['a record that has vanished', `DELETE FROM names ${ROBERT}`, 'Robert Lee'],
-    ['a typed name', `UPDATE names SET name = 'Ann xxx' WHERE name = 'Ann Wu'`, 'Ann Wu'],
+    ['a typed name', `UPDATE names SET name = 'Ann ~~~' WHERE name = 'Ann Wu'`, 'Ann Wu'],
   ])('the dashboard names %s, and deleting the student erases the remains', async (_what, damage, name) => {
     await whileStopped(damage);
     const { damaged } = await term.desk();
@@ -160,7 +160,7 @@ describe.each(DATABASES)('a class in %s', (_kind, create) => {
     await term.records({ type: 'delete', record: damaged[0].record });
     await term.restart(db.open);
     expect((await term.desk()).damaged).toBeUndefined();
-    expect(await everything()).not.toMatch(new RegExp(`xxx|${name}`));
+    expect(await everything()).not.toMatch(new RegExp(`~~~|${name}`));
   });
 });
 
@@ -272,7 +272,7 @@ test('backup and restore name the damage that the file holds', async () => {
   expect(error).not.toHaveBeenCalled();
 
   await db.sql(`UPDATE names SET name = 'Ano' WHERE name = 'Ann' AND stream = 'roster/A'`);
-  await db.sql(`UPDATE names SET name = 'xxx' WHERE name = 'Ann' AND stream = 'roster/B'`);
+  await db.sql(`UPDATE names SET name = '~~~' WHERE name = 'Ann' AND stream = 'roster/B'`);
   for (const command of [backup, restore]) {
     error.mockClear();
     await command.run({ data }, ['damaged'], { cwd });
