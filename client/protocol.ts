@@ -18,7 +18,6 @@ import type { Kit } from './puzzles/kit.ts';
 import type { Presenter } from './questions/presenter.ts';
 import type { ReplayPanels } from './replay/replay-panels.ts';
 import type { ReplayPart } from './replay/replay-part.ts';
-import type { VerdictProps } from './judge/verdict-props.ts';
 import type { EndingProps, SettingsProps, StatePart } from './room/protocol-parts.ts';
 import type { DeskProps } from './seat/desk-props.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
@@ -42,7 +41,6 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> {
   readonly diagram?: DiagramPart;
   readonly replay?: Partial<ReplayPart> & ReplayPanels;
   readonly state?: StatePart<R>;
-  readonly verdict?: Component<VerdictProps<V>>;
   readonly settingsFields?: Component<SettingsProps<Settings>>;
   /** For a protocol with `lessons`. */
   readonly ending?: Component<EndingProps<V>>;

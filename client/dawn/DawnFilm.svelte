@@ -2,7 +2,6 @@
   import { untrack, type Snippet } from 'svelte';
   import type { Setting } from '../../shared/game/header.ts';
   import type { Seat } from '../../shared/game/seats.ts';
-  import type { Verdict } from '../../shared/game/verdict.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { valueAt } from '../../shared/replay/value-timeline.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -21,7 +20,6 @@
    */
   interface Props {
     setting: Pick<Setting, 'protocol' | 'armies'>;
-    verdict: Verdict;
     /** Null without the record. While it is undefined, the film waits at its opening. */
     index: SessionIndex | null | undefined;
     story: Story;
@@ -35,7 +33,7 @@
     /** A control at the end of the top bar. */
     children?: Snippet;
   }
-  let { setting, verdict, index, story, since = 0, held, secret = null, onend, children }: Props = $props();
+  let { setting, index, story, since = 0, held, secret = null, onend, children }: Props = $props();
 
   const TICK_MS = 100;
 
@@ -75,7 +73,7 @@
   const part = replayOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const seq = $derived(beat?.seq ?? (step < 0 ? 0 : (index?.seqs.at(-1) ?? 0)));
-  const battle = $derived(step === story.beats.length ? part.battle(verdict, index ?? null) : null);
+  const battle = $derived(step === story.beats.length ? story.battle : null);
   const letters = $derived(
     (beat?.letters ?? []).map((letter) => {
       const captured = beat?.tone === 'captured';

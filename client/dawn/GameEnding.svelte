@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Setting } from '../../shared/game/header.ts';
-  import type { Stars, Verdict } from '../../shared/game/verdict.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import type { CampaignView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -19,14 +18,13 @@
   /** The result of a game: one judgement and its cause, the stars, the credits, what to do next, and the turning points. */
   interface Props {
     setting: Pick<Setting, 'protocol' | 'armies'>;
-    verdict: Verdict;
     /** Null if the reader may not have the record, or while it loads. */
     index: SessionIndex | null;
     story: Story;
     headline: Headline;
     cause: readonly string[];
-    /** Null in a lesson, which has goals instead. */
-    stars: Stars | null;
+    /** A lesson has goals instead of stars and credits. */
+    isScored: boolean;
     hunches?: CampaignView['hunches'] | undefined;
     /** Gets the headline, for screen readers. */
     onjudge: (words: string) => void;
@@ -34,26 +32,13 @@
     lead: Snippet;
     children?: Snippet | undefined;
   }
-  let {
-    setting,
-    verdict,
-    index,
-    story,
-    headline,
-    cause,
-    stars,
-    hunches = [],
-    onjudge,
-    lead,
-    children,
-  }: Props = $props();
+  let { setting, index, story, headline, cause, isScored, hunches = [], onjudge, lead, children }: Props = $props();
 
   const uid = $props.id();
   const cast = castHere();
   const part = replayOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const last = $derived(index?.seqs.at(-1) ?? 0);
-  const battle = $derived(part.battle(verdict, index));
   const right = $derived(hunches.filter((hunch) => hunch.right === true).length);
 
   $effect(() => onjudge(headline.words));
@@ -65,15 +50,15 @@
     {#if cause.length > 0}
       <p class="cause breaks">{cause.map(cast.sentence).join(' ')}</p>
     {/if}
-    {#if stars !== null}<TeamStars {stars} misses={story.misses} />{/if}
-    {#if stars !== null && story.credits.length > 0}
+    {#if isScored}<TeamStars stars={story.stars} />{/if}
+    {#if isScored && story.credits.length > 0}
       <ul class="credits stack-1" aria-label={m.dawn_credits()}>
-        {#each story.credits as { seat, words, isOwn } (seat)}
+        {#each story.credits as { seat, who, words, isOwn }, i (i)}
           <li class="row-2">
             <Badge {seat} />
             <p class="breaks small">
               {#if isOwn}<b>{m.dawn_credit_own({ words })}</b>
-              {:else}<b>{cast.sentence(cast.label(seat))}</b> {m.dawn_sentence({ words })}{/if}
+              {:else}<b>{cast.sentence(who)}</b> {m.dawn_sentence({ words })}{/if}
             </p>
           </li>
         {/each}
@@ -87,13 +72,13 @@
   <div class="stack-4">
     {@render children?.()}
     <div class="screen screen-only">
-      <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} {battle} />
+      <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />
     </div>
     {#if story.beats.length > 0}
       <section class="stack-2" aria-labelledby={uid}>
         <h3 class="heading-4" id={uid}>{m.dawn_points()}</h3>
         <ol class="stack-1">
-          {#each story.beats as { seq, words } (seq)}<li class="breaks">{cast.sentence(words)}</li>{/each}
+          {#each story.beats as { words }, i (i)}<li class="breaks">{cast.sentence(words)}</li>{/each}
         </ol>
       </section>
     {/if}

@@ -17,12 +17,12 @@
   import type { ReplayedGame } from '../replay/game.svelte.ts';
   import type { FullSession } from '../replay/open-session.ts';
   import { replayOf } from '../replay/replay-part.ts';
-  import { commanderOf, placeIn } from '../room/players-of.ts';
+  import { commanderOf, peopleIn, placeIn } from '../room/players-of.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../words/protocol-words.ts';
   import FullScreenDawn from './FullScreenDawn.svelte';
   import GameEnding from './GameEnding.svelte';
-  import { asRed } from '../replay/story.ts';
+  import { asRed, type Story } from '../replay/story.ts';
   import { LONGEST_FILM } from './timeline.ts';
 
   /** How every game in a room ends: the film, and only then the result. A different game creates a new component. */
@@ -38,20 +38,23 @@
     /** What to do next. */
     next: Snippet;
     /** The details, below the result. */
-    children: Snippet;
+    children: Snippet<[story: Story]>;
   }
   let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
 
   const protocol = pageProtocol();
-  const { lessons, stars, ending: Debrief } = protocol;
+  const { lessons, ending: Debrief } = protocol;
   const cast = castHere();
   const { session, header } = $derived(played);
   const lesson = $derived(lessonPlayed(lessons, view));
   const index = $derived(game && game.session.index);
   const place = $derived(placeIn(view, model.play?.seat ?? null));
+  const part = replayOf(protocol);
+  const account = $derived(game?.account ?? part.account(verdict, null));
   const told = $derived(
-    replayOf(protocol).story(verdict, index ?? null, {
+    part.story(account, {
       cast,
+      people: peopleIn(view),
       seat: place === 'red' ? null : place,
       red: place === 'red' ? m.valley_you() : commanderOf(view),
       plain: cast.isPlain?.(header) === true,
@@ -76,7 +79,7 @@
 
   /** A lesson that is meant to end undecided names nobody as the cause. */
   const causeIn = ({ won }: Headline): readonly string[] =>
-    won === true && lesson?.headline !== undefined && verdict.outcome === 'undecided' && cast.isPlain?.(header) !== true
+    won === true && lesson?.headline !== undefined && account.outcome === 'undecided' && cast.isPlain?.(header) !== true
       ? []
       : story.cause;
 </script>
@@ -84,12 +87,11 @@
 {#snippet layout(headline: Headline, lead: Snippet, more?: Snippet)}
   <GameEnding
     setting={header}
-    {verdict}
     index={index ?? null}
     {story}
     {headline}
     cause={causeIn(headline)}
-    stars={lesson === null ? stars(verdict) : null}
+    isScored={lesson === null}
     hunches={view.campaign?.hunches}
     onjudge={(words) => (judgement = words)}
     {lead}
@@ -105,7 +107,7 @@
 {/snippet}
 
 {#if filming}
-  <FullScreenDawn setting={header} {verdict} {index} story={told} {since} onend={() => void showResult()} />
+  <FullScreenDawn setting={header} {index} story={told} {since} onend={() => void showResult()} />
 {/if}
 <!-- The result exists during the film, so that a lesson is counted even if the player leaves early. -->
 <div hidden={filming}>
@@ -113,8 +115,8 @@
     {#if lesson === null || Debrief === undefined}
       {@render layout(story.headline, lead)}
     {:else}
-      <Debrief {model} {view} {lesson} {session} {verdict} {game} outcome={story.headline} {layout} {next} />
+      <Debrief {model} {view} {lesson} {session} {verdict} {game} {story} {layout} {next} />
     {/if}
-    {@render children()}
+    {@render children(told)}
   </div>
 </div>

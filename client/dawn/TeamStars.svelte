@@ -1,32 +1,24 @@
 <script lang="ts">
-  import { countStars, type Stars } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Star from '../parts/Star.svelte';
   import type { Story } from '../replay/story.ts';
 
   /** The team's three stars, and why any was missed. */
-  let { stars, misses }: { stars: Stars; misses: Story['misses'] } = $props();
-
-  const LABELS = [
-    ['agreed', m.dawn_star_agreed],
-    ['together', m.dawn_star_together],
-    ['clean', m.dawn_star_clean],
-  ] as const;
+  let { stars }: { stars: Story['stars'] } = $props();
 
   const cast = castHere();
+  const all = $derived(Object.values(stars));
+  const count = $derived(all.filter(({ earned }) => earned).length);
 </script>
 
-<ul
-  class:perfect={countStars(stars) === LABELS.length}
-  aria-label={m.dawn_stars({ count: countStars(stars), most: LABELS.length })}
->
-  {#each LABELS as [star, label], i (star)}
+<ul class:perfect={count === all.length} aria-label={m.dawn_stars({ count, most: all.length })}>
+  {#each all as { earned, label, miss }, i (i)}
     <li>
-      <Star earned={stars[star]} order={i} />
+      <Star {earned} order={i} />
       <p class="breaks">
-        <b class:missed={!stars[star]}>{label()}</b>
-        {#if !stars[star]}<span class="muted">{cast.sentence(misses[star])}</span>{/if}
+        <b class:missed={!earned}>{label}</b>
+        {#if !earned}<span class="muted">{cast.sentence(miss)}</span>{/if}
       </p>
     </li>
   {/each}

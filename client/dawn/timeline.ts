@@ -1,5 +1,5 @@
 /** The film's timeline. It depends only on the story, so every phone shows the same moment. */
-import { MOST_POINTS } from '../../shared/replay/turning-points.ts';
+import { MOST_POINTS } from '../../shared/replay/account.ts';
 
 /** Milliseconds. */
 const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];

@@ -1,16 +1,60 @@
 <script lang="ts">
+  import type { Verdict } from '../../shared/game/verdict.ts';
+  import type { SessionIndex } from '../../shared/replay/session-index.ts';
+  import { saveText } from '../browser/save-file.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { castHere, provideCast } from '../parts/cast.ts';
+  import Icon from '../parts/Icon.svelte';
   import { pageProtocol } from '../protocol.ts';
-  import type { VerdictProps } from './verdict-props.ts';
-  import VerdictLayout from './VerdictLayout.svelte';
+  import { replayOf } from '../replay/replay-part.ts';
+  import { countMistakes, type Story } from '../replay/story.ts';
+  import ChargeList from './ChargeList.svelte';
+  import FactList from './FactList.svelte';
 
-  /** The protocol's own sheet for a verdict, or a plain one. */
-  let { verdict, under, own = null, inLesson = false }: VerdictProps = $props();
+  /** The whole account of a game: its result, its facts and its mistakes. */
+  interface Props {
+    verdict: Verdict;
+    /** Null without the record. */
+    index?: SessionIndex | null;
+    /** The page has told the result already, from this story. */
+    told?: Story;
+    /** The level of the parent heading. */
+    under: number;
+  }
+  let { verdict, index = null, told, under }: Props = $props();
 
-  const { verdict: Sheet, words } = pageProtocol();
+  const outer = castHere();
+  provideCast(
+    () => verdict,
+    () => outer.names,
+  );
+  const cast = castHere();
+  const part = replayOf(pageProtocol());
+
+  const story = $derived(told ?? part.story(part.account(verdict, index), { cast }));
+  const count = $derived(countMistakes(story.charges));
 </script>
 
-{#if Sheet === undefined}
-  <VerdictLayout {verdict} meaning={words.meaning(verdict)} {under} {own} />
-{:else}
-  <Sheet {verdict} {under} {own} {inLesson} />
+{#if told === undefined}
+  <div class="stack-1 readable">
+    <p class="heading-4 breaks" class:fault-text={story.upset === 'broken'}>{story.headline.words}</p>
+    {#if story.cause.length > 0}<p class="breaks">{story.cause.map(cast.sentence).join(' ')}</p>{/if}
+  </div>
 {/if}
+<FactList facts={story.facts} />
+<section class="stack-3">
+  <svelte:element this={`h${under + 1}`} class="heading-3-tight">{m.verdict_mistakes({ count })}</svelte:element>
+  <ChargeList charges={story.charges} />
+</section>
+<p>
+  <button class="button" onclick={() => saveText(`${verdict.record}.verdict.json`, JSON.stringify(verdict))}>
+    <Icon name="save" />{m.save_verdict()}
+  </button>
+</p>
+
+<style>
+  section {
+    padding-top: var(--s-3);
+    border-top: 1px solid var(--edge);
+  }
+</style>

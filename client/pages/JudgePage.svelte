@@ -1,6 +1,9 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { replayOf } from '../replay/replay-part.ts';
+  import { countMistakes } from '../replay/story.ts';
+  import { namedCast } from '../words/named-cast.ts';
   import { m } from '../i18n/generated/messages.js';
   import { keeperOf } from '../library/store-session.ts';
   import { library } from '../library/library.ts';
@@ -89,8 +92,11 @@
       case 'judged': {
         const { verdict } = finding;
         const { cast, full } = protocolIn(protocols, verdict);
-        const meaning = full.value?.words.meaning(verdict) ?? '';
-        return m.announce_verdict({ name, quadrant: cast.quadrant(verdict.quadrant), meaning });
+        if (!full.value) return m.judging({ name });
+        const part = replayOf(full.value);
+        const { headline, charges } = part.story(part.account(verdict, null), { cast: namedCast(cast) });
+        const mistakes = m.verdict_mistakes({ count: countMistakes(charges) });
+        return m.announce_verdict({ name, result: headline.words, mistakes });
       }
       case 'flawed':
         if (finding.flaw.line === 0) return m.announce_refused({ name, reason: recordErrorWords(finding.flaw) });

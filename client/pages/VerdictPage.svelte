@@ -14,6 +14,7 @@
   import { hideRuleIds } from '../parts/RuleMark.svelte';
   import { ReplayedGame } from '../replay/game.svelte.ts';
   import { sessionFrom, type FullSession } from '../replay/open-session.ts';
+  import type { Story } from '../replay/story.ts';
   import { playersOf } from '../room/players-of.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import HostDesk from '../room/HostDesk.svelte';
@@ -103,12 +104,12 @@
   {:else}<WaitingFor {model} {view} />{/if}
 {/snippet}
 
-{#snippet details(verdict: Verdict)}
+{#snippet details(verdict: Verdict, story: Story)}
   <div class="stack-2">
     {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
-      {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
+      {#if seat !== null}<OwnVerdict {story} {seat} stopped={view.you.stopped} />{/if}
       <Fold heading={m.verdict_all()} kept>
-        {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}
+        {#key view.record}<LinkedVerdict {model} {view} {verdict} {story} />{/key}
       </Fold>
     {/if}
 
@@ -144,7 +145,9 @@
   {:else}
     {@const played = view.game}
     {#key judged}
-      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next}>{@render details(verdict)}</RoomDawn>
+      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next}>
+        {#snippet children(story: Story)}{@render details(verdict, story)}{/snippet}
+      </RoomDawn>
     {/key}
   {/if}
 </div>

@@ -6,7 +6,6 @@ import dashboard from './class/dashboard.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
 import ending from './judge/LessonDebrief.svelte';
-import verdict from './judge/VerdictSheet.svelte';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
 import replay from './replay/replay.ts';
@@ -21,7 +20,6 @@ export default definePage(paxos, table, {
   presenter,
   puzzleKit,
   state,
-  verdict,
   ending,
   settingsFields,
 });

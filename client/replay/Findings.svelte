@@ -16,9 +16,9 @@
   const cast = castHere();
 </script>
 
-{#if game.verdict !== null}
+{#if game.verdict !== null && game.account !== null}
   {@const { verdict } = game}
-  {@const lines = game.part.takeaways(session.index, verdict)}
+  {@const lines = game.part.takeaways(session.index, game.account)}
   <Fold level={2} heading={m.talk_stops()}>
     <ol>
       {#each game.stops('all') as { seq, words }, i (i)}

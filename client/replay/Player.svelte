@@ -49,7 +49,7 @@
   });
   const reason = $derived(here.length === 1 ? (here[0]?.reason?.(cast) ?? null) : null);
 
-  const battle = $derived(seq === last && game.verdict !== null ? game.part.battle(game.verdict, index) : null);
+  const battle = $derived(seq === last ? (game.story(cast)?.battle ?? null) : null);
   const since = $derived(halts[countUpTo(halts, seq - 1) - 1] ?? 0);
   const down = $derived(index === null ? [] : valueAt(index.down, seq));
 

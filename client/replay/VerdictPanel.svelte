@@ -23,7 +23,7 @@
 <section class="card stack-3 pad-4-5" aria-labelledby="why-heading">
   <h2 class="heading-5" id="why-heading">{m.why_heading()}</h2>
   <Soon>
-    <VerdictSheet {verdict} under={2} inLesson={'scene' in session.index.header} />
+    <VerdictSheet {verdict} index={session.index} under={2} />
   </Soon>
 </section>
 {@render children?.()}

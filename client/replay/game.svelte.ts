@@ -1,12 +1,16 @@
-/** A finished game as the player shows it: its verdict, and its events and turning points from each viewpoint. */
-import type { Setting } from '../../shared/game/header.ts';
+/** A finished game as the player shows it: its account, and its events and turning points from each viewpoint. */
+import type { PlayerHeader, Setting } from '../../shared/game/header.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
+import type { Account } from '../../shared/replay/account.ts';
 import { perspectiveOf, type Perspective } from '../../shared/replay/perspective.ts';
 import { m } from '../i18n/generated/messages.js';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
+import type { NamedCast } from '../words/named-cast.ts';
 import { settingOf, type Session } from './open-session.ts';
-import { replayOf, mistakeStops, type ReplayPart, type Stop } from './replay-part.ts';
+import { replayOf, mistakeStop, type ReplayPart, type Stop } from './replay-part.ts';
+import type { Story } from './story.ts';
 import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
+import { moverOf } from './voice.ts';
 
 const judge = judgeInWorker();
 
@@ -16,6 +20,10 @@ export class ReplayedGame<S extends Session = Session> {
   readonly part: ReplayPart;
   /** Null until the worker has judged the record. A player's own log is never judged here. */
   verdict = $state.raw<Verdict | null>(null);
+  readonly account: Account | null = $derived.by(() => {
+    const { session, verdict } = this;
+    return verdict && this.part.account(verdict, session.kind === 'record' ? session.index : null);
+  });
   failed = $state(false);
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- A cache, whose entries never change.
   readonly #tracks = new Map<Viewpoint, Track>();
@@ -38,9 +46,20 @@ export class ReplayedGame<S extends Session = Session> {
 
   /** In order. One moment may have several. */
   stops(as: Viewpoint): readonly Stop[] {
-    const [{ session, verdict }, track] = [this, this.track(as)];
+    const [{ session, account }, track] = [this, this.track(as)];
     if (track.log !== null) return this.#ownStops(track, track.log);
-    return verdict === null || session.kind !== 'record' ? [] : this.part.stops(session.index, verdict);
+    if (account === null || session.kind !== 'record') return [];
+    const stops = this.part.stops(session.index, account).map((stop): Stop => ({
+      ...stop,
+      words: (cast) => stop.words(namedCastAt(account, cast, stop.seq)),
+    }));
+    return [...stops, { seq: track.seqs.at(-1) ?? 0, words: (cast) => endingWords(this.story(cast)) }];
+  }
+
+  /** Null until the game is judged. */
+  story(cast: NamedCast): Story | null {
+    const plain = cast.isPlain?.(this.setting as PlayerHeader) === true;
+    return this.account && this.part.story(this.account, { cast, plain });
   }
 
   /** A seat's turning points are its moves, its mistakes, and the moments at which it learns something. */
@@ -52,7 +71,7 @@ export class ReplayedGame<S extends Session = Session> {
       icon: 'eye',
       words: (cast) => m.tour_knows({ who: cast.label(seat), value }),
     }));
-    const mistakes = mistakeStops((this.verdict?.violations ?? []).filter(({ by }) => by === seat));
+    const mistakes = (this.account?.mistakes ?? []).filter(({ by }) => by === seat).map(mistakeStop);
     return [...mistakes, ...moves.filter(({ seq }) => !mistakes.some((one) => one.seq === seq)), ...learned].sort(
       (a, b) => a.seq - b.seq,
     );
@@ -64,6 +83,14 @@ export class ReplayedGame<S extends Session = Session> {
     else this.failed = true;
   }
 }
+
+/** Gives each seat the name of the player who had it at that moment. */
+function namedCastAt(account: Account, cast: NamedCast, seq: number): NamedCast {
+  const label: NamedCast['label'] = (by) => moverOf(account, { cast }, by, seq).name;
+  return Object.create(cast, { label: { value: label } }) as NamedCast;
+}
+
+const endingWords = (story: Story | null): string => (story ? m.dawn_sentence({ words: story.headline.words }) : '');
 
 function trackOf(session: Session, as: Viewpoint): Track {
   if (session.kind === 'own')

@@ -4,11 +4,13 @@ import type { SessionRecord } from '../../shared/game/record.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Verdict, Violation } from '../../shared/game/verdict.ts';
+import { plainAccount, type Account } from '../../shared/replay/account.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { indexRecord, type SessionIndex } from '../../shared/replay/session-index.ts';
-import { plainStory, type Reader, type Story } from './story.ts';
-import type { Cast, Face } from '../words/protocol-words.ts';
-import type { Battle } from '../board/battle.ts';
+import type { Reader, Story } from './story.ts';
+import { plainStory } from './voice.ts';
+import type { NamedCast } from '../words/named-cast.ts';
+import type { Face } from '../words/protocol-words.ts';
 import { diagramOf, type DiagramProtocol } from '../diagram/diagram-part.ts';
 import { m } from '../i18n/generated/messages.js';
 import { ruleWords } from '../words/by-id.ts';
@@ -18,9 +20,9 @@ export interface Stop {
   readonly seq: number;
   /** Marks the points that decided the game. */
   readonly icon?: 'diamond' | 'eye' | 'warn' | undefined;
-  readonly words: (cast: Cast) => string;
+  readonly words: (cast: NamedCast) => string;
   /** Why it matters. */
-  readonly reason?: (cast: Cast) => string | null;
+  readonly reason?: (cast: NamedCast) => string | null;
 }
 
 /** What the board shows under a seat's name: its notebook, or how far its round has come. */
@@ -35,15 +37,15 @@ export interface ReplayPart {
   /** The protocol's other members get the index that this returns. */
   index(record: SessionRecord): SessionIndex;
 
-  /** The game's few turning points, in order. */
-  stops(index: SessionIndex, verdict: Verdict): readonly Stop[];
-  takeaways(index: SessionIndex, verdict: Verdict): readonly string[];
+  /** The one account of a game. `index` is null for a viewer who may not have the record. */
+  account(verdict: Verdict, index: SessionIndex | null): Account;
+  /** The account in words. */
+  story(account: Account, reader: Reader): Story;
+  /** The captions that lead through the replay, in order. The story's own ending follows them. */
+  stops(index: SessionIndex, account: Account): readonly Stop[];
+  takeaways(index: SessionIndex, account: Account): readonly string[];
   /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
   standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
-  /** Null if the game stopped before a battle. `index` is null for a viewer who may not have the record. */
-  battle(verdict: Verdict, index: SessionIndex | null): Battle | null;
-  /** What dawn shows and says. Without `index`, it is told from the verdict alone. */
-  story(verdict: Verdict, index: SessionIndex | null, reader: Reader): Story;
 
   /** What a player has learned, each with the number of events in its log by then. */
   learned?(log: PlayerLog): Iterable<readonly [value: string, count: number]>;
@@ -60,22 +62,20 @@ export interface ReplayProtocol extends Protocol, DiagramProtocol {
 export function replayOf(protocol: ReplayProtocol): ReplayPart {
   return {
     index: (record) => indexRecord(protocol, record, diagramOf(protocol).notation),
-    stops: (_, { violations }) => mistakeStops(violations),
+    account: (verdict, index) => plainAccount(verdict, protocol.stars(verdict), index),
+    story: (account, reader) => plainStory(account, reader, protocol.words),
+    stops: (_, { mistakes }) => mistakes.map(mistakeStop),
     takeaways: () => [],
     standings: () => () => null,
-    battle: () => null,
-    story: (verdict, index, reader) => plainStory(protocol.words, verdict, protocol.stars(verdict), index, reader),
     ...protocol.replay,
   };
 }
 
-/** A stop at each rule that a player broke. */
-export function mistakeStops(violations: readonly Violation[]): readonly Stop[] {
-  return violations
-    .filter(({ world }) => world !== true)
-    .map(({ seq, by, rule }) => ({
-      seq,
-      icon: 'warn',
-      words: (cast) => m.tour_violation({ who: cast.label(by), name: ruleWords(rule) }),
-    }));
+export function mistakeStop({ seq, by, rule }: Violation): Stop {
+  return {
+    seq,
+    icon: 'warn',
+    words: (cast) => m.tour_violation({ who: cast.label(by), name: ruleWords(rule) }),
+    reason: () => ruleWords(rule, 'why'),
+  };
 }

@@ -4,8 +4,7 @@
   import { goToReplay } from '../browser/navigation.ts';
   import VerdictSheet from '../judge/VerdictSheet.svelte';
   import { offerGoTo } from '../parts/event-target.ts';
-  import { lessonPlayed } from '../play/room-view.ts';
-  import { pageProtocol } from '../protocol.ts';
+  import type { Story } from '../replay/story.ts';
   import { openReplay, replayOpener } from './open-replay.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
@@ -14,10 +13,9 @@
     model: RoomModel;
     view: RoomView;
     verdict: Verdict;
+    story: Story;
   }
-  let { model, view, verdict }: Props = $props();
-
-  const { lessons } = pageProtocol();
+  let { model, view, verdict, story }: Props = $props();
 
   let error = $state<string | null>(null);
 
@@ -30,5 +28,5 @@
   }
 </script>
 
-<VerdictSheet {verdict} under={3} own={model.play?.seat ?? null} inLesson={lessonPlayed(lessons, view) !== null} />
+<VerdictSheet {verdict} told={story} under={3} />
 {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}

@@ -8,6 +8,20 @@ import type { Names } from '../words/named-cast.ts';
 
 const nightIn = ({ campaign, game }: RoomView) => campaign?.nights.find(({ session }) => session === game?.session);
 
+/** The names of everyone who is in the room or played its last night, by pseudonym. A player among bots needs none. */
+export function peopleIn(view: RoomView): ReadonlyMap<string, string> {
+  if (isAlone(view.code)) return new Map();
+  const { seats, watchers, red } = view;
+  const people = [
+    ...seats,
+    ...seats.flatMap(({ partners }) => partners),
+    ...watchers,
+    red,
+    ...(nightIn(view)?.players ?? []),
+  ];
+  return new Map(people.flatMap((one) => (one?.member && one.name !== null ? [[one.member, one.name] as const] : [])));
+}
+
 /** A campaign remembers who sat where. Elsewhere the record says so. Without it, `seated` does. */
 export function playersOf(
   view: RoomView,
@@ -24,10 +38,10 @@ export function playersOf(
   }
   const members = new Map(seated.map(({ seat, member, bot }) => [seat, bot ? null : member]));
   for (const event of index?.events ?? []) if (event.type === 'seated') members.set(event.seat, personSeated(event));
-  const people = [...view.seats, ...view.seats.flatMap(({ partners }) => partners), ...view.watchers, view.red];
+  const people = peopleIn(view);
   return new Map(
     [...members].flatMap(([seat, member]) => {
-      const name = people.find((one) => member !== null && one?.member === member)?.name ?? null;
+      const name = people.get(member ?? '') ?? null;
       return name === null ? [] : [[seat, name] as const];
     }),
   );

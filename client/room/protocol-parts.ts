@@ -10,6 +10,7 @@ import type { RoomModel } from '../play/room-model.svelte.ts';
 import type { ReplayedGame } from '../replay/game.svelte.ts';
 import type { FullSession } from '../replay/open-session.ts';
 import type { Standing } from '../replay/replay-part.ts';
+import type { Story } from '../replay/story.ts';
 import type { Headline } from '../words/protocol-words.ts';
 import type { EditableSettings } from './settings-editor.svelte.ts';
 
@@ -35,8 +36,7 @@ export interface EndingProps<V = Verdict> {
   verdict: V;
   /** Null if the reader may not have the record. Undefined while it loads. */
   game: ReplayedGame<FullSession> | null | undefined;
-  /** The headline for a reader whom the lesson gives no goals. */
-  outcome: Headline;
+  story: Story;
   /** Lays out the game around the lesson's headline, its result and its closing story. */
   layout: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
   /** What a guest or a class does next. */

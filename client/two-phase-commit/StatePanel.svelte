@@ -2,7 +2,7 @@
   import { outcomeOf, type Referee } from '../../shared/two-phase-commit/referee.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { StateProps } from '../room/protocol-parts.ts';
-  import words from './words.ts';
+  import { outcomeWords } from './words.ts';
 
   let { referee }: StateProps<Referee> = $props();
 
@@ -10,5 +10,5 @@
 </script>
 
 <p class="card pad-4 bold" class:fault-text={outcome === 'broken'}>
-  {m.tpc_so_far({ outcome: words.outcome(outcome) })}
+  {m.tpc_so_far({ outcome: outcomeWords(outcome) })}
 </p>

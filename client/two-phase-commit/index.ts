@@ -11,7 +11,6 @@ import settingsFields from './SettingsFields.svelte';
 import { standingOf } from './standing.ts';
 import StatePanel from './StatePanel.svelte';
 import ending from './verdict/LessonDebrief.svelte';
-import verdict from './verdict/VerdictSheet.svelte';
 import table from './table.ts';
 
 export default definePage(twoPhaseCommit, table, {
@@ -22,7 +21,6 @@ export default definePage(twoPhaseCommit, table, {
   dashboard,
   slide,
   state: { StatePanel, standing: standingOf },
-  verdict,
   ending,
   settingsFields,
 });

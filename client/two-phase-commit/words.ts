@@ -1,9 +1,6 @@
 /** Two-phase commit's short texts. Each call reads the current language, so callers redraw. */
-import type { Seat } from '../../shared/game/seats.ts';
-import type { Verdict } from '../../shared/two-phase-commit/judge.ts';
 import type { LetterKind, Notebook, NotebookState } from '../../shared/two-phase-commit/letters.ts';
 import type { Outcome } from '../../shared/two-phase-commit/referee.ts';
-import { fatalSlip } from '../../shared/two-phase-commit/story.ts';
 import { m } from '../i18n/generated/messages.js';
 import { defineWords } from '../words/protocol-words.ts';
 import { cast } from './cast.ts';
@@ -53,28 +50,11 @@ export const glossWords = (kind: LetterKind): string => GLOSSES[kind]();
 
 export const stateWords = (state: NotebookState): string => STATES[state]();
 
-function meaningWords({ quadrant }: Verdict): string {
-  return {
-    sound: m.tpc_meaning_sound,
-    stuck: m.tpc_meaning_stuck,
-    lucky: m.tpc_meaning_lucky,
-    fatal: m.tpc_meaning_fatal,
-  }[quadrant]();
-}
-
-function knewWords({ decided, inDoubt }: Verdict, seat: Seat): string {
-  const own = decided[seat] ?? null;
-  if (own === null) return inDoubt.includes(seat) ? m.tpc_you_doubted() : m.tpc_you_undecided();
-  return own.value === 'commit' ? m.tpc_you_committed() : m.tpc_you_aborted();
-}
+export const outcomeWords = (outcome: Outcome): string => OUTCOMES[outcome]();
 
 export default defineWords({
   cast,
   letter: ({ kind }) => kind,
   face: ({ kind }) => ({ title: kind, detail: glossWords(kind as LetterKind) }),
   notebook: (notebook) => stateWords((notebook as Notebook).state),
-  outcome: (outcome) => OUTCOMES[outcome as Outcome](),
-  meaning: (verdict) => meaningWords(verdict as Verdict),
-  knew: (verdict, seat) => knewWords(verdict as Verdict, seat),
-  blames: (verdict, seat) => fatalSlip(verdict as Verdict)?.by === seat,
 });

@@ -2,7 +2,7 @@
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Outline } from '../../shared/game/outline.ts';
 import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
-import type { Quadrant, Verdict, Violation } from '../../shared/game/verdict.ts';
+import type { Quadrant, Violation } from '../../shared/game/verdict.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel, seatSign } from './seats.ts';
@@ -88,14 +88,6 @@ export interface Words {
   readonly notebook: (notebook: object) => string;
   /** Describes an event of one of the protocol's own types. `eventWords` handles the engine's. */
   readonly move?: (event: { readonly type: string }, cast: Cast) => string | null;
-  /** A few words for one of the verdict's outcomes. */
-  readonly outcome: (outcome: string) => string;
-  /** One sentence on how the game went, and whether the rules were kept. */
-  readonly meaning: (verdict: Verdict) => string;
-  /** Tells a player what they knew by the end. */
-  readonly knew?: (verdict: Verdict, seat: Seat) => string;
-  /** Whether the verdict blames this seat for a break. */
-  readonly blames?: (verdict: Verdict, seat: Seat) => boolean;
 }
 
 export function defineWords(own: Pick<Words, 'cast' | 'letter'> & Partial<Words>): Words {
@@ -103,11 +95,6 @@ export function defineWords(own: Pick<Words, 'cast' | 'letter'> & Partial<Words>
     face: (letter) => ({ title: own.letter(letter) }),
     kind: ({ kind }) => kind,
     notebook: (notebook) => JSON.stringify(notebook),
-    outcome(outcome) {
-      if (outcome === 'undecided') return m.outcome_short_undecided();
-      return outcome === 'broken' ? m.outcome_short_broken() : m.outcome_short_consensus();
-    },
-    meaning: ({ quadrant }) => (quadrant === 'sound' || quadrant === 'stuck' ? m.meaning_safe() : m.meaning_unsafe()),
     ...own,
   };
 }

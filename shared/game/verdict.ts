@@ -68,6 +68,9 @@ export function countStars({ agreed, together, clean }: Stars): number {
   return Number(agreed) + Number(together) + Number(clean);
 }
 
-export function isClean(violations: readonly Violation[]): boolean {
-  return violations.every(({ severity, world }) => world === true || severity === 'slow' || severity === 'odd');
+/** A mistake is a player's move that was unsafe or lacked proof. A safe move that differs from the textbook's is none. */
+export function isMistake({ severity, world }: Pick<Violation, 'severity' | 'world'>): boolean {
+  return world !== true && (severity === 'unsafe' || severity === 'belief');
 }
+
+export const isClean = (violations: readonly Violation[]): boolean => !violations.some(isMistake);

@@ -11,6 +11,8 @@ export interface Trail<L extends Letter = Letter> {
   readonly letter: L;
   readonly sent: number;
   arrived?: number;
+  /** A copy arrived as well. */
+  again?: number;
   answered?: number;
   captured?: number;
   /** It walked into a raided camp, or was burnt there unanswered. The number is the raid's. */
@@ -40,7 +42,7 @@ export function trailsOf<L extends Letter>({ header, events, down }: Game): read
     const trail = trails.get(event.type === 'answered' ? event.re : event.letter);
     if (trail === undefined) continue;
     if (event.type === 'answered') trail.answered ??= seq;
-    else if (event.type === 'delivered') trail.arrived ??= seq;
+    else if (event.type === 'delivered') trail[trail.arrived === undefined ? 'arrived' : 'again'] ??= seq;
     else {
       // Only a campaign marks its commander's catches. Elsewhere, a catch is a capture before the messenger was due.
       const isCatch = header.campaign ? event.byRed === true : event.at < (dues.get(messengerKey(event)) ?? 0);
@@ -59,6 +61,7 @@ export interface Hitch<L extends Letter = Letter> {
   readonly type: 'raided' | 'captured' | 'unanswered' | 'late';
   readonly seq: number;
   readonly letter: L;
+  readonly sent: number;
   /** The red army's commander caught it. */
   readonly caught?: true;
 }
@@ -67,10 +70,10 @@ export interface Hitch<L extends Letter = Letter> {
 export function hitchOnRoad<L extends Letter>(trail: Trail<L>, by = Infinity): Hitch<L> | null {
   const { letter, sent, raided, captured, caught } = trail;
   if (arrivedBy(trail, by)) return null;
-  if (raided !== undefined && raided <= by) return { type: 'raided', seq: raided, letter };
+  if (raided !== undefined && raided <= by) return { type: 'raided', seq: raided, letter, sent };
   if (captured !== undefined && captured <= by)
-    return { type: 'captured', seq: captured, letter, ...(caught && { caught }) };
-  return { type: 'late', seq: sent, letter };
+    return { type: 'captured', seq: captured, letter, sent, ...(caught && { caught }) };
+  return { type: 'late', seq: sent, letter, sent };
 }
 
 /** Follows a request and its reply. Null if the reply was back at the moment `by`. */
@@ -79,18 +82,24 @@ export function hitchInExchange<L extends Letter>(
   request: Trail<L>,
   by = Infinity,
 ): Hitch<L> | null {
-  const { letter, arrived, raided } = request;
+  const { letter, sent, arrived, raided } = request;
   if (arrived === undefined || arrived > by) return hitchOnRoad(request, by);
   const reply = trails.find((one) => 're' in one.letter && one.letter.re === letter.id && one.sent <= by);
   if (reply !== undefined) return hitchOnRoad(reply, by);
   return raided !== undefined && raided <= by
-    ? { type: 'raided', seq: raided, letter }
-    : { type: 'unanswered', seq: arrived, letter };
+    ? { type: 'raided', seq: raided, letter, sent }
+    : { type: 'unanswered', seq: arrived, letter, sent };
 }
 
 /** The commander's last catch of a letter that never arrived. */
 export function lastCatch<L extends Letter>(trails: readonly Trail<L>[]): readonly Hitch<L>[] {
   return trails.flatMap((trail) => (trail.caught ? (hitchOnRoad(trail) ?? []) : [])).slice(-1);
+}
+
+/** The last raid on each of the first two seats that were raided. */
+export function raidsIn({ events }: Pick<Game, 'events'>): readonly { readonly seat: Seat; readonly seq: number }[] {
+  const raids = (events as SessionIndex['events']).flatMap((event) => (event.type === 'crashed' ? [event] : []));
+  return [...new Map(raids.map(({ seat, seq }) => [seat, { seat, seq }])).values()].slice(0, 2);
 }
 
 const TELLING: readonly Hitch['type'][] = ['raided', 'captured', 'unanswered', 'late'];

@@ -28,6 +28,9 @@ export function isProtocolEvent(event: RecordEvent): event is ProtocolEvent {
   return RECORD.knows(event);
 }
 
+export const isPossible = (messages: MessageLog, event: ProtocolAct): boolean =>
+  impossible(ROUTING, messages, event) === null;
+
 function preparedOfficer(event: ProtocolAct): Fault | null {
   if (event.type !== 'answered' && event.type !== 'wrote') return null;
   if (event.by !== OFFICER || statesOf(OFFICER).includes(event.notebook.state)) return null;

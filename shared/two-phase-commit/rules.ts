@@ -7,6 +7,7 @@ import {
   decisionIn,
   EMPTY_NOTEBOOK,
   isDecision,
+  STATE_OF,
   type Decision,
   type Letter,
   type LetterKind,
@@ -96,6 +97,13 @@ function decisionSent(kind: LetterKind | null): Decision | null {
 
 function dutyAfter({ promised, decision }: Duty, { sends }: Effect, decisions: readonly Decision[]): Duty {
   return { promised: promised || sends === 'yes', decision: decision ?? decisions[0] ?? null };
+}
+
+/** What the notebook must say once this letter has left. */
+export function rightState({ duty }: SeatState, sends: LetterKind | null): NotebookState {
+  const decision = duty.decision ?? decisionSent(sends);
+  if (decision !== null) return STATE_OF[decision];
+  return duty.promised || sends === 'yes' ? 'prepared' : 'working';
 }
 
 /** The duty of a seat that believes its notebook. A decided notebook doesn't say whether the seat promised. */

@@ -6,6 +6,7 @@ import type { RuleId as AnyRuleId } from '../game/verdict.ts';
 import { indexRecord } from '../replay/session-index.ts';
 import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
+import { accountOf } from './account.ts';
 import { hintsOn, nextMove } from './help.ts';
 import type { Verdict } from './judge.ts';
 import { isDecision, REPLIES, statesOf, decisionIn, STATE_OF } from './letters.ts';
@@ -14,7 +15,6 @@ import { OFFICER, RULES } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 import { advance, newReferee } from './referee.ts';
 import { isInDoubt, findingOn, newSeatState, noteLetter, noteRaid, type Effect } from './rules.ts';
-import { factsOf, fatalSlip } from './story.ts';
 import type { PlayerView } from './view.ts';
 import { protocol } from './protocol.ts';
 import { questionBefore } from './questions/from-game.ts';
@@ -102,11 +102,15 @@ const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
       return [{ seq: event.seq - 1, seat: moverOf(event), move, rule, interest }];
     });
   },
-  upsetIn(_header, _events, verdict) {
-    const slip = fatalSlip(verdict);
-    return slip && { kind: 'split', causes: [{ seq: slip.seq, seat: slip.by, rule: slip.world ? null : slip.rule }] };
+  upsetIn(header, events, verdict) {
+    if (verdict.outcome !== 'broken') return null;
+    const { blame } = accountOf(verdict, indexRecord(protocol, { header, events }, notation));
+    return {
+      kind: 'split',
+      causes: blame.map(({ seq, by, rule, world }) => ({ seq, seat: by, rule: world ? null : rule })),
+    };
   },
-  pointsIn: (record, verdict) => factsOf(indexRecord(protocol, record, notation), verdict).points,
+  pointsIn: (record, verdict) => accountOf(verdict, indexRecord(protocol, record, notation)).points,
   isMistake,
   questionBefore: (header, before, { seat, move, rule }, seed) => {
     const isAboutDeciding = rule === null ? move.type !== 'answer' : DECIDING.has(rule);

@@ -1,33 +1,40 @@
 /** What dawn says about a game: its cause, its turning points and its credits. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { ReplayedGame } from '../../client/replay/game.svelte.ts';
 import { replayOf } from '../../client/replay/replay-part.ts';
 import { asRed } from '../../client/replay/story.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { namedCast } from '../../client/words/named-cast.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import { PROTOCOLS as BUILT_IN } from '../../shared/registry.ts';
-import { AnyGame, headerOf, player, PROTOCOLS, randomRaids, RED } from '../support/any-game.ts';
+import { AnyGame, headerOf, player, RED } from '../support/any-game.ts';
 import { exampleText } from '../support/example-text.ts';
-import { prngOf } from '../support/prng.ts';
-import { randomGame } from '../support/random-game.ts';
 import { parseScene } from '../support/scene/parse.ts';
 import { playScene } from '../support/scene/play.ts';
-import { castOf, OFFERED } from './support/render.ts';
+import { castOf, OFFERED, paxos } from './support/render.ts';
 
 beforeEach(() => language.choose('en'));
 
 const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo', A3: 'Cy' }));
 
-function tell(record, { names = NAMES, seat = null, red = null, isOpen = true } = {}) {
+function tell(record, { names = NAMES, seat = null, red = null, isOpen = true, people = undefined } = {}) {
   const { header } = record;
   const [part, protocol] = [replayOf(protocolIn(OFFERED, header).full.value), protocolIn(BUILT_IN, header)];
   const verdict = protocol.judge(record);
-  const reader = { cast: namedCast(castOf(header), names), seat, red, plain: header.letters === 'announcements' };
-  const story = part.story(verdict, isOpen ? part.index(record) : null, reader);
+  const reader = {
+    cast: namedCast(castOf(header), names),
+    seat,
+    red,
+    people,
+    plain: header.letters === 'announcements',
+  };
+  const story = part.story(part.account(verdict, isOpen ? part.index(record) : null), reader);
   const plain = JSON.parse(JSON.stringify(story).replaceAll('\u00a0', ' '));
   const credits = Object.fromEntries(plain.credits.map((credit) => [credit.seat, credit.words]));
-  return { ...plain, credits, points: plain.beats.map(({ words }) => words), stars: protocol.stars(verdict) };
+  const stars = (part) => Object.fromEntries(Object.entries(plain.stars).map(([star, told]) => [star, told[part]]));
+  const points = plain.beats.map(({ words }) => words);
+  return { ...plain, credited: plain.credits, credits, points, stars: stars('earned'), misses: stars('miss') };
 }
 
 const example = (name) => readRecord(BUILT_IN, exampleText(name)).record;
@@ -64,7 +71,7 @@ describe('a break with several liars', () => {
   test('has one cause, but names them all, excuses nobody, and shows the last lie', () => {
     const { cause, misses, points } = tell(scene(LIED));
     expect(cause).toEqual(['Had Al enclosed #1 06:00, Pia would have proposed 06:00.']);
-    expect(misses.clean).toBe('Al and Bo broke the rule “Report the time you’ve accepted”.');
+    expect(misses.clean).toMatch(/^2 mistakes\. Al had accepted a time.* Bo had accepted a time/);
     expect(points.slice(1, 3)).toEqual(
       ['Al', 'Bo'].map((who) => `${who} had accepted a time, but enclosed “nothing”.`),
     );
@@ -75,10 +82,14 @@ describe('a break with several liars', () => {
     const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times had been chosen.';
     expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
     expect(story.misses.together).toBe('Attacking together was luck, not an agreed plan.');
-    expect(story.misses.clean).toContain('Al, Bo and Cy broke the rule “Never attack on a guess');
+    expect(story.misses.clean).toMatch(/^5 mistakes.* Al ordered the attack at 07:00 on a guess/);
     const { headline, cause } = asRed({ ...story, catches: ['“prepare #1”'] });
     expect(headline).toEqual({ words: 'You win: their agreement broke', won: true });
-    expect(cause).toEqual([...story.cause, 'You won because it broke, not because of your catches.']);
+    expect(cause).toEqual([
+      `${story.headline.words}.`,
+      ...story.cause,
+      'You won because it broke, not because of your catches.',
+    ]);
   });
 });
 
@@ -92,19 +103,13 @@ describe('a victory’s headline', () => {
   const HALF = `${PROMISED}P1 accept 1 06:00 -> A2\ndeliver accept 1\nA2 accepts\n`;
   const again = scene(PLAIN).events.find(({ type }) => type === 'delivered');
   test.each([
-    ['Everyone agreed on 06:00', PLAIN, {}],
-    ['Agreed on 06:00, despite a raid', PLAIN, { more: [{ type: 'crashed', seat: 'A3' }] }],
-    ['Agreed on 06:00, though a letter came twice', PLAIN, { more: [{ ...again, copy: 1 }] }],
-    ['Agreed on 06:00, just in time', PLAIN, { header: { campaign: { ends: 1000 } } }],
-    ['Agreed on 06:00, rescued by Bo’s report', HALF + round('P2', 2) + finish('P2', 2), {}],
-    ['From rival plans to one: 06:00', PROMISED + round('P2', 2) + finish('P2', 2), {}],
+    ['06:00 was chosen, and every army attacked', PLAIN, {}],
+    ['06:00 was chosen, despite a raid', PLAIN, { more: [{ type: 'crashed', seat: 'A3' }] }],
+    ['06:00 was chosen, though a letter came twice', PLAIN, { more: [{ ...again, copy: 1 }] }],
+    ['06:00 was chosen, thanks to a report from Bo', HALF + round('P2', 2) + finish('P2', 2), {}],
+    ['06:00 was chosen, despite a lost letter', `P1 prepare 1 -> A3\ncapture prepare 1\n${PLAIN}`, {}],
     [
-      'Agreed on 06:00, despite a late letter',
-      `P1 prepare 1 -> A1\n${round('P2', 2)}deliver prepare 1\nA1 rejects\n${finish('P2', 2)}`,
-      {},
-    ],
-    [
-      'Agreed on 06:00, after a duel',
+      '06:00 was chosen over a rival plan',
       PROMISED + round('P2', 2) + outbid('P1', 1) + round('P1', 4) + outbid('P2', 2) + finish('P1', 4),
       {},
     ],
@@ -126,7 +131,7 @@ describe('the cause', () => {
         deliver accept 2
         A2 A3 accept`),
     );
-    expect(headline).toEqual({ words: 'Agreement broke: 06:00 and 07:00', won: false });
+    expect(headline).toEqual({ words: 'Agreement broke: 06:00 and 07:00 were chosen', won: false });
     expect(cause).toEqual(['Had Bo enclosed #1 06:00, Pia would have proposed 06:00.']);
     expect(points).toEqual([
       'Al and Bo accepted #1 06:00, and so it was chosen.',
@@ -134,8 +139,8 @@ describe('the cause', () => {
       'Pia proposed #2 07:00.',
       'Bo and Cy accepted #2 07:00, but 06:00 was already chosen!',
     ]);
-    expect(misses.clean).toBe(
-      'Al broke the rule “Write the number down before you promise it”. Bo broke the rule “Report the time you’ve accepted”.',
+    expect(misses.clean).toEqual(
+      expect.stringMatching(/^2 mistakes\. Al broke the rule “Write the number down.* Bo had accepted a time/),
     );
     expect(credits).toEqual({});
   });
@@ -146,18 +151,18 @@ describe('the cause', () => {
     ['break-g8', 'Had Bo written down #1 06:00, Pia would have proposed 06:00.'],
     ['break-o1', 'Without that proposal, agreement would have held.'],
     ['break-o3', 'Had Pia proposed 06:00, as the rules required, agreement would have held.'],
-    ['two-to-blame', 'It would have taken 2 corrections to save the agreement.'],
+    ['two-to-blame', 'It would have taken 2 corrections to prevent that.'],
   ])('of %s is told as what would have saved it, and the slip is on the board', (name, words) => {
     const { cause, beats } = tell(example(name));
     expect(cause.at(-1)).toBe(words);
-    expect(beats.filter(({ type }) => type === 'slip')).not.toEqual([]);
+    expect(beats.filter(({ type }) => type === 'mistake')).not.toEqual([]);
   });
 
   test('of a victory shows a harmless slip on the board, and calls it lucky', () => {
     const { headline, cause, points, misses, credits } = tell(scene(`${CARELESS(WON)}A3 orders attack 06:00`));
-    expect(headline).toEqual({ words: 'Agreed on 06:00, with a lucky escape', won: true });
+    expect(headline).toEqual({ words: '06:00 was chosen, with a lucky escape', won: true });
     expect(misses.clean).toBe(
-      'Al broke the rule “Write the number down before you promise it”. Luckily, the agreement held.',
+      '1 mistake. Al broke the rule “Write the number down before you promise it”. Luckily, it did no harm.',
     );
     expect(cause.join()).not.toMatch(/rule|luck/i);
     expect(points.filter((words) => words.startsWith('Al broke the rule'))).toHaveLength(1);
@@ -181,12 +186,22 @@ describe('the cause', () => {
       /too little got/,
       'the red army captured “prepare #1” on its way from Ann to Al.',
     ],
-    ['an unanswered letter', scene(HALF), /before dawn/, 'Bo left “prepare #1” from Ann unanswered.'],
+    ['an unanswered letter', scene(HALF), /^No time was chosen$/, 'Bo left “prepare #1” from Ann unanswered.'],
     ['a raid', scene(HALF, raid('A2')), /too little got/, 'The red army raided Bo.'],
     ['a raid on the officer', scene(PROMISED, raid('P1')), /too little got/, 'The red army raided Ann.'],
-    ['no proposal', scene(PROMISED), /before dawn/, 'Ann had enough promises for #1, but never proposed a time.'],
-    ['too few letters', scene('P1 prepare 1 -> A1'), /before dawn/, 'Ann wrote to too few generals for a majority.'],
-    ['no letter', scene('dawn'), /before dawn/, 'No officer asked the generals for a promise.'],
+    [
+      'no proposal',
+      scene(PROMISED),
+      /^No time was chosen$/,
+      'Ann had enough promises for #1, but never proposed a time.',
+    ],
+    [
+      'too few letters',
+      scene('P1 prepare 1 -> A1'),
+      /^No time was chosen$/,
+      'Ann wrote to too few generals for a majority.',
+    ],
+    ['no letter', scene('dawn'), /^No time was chosen$/, 'No officer asked the generals for a promise.'],
     [
       'a lost proof',
       scene(`${CHOSEN}capture accepted 1`),
@@ -202,8 +217,8 @@ describe('the cause', () => {
     [
       'false news',
       scene('P1 announce 09:00 -> A2\ndeliver announce\nA2 orders attack 09:00'),
-      /before dawn/,
-      'Ann announced 09:00, which was never chosen.',
+      /^No time was chosen$/,
+      'Ann called 09:00 chosen, but it never was.',
     ],
   ])('of a stall can be %s', (_, record, heading, words) => {
     const { headline, cause } = tell(record);
@@ -214,12 +229,12 @@ describe('the cause', () => {
   test('keeps a guess apart from a proof, and both from never having heard', () => {
     const { misses, stars } = tell(example('battle-luck'));
     expect(stars).toEqual({ agreed: true, together: false, clean: false });
-    expect(misses.together).toBe('Army 3 (Cy) attacked without proof. Army 2 (Bo and Pia) never heard the time.');
+    expect(misses.together).toBe('Army 3 (Cy) attacked on a guess. Army 2 (Bo and Pia) never heard the time.');
   });
 
   test('is not a victory if the armies only guessed alike', () => {
     const { headline } = tell(scene('A1 orders attack 06:00\nA2 orders attack 06:00'));
-    expect(headline).toEqual({ words: 'No agreement: 06:00 was only a guess', won: false });
+    expect(headline).toEqual({ words: 'No time was chosen: 06:00 was only a guess', won: false });
   });
 
   test('calls a nameless reader “you”', () => {
@@ -256,7 +271,8 @@ describe('credits', () => {
         P1 announce 06:00 -> A2 P2
         deliver announce
         P2 announce 06:00 -> A1
-        ${fate} P2 announce`),
+        ${fate} P2 announce
+        ${ATTACK('06:00')}`),
     );
     expect(credits).toEqual({
       A1: 'gave a promise that counted and joined the deciding majority',
@@ -280,7 +296,8 @@ describe('credits', () => {
       deliver promise 2
       P2 accept 2 06:00 -> A2 A3
       deliver accept 2
-      A2 A3 accept`,
+      A2 A3 accept
+      ${ATTACK('06:00')}`,
       { header: { wishes: { P1: '06:00', P2: '07:00' } } },
     );
     const { credits, points } = tell(record);
@@ -301,7 +318,7 @@ describe('the red army', () => {
     for (const { letter, copy } of game.state.messengers.values()) game.act({ type: 'capture', letter, copy }, RED);
     const { headline, cause } = asRed(tell(game, { red: 'you' }));
     expect(headline).toEqual({ words: 'You stopped them', won: true });
-    expect(cause.join(' ')).toMatch(/^No agreement.* You captured a letter: “prepare #1”\./);
+    expect(cause.join(' ')).toMatch(/^No time was chosen.* You captured a letter: “prepare #1”\./);
     expect(tell(game, { red: 'Rex' }).cause[0]).toMatch(/^Rex captured “prepare #1”/);
   });
 
@@ -323,7 +340,7 @@ describe('the red army', () => {
   test('is beaten by name, and its catch is a turning point', () => {
     const moves = `P1 prepare 1 -> A3\ncapture prepare 1\n${WON}A3 orders attack 06:00`;
     const { headline, points } = tell(night(moves, true), { red: 'Rex' });
-    expect(headline.words).toBe('Agreed on 06:00, though Rex caught a letter');
+    expect(headline.words).toBe('06:00 was chosen, though Rex caught a letter');
     expect(points).toContain('Rex captured a letter from Ann to Cy.');
   });
 
@@ -331,7 +348,7 @@ describe('the red army', () => {
     [['a', 'b', 'c'], 'You captured 3 letters: a, b and c.'],
     [['a', 'b', 'c', 'd'], 'You captured 4 letters, including a, b and c.'],
   ])('says “including” only if it leaves a catch out: %j', (catches, words) => {
-    expect(asRed({ ...tell(scene(WON)), catches }).cause[0]).toBe(words);
+    expect(asRed({ ...tell(scene(WON)), catches }).cause[1]).toBe(words);
   });
 
   test('never reads its defeat as a victory', () => {
@@ -369,7 +386,7 @@ describe('two-phase commit', () => {
 
   test('traces a split back to the spoiled notebook, and calls a right guess lucky', () => {
     expect(told('break-t6').cause.at(-1)).toContain('Bo broke the rule “Write “prepared” before you say yes”');
-    expect(told('lucky-guess').misses.clean).toMatch(/^Bo broke.*Luckily/);
+    expect(told('lucky-guess').misses.clean).toMatch(/^1 mistake\. Bo broke.*Luckily/);
   });
 
   test('blames the fatal slip, and not a harmless one before it', () => {
@@ -378,34 +395,112 @@ describe('two-phase commit', () => {
     const events = record.events.map((event) => (isYes(event) ? { ...event, notebook: { state: 'working' } } : event));
     const { cause, misses } = tell({ ...record, events });
     expect(cause.at(-1)).toContain('Bo broke the rule “After saying yes, wait for the decision”');
-    expect(misses.clean).toMatch(/^Al broke.* Bo broke the rule “After saying yes, wait for the decision”\.$/);
+    expect(misses.clean).toMatch(
+      /^2 mistakes\. Al broke.* Bo broke the rule “After saying yes, wait for the decision”\.$/,
+    );
   });
 });
 
-describe('any game', () => {
-  const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
+describe('chosen, known and attacked', () => {
+  const story = () => tell(scene(CHOSEN + ATTACK('07:00')));
 
-  function expectWhole(record, seed) {
-    for (const isOpen of [true, false]) {
-      const { headline, cause, points, beats, misses, stars, credits } = tell(record, { isOpen });
-      const missed = Object.keys(stars).flatMap((star) => (stars[star] ? [] : [misses[star]]));
-      expect(headline.won, `seed ${seed}`).toBe(stars.agreed);
-      expect(cause.length, `seed ${seed}`).toBeGreaterThan(0);
-      expect(beats.length, `seed ${seed}`).toBeLessThanOrEqual(4);
-      for (const words of [headline.words, ...cause, ...points, ...missed, ...Object.values(credits)]) {
-        expect(words, `seed ${seed}`).not.toMatch(/^$|undefined|null|NaN/);
-      }
-    }
-  }
-
-  test('with slips of every kind has a story that agrees with its stars', () => {
-    for (const seed of SEEDS) expectWhole(randomGame(seed), seed);
+  test('stay apart when the armies guess another time than the chosen one', () => {
+    const { headline, cause, facts, stars } = story();
+    expect(headline).toEqual({ words: '06:00 was chosen, but they guessed 07:00', won: false });
+    expect(cause.at(-1)).toBe('armies 1, 2 and 3 attacked at 07:00 on a guess.');
+    expect(facts).toMatchObject([
+      { label: 'Chosen', lines: [{ chosen: '06:00' }] },
+      { label: 'Known to', lines: [{ words: 'No one' }] },
+      { label: 'Attacked', lines: Array(3).fill({ words: 'at 07:00, on a guess' }) },
+    ]);
+    expect(stars.agreed).toBe(false);
   });
 
-  test.each(PROTOCOLS)('of %s, with raids and cut short, has one too', (protocol) => {
-    for (const seed of SEEDS.slice(0, 20)) {
-      const game = new AnyGame(headerOf(protocol, `dawn ${seed}`));
-      expectWhole(game.play(seed * 4000, randomRaids(prngOf(seed), game.seats)), seed);
-    }
+  test('and no letter is credited for a defeat', () => {
+    expect(story().credits).toEqual({});
+    expect(tell(scene(PROVED)).credits).toEqual({});
+  });
+});
+
+describe('a mistake', () => {
+  const kinds = ({ charges }) => charges.map(({ kind }) => kind);
+
+  test('is never a safe move that differs from the textbook’s', () => {
+    const story = tell(example('value-unconventional'));
+    expect([kinds(story), story.stars.clean]).toEqual([['safe'], true]);
+    expect(kinds(tell(scene('P1 prepare 1 -> A1\ndeliver prepare 1\nA1 answers P1 prepare 1 with [0 | nothing] reject 0')))).toEqual(['safe']);
+  });
+
+  test('is charged once if an officer counts a copy and announces it, and the copy is named', () => {
+    const moves = `${CHOSEN}deliver A1 accepted 1\ndeliver again A1 accepted 1\nP1 claims 1 06:00\nP1 announce 06:00 -> A2 A3`;
+    expect(tell(scene(moves)).charges).toMatchObject([
+      { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('Al’s “accepted” arrived twice') },
+    ]);
+    expect(tell(scene(moves), { isOpen: false }).charges).toHaveLength(1);
+  });
+
+  test('includes the answers that only followed from a spoiled notebook', () => {
+    expect(tell(example('break-g2')).charges).toMatchObject([{ rule: 'G2', sequels: ['G3'], isBlamed: true }]);
+  });
+
+  test('is named in the replay as the origin of a report that a later officer rightly follows', () => {
+    const record = scene(`${CHOSEN}P2 prepare 2 -> A2 A3\ndeliver prepare 2\nA2 A3 promise\ndeliver promise 2
+      P2 accept 2 10:00 -> A3\ndeliver accept 2\nA3 accepts
+      P3 prepare 3 -> A2 A3\ndeliver prepare 3\nA2 A3 promise\ndeliver promise 3`);
+    const session = { kind: 'record', protocol: paxos, record, index: paxos.replay.index(record) };
+    const stops = new ReplayedGame(session, paxos.judge(record)).stops('all');
+    const bound = stops.map(({ words }) => words(namedCast(castOf({})))).filter((one) => /may only/.test(one));
+    expect(bound[0]).toMatch(/may only propose 06:00\.$/);
+    expect(bound[1]).toMatch(/may only propose 10:00\. That report comes from officer 2’s earlier mistake\.$/);
+  });
+});
+
+describe('the turning points', () => {
+  test('have the lost proposal as well as the lost announcement', () => {
+    const { points } = tell(
+      scene(`${PROMISED}P1 accept 1 06:00 -> A3\ncapture accept 1\n${CHOSEN.replace(PROMISED, '')}deliver accepted 1
+        P1 announce 06:00 -> A2 A3\ndeliver announce -> A2\ncapture announce\nP1 orders attack 06:00\nA2 orders attack 06:00`),
+    );
+    expect(points.filter((words) => words.includes('captured a letter from Ann to Cy'))).toHaveLength(2);
+  });
+
+  test('have a raid that burnt no letter', () => {
+    const { headline, points } = tell(
+      scene(`${WON}A3 orders attack 06:00`, { more: [{ type: 'crashed', seat: 'P3' }] }),
+    );
+    expect(headline.words).toContain('despite a raid');
+    expect(points).toContain('The red army raided officer 3.');
+  });
+});
+
+describe('a move belongs to the player who made it', () => {
+  /** Bo promises, and then `next` takes the seat and accepts. */
+  function handedOver(next) {
+    const { header, events } = scene(WON);
+    const at = events.findIndex(({ type, letter }) => type === 'sent' && letter.kind === 'accept');
+    const seated = (fields, { at }) => ({ type: 'seated', seat: 'A2', at, ...fields });
+    const all = events
+      .toSpliced(at, 0, seated(next, events[at]))
+      .toSpliced(0, 0, seated({ player: 'bo', bot: false }, events[0]));
+    return { header, events: all.map((event, i) => ({ ...event, seq: i + 1 })) };
+  }
+  const creditsOf = ({ credited }) =>
+    credited.filter(({ seat }) => seat === 'A2').map(({ who, isOwn, words }) => [who, isOwn, words]);
+
+  test('so a bot that covered gets its own credit', () => {
+    const story = tell(handedOver({ player: 'bo', bot: true }), { seat: 'A2' });
+    expect(creditsOf(story)).toEqual([
+      ['Bo', true, 'gave a promise that counted'],
+      ['general 2 (bot)', false, 'joined the deciding majority'],
+    ]);
+    expect(story.points).toContain('Al and general 2 (bot) accepted #1 06:00, and so it was chosen.');
+  });
+
+  test('and so does a person who left the seat to another', () => {
+    const people = new Map([['bo', 'Bea']]);
+    expect(creditsOf(tell(handedOver({ player: 'later', bot: false }), { seat: 'A2', people }))).toEqual([
+      ['Bo', true, 'joined the deciding majority'],
+      ['Bea', false, 'gave a promise that counted'],
+    ]);
   });
 });

@@ -1,4 +1,6 @@
 import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { ReplayedGame } from '../../client/replay/game.svelte.ts';
+import { namedCast } from '../../client/words/named-cast.ts';
 import { replayOf } from '../../client/replay/replay-part.ts';
 import { cleanup, fireEvent, render, screen, within, castOf } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
@@ -38,11 +40,11 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
 
   test('its tour runs forwards, and ends with three things to remember', () => {
     const part = replayOf(protocolIn(OFFERED, session.record.header).full.value);
-    const { verdict } = judged(session);
-    const seqs = part.stops(session.index, verdict).map(({ seq }) => seq);
+    const account = part.account(judged(session).verdict, session.index);
+    const seqs = part.stops(session.index, account).map(({ seq }) => seq);
     expect(seqs.length).toBeGreaterThan(3);
     expect(seqs).toEqual(seqs.toSorted((a, b) => a - b));
-    expect(part.takeaways(session.index, verdict)).toHaveLength(3);
+    expect(part.takeaways(session.index, account)).toHaveLength(3);
   });
 
   test('the keyboard reaches its end and its start', async () => {
@@ -55,16 +57,13 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
 });
 
 test.each([
-  [BLOCKED, /decides to commit.*raids.*is blocked/],
+  [BLOCKED, /decides to commit.*raids.*is blocked.*can only wait/],
   [SPLIT, /breaks a rule.*Atomicity is broken/],
-  ['two-phase-commit/one-veto', /says no.*decides to abort.*go home together/],
+  ['two-phase-commit/one-veto', /says no.*decides to abort.*every army went home/],
 ])('the tour of %s tells its story', (name, story) => {
   const session = exampleSession(name);
-  const stops = replayOf(protocolIn(OFFERED, session.record.header).full.value).stops(
-    session.index,
-    judged(session).verdict,
-  );
-  expect(stops.map(({ words }) => words(castOf(session.record.header))).join(' ')).toMatch(story);
+  const stops = new ReplayedGame(session, judged(session).verdict).stops('all');
+  expect(stops.map(({ words }) => words(namedCast(castOf(session.record.header)))).join(' ')).toMatch(story);
 });
 
 describe('the library', () => {

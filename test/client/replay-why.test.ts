@@ -78,7 +78,7 @@ describe('turning points', () => {
     'every stop has its words in both languages: %s',
     (name) => {
       const { session, verdict } = opened(name);
-      const stops = tourOf(session.index, verdict);
+      const stops = tourOf(session.index, paxos.replay.account(verdict, session.index));
       const told = (['en', 'zh'] as const).map((tag) => {
         language.choose(tag);
         return stops.map((stop) => `${stopWords(stop, castOf({}))} ${stopReason(stop, castOf({})) ?? ''}`);

@@ -5,7 +5,7 @@ import { diagramOf } from '../../client/diagram/diagram-part.ts';
 import { markTitle } from '../../client/diagram/picture-words.ts';
 import { factsOf } from '../../client/paxos/class/game-facts.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
-import VerdictSheet from '../../client/paxos/judge/VerdictSheet.svelte';
+import VerdictSheet from '../../client/judge/VerdictSheet.svelte';
 import { namedCast } from '../../client/words/named-cast.ts';
 import replay from '../../client/paxos/replay/replay.ts';
 import { stopWords as wordsFor } from '../../client/paxos/replay/stop-words.ts';
@@ -41,35 +41,23 @@ function played(id: string, person: Seat) {
 const cast = namedCast(castOf({}));
 const stopWords = (stop) => wordsFor(stop, cast);
 const rowsOf = ({ seqs, words }: Track): readonly string[] => seqs.map((seq) => words(seq, cast));
-const storyFor = (verdict, index, seat) => replay.story(verdict, index, { seat, cast, red: null });
+const storyFor = (verdict, index, seat) => replay.story(replay.account(verdict, index), { seat, cast });
 
 test('a scene that stops when a time is chosen ends on the choice, without a battle', () => {
   const { verdict, index } = played('red-army', 'A1');
-  expect(tourOf(index, verdict).at(-1)?.type).toBe('chosen');
-  expect(replay.battle(verdict, index)).toBeNull();
-  const { headline, cause, charge } = storyFor(verdict, index, null);
-  expect(headline).toEqual({ words: expect.stringContaining('The generals agreed'), won: true });
+  expect(tourOf(index, replay.account(verdict, index)).at(-1)?.type).toBe('chosen');
+  const { headline, cause, charge, battle } = storyFor(verdict, index, null);
+  expect(headline).toEqual({ words: expect.stringMatching(/^\d\d:00 was chosen$/), won: true });
   expect(cause.join()).toContain('it was chosen');
   expect(cause.join()).not.toMatch(/dawn|attack/);
-  expect(charge).toBeNull();
+  expect([charge, battle]).toEqual([null, null]);
 });
 
 test('a lesson’s tour stops at the minority that is overtaken, and skips the routine', () => {
   const { verdict, index } = played('overtaken', 'P2');
-  const stops = tourOf(index, verdict);
-  expect(stops.map(({ type }) => type)).toEqual(['start', 'minority', 'mishap', 'free', 'chosen', 'knows', 'battle']);
+  const stops = tourOf(index, replay.account(verdict, index));
+  expect(stops.map(({ type }) => type)).toEqual(['start', 'minority', 'mishap', 'free', 'chosen', 'knows']);
   expect(stops.map(stopWords)).toContain('06:00 has been accepted under number 1, but only by general 1.');
-});
-
-test('a victory after an unsafe move isn’t called well-earned', () => {
-  const { verdict, index } = played('one-officer', 'P1');
-  const violations = played('stubborn-officer', 'A1').verdict.violations.map((one) => ({ ...one, seq: 1 }));
-  expect(tourOf(index, verdict).map(stopWords).at(-1)).toContain('well-earned');
-  expect(
-    tourOf(index, { ...verdict, violations })
-      .map(stopWords)
-      .at(-1),
-  ).toContain('put that victory at risk');
 });
 
 test('an officer who learns the time in a later round is told which round that was', () => {
@@ -96,27 +84,24 @@ describe('rain', () => {
         .filter(({ type }) => type === 'mishap' || type === 'violation')
         .map((mark) => markTitle(diagramOf(paxos), mark)),
     ).toEqual([RAIN]);
-    const stops = tourOf(index, verdict);
+    const stops = tourOf(index, replay.account(verdict, index));
     expect(stops.filter(({ type }) => ['mishap', 'forgot', 'violation'].includes(type)).map(stopWords)).toEqual([
       `${RAIN}.`,
       'general 2 answers from the erased notebook, and the answer is wrong.',
     ]);
-    expect(takeawaysOf(index, verdict)[0]).toBe('storage');
+    expect(takeawaysOf(index, replay.account(verdict, index))[0]).toBe('storage');
   });
 
   test('is G10 in the verdict, but is charged to no player', () => {
     const sheet = render(VerdictSheet, { verdict, under: 2 }).container.textContent;
     expect(sheet).toContain('G10');
     expect(sheet).toContain('No player was to blame');
-    expect(sheet).not.toContain('Someone made');
-    expect(screen.getByRole('heading', { name: /^The rain/ })).toBeTruthy();
-    expect(screen.queryByRole('heading', { name: 'general 2' })).toBeNull();
-    expect(render(OwnVerdict, { verdict, words: paxos.words, seat: 'A2' }).container.textContent).toContain(
-      'You didn’t break any rules.',
-    );
-    const stopped = render(OwnVerdict, { verdict, words: paxos.words, seat: 'A2', stopped: 2 }).container.textContent;
+    expect(screen.getByRole('heading', { name: 'No mistakes' })).toBeTruthy();
+    const story = storyFor(verdict, index, 'A2');
+    expect(render(OwnVerdict, { story, seat: 'A2' }).container.textContent).toContain('You followed the rules.');
+    const stopped = render(OwnVerdict, { story, seat: 'A2', stopped: 2 }).container.textContent;
     expect(stopped).toContain('The referee stopped you twice.');
-    expect(stopped).not.toContain('break any rules');
+    expect(stopped).not.toContain('followed the rules');
     expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^It wasn’t your fault/);
     expect(factsOf(record, verdict).mistake).toBeNull();
   });
@@ -157,7 +142,7 @@ describe('a raid', () => {
   test('is in the diagram, the events, the tour and the raided seat’s perspective alone', () => {
     expect(index.drawing.marks.map((mark) => markTitle(diagramOf(paxos), mark))).toContain(RAID);
     expect(rowsOf(trackOfAll(paxos, index))).toContain(RAID);
-    expect(tourOf(index, verdict).map(stopWords).join()).toContain(RAID);
+    expect(tourOf(index, replay.account(verdict, index)).map(stopWords).join()).toContain(RAID);
     expect(rowsOf(trackOfOne(paxos, perspectiveOf(index, 'P1')))).toContain(RAID);
     expect(rowsOf(trackOfOne(paxos, perspectiveOf(index, 'P2')))).not.toContain(RAID);
   });

@@ -111,7 +111,7 @@ test('a spectator sees who plays, and then the verdict', async () => {
   await join('Bo');
   await screen.findByRole('heading', { name: m.watch_spectator() });
   await model.rule({ type: 'end' });
-  await screen.findAllByText(m.outcome_short_undecided());
+  await screen.findAllByText(m.outcome_undecided());
 });
 
 test('the red army gets its table, and then the verdict', async () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { accountOf } from '../../shared/paxos/account/account.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
@@ -9,8 +10,8 @@ function opened(name: string) {
   const read = readRecord(exampleText(name));
   if (!read.ok) throw new Error(name);
   const index = sessionIndexOf(read.record);
-  const verdict = judgeRecord(read.record);
-  return { index, verdict, stops: tourOf(index, verdict) };
+  const account = accountOf(judgeRecord(read.record), index);
+  return { index, account, stops: tourOf(index, account) };
 }
 
 test('the turning points of a broken game lead from the mistake to the second time', () => {
@@ -27,7 +28,7 @@ test('a tour that is too long keeps the last number', () => {
 });
 
 test('the tour of a game of announcements follows its letters, and says nothing of ballots', () => {
-  const { index, verdict } = opened('two-armies');
-  const stops = tourOf({ ...index, header: { ...index.header, letters: 'announcements' } }, verdict);
-  expect([...new Set(stops.map(({ type }) => type))]).toEqual(['letter', 'battle']);
+  const { index, account } = opened('two-armies');
+  const stops = tourOf({ ...index, header: { ...index.header, letters: 'announcements' } }, account);
+  expect([...new Set(stops.map(({ type }) => type))]).toEqual(['letter']);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { accountOf } from '../../shared/paxos/account/account.ts';
 import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { chainsOf } from '../../shared/paxos/replay/causes.ts';
@@ -86,6 +87,11 @@ describe('the game mended', () => {
   });
 });
 
+function accounted(record) {
+  const index = sessionIndexOf(record);
+  return [index, accountOf(judgeRecord(record), index)];
+}
+
 function told(stop: Stop): string {
   const { seq, type } = stop;
   return `${seq} ${type}${'seat' in stop ? ` ${stop.seat}` : ''}${'n' in stop ? ` ${stop.n}` : ''}`;
@@ -94,7 +100,7 @@ function told(stop: Stop): string {
 describe('the guided tour', () => {
   test('the crossing scene', () => {
     const record = example('story-crossing');
-    expect(tourOf(sessionIndexOf(record), judgeRecord(record)).map(told)).toEqual([
+    expect(tourOf(...accounted(record)).map(told)).toEqual([
       '0 start',
       '1 proposal P1 1',
       '8 captured P1',
@@ -105,25 +111,24 @@ describe('the guided tour', () => {
       '32 chosen 2',
       '34 knows P2',
       '38 proposal P1 3',
+      '45 captured P1',
       '47 bound P1 3',
       '55 knows P1',
       '57 unknowing',
-      '57 battle',
     ]);
   });
 
   test('the stubborn officer: what broke it comes before that it broke', () => {
     const record = example('story-stubborn');
-    const stops = tourOf(sessionIndexOf(record), judgeRecord(record));
+    const stops = tourOf(...accounted(record));
     const types = stops.map(({ type }) => type);
     expect(types.indexOf('violation')).toBeLessThan(types.indexOf('broken'));
     expect(stops.find(({ type }) => type === 'bound')).toMatchObject({ seat: 'P1', n: 3, values: ['07:00'] });
   });
 
-  test('nothing chosen: it says so', () => {
+  test('nothing chosen: no general is said to have missed it', () => {
     const record = example('duel');
-    const types = tourOf(sessionIndexOf(record), judgeRecord(record)).map(({ type }) => type);
-    expect(types).toContain('undecided');
+    const types = tourOf(...accounted(record)).map(({ type }) => type);
     expect(types).not.toContain('unknowing');
   });
 
@@ -131,16 +136,18 @@ describe('the guided tour', () => {
     for (const seed of SEEDS) {
       const record = random(seed);
       const verdict = judgeRecord(record);
-      const stops = tourOf(sessionIndexOf(record), verdict);
+      const stops = tourOf(...accounted(record));
       expect(stops.length).toBeLessThanOrEqual(14);
       expect([...stops].sort((a, b) => a.seq - b.seq)).toEqual(stops);
       for (const stop of stops) {
-        if (stop.type === 'violation') expect(verdict.violations).toContainEqual(stop.violation);
+        if (stop.type === 'violation')
+          expect(verdict.violations).toContainEqual(
+            expect.objectContaining({ seq: stop.seq, rule: stop.violation.rule }),
+          );
         if (stop.type === 'knows') expect(verdict.knows[stop.seat]).toEqual({ value: stop.value, seq: stop.seq });
         if (stop.type === 'unknowing') for (const seat of stop.generals) expect(verdict.knows[seat]).toBeNull();
       }
       expect(stops.some(({ type }) => type === 'broken')).toBe(verdict.outcome === 'broken');
-      expect(stops.some(({ type }) => type === 'undecided')).toBe(verdict.outcome === 'undecided');
     }
   });
 });
@@ -155,12 +162,12 @@ describe('three lines to take home', () => {
     ['lucky-report', ['luck', 'unknowing', 'chosen-before-known']],
   ])('%s', (name, lines) => {
     const record = example(name);
-    expect(takeawaysOf(sessionIndexOf(record), judgeRecord(record))).toEqual(lines);
+    expect(takeawaysOf(...accounted(record))).toEqual(lines);
   });
 
   test('by chance: where agreement broke, nothing is told as if it had held', () => {
     for (const record of BROKEN) {
-      const lines = takeawaysOf(sessionIndexOf(record), judgeRecord(record));
+      const lines = takeawaysOf(...accounted(record));
       expect(lines[0]).toMatch(/slip/);
       expect(lines).not.toContain('carried-on');
       expect(lines).not.toContain('lost-letters');
@@ -170,7 +177,7 @@ describe('three lines to take home', () => {
   test('by chance: always three, each once', () => {
     for (const seed of SEEDS) {
       const record = random(seed);
-      const lines = takeawaysOf(sessionIndexOf(record), judgeRecord(record));
+      const lines = takeawaysOf(...accounted(record));
       expect(new Set(lines).size).toBe(3);
       for (const line of lines) expect(TAKEAWAYS).toContain(line);
     }

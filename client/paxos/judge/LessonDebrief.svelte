@@ -16,13 +16,13 @@
   import SeatName from '../../parts/SeatName.svelte';
   import AnswerLines from '../../compat/lessons/AnswerLines.svelte';
   import { answers as kept } from '../../compat/lessons/answers.ts';
-  import { lessonHeadline } from '../lessons/headline.ts';
+  import { goalsHeadline } from '../../words/lesson-result.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
   import { indexOf } from '../replayed-session.ts';
   import { ruleWords } from '../../words/by-id.ts';
 
   /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
-  let { model, view, lesson, verdict, session, game, outcome, layout, next }: EndingProps<Verdict> = $props();
+  let { model, view, lesson, verdict, session, game, story: told, layout, next }: EndingProps<Verdict> = $props();
 
   const index = $derived(game && indexOf(game.session));
   /** The game time at which a time was first chosen, if the record shows one. */
@@ -60,8 +60,19 @@
   );
   const score = $derived(delay === null || !index ? null : scoreOf(index, delay));
 
-  const headlineOf = (goals: readonly Reached[], acted: boolean): Headline =>
-    role === null ? outcome : lessonHeadline({ lesson, role, verdict, goals, acted, chosenAt, overBudget });
+  function headlineOf(goals: readonly Reached[], acted: boolean): Headline {
+    if (role === null) return told.headline;
+    if (role !== 'red') return goalsHeadline({ lesson, goals, acted }, told.outcome);
+    const held = delay === null ? told.outcome : m.headline_red_held({ seconds: Math.round(delay / 1000) });
+    return goalsHeadline({ lesson, goals, acted }, held, redFailureWords());
+  }
+
+  function redFailureWords(): string {
+    if (overBudget) return m.headline_red_over_budget();
+    if (verdict.chosen.length === 0) return m.headline_red_early();
+    if (chosenAt === null) return told.outcome;
+    return m.headline_red_agreed_after({ seconds: Math.floor(chosenAt / 1000) });
+  }
 
   /** A lone host in the red army's role is only a spectator, unless the lesson has a delay goal. */
   const counts = $derived(role !== 'red' || (delay !== null && Boolean(index)));

@@ -1,180 +1,126 @@
-/** Dawn's story of a game of Paxos, in words. Each call reads the current language, so callers redraw. */
-import { acceptorOf, proposerOf, quorumOf, type Seat } from '../../../shared/game/seats.ts';
-import type { Violation } from '../../../shared/paxos/finding.ts';
-import { starsOf } from '../../../shared/paxos/judge/judge.ts';
-import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
-import type { Letter } from '../../../shared/paxos/letters.ts';
-import { endsOnChoice, insightOf } from '../../../shared/paxos/replay/reasons.ts';
-import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
-import {
-  ballotFor,
-  copiedPromise,
-  gameOf,
-  votesFor,
-  type Ballot,
-  type Game,
-} from '../../../shared/paxos/story/ballots.ts';
-import {
-  falseNews,
-  outbidIn,
-  unawareArmies,
-  whatIf,
-  whyUndecided,
-  whyUnheard,
-  type Stall,
-} from '../../../shared/paxos/story/cause.ts';
-import { deedsIn, type Deed } from '../../../shared/paxos/story/credits.ts';
-import { highlightOf, type Highlight } from '../../../shared/paxos/story/highlight.ts';
-import { pointsIn, type Point } from '../../../shared/paxos/story/points.ts';
-import { creditsOf, voiceOf, type Beat, type Reader, type Story, type Voice } from '../../replay/story.ts';
+/** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
+import { acceptorOf, armyOf, proposerOf, type Acceptor } from '../../../shared/game/seats.ts';
+import type { Violation } from '../../../shared/game/verdict.ts';
+import type { Account, Army } from '../../../shared/paxos/account/account.ts';
+import type { Deed } from '../../../shared/paxos/account/credits.ts';
+import type { Insight } from '../../../shared/paxos/account/insight.ts';
+import type { Point } from '../../../shared/paxos/account/points.ts';
+import type { Battle } from '../../board/battle.ts';
 import { m } from '../../i18n/generated/messages.js';
+import type { Fact, Reader, Story } from '../../replay/story.ts';
+import { voiceOf } from '../../replay/voice.ts';
+import type { NamedCast } from '../../words/named-cast.ts';
 import { listed } from '../../words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
-import { armiesWords, insightWords, ordersWords } from '../words/outcome.ts';
+import { beatOf, mistakeWords, pointWords, type Telling } from './point-words.ts';
 
-interface Telling extends Voice<Letter> {
-  readonly verdict: Verdict;
-  /** Null without the record. */
-  readonly game: Game | null;
-  readonly reader: Reader;
-}
-
-export function storyOf(verdict: Verdict, index: SessionIndex | null, reader: Reader): Story {
-  const game = index && gameOf(index, verdict);
-  const telling = { ...voiceOf(reader, index?.header, game?.trails ?? [], letterLabel), verdict, game, reader };
-  const { battle, outcome, violations } = verdict;
-  const { seat, cast, plain = false } = reader;
-  const isFought = index === null || !endsOnChoice(index);
-  const won = plain ? battle.outcome === 'victory' : hasWon(verdict) || (outcome === 'consensus' && !isFought);
-  const insight = seat === null || plain ? null : insightOf(index, verdict, seat);
-  const isLucky = battle.outcome === 'victory' && !hasWon(verdict);
-  const deeds = (game === null ? [] : deedsIn(game)).map((deed) => ({ ...deed, words: deedWords(deed) }));
-  const orders = ordersWords(battle).map(cast.sentence).join(' ');
+export function storyOf(account: Account, reader: Reader): Story {
+  const { cast, seat = null, plain = false } = reader;
+  const telling = { ...voiceOf(account, reader, letterLabel), account, cast };
+  const { ending, attacked, stars } = account;
+  const isFought = ending !== 'chosen';
+  const insight = seat === null || plain ? null : account.insights[seat];
+  const isLucky = attacked !== null && !stars.agreed;
+  const orders = ordersWords(account.armies).map(cast.sentence).join(' ');
+  const miss = { broken: m.dawn_miss_broken, undecided: m.reason_undecided, consensus: m.dawn_miss_battle };
+  const shortfall = shortfalls(telling).slice(0, 2).map(cast.sentence).join(' ') || m.dawn_miss_no_plan();
   return {
-    beats: (game === null ? [] : pointsIn(game)).map((point) => ({ ...point, ...beatOf(point, telling) })),
-    charge: isFought ? (luckWords(verdict) ?? orders) || m.dawn_no_charge() : null,
-    headline: { words: plain ? plainHeadline(verdict) : headlineWords(telling, isFought), won },
-    cause: plain ? plainCause(telling) : causeWords(telling, isFought),
-    misses: {
-      agreed: { broken: m.dawn_miss_broken, undecided: m.reason_undecided, consensus: m.dawn_miss_battle }[outcome](),
-      together:
-        isLucky && outcome !== 'consensus'
-          ? m.dawn_miss_luck()
-          : shortfalls(telling).slice(0, 2).map(cast.sentence).join(' ') || m.dawn_miss_no_plan(),
-      clean: telling.slips(index === null ? violations : violations.map((one) => byPlayer(one, index)), won),
-    },
-    insight: insight && insightWords(insight, cast),
-    credits: creditsOf(deeds, reader),
-    upset: outcome === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
-    deeds,
-    catches: telling.catches,
+    ...telling.common(
+      {
+        agreed: [m.dawn_star_agreed(), miss[account.outcome]()],
+        together: isLucky && ending !== 'astray' ? m.dawn_miss_luck() : shortfall,
+      },
+      (mistake: Account['mistakes'][number]) => mistakeWords(mistake, telling),
+    ),
+    headline: plain ? plainHeadline(account) : { words: headlineWords(telling), won: account.won },
+    outcome: plain ? plainHeadline(account).words : outcomeWords(account),
+    cause: plain ? plainCause(telling) : causeWords(telling),
+    beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
+    charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
+    battle: isFought ? battleOf(account) : null,
+    credits: telling.credits(account.deeds, deedWords),
+    facts: factsOf(account),
+    insight: insight ? insightWords(insight, cast) : null,
+    upset: ending === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
   };
 }
 
-/** The referee charges an army with an unproven order. Dawn names the player who gave it. */
-function byPlayer(violation: Violation, { events }: SessionIndex): Violation {
-  const event = events.find(({ seq }) => seq === violation.seq);
-  return violation.rule === 'X1' && event?.type === 'ordered' ? { ...violation, by: event.by } : violation;
+const timesOf = ({ chosen }: Account): readonly string[] => [...new Set(chosen.map(({ value }) => value))];
+
+function outcomeWords(account: Account): string {
+  const [value, ...more] = timesOf(account);
+  if (value === undefined) return m.dawn_head_undecided();
+  return more.length === 0 ? m.dawn_head_chosen({ value }) : m.dawn_head_broken({ values: listed([value, ...more]) });
 }
 
-const hasWon = (verdict: Verdict): boolean => starsOf(verdict).agreed;
-
-function headlineWords(telling: Telling, isFought: boolean): string {
-  const { verdict, game } = telling;
-  const { battle, outcome, chosen, knows } = verdict;
-  const [first] = chosen;
-  if (outcome === 'broken') {
-    return m.dawn_head_broken({ values: listed([...new Set(chosen.map(({ value }) => value))]) });
+function headlineWords(telling: Telling): string {
+  const { account } = telling;
+  const times = { value: timesOf(account)[0] ?? '', guess: account.attacked ?? '' };
+  switch (account.ending) {
+    case 'broken':
+    case 'chosen':
+      return outcomeWords(account);
+    case 'undecided': {
+      const [stall] = account.cause.flatMap((point) => (point.type === 'stall' ? [point.stall.type] : []));
+      if (stall === 'duel') return m.dawn_head_duel();
+      const isBlockade = stall === 'captured' || stall === 'raided' || stall === 'cut-off';
+      return isBlockade ? m.dawn_head_blockade() : outcomeWords(account);
+    }
+    case 'together':
+      return victoryWords(times.value, telling);
+    default:
+      return {
+        guessed: m.dawn_head_guess,
+        astray: m.dawn_head_astray,
+        unknown: m.dawn_head_unknown,
+        unheard: m.dawn_head_unheard,
+        unused: m.dawn_head_unused,
+        most: m.dawn_head_most,
+        unproven: m.dawn_head_unproven,
+      }[account.ending](times);
   }
-  if (battle.value !== null && !hasWon(verdict)) return m.dawn_head_guess({ value: battle.value });
-  if (first === undefined) {
-    const [stall] = game === null ? [] : whyUndecided(game);
-    if (stall?.type === 'duel') return m.dawn_head_duel();
-    const isBlockade = stall?.type === 'captured' || stall?.type === 'raided' || stall?.type === 'cut-off';
-    return isBlockade ? m.dawn_head_blockade() : m.dawn_head_undecided();
-  }
-  const { value } = first;
-  if (!isFought) return m.headline_agreed({ value });
-  if (!hasWon(verdict)) {
-    if (Object.values(knows).every((since) => since === null)) return m.dawn_head_unknown({ value });
-    const heard = battle.armies.length - unawareArmies(verdict).length;
-    return (heard < quorumOf(battle.armies.length) ? m.dawn_head_unheard : m.dawn_head_unused)({ value });
-  }
-  if (battle.armies.some((army) => army.value !== value)) return m.dawn_head_most({ value });
-  if (!battle.earned) return m.dawn_head_unproven({ value });
-  const highlight = game && highlightOf(game);
-  return highlight === null ? m.dawn_head_all({ value }) : highlightWords(highlight, value, telling);
 }
 
-const HIGHLIGHTS = {
-  slip: m.dawn_head_slip,
-  raid: m.dawn_head_raid,
-  copy: m.dawn_head_copy,
-  close: m.dawn_head_close,
-  duel: m.dawn_head_duel_won,
-  late: m.dawn_head_late,
-  losses: m.dawn_head_losses,
-  rivals: m.dawn_head_rivals,
-} as const;
-
-function highlightWords(highlight: Highlight, value: string, { captor, label }: Telling): string {
-  if (highlight.type === 'catches') return m.dawn_head_catches({ value, red: captor, count: highlight.count });
-  if (highlight.type === 'rescue') return m.dawn_head_rescue({ value, who: label(highlight.by) });
-  return HIGHLIGHTS[highlight.type]({ value });
-}
-
-/** Null unless the armies won their battle although agreement broke. */
-function luckWords({ outcome, battle: { value, armies }, chosen }: Verdict): string | null {
-  if (outcome !== 'broken' || value === null) return null;
-  const together = armies.filter((one) => one.value === value).map(({ army }) => army);
-  const count = new Set(chosen.map((pair) => pair.value)).size;
-  return m.dawn_lucky_charge({ armies: armiesWords(together), value, count });
-}
-
-function causeWords(telling: Telling, isFought: boolean): readonly string[] {
-  const { verdict, game, who } = telling;
-  const [first] = verdict.chosen;
-  const luck = luckWords(verdict);
-  if (verdict.outcome === 'broken') return [...(luck === null ? [] : [luck]), ...blameWords(telling)];
-  const lie = game && falseNews(game);
-  const misled = lie === null ? [] : [m.dawn_false_news({ who: who(lie.slip.by), value: lie.value })];
-  const told = (stalls: readonly Stall[]) => stalls.map((stall) => stallWords(stall, telling));
-  if (first === undefined) return game === null ? [m.tour_undecided()] : [...misled, ...told(whyUndecided(game))];
-  const by = game === null ? [] : votesFor(game, first).map((vote) => vote.by);
-  const chosen =
-    by.length === 0 ? m.reason_chosen(first) : m.dawn_chosen({ who: telling.all(by.sort()), pair: pairSign(first) });
-  if (game === null) return [chosen];
-  const unheard = isFought ? told(whyUnheard(game)) : [];
-  if (isFought && !hasWon(verdict)) return misled.length + unheard.length > 0 ? [...misled, ...unheard] : [chosen];
-  return [...howAgreed(game, ballotFor(game, first), telling), chosen, ...misled, ...unheard].slice(-2);
-}
-
-/** How a rivalry was settled, if there was one. */
-function howAgreed(game: Game, deciding: Ballot | undefined, telling: Telling): readonly string[] {
-  const carried = [deciding, ...game.ballots].find(
-    (one) => one !== undefined && one.gaveUp !== null && one.proposal?.value === deciding?.proposal?.value,
+/** Names the rarest of the turning points, so that victories read differently. */
+function victoryWords(value: string, { account: { points, catches, chosen }, captor, who }: Telling): string {
+  const has = (type: Point['type']): boolean => points.some((point) => point.type === type);
+  const lost = points.flatMap((point) =>
+    point.type === 'stall' && point.stall.type === 'captured' ? [point.stall] : [],
   );
-  if (carried?.proposal) return [proposalWords(carried, carried.proposal.value, telling)];
-  const beaten = outbidIn(game).find(({ rival }) => rival === deciding);
-  return beaten === undefined ? [] : [outbidWords(beaten.ballot, beaten.rival, telling)];
+  const [rescue] = points.flatMap((point) =>
+    point.type === 'proposed' && point.ballot.n === chosen[0]?.n ? (point.ballot.report ?? []) : [],
+  );
+  if (points.some((one) => one.type === 'mistake' && one.mistake.severity === 'unsafe'))
+    return m.dawn_head_slip({ value });
+  if (has('raid')) return m.dawn_head_raid({ value });
+  if (lost.some(({ caught }) => caught)) return m.dawn_head_catches({ value, red: captor, count: catches.length });
+  if (has('copied')) return m.dawn_head_copy({ value });
+  if (rescue) return m.dawn_head_rescue({ value, who: who(rescue.letter.from, rescue.sent) });
+  if (lost.length > 0) return m.dawn_head_losses({ value });
+  return has('outbid') ? m.dawn_head_rivals({ value }) : m.dawn_head_all({ value });
 }
 
-function blameWords(telling: Telling): readonly string[] {
-  const { verdict, game, who, charged } = telling;
-  const { blame } = verdict;
-  const [blamed] = blame;
-  if (blamed === undefined) return [];
-  const charges = [
-    ...blame.filter(({ world }) => world === true).map((one) => rainWords(one, telling)),
-    ...telling.broke(blame.filter(({ world }) => world !== true)),
-  ];
-  if (blame.length > 1) return [...charges, m.dawn_blame_many({ count: blame.length })];
-  if (game === null || blamed.world === true) return charges;
-  const { instead, effect } = whatIf(game, blamed);
+function causeWords(telling: Telling): readonly string[] {
+  const { account } = telling;
+  const { ending, cause, chosen, armies } = account;
+  const luck = luckWords(account);
+  if (ending === 'broken')
+    return [...(luck === null ? [] : [luck]), ...telling.blame((one) => whatIfWords(one, telling))];
+  const guesses = ending === 'astray' ? ordersWords(armies.filter(({ basis }) => basis === 'guess')) : [];
+  if (cause.length > 0) return [...cause.map((point) => pointWords(point, telling)), ...guesses];
+  return [chosen[0] === undefined ? m.chosen_none() : m.reason_chosen(chosen[0]), ...guesses];
+}
+
+function whatIfWords(blamed: Violation, telling: Telling): readonly string[] {
+  const { account, who, charged } = telling;
+  const mistake = account.mistakes.find(({ seq }) => seq === blamed.seq);
+  if (mistake === undefined) return [];
+  if (account.whatIf === null) return [mistakeWords(mistake, telling), m.dawn_if_corrected()];
+  const { instead, effect } = account.whatIf;
   const params = {
-    who: who(blamed.by),
+    who: who(mistake.by, mistake.seq),
     effect:
-      effect === null ? m.dawn_then_one() : m.dawn_then_proposed({ who: who(effect.officer), value: effect.value }),
+      effect === null ? m.dawn_then_one() : m.dawn_then_proposed({ ...effect, who: who(effect.officer, effect.seq) }),
   };
   switch (instead.type) {
     case 'enclose':
@@ -188,144 +134,130 @@ function blameWords(telling: Telling): readonly string[] {
     case 'propose':
       return [m.dawn_if_proposed({ ...params, value: instead.value })];
     case 'wait':
-      return [
-        slipWords(blamed, game.trails.find(({ sent }) => sent === blamed.seq)?.letter, telling),
-        m.dawn_if_waited(params),
-      ];
+      return [mistakeWords(mistake, telling), m.dawn_if_waited(params)];
     case 'keep-rule':
-      return [m.dawn_if_kept({ ...params, name: charged(blamed).name })];
+      return [m.dawn_if_kept({ ...params, name: charged(mistake).name })];
   }
 }
 
-const rainWords = ({ by }: Violation, { reader }: Telling): string =>
-  by === reader.seat ? m.reason_rain_own() : m.reason_rain({ who: reader.cast.label(by) });
-
-function stallWords(stall: Stall, { who, all, hitch, raided }: Telling): string {
-  switch (stall.type) {
-    case 'unasked':
-      return m.dawn_unasked();
-    case 'duel':
-      return m.dawn_duel({ who: all(stall.officers), rounds: stall.rounds });
-    case 'refused':
-      return m.dawn_refused({ who: who(stall.letter.from), officer: who(stall.letter.to) });
-    case 'too-few':
-      return m.dawn_too_few({ who: who(stall.officer) });
-    case 'unproposed':
-      return m.dawn_unproposed({ who: who(stall.officer), n: stall.n });
-    case 'unannounced':
-      return m.dawn_unannounced({ who: who(stall.officer), value: stall.value });
-    case 'cut-off':
-      return raided(stall.officer);
-    default:
-      return hitch(stall);
-  }
+function armiesWords(armies: readonly Army[]): string {
+  const [army = 0, ...more] = armies.map((one) => one.army);
+  return more.length === 0 ? m.seat_army({ army }) : m.seat_armies({ armies: listed([army, ...more].map(String)) });
 }
 
-/** What kept each army from attacking at the chosen time, knowing it. */
-function shortfalls({ verdict, reader: { cast } }: Telling): readonly string[] {
-  const { battle, outcome, chosen } = verdict;
-  const unaware = unawareArmies(verdict);
-  const plan = outcome === 'consensus' ? chosen[0]?.value : undefined;
-  const kinds = [
-    [m.dawn_army_guessed, battle.armies.filter(({ justified }) => !justified)],
-    [m.dawn_army_astray, battle.armies.filter(({ value, justified }) => justified && value !== null && value !== plan)],
-    [m.dawn_army_unheard, battle.armies.filter(({ army, value }) => value === null && unaware.includes(army))],
-    [m.dawn_army_stayed, battle.armies.filter(({ army, value }) => value === null && !unaware.includes(army))],
-  ] as const;
-  return kinds.slice(0, plan === undefined ? 1 : undefined).flatMap(([say, armies]) => {
-    if (armies.length === 0) return [];
-    const [words, seats] = [armiesWords(armies.map(({ army }) => army)), [acceptorOf, proposerOf]];
-    const names = armies.flatMap(({ army }) => seats.flatMap((seatOf) => cast.player(seatOf(army)) ?? []));
-    const isNamed = armies.length === 1 && names.length > 0;
-    return [say({ armies: isNamed ? m.dawn_army_named({ army: words, names: listed(names) }) : words })];
+function ordersWords(armies: readonly Army[]): readonly string[] {
+  return [...new Set(armies.flatMap(({ value }) => value ?? []))].map((value) => {
+    const together = armies.filter((one) => one.value === value);
+    const words = armiesWords(together);
+    if (together.every(({ basis }) => basis === 'guess')) return m.outcome_guess({ armies: words, value });
+    return together.length === 1
+      ? m.outcome_alone({ army: words, value })
+      : m.outcome_together({ armies: words, value });
   });
 }
 
-function plainHeadline({ battle }: Verdict): string {
-  return { victory: m.dawn_head_together, defeat: m.dawn_head_alone, stalemate: m.outcome_stalemate }[battle.outcome]();
+/** Null unless the armies won their battle although agreement broke. */
+function luckWords(account: Account): string | null {
+  const { ending, attacked: value, armies } = account;
+  if (ending !== 'broken' || value === null) return null;
+  const together = armiesWords(armies.filter((one) => one.value === value));
+  return m.dawn_lucky_charge({ armies: together, value, count: timesOf(account).length });
 }
 
-function plainCause({ verdict: { battle }, game, who }: Telling): readonly string[] {
-  const last = game?.trails.at(-1)?.letter.from;
+/** What kept each army from attacking at the chosen time, knowing it. */
+function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): readonly string[] {
+  const plan = outcome === 'consensus' ? chosen[0]?.value : undefined;
+  const kinds = [
+    [m.dawn_army_guessed, armies.filter(({ basis }) => basis === 'guess')],
+    [m.dawn_army_astray, armies.filter(({ value, basis }) => basis === 'informed' && value !== null && value !== plan)],
+    [m.dawn_army_unheard, armies.filter(({ basis }) => basis === 'unheard')],
+    [m.dawn_army_stayed, armies.filter(({ value, basis }) => basis === 'informed' && value === null)],
+  ] as const;
+  return kinds.slice(0, plan === undefined ? 1 : undefined).flatMap(([say, some]) => {
+    if (some.length === 0) return [];
+    const names = some.flatMap(({ army }) => [acceptorOf, proposerOf].flatMap((of) => cast.player(of(army)) ?? []));
+    const isNamed = some.length === 1 && names.length > 0;
+    return [
+      say({
+        armies: isNamed ? m.dawn_army_named({ army: armiesWords(some), names: listed(names) }) : armiesWords(some),
+      }),
+    ];
+  });
+}
+
+function battleOf({ armies, attacked, ending }: Account): Battle {
+  return {
+    // The sun doesn't rise over two chosen times, even if the orders happened to match.
+    won: attacked !== null && ending !== 'broken',
+    orders: armies.map(({ army, value }) => ({
+      seat: acceptorOf(army),
+      words: value === null ? m.army_holds() : m.army_attacks({ value }),
+      fate: value === null ? 'stays' : value === attacked ? 'attacks' : 'repelled',
+    })),
+  };
+}
+
+/** A time that is chosen again is shown this often. */
+const SHOWN = 3;
+
+function factsOf(account: Account): readonly Fact[] {
+  const { chosen, known, told, armies } = account;
+  const since = ({ seat, value, seq }: Account['known'][number]) => ({
+    who: seat,
+    seq,
+    words: m.knew_since({ value, seq }),
+  });
+  const choices = timesOf(account).flatMap((time) =>
+    chosen
+      .filter(({ value }) => value === time)
+      .slice(0, SHOWN)
+      .map(({ n, seq }, i) => ({ chosen: time, seq, words: (i === 0 ? m.chosen_first : m.chosen_again)({ n, seq }) })),
+  );
+  const orders = armies.flatMap(({ army, value, basis }) => {
+    const say = basis === 'guess' ? m.army_attacked_guessing : m.army_attacked;
+    return value === null ? [] : [{ who: `army ${army}` as const, words: say({ value }) }];
+  });
   return [
-    ...ordersWords(battle),
-    ...(battle.outcome === 'victory' ? [m.outcome_unsure()] : []),
-    ...(last === undefined ? [] : [m.reason_unconfirmed({ who: who(last) })]),
+    { label: m.line_chosen(), lines: choices.length > 0 ? choices : [{ words: m.chosen_none() }] },
+    { label: m.line_knew(), lines: known.length > 0 ? known.map(since) : [{ words: m.knew_nobody() }] },
+    ...(told.length > 0 ? [{ label: m.line_told(), lines: told.map(since) }] : []),
+    { label: m.line_attacked(), lines: orders.length > 0 ? orders : [{ words: m.dawn_no_charge() }] },
   ];
 }
 
-function proposalWords({ officer, report, gaveUp, n }: Ballot, value: string, { who }: Telling): string {
-  if (report === null) return m.dawn_proposed({ who: who(officer), pair: pairSign({ n, value }) });
-  const params = { who: who(officer), reporter: who(report.from), value };
-  return gaveUp === null ? m.dawn_adopted(params) : m.dawn_gave_up({ ...params, wish: gaveUp });
+function plainHeadline({ attacked, armies }: Account): Story['headline'] {
+  if (attacked !== null) return { words: m.dawn_head_together(), won: true };
+  return {
+    words: armies.some(({ value }) => value !== null) ? m.dawn_head_alone() : m.outcome_stalemate(),
+    won: false,
+  };
 }
 
-const outbidWords = (ballot: Ballot, rival: Ballot, { who }: Telling): string =>
-  m.dawn_outbid({ who: who(ballot.officer), n: ballot.n, rival: who(rival.officer), higher: rival.n });
-
-function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'seats' | 'tone'> {
-  const { who, all } = telling;
-  switch (point.type) {
-    case 'asked': {
-      const { officer, n } = point.ballot;
-      return { words: m.dawn_asked({ who: who(officer), n }), seats: [officer] };
-    }
-    case 'proposed': {
-      const { officer, report } = point.ballot;
-      return {
-        words: proposalWords(point.ballot, point.value, telling),
-        seats: [...(report ? [report.from] : []), officer],
-      };
-    }
-    case 'outbid': {
-      const { ballot, rival } = point.outbid;
-      return { words: outbidWords(ballot, rival, telling), seats: [rival.officer, ballot.officer] };
-    }
-    case 'chosen': {
-      const params = { who: all(point.by), pair: pairSign(point.pair) };
-      return point.before === null
-        ? { words: m.dawn_chosen(params), seats: point.by, tone: 'chosen' }
-        : { words: m.dawn_conflict({ ...params, before: point.before }), seats: point.by, tone: 'warning' };
-    }
-    case 'proved': {
-      const { officer, pair } = point.proof;
-      const say = point.announced ? m.dawn_proved_announced : m.dawn_proved;
-      return { words: say({ who: who(officer), value: pair.value }), seats: [officer], tone: 'known' };
-    }
-    case 'slip': {
-      const { slip } = point;
-      const words =
-        slip.world === true ? m.dawn_rain({ who: telling.label(slip.by) }) : slipWords(slip, point.letters[0], telling);
-      return { words, seats: [slip.by as Seat], tone: 'warning' };
-    }
-    case 'stall': {
-      const { stall } = point;
-      const words = stallWords(stall, telling);
-      if ('officer' in stall) return { words, seats: [stall.officer] };
-      if (!('letter' in stall)) return { words, seats: [] };
-      return stall.type === 'refused' ? { words, seats: [stall.letter.from] } : telling.hitchBeat(stall);
-    }
-    case 'arrived': {
-      const { from, to } = point.letter;
-      return { words: m.dawn_arrived({ from: who(from), to: who(to) }), seats: [from, to] };
-    }
-  }
+function plainCause({ account: { armies, attacked, lastLetter }, who }: Telling): readonly string[] {
+  return [
+    ...ordersWords(armies),
+    ...(attacked === null ? [] : [m.outcome_unsure()]),
+    ...(lastLetter === null ? [] : [m.reason_unconfirmed({ who: who(lastLetter.seat, lastLetter.seq) })]),
+  ];
 }
 
-/** The commonest slips are told as what happened. The others go by their rule's name. */
-function slipWords(slip: Violation, letter: Letter | undefined, { game, who, label, charged }: Telling): string {
-  const by = who(slip.by);
-  if (slip.rule === 'G4') return m.dawn_slip_hid({ who: by });
-  if (letter !== undefined && 'value' in letter) {
-    const { value } = letter;
-    if (letter.kind === 'announce') return m.dawn_false_news({ who: by, value });
-    if (slip.rule === 'O3') return m.dawn_slip_own({ who: by, value });
-    const copied = slip.rule === 'O1' && game !== null ? copiedPromise(game, letter, slip.seq) : undefined;
-    if (copied !== undefined) return m.dawn_slip_copy({ who: by, value, general: label(copied.from) });
-    if (slip.rule === 'O1') return m.dawn_slip_early({ who: by, value });
-    if (slip.rule === 'G3') return m.dawn_slip_lower({ who: by, n: letter.n });
+function insightWords(insight: Insight, cast: NamedCast): string {
+  const generals = (some: readonly Acceptor[]): string =>
+    some.length > 1 && some.every((one) => cast.player(one) === null)
+      ? m.lesson_generals({ numbers: listed(some.map(armyOf)) })
+      : listed(some.map(cast.label));
+  switch (insight.type) {
+    case 'knew':
+      return insight.by.length === 0 ? m.insight_knew() : m.insight_knew_by({ generals: generals(insight.by) });
+    case 'knew-again':
+      return m.insight_knew_again({ n: insight.n, generals: generals(insight.by) });
+    case 'told':
+      return m.insight_told();
+    case 'answers':
+      return insight.by.length === 0 ? m.insight_no_answers() : m.insight_answers({ generals: generals(insight.by) });
+    case 'general':
+      return m.insight_general();
   }
-  return m.reason_broke(charged(slip));
 }
 
 function deedWords(deed: Deed): string {

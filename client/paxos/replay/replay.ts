@@ -1,14 +1,12 @@
 /** Paxos in the replay. */
-import { acceptorOf, type Seat } from '../../../shared/game/seats.ts';
-import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
+import { accountOf, type Account } from '../../../shared/paxos/account/account.ts';
 import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
 import { newView, viewEvent } from '../../../shared/paxos/play/view.ts';
-import { endsOnChoice } from '../../../shared/paxos/replay/reasons.ts';
 import type { PlayerLog } from '../../../shared/paxos/replay/retry.ts';
 import { sessionIndexOf, type SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
 import { takeawaysOf } from '../../../shared/paxos/replay/takeaways.ts';
 import { tourOf, type Stop } from '../../../shared/paxos/replay/tour.ts';
-import type { Battle } from '../../board/battle.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { ReplayPanels } from '../../replay/replay-panels.ts';
 import type * as Replay from '../../replay/replay-part.ts';
@@ -35,30 +33,14 @@ const told = (stop: Stop): Replay.Stop => ({
   reason: (cast) => stopReason(stop, cast),
 });
 
-function battle(
-  { battle: { outcome, armies, value: won }, outcome: agreement }: Verdict,
-  index: SessionIndex | null,
-): Battle | null {
-  if (index !== null && endsOnChoice(index)) return null;
-  return {
-    // The sun doesn't rise over two chosen times, even if the orders happened to match.
-    won: outcome === 'victory' && agreement !== 'broken',
-    orders: armies.map(({ army, value }) => ({
-      seat: acceptorOf(army),
-      words: value === null ? m.army_holds() : m.army_attacks({ value }),
-      fate: value === null ? 'stays' : value === won ? 'attacks' : 'repelled',
-    })),
-  };
-}
-
 export default {
   index: sessionIndexOf,
-  stops: (index: SessionIndex, verdict: Verdict) => tourOf(index, verdict).map(told),
+  stops: (index: SessionIndex, account: Account) => tourOf(index, account).map(told),
   // The takeaways are about Paxos, which a game of announcements doesn't use.
-  takeaways: (index: SessionIndex, verdict: Verdict) =>
-    index.header.letters === 'announcements' ? [] : takeawaysOf(index, verdict).map(takeawayWords),
+  takeaways: (index: SessionIndex, account: Account) =>
+    index.header.letters === 'announcements' ? [] : takeawaysOf(index, account).map(takeawayWords),
   standings: (index: SessionIndex) => (seat: Seat, seq: number) => standingOf(index, seat, seq),
-  battle,
+  account: accountOf,
   story: storyOf,
   learned: ({ header, seat, events }: PlayerLog) => events.reduce(viewEvent, newView(header, seat)).knowledge.known,
   ownWords: (event: PlayerEvent) => (event.type === 'voted' ? m.replay_event_voted(event.vote) : null),

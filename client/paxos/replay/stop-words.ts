@@ -20,7 +20,8 @@ export function stopWords(stop: Stop, { label }: Cast): string {
       return m.tour_free({ who: label(stop.seat), n: stop.n });
     case 'bound': {
       const params = { who: label(stop.seat), n: stop.n, value: stop.values.join(m.list_comma()) };
-      return stop.values.length === 1 ? m.tour_bound(params) : m.tour_bound_several(params);
+      const bound = stop.values.length === 1 ? m.tour_bound(params) : m.tour_bound_several(params);
+      return stop.origin === null ? bound : `${bound} ${m.tour_bound_tainted({ who: label(stop.origin.by) })}`;
     }
     case 'overtaken':
       return m.tour_overtaken({ who: label(stop.seat), n: stop.n, promised: stop.promised });
@@ -49,8 +50,6 @@ export function stopWords(stop: Stop, { label }: Cast): string {
       return m.tour_broken({ value: stop.value, before: stop.before });
     case 'knows':
       return m.tour_knows({ who: label(stop.seat), value: stop.value });
-    case 'undecided':
-      return m.tour_undecided();
     case 'letter':
       return (stop.arrived ? m.tour_letter_arrived : m.tour_letter_lost)({
         from: label(stop.seat),
@@ -58,8 +57,6 @@ export function stopWords(stop: Stop, { label }: Cast): string {
       });
     case 'unknowing':
       return m.tour_unknowing({ who: listWords(stop.generals) });
-    case 'battle':
-      return BATTLES[stop.outcome]();
   }
 }
 
@@ -75,7 +72,7 @@ export function stopReason(stop: Stop, { label }: Cast): string | null {
     case 'chosen':
       return m.tour_chosen_why();
     case 'bound':
-      return m.tour_bound_why();
+      return stop.origin === null ? m.tour_bound_why() : m.tour_bound_tainted_why();
     case 'free':
       return m.tour_free_why();
     case 'overtaken':
@@ -97,15 +94,6 @@ const MISHAPS = {
   rain: { words: m.tour_rain, why: m.tour_rain_why },
   raid: { words: m.tour_raid, why: m.tour_raid_why },
   recovery: { words: m.tour_recovery, why: m.tour_recovery_why },
-} as const;
-
-const BATTLES = {
-  victory: m.tour_battle_victory,
-  luck: m.tour_battle_luck,
-  risky: m.tour_battle_risky,
-  broken: m.tour_battle_broken,
-  defeat: m.tour_battle_defeat,
-  stalemate: m.tour_battle_stalemate,
 } as const;
 
 const LINES: Readonly<Record<Takeaway, () => string>> = {

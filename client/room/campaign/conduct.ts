@@ -1,19 +1,18 @@
-/** What each seat did in a finished night, read from the night's record. */
-import { isRain, type GameEvent } from '../../../shared/game/events.ts';
+/** What each seat did in a finished night, by the night's account. */
+import { moverOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import { judge } from '../../../shared/judge/judge.ts';
-import { ownViolations } from '../../../shared/lessons/goals.ts';
+import { seatingAt, type Move } from '../../../shared/replay/account.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import { library } from '../../library/library.ts';
 import type { StoredBody } from '../../library/stored-session.ts';
-import { namedCast } from '../../words/named-cast.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import { seatsIn, openSession, type ReplayProtocols } from '../../replay/open-session.ts';
 import { replayOf } from '../../replay/replay-part.ts';
 
 /** One person's part in one night. */
 export interface Conduct {
-  /** The types of the deeds for which dawn credited the seat. None if a bot made any of its moves. */
+  /** The types of the deeds for which dawn credited the person. */
   readonly deeds: readonly string[];
   /** The person made at least one move. */
   readonly moved: boolean;
@@ -58,43 +57,21 @@ export async function conductIn(protocols: ReplayProtocols, body: StoredBody): P
   const { protocol, record, index } = opened.session;
   const judged = judge([protocol], { ok: true, record });
   if (!judged.ok) return null;
-  const { verdict } = judged;
-  const { words } = protocol;
-  const story = replayOf(protocol).story(verdict, index, {
-    cast: namedCast(words.cast),
-    seat: null,
-    red: null,
-  });
-  const { people, bots } = moversIn(index.events);
+  const account = replayOf(protocol).account(judged.verdict, index);
+  const isByHand = (move: Move): boolean => seatingAt(account, move)?.player !== null;
 
-  function slipOf(seat: Seat): Conduct['slip'] {
-    const own = ownViolations(seat, verdict);
-    if (!own.some(({ by, severity, root }) => by === seat && severity === 'unsafe' && root) || !people.has(seat)) {
-      return own.length > 0 ? 'other' : null;
-    }
-    if (verdict.outcome !== 'broken') return 'lucky';
-    return words.blames?.(verdict, seat) === true ? 'broke' : 'other';
+  function conduct(seat: Seat): Conduct {
+    const own = account.mistakes.filter(({ by, seq }) => by === seat && isByHand({ seat, seq }));
+    const isBlamed = own.some(({ seq }) => account.blame.some((one) => one.seq === seq));
+    const isLucky = account.outcome !== 'broken' && own.some(({ severity }) => severity === 'unsafe');
+    return {
+      deeds: account.deeds.filter((deed) => deed.seat === seat && isByHand(deed)).map(({ type }) => type),
+      moved: index.events.some((event) => moverOf(event) === seat && isByHand({ seat, seq: event.seq })),
+      slip: isBlamed ? 'broke' : isLucky ? 'lucky' : own.length > 0 ? 'other' : null,
+    };
   }
-
-  const conduct = (seat: Seat): Conduct => ({
-    deeds: bots.has(seat) ? [] : story.deeds.filter((deed) => deed.seat === seat).map(({ type }) => type),
-    moved: people.has(seat),
-    slip: slipOf(seat),
-  });
   return {
     seats: new Map(seatsIn(opened.session).map((seat) => [seat, conduct(seat)])),
-    catches: story.catches.length,
+    catches: account.catches.length,
   };
-}
-
-/** The seats for which a person made a move, and those for which a bot did. */
-function moversIn(events: readonly GameEvent[]) {
-  const [people, bots] = [new Set<string>(), new Set<string>()];
-  const isBot = new Map<string, boolean>();
-  for (const event of events) {
-    if (event.type === 'seated') isBot.set(event.seat, event.bot);
-    const by = event.type === 'sent' ? event.letter.from : 'by' in event && !isRain(event) ? event.by : null;
-    if (typeof by === 'string') (isBot.get(by) === true ? bots : people).add(by);
-  }
-  return { people, bots };
 }

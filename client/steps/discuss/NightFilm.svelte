@@ -44,11 +44,11 @@
   <h1 class="hidden">{m.discuss_played()}</h1>
   <Later part={open}>
     {#snippet children({ session: { protocol, index }, verdict }: { session: FullSession; verdict: Verdict })}
-      {@const whole = replayOf(protocol).story(verdict, index, { cast, seat: null, red: null })}
+      {@const part = replayOf(protocol)}
+      {@const whole = part.story(part.account(verdict, index), { cast })}
       <div style:width="{size.width / scale}px" style:height="{HEIGHT}px" style:scale style:transform-origin="0 0">
         <DawnFilm
           setting={index.header}
-          {verdict}
           {index}
           story={partOfStory(whole, index, film, origin, cast, protocol.words)}
           {held}

@@ -104,8 +104,9 @@
     {@const { question, origin, game } = chosen}
     <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
       {#if game !== null}
-        {@const teller = { cast: namedCast(protocol.cast), seat: null, red: null }}
-        <p class="bold">{placeWords(chosen)} · {replayOf(protocol).story(game.verdict, null, teller).headline.words}</p>
+        {@const part = replayOf(protocol)}
+        {@const { headline } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
+        <p class="bold">{placeWords(chosen)} · {headline.words}</p>
       {/if}
       {#if origin !== null}<p class="small">{originWords(origin)} {moverWords(origin, view)}</p>{/if}
       <h3 class="heading-4">{questionWords(protocols, question)}</h3>

@@ -1,29 +1,26 @@
 /** The turning points of a game of two-phase commit, and what to take away from it. No stop reveals a later event. */
 import { letterSentBy } from '../../../shared/game/events.ts';
-import type { Verdict as AnyVerdict } from '../../../shared/game/verdict.ts';
 import type { SessionIndex } from '../../../shared/replay/session-index.ts';
-import type { JudgedEvent, Verdict } from '../../../shared/two-phase-commit/judge.ts';
+import type { Account } from '../../../shared/two-phase-commit/account.ts';
+import type { JudgedEvent } from '../../../shared/two-phase-commit/judge.ts';
 import { OFFICER } from '../../../shared/two-phase-commit/outline.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { Stop } from '../../replay/replay-part.ts';
-import { ruleWords } from '../../words/by-id.ts';
+import { mistakeStop, type Stop } from '../../replay/replay-part.ts';
 
 /** A stop is made only for the first event with its key. */
 type Point = Omit<Stop, 'seq'> & { readonly key: string };
 
-export function stops(index: SessionIndex, verdict: AnyVerdict): readonly Stop[] {
-  const { header, seen, seqs } = index;
+export function stops(index: SessionIndex, account: Account): readonly Stop[] {
+  const { header, seen } = index;
   const start = { seq: 0, words: () => m.tpc_tour_start({ armies: header.armies }) };
   const found = new Map<string, Stop>([['start', start]]);
   for (const judged of seen as readonly JudgedEvent[]) {
-    for (const { key, ...stop } of [...stepsIn(index, judged), ...resultsIn(judged, verdict as Verdict)]) {
+    for (const { key, ...stop } of [...stepsIn(index, judged), ...resultsIn(judged, account)]) {
       if (!found.has(key)) found.set(key, { ...stop, seq: judged.event.seq });
     }
   }
-  // The last stop tells the outcome, even if the game went on after it.
-  const { words } = found.get(verdict.outcome) ?? { words: m.tpc_tour_undecided };
-  const all = [...found.values()];
-  return all.at(-1)?.words === words ? all : [...all, { seq: seqs.at(-1) ?? 0, words }];
+  // Within one moment, the mistake comes before what it caused.
+  return [...account.mistakes.map(mistakeStop), ...found.values()].sort((a, b) => a.seq - b.seq);
 }
 
 function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): readonly Point[] {
@@ -71,36 +68,20 @@ function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): reado
   }
 }
 
-function resultsIn({ move, broken, outcome }: JudgedEvent, verdict: Verdict): readonly Point[] {
-  const violations = broken.flatMap((rule): Point[] => {
-    if (move === null) return [];
-    const words: Stop['words'] = (cast) => m.tour_violation({ who: cast.label(move.seat), name: ruleWords(rule) });
-    return [{ key: rule, icon: 'warn', words, reason: () => ruleWords(rule, 'why') }];
-  });
-  switch (outcome) {
-    case 'broken': {
-      const { atomicity, validity } = verdict.broken;
-      const isSplit = (atomicity ?? Infinity) <= (validity ?? Infinity);
-      const words = isSplit ? m.tpc_tour_split : m.tpc_tour_invalid;
-      return [...violations, { key: outcome, icon: 'warn', words }];
-    }
-    case 'blocked':
-      return [...violations, { key: outcome, words: m.tpc_tour_blocked, reason: m.tpc_tour_blocked_why }];
-    case 'committed':
-      return [...violations, { key: outcome, words: m.tpc_tour_committed }];
-    case 'aborted':
-      return [...violations, { key: outcome, words: m.tpc_tour_aborted }];
-    case 'undecided':
-      return violations;
-  }
+/** A game may go on after it has split, and may recover from being blocked. The story tells how it ended. */
+function resultsIn({ outcome }: JudgedEvent, { broken: { atomicity, validity } }: Account): readonly Point[] {
+  if (outcome === 'blocked') return [{ key: outcome, words: m.tpc_tour_blocked, reason: m.tpc_tour_blocked_why }];
+  if (outcome !== 'broken') return [];
+  const isSplit = (atomicity ?? Infinity) <= (validity ?? Infinity);
+  return [{ key: outcome, icon: 'warn', words: isSplit ? m.tpc_tour_split : m.tpc_tour_invalid }];
 }
 
 /** The three most important lessons that this game has shown. */
-export function takeaways({ seen }: SessionIndex, { outcome, quadrant }: AnyVerdict): readonly string[] {
+export function takeaways({ seen }: SessionIndex, { outcome, mistakes }: Account): readonly string[] {
   const judged = seen as readonly JudgedEvent[];
   const shown = [
     [outcome === 'broken', m.tpc_take_broken],
-    [quadrant === 'lucky', m.tpc_take_lucky],
+    [outcome !== 'broken' && mistakes.some(({ severity }) => severity === 'unsafe'), m.tpc_take_lucky],
     [judged.some((each) => each.outcome === 'blocked'), m.tpc_take_blocks],
     [judged.some(({ event }) => letterSentBy(event)?.kind === 'no'), m.tpc_take_veto],
     [judged.some(({ event }) => event.type === 'recovered'), m.tpc_take_notebook],

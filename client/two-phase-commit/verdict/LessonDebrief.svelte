@@ -6,14 +6,14 @@
   import { goalsHeadline } from '../../words/lesson-result.ts';
   import type { Headline } from '../../words/protocol-words.ts';
 
-  let { model, view, lesson, session, verdict, outcome, layout, next }: EndingProps<Verdict> = $props();
+  let { model, view, lesson, session, verdict, story, layout, next }: EndingProps<Verdict> = $props();
 
   const seat = $derived(model.play?.seat ?? null);
   /** A split matters more than which goal was missed. */
-  const split = $derived(verdict.outcome === 'broken' ? outcome.words : undefined);
+  const split = $derived(story.upset === 'broken' ? story.outcome : undefined);
 
   const headlineOf = (goals: readonly Reached[], acted: boolean): Headline =>
-    seat === null ? outcome : goalsHeadline({ lesson, goals, acted }, outcome.words, split);
+    seat === null ? story.headline : goalsHeadline({ lesson, goals, acted }, story.outcome, split);
 </script>
 
 <Debrief {model} {view} {lesson} {verdict} {session} role={seat} {headlineOf} {next} ending={layout} />

@@ -11,14 +11,13 @@ import { causeOf, severityOf, type RuleId } from '../rules.ts';
 import type { Seat } from '../../game/seats.ts';
 import { questionBefore, type Move, type Turn as Moved } from '../questions/from-game.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
-import { gameOf } from '../story/ballots.ts';
-import { pointsIn } from '../story/points.ts';
+import { accountOf } from '../account/account.ts';
 import type { Discussing, Turn, Upset } from '../../class/part.ts';
 
 export const discussing: Discussing<Move, GameEvent, GameHeader, Verdict> = {
   turnsIn,
   upsetIn,
-  pointsIn: (record, verdict) => pointsIn(gameOf(sessionIndexOf(record as SessionRecord), verdict)),
+  pointsIn: (record, verdict) => accountOf(verdict, sessionIndexOf(record as SessionRecord)).points,
   isMistake: (rule) => isMistake(rule as RuleId),
   questionBefore: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed),
   fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],

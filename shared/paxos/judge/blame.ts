@@ -7,7 +7,7 @@ import type { Violation } from '../finding.ts';
 import { agreementHolds } from '../referee.ts';
 import type { RuleSettings } from '../settings.ts';
 import { asPlayed, repair } from './repair.ts';
-import { smallestSubset } from './smallest-subset.ts';
+import { smallestSubset } from '../../judge/smallest-subset.ts';
 
 /** How many events all replays together may play: a second or two. The games of a class need far fewer. */
 const MOST_EVENTS = 1_000_000;

@@ -1,6 +1,6 @@
 /** Picks three takeaways that this session has shown, the most important first. */
-import type { Verdict } from '../judge/verdict.ts';
-import { isAcceptor, type Seat } from '../../game/seats.ts';
+import type { Account } from '../account/account.ts';
+import { isAcceptor } from '../../game/seats.ts';
 import type { SessionIndex } from './session-index.ts';
 import { valueAt } from '../../replay/value-timeline.ts';
 import { tourOf } from './tour.ts';
@@ -24,30 +24,27 @@ export const TAKEAWAYS = [
 
 export type Takeaway = (typeof TAKEAWAYS)[number];
 
-export function takeawaysOf(index: SessionIndex, verdict: Verdict): readonly Takeaway[] {
-  const shown = factsOf(index, verdict);
+export function takeawaysOf(index: SessionIndex, account: Account): readonly Takeaway[] {
+  const shown = factsOf(index, account);
   return TAKEAWAYS.filter((line) => shown[line]).slice(0, 3);
 }
 
-function factsOf(index: SessionIndex, verdict: Verdict): Readonly<Record<Takeaway, boolean>> {
-  const { outcome, quadrant, blame, chosen, knows, violations } = verdict;
-  const stops = tourOf(index, verdict);
+function factsOf(index: SessionIndex, account: Account): Readonly<Record<Takeaway, boolean>> {
+  const { outcome, blame, chosen, known, mistakes, rain, cause } = account;
+  const stops = tourOf(index, account);
   const last = index.seqs.at(-1) ?? 0;
   const decided = chosen[0];
-  const seats = Object.entries(knows) as [Seat, Verdict['knows'][Seat]][];
-  const refusals = index.drawing.marks.filter(({ type }) => type === 'refusal').length;
   const voted = new Set(index.drawing.marks.flatMap((mark) => (mark.type === 'vote' ? [mark.value] : [])));
   const byRain = blame.some(({ world }) => world === true);
   return {
-    storage: violations.some(({ world }) => world === true),
+    storage: rain.length > 0,
     'one-slip': outcome === 'broken' && !byRain && blame.length === 1,
     'several-slips': outcome === 'broken' && !byRain && blame.length > 1,
-    luck: quadrant === 'lucky',
-    duel: outcome === 'undecided' && refusals > 1,
+    luck: outcome !== 'broken' && mistakes.some(({ severity }) => severity === 'unsafe'),
+    duel: cause.some((point) => point.type === 'stall' && point.stall.type === 'duel'),
     undecided: outcome === 'undecided',
-    unknowing: decided !== undefined && seats.every(([seat, since]) => !isAcceptor(seat) || since === null),
-    'chosen-before-known':
-      decided !== undefined && seats.every(([, since]) => since === null || since.seq > decided.seq),
+    unknowing: decided !== undefined && !known.some(({ seat }) => isAcceptor(seat)),
+    'chosen-before-known': decided !== undefined && known.every(({ seq }) => seq > decided.seq),
     'carried-on': outcome !== 'broken' && stops.some(({ type }) => type === 'bound'),
     minority: [...voted].some((value) => !chosen.some((pair) => pair.value === value)),
     'lost-letters': outcome === 'consensus' && valueAt(index.captured, last) > 0,

@@ -1,13 +1,13 @@
 /**
  * A guided tour of a session: its turning points in order. Each is a fact of the record and the moment at which it can
- * be seen. The page has the words.
+ * be seen. Whatever judges the game comes from its account, and the page has the words.
  */
 import type { GameEvent as AnyEvent } from '../../game/events.ts';
 import { mishapOf, type Mishap } from '../../diagram/space-time.ts';
 import type { GameEvent } from '../play/events.ts';
-import type { Verdict } from '../judge/verdict.ts';
+import type { Account } from '../account/account.ts';
 import type { Violation } from '../finding.ts';
-import { isRequest } from '../letters.ts';
+import { isRequest, samePair } from '../letters.ts';
 import { isOwnNumber } from '../own-numbers.ts';
 import { allowedBy } from '../safe-values.ts';
 import {
@@ -19,7 +19,6 @@ import {
   type Proposer,
   type Seat,
 } from '../../game/seats.ts';
-import { endsOnChoice } from './reasons.ts';
 import type { SessionIndex } from './session-index.ts';
 import { firstOfEachValue } from './causes.ts';
 
@@ -40,12 +39,18 @@ interface Switch {
 export type Stop = { readonly seq: number } & (
   | { readonly type: 'start'; readonly armies: number; readonly quorum: number }
   | { readonly type: 'proposal'; readonly seat: Proposer; readonly n: number }
-  /** The first messenger that is caught. */
+  /** The first messenger that is caught, or one that the account counts as a turning point. */
   | { readonly type: 'captured'; readonly seat: Seat; readonly to: Seat }
   /** A quorum of promises is in, and no general reported anything: any value will do. */
   | { readonly type: 'free'; readonly seat: Proposer; readonly n: number }
-  /** A quorum of promises has arrived, and the reports allow only these values. */
-  | { readonly type: 'bound'; readonly seat: Proposer; readonly n: number; readonly values: readonly string[] }
+  /** A quorum of promises has arrived, and the reports allow only these values. A report may come from a mistake. */
+  | {
+      readonly type: 'bound';
+      readonly seat: Proposer;
+      readonly n: number;
+      readonly values: readonly string[];
+      readonly origin: Violation | null;
+    }
   /** A general refuses because it has promised a higher ballot number to some officer. */
   | { readonly type: 'overtaken'; readonly seat: Acceptor; readonly n: number; readonly promised: number }
   /** Only these generals, too few, accept this proposal. */
@@ -60,13 +65,10 @@ export type Stop = { readonly seq: number } & (
   | { readonly type: 'again'; readonly value: string; readonly n: number }
   | { readonly type: 'broken'; readonly value: string; readonly n: number; readonly before: string }
   | { readonly type: 'knows'; readonly seat: Seat; readonly value: string }
-  | { readonly type: 'undecided' }
   /** In a game of announcements: a letter arrives or is captured. */
   | { readonly type: 'letter'; readonly seat: Seat; readonly to: Seat; readonly arrived: boolean }
   /** Something is chosen, and these generals neither knew it nor were told. */
   | { readonly type: 'unknowing'; readonly generals: readonly Acceptor[] }
-  /** `luck`: a victory by guessing. `risky`: after a move that endangered agreement. `broken`: after agreement broke. */
-  | { readonly type: 'battle'; readonly outcome: Verdict['battle']['outcome'] | 'luck' | 'risky' | 'broken' }
 );
 
 /** A viewer cannot follow more stops. The least important ones are dropped first. */
@@ -76,57 +78,36 @@ type Kind = Stop['type'];
 
 /** The order in which kinds of stops are kept where there are too many of them. */
 const WORTH: readonly Kind[] = [
-  ...([
-    'start',
-    'broken',
-    'chosen',
-    'violation',
-    'fixed',
-    'mishap',
-    'forgot',
-    'knows',
-    'undecided',
-    'unknowing',
-  ] as const),
-  ...(['battle', 'bound', 'overtaken', 'free', 'minority', 'captured', 'proposal', 'again', 'letter'] as const),
+  ...(['start', 'broken', 'chosen', 'violation', 'fixed', 'mishap', 'forgot', 'knows', 'unknowing'] as const),
+  ...(['bound', 'overtaken', 'free', 'minority', 'captured', 'proposal', 'again', 'letter'] as const),
 ];
 
 const isLesson = ({ header }: SessionIndex): boolean => header['scene'] !== undefined;
 
-export function tourOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
-  const stops = stopsOf(index, verdict);
-  return fewest(isLesson(index) ? stops.filter((stop) => !isRoutine(stop, stops)) : stops);
+export function tourOf(index: SessionIndex, account: Account): readonly Stop[] {
+  const stops = stopsOf(index, account);
+  return fewest(isLesson(index) ? stops.filter((stop) => !isRoutine(stop, stops)) : stops, account);
 }
 
 /** All stops, in game order. Within one moment, the cause comes first. */
-function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
-  const last = index.seqs.at(-1) ?? 0;
+function stopsOf(index: SessionIndex, account: Account): readonly Stop[] {
   const { armies } = index.header;
-  const battle: Stop = { seq: last, type: 'battle', outcome: battleOutcome(verdict) };
-  if (index.header.letters === 'announcements') return [...letters(index), battle];
+  if (index.header.letters === 'announcements') return letters(index);
   const stops: Stop[] = [
     { seq: 0, type: 'start', armies, quorum: quorumOf(armies) },
     ...proposals(index.events),
-    ...captures(index),
-    ...quorums(index),
+    ...captures(index, account),
+    ...quorums(index, account),
     ...refusals(index),
     // A lesson stages a minority on purpose. In other games it is incidental.
     ...(isLesson(index) ? minorities(index) : []),
-    ...violationsIn(verdict).flatMap((violation) => secondValue(index, violation) ?? violationStop(index, violation)),
-    ...mishaps(index, verdict),
-    ...chosenIn(index, verdict),
-    ...firstToKnow(verdict),
+    ...gravestIn(account).flatMap((violation) => secondValue(index, violation) ?? violationStop(index, violation)),
+    ...mishaps(index, account),
+    ...chosenIn(index, account),
+    ...account.known.slice(0, 2).map((since): Stop => ({ ...since, type: 'knows' })),
+    ...unknowing(index, account),
   ];
-  if (verdict.outcome === 'undecided') stops.push({ seq: last, type: 'undecided' }, battle);
-  else if (!endsOnChoice(index)) stops.push(...unknowing(index, verdict), battle);
   return stops.sort((a, b) => a.seq - b.seq);
-}
-
-function battleOutcome({ battle, outcome, violations }: Verdict): Extract<Stop, { type: 'battle' }>['outcome'] {
-  if (battle.outcome !== 'victory') return battle.outcome;
-  if (outcome === 'broken') return 'broken';
-  if (!battle.earned) return 'luck';
-  return violations.some(({ severity, world }) => severity === 'unsafe' && world !== true) ? 'risky' : 'victory';
 }
 
 /** A lesson is short and makes one point, so its tour skips repetitions and what happens in every game. */
@@ -148,10 +129,12 @@ function isRoutine(stop: Stop, stops: readonly Stop[]): boolean {
 }
 
 /** Keeps only the most important stops. */
-function fewest(stops: readonly Stop[]): readonly Stop[] {
-  // The last proposal ranks as high as the outcome.
+function fewest(stops: readonly Stop[], { points }: Account): readonly Stop[] {
+  // The last proposal ranks as high as the outcome, and so does a lost letter that dawn shows.
   const last = stops.findLast(({ type }) => type === 'proposal');
-  const worth = (stop: Stop): number => WORTH.indexOf(stop === last ? 'undecided' : stop.type);
+  const isTelling = (stop: Stop): boolean =>
+    stop === last || (stop.type === 'captured' && points.some(({ seq }) => seq === stop.seq));
+  const worth = (stop: Stop): number => WORTH.indexOf(isTelling(stop) ? 'knows' : stop.type);
   const kept = new Set([...stops].sort((a, b) => worth(a) - worth(b)).slice(0, STOPS));
   return stops.filter((stop) => kept.has(stop));
 }
@@ -176,15 +159,18 @@ function letters({ events, drawing }: SessionIndex): readonly Stop[] {
   });
 }
 
-function captures({ events, drawing }: SessionIndex): readonly Stop[] {
-  const first = events.find((event) => event.type === 'captured');
-  const letter = first === undefined ? null : (drawing.posted.get(first.letter)?.letter ?? null);
-  if (first === undefined || letter === null) return [];
-  return [{ seq: first.seq, type: 'captured', seat: letter.from, to: letter.to }];
+function captures({ events, drawing }: SessionIndex, { points }: Account): readonly Stop[] {
+  return events
+    .flatMap((event) => (event.type === 'captured' ? [event] : []))
+    .filter(({ seq }, i) => i === 0 || points.some((point) => point.seq === seq))
+    .flatMap(({ seq, letter: id }): Stop[] => {
+      const letter = drawing.posted.get(id)?.letter;
+      return letter === undefined ? [] : [{ seq, type: 'captured', seat: letter.from, to: letter.to }];
+    });
 }
 
 /** The moment at which an officer has a quorum of promises, once for each of its ballot numbers. */
-function quorums({ header, officers }: SessionIndex): readonly Stop[] {
+function quorums({ header, officers }: SessionIndex, { tainted }: Account): readonly Stop[] {
   const quorum = quorumOf(header.armies);
   return [...officers].flatMap(([seat, { seqs, values }]) => {
     const met = new Set<number>();
@@ -194,7 +180,11 @@ function quorums({ header, officers }: SessionIndex): readonly Stop[] {
       const allowed = allowedBy(new Map(promises.map(({ army, accepted }) => [army, accepted])), quorum);
       const seq = seqs[i] ?? 0;
       if (allowed.open) return [{ seq, type: 'free', seat, n }];
-      return [{ seq, type: 'bound', seat, n, values: [...allowed.values].sort() }];
+      const reports = promises.flatMap(({ accepted }) =>
+        accepted && allowed.values.has(accepted.value) ? [accepted] : [],
+      );
+      const origin = tainted.find(({ pair }) => reports.some((report) => samePair(report, pair)))?.mistake ?? null;
+      return [{ seq, type: 'bound', seat, n, values: [...allowed.values].sort(), origin }];
     });
   });
 }
@@ -226,24 +216,20 @@ function minorities({ header, seen }: SessionIndex): readonly Stop[] {
 }
 
 /** Every mishap, and the first wrong answer that the rain caused. */
-function mishaps({ events }: SessionIndex, { violations }: Verdict): readonly Stop[] {
+function mishaps({ events }: SessionIndex, { rain }: Account): readonly Stop[] {
   const stops = events.flatMap((event): Stop[] => {
     const mishap = mishapOf(event as AnyEvent);
     return mishap === null ? [] : [{ seq: event.seq, type: 'mishap', ...mishap }];
   });
-  const forgot = violations.find(({ world, root }) => world === true && !root);
+  const forgot = rain.find(({ root }) => !root);
   return forgot === undefined ? stops : [...stops, { seq: forgot.seq, type: 'forgot', by: forgot.by }];
 }
 
-/** Blamed violations first, then other root violations, the most severe first. Odd ones teach little. */
-function violationsIn({ violations, blame }: Verdict): readonly Violation[] {
-  const roots = violations.filter(({ root, severity }) => root && severity !== 'odd');
-  const unsafe = roots.filter(({ severity }) => severity === 'unsafe');
-  const rest = roots.filter(({ severity }) => severity !== 'unsafe');
-  const acts = new Set<number>();
-  return [...blame, ...unsafe, ...rest]
-    .filter(({ seq, world }) => world !== true && !acts.has(seq) && acts.add(seq))
-    .slice(0, 5);
+/** The blamed mistakes first, and then the other unsafe ones. */
+function gravestIn({ mistakes, blame }: Account): readonly Violation[] {
+  const rank = ({ seq, severity }: Violation): number =>
+    blame.some((one) => one.seq === seq) ? 0 : severity === 'unsafe' ? 1 : 2;
+  return mistakes.toSorted((a, b) => rank(a) - rank(b)).slice(0, 5);
 }
 
 /** The officers who share out the ballot numbers. A record from elsewhere may hold anything under `scene`. */
@@ -285,7 +271,7 @@ function violationStop({ events, header }: SessionIndex, violation: Violation): 
   return { ...stop, reuse: { n: first.n, first: first.from, meantFor } };
 }
 
-function chosenIn({ drawing }: SessionIndex, { chosen }: Verdict): readonly Stop[] {
+function chosenIn({ drawing }: SessionIndex, { chosen }: Account): readonly Stop[] {
   const firsts = new Set(firstOfEachValue(chosen));
   const before = chosen[0]?.value ?? '';
   return chosen.map((pair, i): Stop => {
@@ -296,17 +282,8 @@ function chosenIn({ drawing }: SessionIndex, { chosen }: Verdict): readonly Stop
   });
 }
 
-/** The first two seats that knew the chosen value. */
-function firstToKnow({ knows }: Verdict): readonly Stop[] {
-  return Object.entries(knows)
-    .flatMap(([seat, since]): Extract<Stop, { type: 'knows' }>[] =>
-      since === null ? [] : [{ seq: since.seq, type: 'knows', seat: seat as Seat, value: since.value }],
-    )
-    .sort((a, b) => a.seq - b.seq)
-    .slice(0, 2);
-}
-
-function unknowing({ seqs, generals }: SessionIndex, { knows, told }: Verdict): readonly Stop[] {
-  const never = [...generals.keys()].filter((seat) => knows[seat] === null && told[seat] === null);
-  return never.length === 0 ? [] : [{ seq: seqs.at(-1) ?? 0, type: 'unknowing', generals: never }];
+function unknowing({ seqs, generals }: SessionIndex, { ending, chosen, known, told }: Account): readonly Stop[] {
+  const never = [...generals.keys()].filter((general) => ![...known, ...told].some(({ seat }) => seat === general));
+  const isWorthSaying = chosen.length > 0 && ending !== 'chosen' && never.length > 0;
+  return isWorthSaying ? [{ seq: seqs.at(-1) ?? 0, type: 'unknowing', generals: never }] : [];
 }

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { GameEvent } from '../../../../shared/game/events.ts';
-  import type { Verdict } from '../../../../shared/paxos/judge/verdict.ts';
-  import FourLines from '../../judge/FourLines.svelte';
-  import QuadrantChip from '../../../parts/QuadrantChip.svelte';
+  import FactList from '../../../judge/FactList.svelte';
+  import { castHere } from '../../../parts/cast.ts';
+  import { countMistakes } from '../../../replay/story.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import type { FullSession } from '../../../replay/open-session.ts';
   import { ReplayedGame } from '../../../replay/game.svelte.ts';
@@ -15,6 +15,7 @@
   let { parent, fork }: { parent: FullSession; fork: FullSession } = $props();
 
   const uid = $props.id();
+  const cast = castHere();
 
   const sides = $derived([
     { key: 'before', name: m.fork_before(), judged: new ReplayedGame(parent) },
@@ -30,11 +31,13 @@
 
 <div class="two">
   {#each sides as { key, name, judged } (key)}
+    {@const story = judged.story(cast)}
     <section class="stack-2" aria-labelledby="{uid}-{key}">
       <h3 class="heading-4" id="{uid}-{key}">{name}</h3>
-      {#if judged.verdict !== null}
-        <p><QuadrantChip quadrant={judged.verdict.quadrant} /></p>
-        <FourLines verdict={judged.verdict as Verdict} />
+      {#if story !== null}
+        <p class="bold" class:fault-text={story.upset === 'broken'}>{story.headline.words}</p>
+        <p>{m.verdict_mistakes({ count: countMistakes(story.charges) })}</p>
+        <FactList facts={story.facts} />
       {:else if judged.failed}
         <p role="alert">{m.fork_failed()}</p>
       {:else}

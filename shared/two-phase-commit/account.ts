@@ -1,80 +1,79 @@
-/** What decided a finished game of two-phase commit, and whose letters mattered. The page has the words. */
+/** The account of a game of two-phase commit: who decided what, why, and whose letters mattered. */
 import { acceptorsOf, isAcceptor, type Seat } from '../game/seats.ts';
+import {
+  faultsIn,
+  partiesIn,
+  turningPoints,
+  type Account as AnyAccount,
+  type Faults,
+  type Move,
+} from '../replay/account.ts';
 import {
   arrivedBy,
   hitchInExchange,
   hitchOnRoad,
   lastCatch,
   mostTelling,
+  raidsIn,
   trailsOf,
   type Hitch,
   type Trail,
 } from '../replay/letter-trails.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
-import { turningPoints } from '../replay/turning-points.ts';
+import { blameFor } from './blame.ts';
+import type { ProtocolEvent } from './events.ts';
 import { starsOf, type Verdict } from './judge.ts';
 import type { Decision, Letter, LetterKind } from './letters.ts';
 import { OFFICER, type RuleId, type Violation } from './outline.ts';
+import { isProtocolEvent } from './record.ts';
 
 /** `letters` are those that the moment is about. */
 export type Point = { readonly seq: number; readonly letters: readonly Letter[] } & (
   | { readonly type: 'asked' }
-  | { readonly type: 'yes'; readonly by: readonly Seat[] }
+  | { readonly type: 'yes'; readonly votes: readonly Move[] }
   | { readonly type: 'veto' | 'raid'; readonly seat: Seat }
   | { readonly type: 'decided'; readonly value: Decision }
   /** One general ends another's doubt. */
   | { readonly type: 'relayed'; readonly letter: Letter }
-  | { readonly type: 'slip'; readonly slip: Violation }
+  /** A mistake, or the rain. */
+  | { readonly type: 'fault'; readonly fault: Violation }
   | { readonly type: 'hitch'; readonly hitch: Hitch<Letter> }
 );
 
-export interface Deed {
-  readonly seat: Seat;
+export interface Deed extends Move {
   readonly type: 'yes' | 'veto' | 'commit' | 'abort' | 'relayed';
 }
 
-export interface Facts {
+export interface Account extends AnyAccount<RuleId>, Pick<Verdict, 'decided' | 'inDoubt' | 'broken'> {
+  readonly outcome: Verdict['outcome'];
+  readonly blame: readonly Violation[];
   readonly points: readonly Point[];
-  /** The general whose no reached the officer before the decision. */
-  readonly veto: Seat | null;
+  /** The no that reached the officer before the decision. */
+  readonly veto: Move | null;
   /** Why votes were missing when the officer decided, or at the end; or why the decision didn't reach everyone. */
   readonly hitches: readonly Hitch<Letter>[];
   readonly deeds: readonly Deed[];
 }
 
-const NOTEBOOK_RULES: ReadonlySet<RuleId> = new Set(['T6', 'T7', 'T8']);
+/** After one of these, a notebook is wrong, and so are the moves that follow it. */
+const SPOIL_NOTEBOOK: readonly RuleId[] = ['T6', 'T7', 'T8'];
 
-/**
- * The move that split the armies. A guess that happened to match the officer's decision did no harm, and a move that
- * followed from a spoiled notebook is traced back to the move that spoiled it.
- */
-export function fatalSlip({ broken, violations, decided }: Verdict): Violation | null {
-  const end = Math.min(broken.atomicity ?? Infinity, broken.validity ?? Infinity);
-  if (end === Infinity) return null;
-  const unsafe = violations.filter(({ severity, seq }) => severity === 'unsafe' && seq <= end);
-  const decision = decided[OFFICER]?.value;
-  const isHarmless = ({ rule }: Violation): boolean =>
-    NOTEBOOK_RULES.has(rule) ||
-    (rule === 'T1' && broken.validity === null) ||
-    (rule === 'T2' && decision === 'commit') ||
-    (rule === 'T3' && decision === 'abort');
-  const last = unsafe.findLast((one) => !isHarmless(one)) ?? unsafe.at(-1) ?? null;
-  if (last === null || last.root) return last;
-  return unsafe.findLast(({ by, rule, seq }) => by === last.by && seq < last.seq && NOTEBOOK_RULES.has(rule)) ?? last;
-}
-
-export function factsOf(index: SessionIndex, verdict: Verdict): Facts {
-  const trails = trailsOf<Letter>(index);
-  const decision = verdict.decided[OFFICER] ?? null;
+/** `index` is null for a reader who may not have the record. The account then has only what the verdict shows. */
+export function accountOf(verdict: Verdict, index: SessionIndex | null): Account {
+  const { outcome, decided, inDoubt, broken, violations } = verdict;
+  const trails = index === null ? [] : trailsOf<Letter>(index);
+  const stars = starsOf(verdict);
+  const faults = faultsIn(violations, ({ root }) => (root ? [] : SPOIL_NOTEBOOK));
+  const blame = outcome === 'broken' ? blameIn(faults, index) : [];
+  const decision = decided[OFFICER] ?? null;
   const votes = (kind: LetterKind) =>
     firstOfEach(trails.filter((one) => one.letter.kind === kind && arrivedBy(one, decision?.seq ?? Infinity)));
   const [yeses, [veto]] = [votes('yes'), votes('no')];
   const news = decisiveNews(trails, verdict);
+  const relayed = news.filter(({ letter }) => isAcceptor(letter.from));
   const hitches = hitchesIn(trails, verdict, veto === undefined ? yeses : null);
-  const fatal = fatalSlip(verdict);
 
   const said = firstOfEach(trails.filter(({ letter }) => letter.kind === 'yes'));
-  const relayed = news.filter(({ letter }) => isAcceptor(letter.from));
   const point = <const P extends object>(fields: P, seq: number, about: readonly Trail<Letter>[]) => ({
     ...fields,
     seq,
@@ -87,37 +86,60 @@ export function factsOf(index: SessionIndex, verdict: Verdict): Facts {
     );
   const [prepares, lastYes] = [fromOfficer('prepare'), said.at(-1)];
   const sentAt = (seq: number) => trails.filter(({ sent }) => sent === seq);
-  const points = turningPoints<Point>([
-    ...(fatal === null ? [] : [point({ type: 'slip', slip: fatal }, fatal.seq, sentAt(fatal.seq))]),
+  const decisive: readonly Point[] = [
+    ...(blame.length > 0 ? blame : (faults.mistakes.slice(0, 1) as readonly Violation[])).map((fault) =>
+      point({ type: 'fault', fault }, fault.seq, sentAt(fault.seq)),
+    ),
     ...(decision ? [point({ type: 'decided', value: decision.value }, decision.seq, fromOfficer(decision.value))] : []),
     ...(veto ? [point({ type: 'veto', seat: veto.letter.from }, veto.sent, [veto])] : []),
-    ...index.events
-      .flatMap((event) => (event.type === 'crashed' ? [point({ type: 'raid', seat: event.seat }, event.seq, [])] : []))
-      .filter(({ seat }, i, all) => all.findLastIndex((one) => one.seat === seat) === i)
-      .slice(0, 2),
-    ...[...hitches.filter(({ caught }) => caught), ...lastCatch(trails), ...hitches]
-      .filter(({ type }) => type === 'captured' || type === 'unanswered')
-      .slice(0, 1)
-      .map((hitch): Point => ({ type: 'hitch', seq: hitch.seq, letters: [hitch.letter], hitch })),
-    ...relayed.slice(0, 1).map((one) => point({ type: 'relayed', letter: one.letter }, one.arrived ?? one.sent, [one])),
-    ...(lastYes ? [point({ type: 'yes', by: said.map(({ letter }) => letter.from).sort() }, lastYes.sent, said)] : []),
+    ...raidsIn(index ?? { events: [] }).map(({ seat, seq }) => point({ type: 'raid', seat }, seq, [])),
+    ...firstLoss([...hitches.filter(({ caught }) => caught), ...lastCatch(trails), ...hitches]),
+  ];
+  const others: readonly Point[] = [
+    ...relayed.slice(0, 1).map((one) => point({ type: 'relayed', letter: one.letter }, one.sent, [one])),
+    ...(lastYes ? [point({ type: 'yes', votes: said.map(moveOf) }, lastYes.sent, said)] : []),
+    ...firstLoss(trails.flatMap((trail) => hitchOnRoad(trail) ?? [])),
     ...prepares.slice(0, 1).map(({ sent }) => point({ type: 'asked' }, sent, prepares)),
-  ]);
+  ];
 
-  const { violations } = verdict;
   const deed = (type: Deed['type']) => (trail: Trail<Letter>) =>
     violations.some(({ seq, severity }) => seq === trail.sent && severity === 'unsafe')
       ? []
-      : [{ seat: trail.letter.from, type }];
+      : [{ ...moveOf(trail), type }];
   const isFair = !violations.some(({ by, severity }) => by === OFFICER && severity === 'unsafe');
   const led = decision !== null && isFair && news.some(({ letter }) => letter.from === OFFICER);
   const deeds: readonly Deed[] = [
     ...(decision?.value === 'commit' ? yeses.flatMap(deed('yes')) : veto ? deed('veto')(veto) : []),
-    ...(led ? [{ seat: OFFICER, type: decision.value } as const] : []),
+    ...(led ? [{ seat: OFFICER, seq: decision.seq, type: decision.value } as const] : []),
     ...firstOfEach(relayed).flatMap(deed('relayed')),
   ];
-  return { points, veto: veto?.letter.from ?? null, hitches, deeds: starsOf(verdict).agreed ? deeds : [] };
+  return {
+    ...{ outcome, won: stars.agreed, stars, decided, inDoubt, broken, blame, hitches },
+    ...faults,
+    points: index === null ? [] : turningPoints(decisive, others),
+    veto: veto === undefined ? null : moveOf(veto),
+    deeds: stars.agreed ? deeds : [],
+    ...partiesIn(index, trails),
+  };
 }
+
+/** Without the record the game can't be played again, so only a sole suspect can be named. */
+function blameIn({ mistakes, rain }: Faults<RuleId>, index: SessionIndex | null): readonly Violation[] {
+  const rains = rain
+    .filter(({ root }) => root)
+    .map((one) => ({ ...one, sequels: rain.filter(({ by }) => by === one.by) }));
+  const suspects = [...mistakes, ...rains].sort((a, b) => a.seq - b.seq);
+  if (index === null) return suspects.length === 1 ? (suspects as readonly Violation[]) : [];
+  const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];
+  return blameFor(index.header, events, suspects) as readonly Violation[];
+}
+
+function firstLoss(hitches: readonly Hitch<Letter>[]): readonly Point[] {
+  const hitch = hitches.find(({ type }) => type === 'captured' || type === 'unanswered');
+  return hitch === undefined ? [] : [{ type: 'hitch', seq: hitch.seq, letters: [hitch.letter], hitch }];
+}
+
+const moveOf = ({ letter, sent }: Trail): Move => ({ seat: letter.from, seq: sent });
 
 function firstOfEach(trails: readonly Trail<Letter>[], end: 'from' | 'to' = 'from'): readonly Trail<Letter>[] {
   return trails.filter(({ letter }, i) => trails.findIndex((one) => one.letter[end] === letter[end]) === i);

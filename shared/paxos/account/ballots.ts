@@ -4,8 +4,8 @@ import { arrivedBy, trailsOf, type Trail } from '../../replay/letter-trails.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { isRequest, samePair, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
-import { acceptedIn } from '../replay/reasons.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
+import { acceptedIn } from './insight.ts';
 
 export interface Ballot {
   readonly officer: Proposer;
@@ -15,10 +15,10 @@ export interface Ballot {
   /** Every letter to or from the officer under this number. */
   readonly trails: readonly Trail<Letter>[];
   /** The first majority of promises to arrive before the proposal, or all of them if they are fewer. */
-  readonly promises: readonly PromiseLetter[];
+  readonly promises: readonly Trail<PromiseLetter>[];
   readonly proposal: { readonly value: string; readonly seq: number } | null;
   /** The promise that brought the proposed time. */
-  readonly report: PromiseLetter | null;
+  readonly report: Trail<PromiseLetter> | null;
   /** The time that the officer wanted, and gave up for the reported one. */
   readonly gaveUp: string | null;
 }
@@ -56,11 +56,11 @@ function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[]): r
   const held = trails
     .filter((trail) => arrivedBy(trail, proposal?.seq ?? Infinity))
     .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0))
-    .flatMap(({ letter }) => (letter.kind === 'promise' ? [letter] : []))
-    .filter(({ from }, i, all) => all.findIndex((one) => one.from === from) === i);
+    .filter((trail): trail is Trail<PromiseLetter> => trail.letter.kind === 'promise')
+    .filter(({ letter }, i, all) => all.findIndex((one) => one.letter.from === letter.from) === i);
   const [report = null] = held
-    .filter(({ accepted }) => accepted !== null && accepted.value === proposal?.value)
-    .sort((a, b) => (b.accepted?.n ?? 0) - (a.accepted?.n ?? 0));
+    .filter(({ letter: { accepted } }) => accepted !== null && accepted.value === proposal?.value)
+    .sort((a, b) => (b.letter.accepted?.n ?? 0) - (a.letter.accepted?.n ?? 0));
   const relied = report === null ? held : [report, ...held.filter((one) => one !== report)];
   // A record from another program has no wishes.
   const wish: unknown = (header as Partial<GameHeader>).wishes?.[officer];
@@ -71,13 +71,6 @@ function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[]): r
 
 export function ballotFor({ ballots }: Game, pair: Pair): Ballot | undefined {
   return ballots.find(({ trails }) => trails.some(({ letter }) => letter.kind === 'accept' && samePair(letter, pair)));
-}
-
-/** A promise for this pair's number that had reached the officer twice before this event. */
-export function copiedPromise(game: Game, pair: Pair, before: number): PromiseLetter | undefined {
-  const arrivals = (id: string): number =>
-    game.index.events.filter((event) => event.type === 'delivered' && event.letter === id && event.seq < before).length;
-  return ballotFor(game, pair)?.promises.find(({ id }) => arrivals(id) > 1);
 }
 
 /** The generals who accepted a pair, in order, up to the one who made it chosen. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import { insightOf } from '../../shared/paxos/replay/reasons.ts';
+import { insightOf } from '../../shared/paxos/account/insight.ts';
 import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';
 

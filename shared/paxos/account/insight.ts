@@ -1,8 +1,8 @@
-/** What one player could know of a game's outcome. Returns facts; the page has the texts. */
+/** What one player could know of a game's outcome. */
 import type { Verdict } from '../judge/verdict.ts';
 import type { Letter, Pair } from '../letters.ts';
 import { isAcceptor, type Acceptor, type Seat } from '../../game/seats.ts';
-import type { SessionIndex } from './session-index.ts';
+import type { SessionIndex } from '../replay/session-index.ts';
 
 /** Whether a player could know the chosen time. */
 export type Insight =
@@ -14,12 +14,6 @@ export type Insight =
   /** Only these generals had answered that they accepted it. */
   | { readonly type: 'answers'; readonly by: readonly Acceptor[] }
   | { readonly type: 'general' };
-
-/** A scene stopped once a time was chosen, before dawn and before any order, so there was no battle. */
-export function endsOnChoice({ header, events, drawing }: SessionIndex): boolean {
-  if (header['scene'] === undefined || drawing.chosen.length === 0) return false;
-  return !events.some(({ type }) => type === 'ordered' || type === 'dawn');
-}
 
 /** Null where no time, or more than one, was chosen. */
 export function insightOf(index: SessionIndex | null, verdict: Verdict, seat: Seat): Insight | null {

@@ -1,4 +1,4 @@
-/** Why a game of Paxos fell short: the move that broke agreement, or what stalled it. The page has the words. */
+/** Why a game of Paxos fell short: the move that broke agreement, or what stalled it. */
 import type { RecordEvent } from '../../game/record.ts';
 import { armyOf, seatsOf, type Proposer, type Seat } from '../../game/seats.ts';
 import { hitchInExchange, hitchOnRoad, mostTelling, type Hitch } from '../../replay/letter-trails.ts';
@@ -8,6 +8,7 @@ import { asPlayed, repair } from '../judge/repair.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { isProtocolEvent } from '../play/record.ts';
+import type { RuleId } from '../rules.ts';
 import { ballotFor, firstProof, votesFor, type Ballot, type Game } from './ballots.ts';
 
 /** The right move in place of the blamed one. */
@@ -23,7 +24,7 @@ export type Instead =
 export interface WhatIf {
   readonly instead: Instead;
   /** Another officer who would then have proposed a different time. */
-  readonly effect: { readonly officer: Proposer; readonly value: string } | null;
+  readonly effect: { readonly officer: Proposer; readonly value: string; readonly seq: number } | null;
 }
 
 /** Replays the game with the blamed move repaired, as the judge did to find it. */
@@ -34,7 +35,7 @@ export function whatIf({ index: { header, events } }: Game, blamed: Violation): 
   const [effect = null] = played.flatMap((was) => {
     const [before, after] = [proposalIn(was), proposalIn(now.get(was.seq))];
     const differs = before !== null && after !== null && before.value !== after.value && after.from !== blamed.by;
-    return differs ? [{ officer: after.from, value: after.value }] : [];
+    return differs ? [{ officer: after.from, value: after.value, seq: was.seq }] : [];
   });
   const was = played.find(({ seq }) => seq === blamed.seq);
   return { instead: insteadOf(blamed, was, now.get(blamed.seq)), effect };
@@ -65,18 +66,34 @@ function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: Pro
 export function lastSlipBehind(game: Game, pair: Pair): Violation | undefined {
   const ballot = ballotFor(game, pair);
   if (ballot === undefined) return undefined;
-  const { trails, promises, proposal, report } = ballot;
-  const moves = [
-    ...trails.filter(({ letter }) => promises.some(({ id }) => id === letter.id)).map(({ sent }) => sent),
-    proposal?.seq,
-    ...votesFor(game, pair).map(({ seq }) => seq),
-  ];
+  const { promises, proposal, report } = ballot;
+  const moves = [...promises.map(({ sent }) => sent), proposal?.seq, ...votesFor(game, pair).map(({ seq }) => seq)];
   const slip = game.verdict.violations.findLast(
     ({ seq, severity, world }) => severity === 'unsafe' && world !== true && moves.includes(seq),
   );
-  const origin = report?.accepted;
+  const origin = report?.letter.accepted;
   return slip ?? (origin && origin.n < pair.n ? lastSlipBehind(game, origin) : undefined);
 }
+
+/** The proposals that rest on an unsafe move: the proposal itself, a promise that it relied on, or an earlier such proposal. */
+export function taintedIn({ ballots, verdict }: Game): readonly { readonly pair: Pair; readonly mistake: Violation }[] {
+  const unsafe = verdict.violations.filter(({ severity, world }) => severity === 'unsafe' && world !== true);
+  const bySeq = new Map(unsafe.map((one) => [one.seq, one]));
+  const tainted: { readonly pair: Pair; readonly mistake: Violation }[] = [];
+  for (const { n, proposal, promises, report } of ballots) {
+    if (proposal === null) continue;
+    // A promise shaped the proposal only if it reported wrongly.
+    const [misreport] = promises
+      .flatMap(({ sent }) => bySeq.get(sent) ?? [])
+      .filter(({ rule }) => MISREPORTS.includes(rule));
+    const inherited = tainted.find(({ pair }) => samePair(pair, report?.letter.accepted ?? null))?.mistake;
+    const mistake = bySeq.get(proposal.seq) ?? misreport ?? inherited;
+    if (mistake !== undefined) tainted.push({ pair: { n, value: proposal.value }, mistake });
+  }
+  return tainted;
+}
+
+const MISREPORTS: readonly RuleId[] = ['G4', 'G5', 'G6'];
 
 export type Stall =
   | Hitch<Letter>
@@ -128,12 +145,13 @@ export function whyUndecided(game: Game): readonly Stall[] {
 function stallsOf(game: Game, ballot: Ballot): readonly Stall[] {
   const { officer, n, proposal, promises, trails } = ballot;
   if (proposal === null && promises.length >= game.quorum) {
-    const held = trails.filter(({ letter }) => promises.some(({ id }) => id === letter.id));
-    const seq = Math.max(...held.map(({ arrived = 0 }) => arrived));
+    const seq = Math.max(...promises.map(({ arrived = 0 }) => arrived));
     return [raidOn(game, officer, ballot.seq) ?? { type: 'unproposed', seq, officer, n }];
   }
   const done: readonly Seat[] =
-    proposal === null ? promises.map(({ from }) => from) : votesFor(game, { n, ...proposal }).map(({ by }) => by);
+    proposal === null
+      ? promises.map(({ letter }) => letter.from)
+      : votesFor(game, { n, ...proposal }).map(({ by }) => by);
   const requests = lastRequests(ballot, proposal === null ? 'prepare' : 'accept');
   if (requests.length < game.quorum) return [{ type: 'too-few', seq: proposal?.seq ?? ballot.seq, officer }];
   const missing = requests.filter(({ letter }) => !done.includes(letter.to));
@@ -185,13 +203,12 @@ export function unawareArmies({ battle: { armies }, knows, told }: Verdict): rea
 }
 
 /** An announcement without proof of a time that was never chosen, which an army believed. */
-export function falseNews({ verdict, trails }: Game): { readonly slip: Violation; readonly value: string } | null {
+export function falseNews({ verdict, trails }: Game): Violation | null {
   const { violations, chosen, battle } = verdict;
   for (const slip of violations.filter(({ rule }) => rule === 'O8')) {
     const letter = trails.find(({ sent }) => sent === slip.seq)?.letter;
     if (letter?.kind !== 'announce' || chosen.some(({ value }) => value === letter.value)) continue;
-    const { value } = letter;
-    if (battle.armies.some((army) => army.value === value && army.justified)) return { slip, value };
+    if (battle.armies.some(({ value, justified }) => value === letter.value && justified)) return slip;
   }
   return null;
 }

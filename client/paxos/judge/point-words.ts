@@ -1,0 +1,136 @@
+/** One moment of a game of Paxos, in words. Each call reads the current language, so callers redraw. */
+import type { Seat } from '../../../shared/game/seats.ts';
+import type { Account } from '../../../shared/paxos/account/account.ts';
+import type { Stall } from '../../../shared/paxos/account/cause.ts';
+import type { Mistake } from '../../../shared/paxos/account/mistakes.ts';
+import type { Point } from '../../../shared/paxos/account/points.ts';
+import type { Letter } from '../../../shared/paxos/letters.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Beat } from '../../replay/story.ts';
+import type { Voice } from '../../replay/voice.ts';
+import type { NamedCast } from '../../words/named-cast.ts';
+import { letterLabel, pairSign } from '../words/letters.ts';
+
+export interface Telling extends Voice<Letter> {
+  readonly account: Account;
+  readonly cast: NamedCast;
+}
+
+/** For a reader who doesn't see the board. */
+export function pointWords(point: Point, telling: Telling): string {
+  return point.type === 'stall' ? stallWords(point.stall, telling) : beatOf(point, telling).words;
+}
+
+export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'seats' | 'tone'> {
+  const { who, all } = telling;
+  const { seq } = point;
+  switch (point.type) {
+    case 'asked': {
+      const { officer, n } = point.ballot;
+      return { words: m.dawn_asked({ who: who(officer, seq), n }), seats: [officer] };
+    }
+    case 'proposed': {
+      const { value, ballot } = point;
+      const { officer, report, gaveUp, n } = ballot;
+      const by = who(officer, seq);
+      if (report === null)
+        return { words: m.dawn_proposed({ who: by, pair: pairSign({ n, value }) }), seats: [officer] };
+      const params = { who: by, reporter: who(report.letter.from, report.sent), value };
+      const words = gaveUp === null ? m.dawn_adopted(params) : m.dawn_gave_up({ ...params, wish: gaveUp });
+      return { words, seats: [report.letter.from, officer] };
+    }
+    case 'outbid': {
+      const { ballot, rival } = point.outbid;
+      const names = { who: who(ballot.officer, ballot.seq), rival: who(rival.officer, rival.seq) };
+      return {
+        words: m.dawn_outbid({ ...names, n: ballot.n, higher: rival.n }),
+        seats: [rival.officer, ballot.officer],
+      };
+    }
+    case 'chosen': {
+      const [params, seats] = [
+        { who: all(point.votes), pair: pairSign(point.pair) },
+        point.votes.map(({ seat }) => seat),
+      ];
+      return point.before === null
+        ? { words: m.dawn_chosen(params), seats, tone: 'chosen' }
+        : { words: m.dawn_conflict({ ...params, before: point.before }), seats, tone: 'warning' };
+    }
+    case 'proved': {
+      const { officer, pair } = point.proof;
+      // The seat may have changed hands between the proof and the announcement.
+      const isBoth = point.announced !== null && who(officer, point.announced) === who(officer, seq);
+      const say = isBoth ? m.dawn_proved_announced : m.dawn_proved;
+      return { words: say({ who: who(officer, seq), value: pair.value }), seats: [officer], tone: 'known' };
+    }
+    case 'mistake':
+      return { words: mistakeWords(point.mistake, telling), seats: [point.mistake.by as Seat], tone: 'warning' };
+    case 'rain':
+      return { words: telling.rained(point.seat), seats: [point.seat], tone: 'warning' };
+    case 'raid':
+      return { words: telling.raided(point.seat, seq), seats: [point.seat], tone: 'warning' };
+    case 'stall': {
+      const { stall } = point;
+      if ('sent' in stall) return telling.hitchBeat(stall);
+      const seats = 'officer' in stall ? [stall.officer] : 'letter' in stall ? [stall.letter.from] : [];
+      return { words: stallWords(stall, telling), seats };
+    }
+    case 'copied':
+    case 'arrived': {
+      const { letter, sent } = point.trail;
+      const about = { from: who(letter.from, sent), to: who(letter.to, seq), letter: letterLabel(letter) };
+      return {
+        words: (point.type === 'copied' ? m.dawn_copied : m.dawn_arrived)(about),
+        seats: [letter.from, letter.to],
+      };
+    }
+  }
+}
+
+function stallWords(stall: Stall, { who, all, hitch, raided }: Telling): string {
+  const { seq } = stall;
+  switch (stall.type) {
+    case 'unasked':
+      return m.dawn_unasked();
+    case 'duel':
+      return m.dawn_duel({ who: all(stall.officers.map((seat) => ({ seat, seq }))), rounds: stall.rounds });
+    case 'refused':
+      return m.dawn_refused({ who: who(stall.letter.from, seq), officer: who(stall.letter.to, seq) });
+    case 'too-few':
+      return m.dawn_too_few({ who: who(stall.officer, seq) });
+    case 'unproposed':
+      return m.dawn_unproposed({ who: who(stall.officer, seq), n: stall.n });
+    case 'unannounced':
+      return m.dawn_unannounced({ who: who(stall.officer, seq), value: stall.value });
+    case 'cut-off':
+      return raided(stall.officer, seq);
+    default:
+      return hitch(stall);
+  }
+}
+
+/** The commonest mistakes are told as what happened. The others go by their rule's name. */
+export function mistakeWords(mistake: Mistake, { account, cast, who, broke }: Telling): string {
+  const { rule, letter, value, copied } = mistake;
+  const by = who(mistake.by, mistake.seq);
+  if (rule === 'G4') return m.dawn_slip_hid({ who: by });
+  if (rule === 'G3' && letter?.kind === 'accepted') return m.dawn_slip_lower({ who: by, n: letter.n });
+  if (value === undefined) return broke(mistake);
+  const params = { who: by, value };
+  const copy = copied === undefined ? null : { ...params, general: cast.label(copied) };
+  switch (rule) {
+    case 'O1':
+      return copy === null ? m.dawn_slip_early(params) : m.dawn_slip_copy(copy);
+    case 'O3':
+      return m.dawn_slip_own(params);
+    case 'O7':
+    case 'O8':
+      if (copy !== null) return m.dawn_slip_counted(copy);
+      if (account.chosen.some((pair) => pair.value === value)) return m.dawn_slip_unproven(params);
+      return m.dawn_false_news(params);
+    case 'X1':
+      return m.dawn_slip_guess(params);
+    default:
+      return broke(mistake);
+  }
+}

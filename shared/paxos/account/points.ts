@@ -1,0 +1,175 @@
+/** The moments of a game of Paxos that explain it: its cause, and its turning points. */
+import { armyOf, type Seat } from '../../game/seats.ts';
+import { turningPoints, type Move } from '../../replay/account.ts';
+import { hitchOnRoad, lastCatch, raidsIn, type Trail } from '../../replay/letter-trails.ts';
+import type { Violation } from '../finding.ts';
+import type { ChosenPair } from '../judge/verdict.ts';
+import type { Letter, Pair } from '../letters.ts';
+import { firstOfEachValue } from '../replay/causes.ts';
+import { ballotFor, firstProof, votesFor, type Ballot, type Game, type Proof } from './ballots.ts';
+import { falseNews, lastSlipBehind, outbidIn, whyUndecided, whyUnheard, type Outbid, type Stall } from './cause.ts';
+import type { Mistake } from './mistakes.ts';
+
+/** `letters` are those that the moment is about. */
+export type Point = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
+  | { readonly type: 'asked'; readonly ballot: Ballot }
+  | { readonly type: 'proposed'; readonly ballot: Ballot; readonly value: string }
+  | { readonly type: 'outbid'; readonly outbid: Outbid }
+  /** `before`: another time, which was chosen already. */
+  | { readonly type: 'chosen'; readonly pair: Pair; readonly votes: readonly Move[]; readonly before: string | null }
+  /** `announced`: the seq of the officer's first announcement after it. */
+  | { readonly type: 'proved'; readonly proof: Proof; readonly announced: number | null }
+  | { readonly type: 'mistake'; readonly mistake: Mistake }
+  | { readonly type: 'rain' | 'raid'; readonly seat: Seat }
+  | { readonly type: 'stall'; readonly stall: Stall }
+  /** `arrived` is for a game of announcements. */
+  | { readonly type: 'copied' | 'arrived'; readonly trail: Trail<Letter> }
+);
+
+interface Moments {
+  readonly cause: readonly Point[];
+  readonly points: readonly Point[];
+}
+
+export function momentsIn(
+  game: Game,
+  mistakes: readonly Mistake[],
+  { won, isFought }: { readonly won: boolean; readonly isFought: boolean },
+): Moments {
+  const { verdict, ballots, index } = game;
+  if (index.header.letters === 'announcements') {
+    return { cause: [], points: turningPoints([], crossings(game).toReversed()) };
+  }
+  const pointOf = ({ seq, by, world }: Violation): readonly Point[] =>
+    world === true
+      ? [{ type: 'rain', seq, letters: [], seat: by as Seat }]
+      : mistakes.filter((one) => one.seq === seq || one.sequels.some((later) => later.seq === seq)).map(erred);
+  const choices = firstOfEachValue(verdict.chosen).slice(0, 2);
+  const chosen = choices.map((pair) => choice(game, pair));
+  const proposals = choices.flatMap((pair) => proposal(ballotFor(game, pair)));
+  const raids = raidsIn(index).map((raid): Point => ({ type: 'raid', letters: [], ...raid }));
+  const catches = lastCatch(game.trails).map(stalled);
+  if (verdict.outcome === 'broken') {
+    const behind = choices.slice(1).flatMap((pair) => lastSlipBehind(game, pair) ?? []);
+    const decisive = [...chosen, ...[...verdict.blame, ...behind].flatMap(pointOf), ...raids];
+    return { cause: [], points: turningPoints(decisive, [...proposals.toReversed(), ...catches]) };
+  }
+
+  const lie = falseNews(game);
+  const stalls = (verdict.outcome === 'undecided' ? whyUndecided(game) : isFought ? whyUnheard(game) : [])
+    .map((one) => (one.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0 } : one))
+    .map(stalled);
+  const troubles = [...(lie === null ? [] : pointOf(lie)), ...stalls];
+  const outbid = outbidIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
+  const proof = firstProof(game);
+  const decisive = [
+    ...chosen,
+    // A duel is shown by its refusals, and silence has no moment.
+    ...troubles.filter((one) => one.type !== 'stall' || (one.stall.type !== 'duel' && one.stall.type !== 'unasked')),
+    ...(['unsafe', 'belief'] as const)
+      .flatMap((kind) => mistakes.find(({ severity }) => severity === kind) ?? [])
+      .map(erred),
+    ...raids,
+    ...lostLetters(game, (kind) => kind === 'accept').slice(0, 1),
+    ...catches,
+  ];
+  // An officer who takes over a reported time is the heart of Paxos, even in a round after the choice.
+  const carried = ballots.filter(({ report, seq }) => report !== null && seq < (proof?.seq ?? Infinity));
+  const points = turningPoints(decisive, [
+    ...(proof === null ? [] : [proved(game, proof)]),
+    ...proposal(carried[0]),
+    ...firstCopy(game),
+    ...lostLetters(game, (kind) => kind !== 'accept').slice(-1),
+    ...outbid.slice(-1).map(outbidden),
+    ...proposals,
+    ...outbid.slice(0, 1).map(outbidden),
+    ...ballots.slice(0, 1).map(asked),
+    ...proposal(ballots.at(-1)),
+  ]);
+  if (!won) return { cause: troubles.length > 0 ? troubles : chosen, points };
+  return { cause: [...settlement(game), ...chosen, ...troubles].slice(-2), points };
+}
+
+/** How a rivalry was settled, if there was one. */
+function settlement(game: Game): readonly Point[] {
+  const [first] = game.verdict.chosen;
+  const deciding = first && ballotFor(game, first);
+  const carried = [deciding, ...game.ballots].find((one) => one?.gaveUp && one.proposal?.value === first?.value);
+  if (carried !== undefined) return proposal(carried);
+  return outbidIn(game)
+    .filter(({ rival }) => rival === deciding)
+    .slice(0, 1)
+    .map(outbidden);
+}
+
+const lettersOf = ({ trails }: Ballot, kind: Letter['kind']): readonly Letter[] =>
+  trails
+    .map(({ letter }) => letter)
+    .filter((letter, i, all) => all.findIndex((one) => one.kind === kind && one.to === letter.to) === i);
+
+function asked(ballot: Ballot): Point {
+  const [opening] = ballot.trails[0]?.letter.kind === 'accept' ? proposal(ballot) : [];
+  return opening ?? { type: 'asked', seq: ballot.seq, letters: lettersOf(ballot, 'prepare'), ballot };
+}
+
+function proposal(ballot: Ballot | undefined): readonly Point[] {
+  if (!ballot?.proposal) return [];
+  const letters =
+    ballot.gaveUp !== null && ballot.report !== null ? [ballot.report.letter] : lettersOf(ballot, 'accept');
+  return [{ type: 'proposed', ...ballot.proposal, letters, ballot }];
+}
+
+const outbidden = (outbid: Outbid): Point => ({ type: 'outbid', seq: outbid.seq, letters: [outbid.rejection], outbid });
+
+function choice(game: Game, pair: ChosenPair): Point {
+  const votes = votesFor(game, pair)
+    .map(({ by, seq }) => ({ seat: by, seq }))
+    .sort((a, b) => armyOf(a.seat) - armyOf(b.seat));
+  const first = game.verdict.chosen[0]?.value ?? null;
+  const letters = game.trails.filter(({ sent }) => votes.some(({ seq }) => seq === sent)).map(({ letter }) => letter);
+  const before = first === pair.value ? null : first;
+  return { type: 'chosen', seq: pair.seq, result: true, letters, pair, votes, before };
+}
+
+function proved({ trails }: Game, proof: Proof): Point {
+  const news = trails
+    .filter(({ letter, sent }) => letter.kind === 'announce' && letter.from === proof.officer && sent > proof.seq)
+    .filter(({ letter }, i, all) => all.findIndex((one) => armyOf(one.letter.to) === armyOf(letter.to)) === i);
+  const letters = news.length > 0 ? news.map(({ letter }) => letter) : proof.letters;
+  return { type: 'proved', seq: proof.seq, letters, proof, announced: news[0]?.sent ?? null };
+}
+
+function erred(mistake: Mistake): Point {
+  return { type: 'mistake', seq: mistake.seq, letters: mistake.letter ? [mistake.letter] : [], mistake };
+}
+
+function stalled(stall: Stall): Point {
+  const letters = 'letter' in stall && stall.type !== 'raided' ? [stall.letter] : [];
+  return { type: 'stall', seq: stall.seq, letters, stall };
+}
+
+/** The letters of these kinds that were captured and never arrived. */
+function lostLetters({ trails }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
+  return trails
+    .flatMap((trail) => (isWanted(trail.letter.kind) ? (hitchOnRoad(trail) ?? []) : []))
+    .filter(({ type }) => type === 'captured')
+    .map(stalled);
+}
+
+function firstCopy({ trails }: Game): readonly Point[] {
+  return trails
+    .flatMap((trail): Point[] =>
+      trail.again ? [{ type: 'copied', seq: trail.again, letters: [trail.letter], trail }] : [],
+    )
+    .slice(0, 1);
+}
+
+function crossings({ trails }: Game): readonly Point[] {
+  return trails
+    .filter(({ letter }) => armyOf(letter.from) !== armyOf(letter.to))
+    .flatMap((trail): readonly Point[] => {
+      if (trail.arrived !== undefined) return [{ type: 'arrived', seq: trail.arrived, letters: [trail.letter], trail }];
+      const hitch = hitchOnRoad(trail);
+      return hitch?.type === 'captured' ? [stalled(hitch)] : [];
+    });
+}

@@ -1,0 +1,140 @@
+/**
+ * The one account of a finished game, as data. Every page that tells how a game went only puts it into words. This is
+ * the part that all protocols share.
+ */
+import type { GameHeader } from '../game/header.ts';
+import type { Letter } from '../game/message-log.ts';
+import type { Seat } from '../game/seats.ts';
+import { isMistake, type Stars, type Verdict, type Violation } from '../game/verdict.ts';
+import type { Trail } from './letter-trails.ts';
+import type { SessionIndex } from './session-index.ts';
+
+export interface Move {
+  readonly seat: Seat;
+  readonly seq: number;
+}
+
+/** Who plays a seat after the event `seq`: a person, by pseudonym, or a bot if `player` is null. */
+export interface Seating extends Move {
+  readonly player: string | null;
+}
+
+/** One wrong move, however many rules it broke. */
+export interface Mistake<Rule extends string = string> extends Violation<Rule> {
+  /** The other rules that the move broke, and the later moves that only followed from it. */
+  readonly sequels: readonly Violation<Rule>[];
+}
+
+/** The judge's violations, sorted into three kinds. The verdict alone decides them. */
+export interface Faults<Rule extends string = string> {
+  readonly mistakes: readonly Mistake<Rule>[];
+  /** Safe moves that differ from the textbook's. They are not mistakes. */
+  readonly safeMoves: readonly Violation<Rule>[];
+  /** What the rain did, and what followed from it. */
+  readonly rain: readonly Violation<Rule>[];
+}
+
+/** A move that the result needed. `type` is the protocol's name for it. */
+export interface Deed extends Move {
+  readonly type: string;
+}
+
+/** Without the record, an account has no seatings, deeds or catches. Its outcome, stars and mistakes are the same. */
+export interface Account<Rule extends string = string> extends Faults<Rule> {
+  readonly outcome: Verdict['outcome'];
+  /** The armies succeeded, and so the red army lost. */
+  readonly won: boolean;
+  readonly stars: Stars;
+  /** If safety broke, the fewest mistakes or rains whose correction repairs the game. */
+  readonly blame: readonly Violation<Rule>[];
+  /** None unless the armies won. */
+  readonly deeds: readonly Deed[];
+  readonly seatings: readonly Seating[];
+  /** The letters that the red army's commander caught. */
+  readonly catches: readonly Letter[];
+  /** The record says that a person commanded the red army, so any other loss was the valley's doing. */
+  readonly isCommanded: boolean;
+}
+
+/**
+ * `originsOf` names the rules whose last breach by the same seat explains a violation. One that nothing explains is a
+ * mistake of its own.
+ */
+export function faultsIn<Rule extends string>(
+  violations: readonly Violation<Rule>[],
+  originsOf: (violation: Violation<Rule>) => readonly Rule[] = () => [],
+): Faults<Rule> {
+  type Growing = Mistake<Rule> & { readonly sequels: Violation<Rule>[] };
+  const mistakes: Growing[] = [];
+  const byRule = new Map<string, Growing>();
+  const byMove = new Map<number, Growing>();
+  for (const violation of violations.filter(isMistake)) {
+    const { by, rule, seq } = violation;
+    const origins = originsOf(violation).flatMap((origin) => byRule.get(`${by} ${origin}`) ?? []);
+    const earlier = byMove.get(seq) ?? origins.sort((a, b) => b.seq - a.seq)[0];
+    const mistake = earlier ?? { ...violation, sequels: [] };
+    if (earlier === undefined) mistakes.push(mistake);
+    else earlier.sequels.push(violation);
+    byRule.set(`${by} ${rule}`, mistake);
+    byMove.set(seq, mistake);
+  }
+  return {
+    mistakes,
+    safeMoves: violations.filter(({ seq, world }) => world !== true && !byMove.has(seq)),
+    rain: violations.filter(({ world }) => world === true),
+  };
+}
+
+/** Who took part, as far as the record says. */
+export function partiesIn(
+  index: (Pick<SessionIndex, 'header' | 'protocol'> & { readonly events: readonly object[] }) | null,
+  trails: readonly Trail[],
+): Pick<Account, 'seatings' | 'catches' | 'isCommanded'> {
+  if (index === null) return { seatings: [], catches: [], isCommanded: false };
+  const { header, protocol, events } = index;
+  // Bots play the prologue of a scene, before anybody is seated.
+  const prologue = header['scene'] === undefined ? [] : protocol.outline.seats(header.armies);
+  return {
+    seatings: [
+      ...prologue.map((seat) => ({ seat, seq: 0, player: null })),
+      ...(events as SessionIndex['events']).flatMap((event) =>
+        event.type === 'seated' && (event.bot || event.player !== null)
+          ? [{ seat: event.seat, seq: event.seq, player: event.bot ? null : event.player }]
+          : [],
+      ),
+    ],
+    catches: trails.flatMap(({ letter, caught }) => (caught ? [letter] : [])),
+    isCommanded: (header as Partial<GameHeader>).campaign?.catches !== undefined,
+  };
+}
+
+/** Undefined if the record doesn't say who made the move. */
+export function seatingAt({ seatings }: Pick<Account, 'seatings'>, { seat, seq }: Move): Seating | undefined {
+  return seatings.findLast((one) => one.seat === seat && one.seq <= seq);
+}
+
+/** The account of a protocol that gives none of its own. */
+export function plainAccount({ outcome, violations }: Verdict, stars: Stars, index: SessionIndex | null): Account {
+  return { outcome, won: stars.agreed, stars, blame: [], deeds: [], ...faultsIn(violations), ...partiesIn(index, []) };
+}
+
+/** Dawn shows this many turning points, and up to `MOST_POINTS` if that many decided the game. */
+const USUAL_POINTS = 4;
+export const MOST_POINTS = 6;
+
+/**
+ * Takes what decided the game, adds the first of the `others`, and puts them in the game's order. An event is shown only
+ * once, except that a `result` follows the move that brought it about.
+ */
+export function turningPoints<P extends { readonly seq: number; readonly result?: true }>(
+  decisive: readonly P[],
+  others: readonly P[],
+): readonly P[] {
+  const placeOf = ({ seq, result }: P): number => (result ? seq + 0.5 : seq);
+  const once = (points: readonly P[]): readonly P[] =>
+    points.filter((point, i) => points.findIndex((one) => placeOf(one) === placeOf(point)) === i);
+  const count = Math.min(MOST_POINTS, Math.max(USUAL_POINTS, once(decisive).length));
+  return once([...decisive, ...others])
+    .slice(0, count)
+    .sort((a, b) => placeOf(a) - placeOf(b));
+}

@@ -1,0 +1,68 @@
+/** Which mistakes split the armies: the fewest whose correction keeps the game safe, found by playing it again. */
+import { isRain } from '../game/events.ts';
+import type { Setting } from '../game/header.ts';
+import { smallestSubset } from '../judge/smallest-subset.ts';
+import type { Mistake } from '../replay/account.ts';
+import { moverOf, type MoveEvent, type ProtocolEvent } from './events.ts';
+import type { Finding, RuleId } from './outline.ts';
+import { isPossible } from './record.ts';
+import { advance, isBroken, newReferee, seatIn, type Referee } from './referee.ts';
+import { effectOf, findingOn, rightState } from './rules.ts';
+
+type Suspect = Mistake<RuleId>;
+
+/** How many events all replays together may play. The games of a class need far fewer. */
+const MOST_EVENTS = 200_000;
+
+/** Of several smallest sets, it takes the latest, which is nearest to the split. */
+export function blameFor(
+  setting: Setting,
+  events: readonly ProtocolEvent[],
+  suspects: readonly Suspect[],
+): readonly Suspect[] {
+  const holds = (part: readonly Suspect[]): boolean => !isBroken(repair(setting, events, part));
+  return smallestSubset(suspects.toReversed(), holds, Math.ceil(MOST_EVENTS / events.length)).toReversed();
+}
+
+/**
+ * Plays the game with the same deliveries and raids, but with these mistakes corrected. Another move stays if it is
+ * right, or wrong in the same way as before.
+ */
+export function repair(setting: Setting, events: readonly ProtocolEvent[], mistakes: readonly Suspect[]): Referee {
+  // The referee reports a rule only once for each seat, so a mistake stands for its repetitions too.
+  const named = new Set(mistakes.flatMap((one) => [one, ...one.sequels]).map(({ by, rule }) => `${by} ${rule}`));
+  const [played, repaired] = [newReferee(setting), newReferee(setting)];
+  for (const event of events) {
+    const before = isMove(event) ? findingIn(played, event) : null;
+    advance(played, event);
+    if (!isPossible(repaired.messages, event)) continue;
+    if (!isMove(event)) {
+      advance(repaired, event);
+      continue;
+    }
+    const now = findingIn(repaired, event);
+    const isAsBefore = now?.rule === before?.rule && now?.root === before?.root;
+    const stands = now === null || (isAsBefore && !named.has(`${moverOf(event)} ${now.rule}`));
+    for (const move of stands ? [event] : corrected(repaired, event)) advance(repaired, move);
+  }
+  return repaired;
+}
+
+const isMove = (event: ProtocolEvent): event is MoveEvent =>
+  event.type === 'sent' || event.type === 'answered' || event.type === 'wrote';
+
+function findingIn(referee: Referee, move: MoveEvent): Finding | null {
+  const player = seatIn(referee, moverOf(move));
+  return findingOn(player, effectOf(player, move), referee.messages.armies);
+}
+
+/** The same letter with the right notebook, if that makes it safe. Otherwise the player waits, which always is. */
+function corrected(referee: Referee, move: MoveEvent): readonly MoveEvent[] {
+  const player = seatIn(referee, moverOf(move));
+  const { sends } = effectOf(player, move);
+  const notebook = { state: rightState(player, sends) };
+  if (isRain(move) || findingOn(player, { ...notebook, sends }, referee.messages.armies)?.severity === 'unsafe')
+    return [];
+  if (move.type !== 'sent') return [{ ...move, notebook }];
+  return [{ type: 'wrote', seq: move.seq, at: move.at, by: player.seat, notebook }, move];
+}
