@@ -79,6 +79,7 @@ const playing: Trade = async (client, socket, i) => {
   await client.act(socket, { type: 'end' });
   const session = (await client.enter(socket, { code, token })).log?.session;
   await client.ask(socket, 'record', {});
+  await client.ask(socket, 'ending', {});
   await client.ask(socket, 'lead', { cursor: { session, seq: 1, at: 0, eyes: 'A1' } });
   await client.ask(socket, 'follow', { stance: 'follows' });
   await client.ask(socket, 'debrief', {});

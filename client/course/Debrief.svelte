@@ -25,6 +25,7 @@
   import { isAlone } from '../play/room-view.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
+  import SceneQuestion from '../lessons/SceneQuestion.svelte';
   import { ruleWords } from '../words/by-id.ts';
 
   /** The debrief of a lesson: the player's result, links to continue, the closing story and the key points. */
@@ -80,6 +81,10 @@
   /** The most key points shown. Learners do not remember more. */
   const LINES = 3;
 
+  let asking = $state<boolean>(false);
+  /** The closing questions come after the result, and before everything that counts or explains their answers. */
+  const isClosing = $derived(view.phase === 'playing' || asking);
+
   /** A custom lesson is outside the course, whatever its id. */
   const item = $derived(view.lesson?.own === null ? lesson.id : null);
   const decisions = $derived(lesson.decisions ?? []);
@@ -88,8 +93,11 @@
     asked: sceneAnswers.of(session),
     decided: hasDecidedWell(session),
   });
-  /** They are in browser storage, so they are read again after each slip that is made up for. */
-  let notes = $derived(readNotes());
+  /** They are in browser storage, so they are read again after the questions, and after each slip that is made up for. */
+  let notes = $derived.by(() => {
+    void isClosing;
+    return readNotes();
+  });
   let mended = $state(0);
   /** The server scores homework from its record, so there the questions are only practice, and the slips stay. */
   const isHomework = $derived(view.attempt !== null);
@@ -104,12 +112,18 @@
       answered: answered ?? (isAlone(view) ? false : null),
     };
   });
+  /** The room names its saboteurs only once the game is over. */
+  const isSaboteur = $derived(
+    view.phase === 'playing'
+      ? Boolean(view.you.part?.breaks)
+      : view.lesson?.saboteurs.some(({ seat }) => seat === role) !== false,
+  );
   /** A player is marked only on what was asked of them. In a full room, that differs from seat to seat. */
   const asked = $derived(
     lesson.goals.filter(({ kind }) => {
-      if (kind === 'break') return view.lesson?.saboteurs.some(({ seat }) => seat === role) !== false;
+      if (kind === 'break') return isSaboteur;
       if (kind === 'decide') return decisions.some(({ by }) => by === role);
-      return kind !== 'answer' || own.answered !== null;
+      return kind !== 'answer' || (own.answered !== null && !isClosing);
     }),
   );
   const goals = $derived(role === null ? [] : goalsReached(protocol, asked, role, verdict, clock, own));
@@ -120,7 +134,7 @@
     role === null ? [] : ownMistakes(protocol.outline, role, verdict).filter(({ rule }) => !ordered.includes(rule)),
   );
 
-  const headline = $derived({ ...headlineOf(goals, own.acted), idea: saidIn(lesson.idea) });
+  const headline = $derived({ ...headlineOf(goals, own.acted), ...(!isClosing && { idea: saidIn(lesson.idea) }) });
   const canRestart = $derived(view.you.host && view.class === null);
   /** After a missed goal, another try is the main action, unless a decision can be made again on this page. */
   const shouldRestart = $derived(canRestart && headline.won === false && erred === null);
@@ -137,7 +151,7 @@
 
   $effect(() => {
     // A goal may have to wait for the record.
-    if (role === null || !counts || goals.some((one) => one.reached === null)) return;
+    if (role === null || isClosing || !counts || goals.some((one) => one.reached === null)) return;
     const rules = broken.map(({ rule }) => rule);
     const result = { lesson: lesson.id, session, reached, goals: goals.length, broken: rules, stopped };
     untrack(() => progress.note(result));
@@ -260,9 +274,26 @@
   {/if}
 {/snippet}
 
-<section aria-labelledby="lesson-over">{@render ending(headline, result, story)}</section>
+{#snippet lead()}
+  {#if isClosing && model.play !== null}
+    <div class="closing stack-3"><SceneQuestion {model} play={model.play} closing bind:open={asking} /></div>
+  {:else}
+    {@render result()}
+  {/if}
+{/snippet}
+
+{#snippet more()}
+  {#if !isClosing}{@render story()}{/if}
+{/snippet}
+
+<section aria-labelledby={isClosing ? undefined : 'lesson-over'}>{@render ending(headline, lead, more)}</section>
 
 <style>
+  .closing {
+    grid-template-columns: minmax(0, 1fr);
+    padding-top: var(--s-3);
+    border-top: 1px solid var(--edge);
+  }
   .actions > :global(*) {
     flex: 1 1 auto;
   }

@@ -4,12 +4,13 @@
   import { isAboutOwnGame } from '../../shared/questions/concepts.ts';
   import type { Question } from '../../shared/questions/question.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
+  import { showNewScreen } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import AskSheet from '../parts/AskSheet.svelte';
   import { namesAt } from '../words/named-cast.ts';
-  import { provideCast } from '../parts/cast.ts';
+  import { castHere, provideCast } from '../parts/cast.ts';
   import { questionWords } from '../questions/words.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { sceneAnswers } from './choices.ts';
@@ -21,15 +22,16 @@
   interface Props {
     model: RoomModel;
     play: PlayerGame;
-    /** The lesson comes before any concept of its protocol, so its answers count towards none. */
-    isPrologue: boolean;
-    /** The sheet is on screen. The game may end behind it. */
+    /** The question stands under the game's result, instead of on a sheet over the board. */
+    closing?: boolean;
+    /** The question is on screen. The game may end behind it. */
     open: boolean;
   }
-  let { model, play, isPrologue, open = $bindable() }: Props = $props();
+  let { model, play, closing = false, open = $bindable() }: Props = $props();
 
   const protocols = offeredProtocols();
   const protocol = pageProtocol();
+  const cast = castHere();
   provideCast(
     () => play.header,
     () => namesAt(model.view ?? { seats: [] }),
@@ -47,12 +49,21 @@
   });
 
   $effect(() => {
-    if (answer !== null || asked?.step === due) return;
-    const question = due === null ? null : untrack(() => questionAt(protocol, play.view));
-    const own = isAboutOwnGame(protocols, untrack(() => play.view.cue?.topic) ?? '');
-    // The cue also goes when this page's own answer reaches the log.
-    if (!sending) asked = due === null || question === null ? null : { step: due, question, own };
+    if (answer === null && asked?.step !== due) void untrack(() => pose(due));
   });
+
+  async function pose(step: number | null): Promise<void> {
+    let question = step === null ? null : questionAt(protocol, play.view);
+    const own = isAboutOwnGame(protocols, play.view.cue?.topic ?? '');
+    if (question !== null && !own && !closing) {
+      // If the result is settled, it comes first, and its page asks the question.
+      await model.fetchEnding();
+      if (model.ending !== null) question = null;
+    }
+    // The cue also goes when this page's own answer reaches the log.
+    if (sending || answer !== null || due !== step) return;
+    asked = step === null || question === null ? null : { step, question, own };
+  }
 
   $effect(() => {
     open = asked !== null;
@@ -71,29 +82,41 @@
       return;
     }
     const right = option === question.key;
-    const concept = isPrologue ? null : question.concept;
+    // A plain lesson comes before any concept of its protocol, so its answers count towards none.
+    const concept = cast.isPlain?.(play.header) === true ? null : question.concept;
     sceneAnswers.keep(play.header.id, { index: step, right, concept });
     if (concept !== null) progress.answered(concept, right);
     answer = option;
   }
 
-  /** A built-in lesson asks about another game only after the last move, and before it shows how this one ended. */
-  const otherGame = (): string => (model.view?.lesson?.own ? m.question_other_game() : m.question_before_result());
-
   function goOn(): void {
     asked = null;
     answer = null;
+    if (closing) void showNewScreen();
   }
 </script>
 
+{#snippet card(question: Question, own: boolean)}
+  <QuestionCard {question} {answer} {own} onanswer={(option: string) => void choose(option)} />
+  {#if refused !== null}<p class="fault-text" role="alert">{refusalWords(refused)}</p>{/if}
+  {#if answer !== null}<button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>{/if}
+{/snippet}
+
 {#if asked !== null}
   {@const { step, question, own } = asked}
+  {@const heading = questionWords(protocols, question)}
   {#key step}
-    <AskSheet heading={questionWords(protocols, question)} eyebrow={own ? m.question_own_game() : otherGame()}>
-      <QuestionCard {question} {answer} {own} onanswer={(option: string) => void choose(option)} />
-      {#if refused !== null}<p class="fault-text" role="alert">{refusalWords(refused)}</p>{/if}
-      {#if answer !== null}<button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>{/if}
-    </AskSheet>
+    {#if closing}
+      <div>
+        <p class="bold muted">{m.question_closing()}</p>
+        <h2 class="heading-3">{heading}</h2>
+      </div>
+      {@render card(question, own)}
+    {:else}
+      <AskSheet {heading} eyebrow={own ? m.question_own_game() : m.question_other_game()}>
+        {@render card(question, own)}
+      </AskSheet>
+    {/if}
   {/key}
 {/if}
 

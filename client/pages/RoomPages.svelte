@@ -12,7 +12,7 @@
   import PlayPage from './PlayPage.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { seatNewcomer } from '../room/seat-newcomer.svelte.ts';
-  import { provideCast, castHere } from '../parts/cast.ts';
+  import { provideCast } from '../parts/cast.ts';
 
   /** The pages of a joined room: before, during and after a game. A different room creates a new component. */
   interface Props {
@@ -41,13 +41,13 @@
   /** The headline of the last game, once its dawn is over. */
   let result = $state.raw<{ session: string | undefined; words: string } | null>(null);
   const header = $derived(model.view?.game?.header);
-  const current = $derived(model.view?.phase);
+  /** A lesson's closing questions follow its result, although the game ends only with the last answer. */
+  const current = $derived(model.view?.phase === 'playing' && model.ending ? 'over' : model.view?.phase);
   /** A finished game may have played another protocol than the next one will. */
   const protocol = $derived(current === 'lobby' || header === undefined ? model.view?.protocol : header.protocol);
   const named = $derived(protocol === undefined ? {} : { protocol });
   const protocols = offeredProtocols();
   provideCast(() => named);
-  const cast = castHere();
   seatNewcomer(() => model);
 
   /** The page of the verdict loads during the game, because the network may be down at the end. */
@@ -68,7 +68,7 @@
   let phase: string | null = null;
   $effect(() => {
     const before = phase;
-    if (!asking) phase = model.view?.phase ?? phase;
+    if (!asking) phase = current ?? phase;
     if (before !== null && before !== phase) void showNewScreen();
   });
 </script>
@@ -93,7 +93,7 @@
     {@const { view } = model}
 
     <Lobby {model} {view} {number} />
-  {:else if model.view.phase === 'playing' || asking}
+  {:else if current === 'playing' || asking}
     {#if model.play === null}<LessonBar view={model.view} lesson={model.lesson} />{/if}
     {@const { view } = model}
     <div style:--notices="{height}px"><WithProtocol of={named}><PlayPage {model} {view} /></WithProtocol></div>
@@ -103,7 +103,7 @@
         <WithProtocol of={named} full>
           <Later part={() => import('../lessons/SceneQuestion.svelte')}>
             {#snippet children(SceneQuestion)}
-              <SceneQuestion {model} {play} isPrologue={cast.isPlain?.(play.header) === true} bind:open={asking} />
+              <SceneQuestion {model} {play} bind:open={asking} />
             {/snippet}
           </Later>
         </WithProtocol>

@@ -45,7 +45,9 @@
   /** How long dawn waits for a record before it goes on without one. */
   const RECORD_PATIENCE_MS = 4000;
 
-  const verdict = $derived(model.verdict?.verdict ?? null);
+  const verdict = $derived((model.verdict ?? model.ending)?.verdict ?? null);
+  /** Until a lesson's closing questions are answered, the page shows only them and the result. */
+  const isOver = $derived(view.phase !== 'playing');
   const lesson = $derived(lessonPlayed(protocol.lessons, view));
   const seat = $derived(model.play?.seat ?? null);
   /** The room runs in this browser, so no one else can take a seat. */
@@ -63,12 +65,13 @@
 
   /** The host opens the record to everyone, so that all phones get the dawn. A class decides that for itself. */
   const isShared = $derived(view.class === null && view.campaign === null && !solo);
-  const releases = $derived(isShared && view.you.host ? view.game?.session : undefined);
+  const releases = $derived(isOver && isShared && view.you.host ? view.game?.session : undefined);
   $effect(() => {
     if (releases !== undefined) untrack(() => void model.arrange({ type: 'release' }));
   });
 
-  const released = $derived(view.record);
+  const early = $derived(model.ending?.text ?? null);
+  const released = $derived(view.record || early !== null);
   const judged = $derived(verdict?.record);
   $effect(() => {
     const shown = judged === undefined ? null : untrack(() => verdict);
@@ -81,7 +84,7 @@
         .then((opened) => {
           if (current) game = opened;
         });
-    } else if (!isShared) game = null;
+    } else if (!isShared || !untrack(() => isOver)) game = null;
     return () => {
       current = false;
       clearTimeout(giveUp);
@@ -89,8 +92,8 @@
   });
 
   async function open(shown: Verdict): Promise<ReplayedGame<FullSession> | null> {
-    const reply = await model.record();
-    const opened = reply.ok ? sessionFrom([protocol], reply.text) : null;
+    const text = early ?? (await model.record().then((reply) => (reply.ok ? reply.text : null)));
+    const opened = text === null ? null : sessionFrom([protocol], text);
     return opened?.ok === true ? new ReplayedGame(opened.session, shown) : null;
   }
 </script>
@@ -146,7 +149,9 @@
     {@const played = view.game}
     {#key judged}
       <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next}>
-        {#snippet children(story: Story)}{@render details(verdict, story)}{/snippet}
+        {#snippet children(story: Story)}
+          {#if isOver}{@render details(verdict, story)}{/if}
+        {/snippet}
       </RoomDawn>
     {/key}
   {/if}

@@ -9,7 +9,7 @@ import type { Aid } from '../../shared/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
-import type { Answer, LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
+import type { Answer, Ending, LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
 import { library } from '../library/library.ts';
 import { RoomGames, type RoomProtocols } from '../library/room-games.ts';
 import { isAlone } from '../net/alone-room-code.ts';
@@ -45,6 +45,8 @@ export function isSameStage(a: RoomView | null, b: RoomView | null): boolean {
 export class RoomModel {
   view = $state.raw<RoomView | null>(null);
   verdict = $state.raw<VerdictFrame | null>(null);
+  /** The game's result, if this player has got it while its closing questions were still to be answered. */
+  ending = $state.raw<Ending | null>(null);
   trouble = $state.raw<Trouble | null>(null);
   /** The trouble is `removed` because another browser was admitted as this member. */
   elsewhere = $state(false);
@@ -183,6 +185,12 @@ export class RoomModel {
     return this.#connection.request('record', { ...this.#named, ...(session !== undefined && { session }) });
   }
 
+  /** Sets `ending`, unless the game has more left than closing questions. */
+  async fetchEnding(): Promise<void> {
+    const reply = await this.#connection.request('ending', this.#named);
+    if (reply.ok && reply.session === this.view?.game?.session) this.ending = reply;
+  }
+
   /** Game time, which goes on while the game runs. */
   readonly now = (): number => {
     const game = this.view?.game ?? null;
@@ -272,6 +280,7 @@ export class RoomModel {
     this.games.catchUp(room);
     const { game, you } = room;
     if (game?.session !== this.verdict?.session) this.verdict = null;
+    if (game?.session !== this.ending?.session) this.ending = null;
     if (game === null || this.#log?.isOf(game, you) === true) return false;
     this.#log = new OwnLog(this.#load(game.header), game, you);
     this.ownSession = null;

@@ -2,8 +2,8 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
   /** Whether this member is playing, so that the page's header gives way to this bar. */
-  export function hasSeatBar({ view, play, red }: Pick<RoomModel, 'view' | 'play' | 'red'>): boolean {
-    return view?.phase === 'playing' && (play !== null || (red !== null && view.campaign !== null));
+  export function hasSeatBar({ view, play, red, ending }: RoomModel): boolean {
+    return view?.phase === 'playing' && !ending && (play !== null || (red !== null && view.campaign !== null));
   }
 </script>
 

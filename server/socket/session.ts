@@ -25,6 +25,7 @@ const COSTS: Readonly<Record<string, number>> = {
   ownTerm: 10,
   enter: 4,
   record: 10,
+  ending: 10,
   debrief: 10,
   session: 10,
   deleteSession: 10,

@@ -4,6 +4,8 @@ import { evolve, newGame } from '../game/evolve.ts';
 import type { GameHeader } from '../game/header.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Scene } from '../game/scene/scene.ts';
+import type { Seat } from '../game/seats.ts';
+import type { GameState } from '../game/state.ts';
 import type { PlayerView } from '../game/view.ts';
 import type { Question } from '../questions/question.ts';
 import type { Role } from './goals.ts';
@@ -30,6 +32,17 @@ export function seedAt({ header, cue }: PlayerView): string {
 /** The indexes of the steps that ask a question. */
 export function askingSteps({ prologue = [], steps }: Scene): readonly number[] {
   return steps.flatMap((step, i) => (step.do === 'ask' ? [prologue.length + i] : []));
+}
+
+/**
+ * Whether the scene waits for this seat's answer, and has nothing left but questions about other games. The result is then
+ * settled, and seeing it gives no answer away.
+ */
+export function isAtClosingQuestions({ syllabus }: Outline, { scene }: GameState, seat: Seat): boolean {
+  if (scene?.views.get(seat)?.cue?.task !== 'ask') return false;
+  const { prologue = [], steps } = scene.scene;
+  const isAboutOwnGame = (topic: string): boolean => syllabus?.ownGameTopics.includes(topic) === true;
+  return [...prologue, ...steps].slice(scene.index).every((step) => 'topic' in step && !isAboutOwnGame(step.topic));
 }
 
 /** One mark for each question of the scene. The record must be that of a game played here. */

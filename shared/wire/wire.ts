@@ -26,7 +26,7 @@ import type { PatchFrame } from './view-patches.ts';
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
  * refuse that request. Pages back to the oldest version are served. All others are refused with `old-version`.
  */
-export const WIRE_VERSION = 5;
+export const WIRE_VERSION = 6;
 export const OLDEST_WIRE_VERSION = 1;
 /** The first version whose clients can answer the questions of a scene. */
 export const SCENES_SINCE = 2;
@@ -62,6 +62,12 @@ export interface VerdictFrame {
   readonly extent: Extent;
 }
 
+/** How a game will end once its scene's closing questions are answered. */
+export interface Ending extends VerdictFrame {
+  /** The record, as if the game had ended now. Null if this member won't be allowed to fetch it. */
+  readonly text: string | null;
+}
+
 /** Maps a member's pseudonym in a room to the student's pseudonym in the class. */
 export type Players = Readonly<Record<Member, Student>>;
 
@@ -91,6 +97,7 @@ interface Data {
   readonly act: { readonly log: LogFrame | null };
   readonly arrange: object;
   readonly record: { readonly name: string; readonly text: string };
+  readonly ending: Ending;
   readonly openClass: { readonly code: string; readonly token: string };
   readonly attend: Joined;
   /** `in`: the token is now valid for this student in the class. */

@@ -84,6 +84,7 @@ function moveDue(lesson: Lesson, game: SoloLesson) {
 /** Answers a question if one is on screen: a scene's correctly, and a version-1 lesson's with "no". */
 async function answered(game: SoloLesson): Promise<boolean> {
   const key = questionAt(protocolIn(PROTOCOLS, game.view().header), game.view())?.key;
+  if (key !== undefined) await expect.poll(() => document.querySelector('[data-option]')).not.toBeNull();
   const option = document.querySelector<HTMLElement>(`[data-option="${key}"]`) ?? (canTap('no') ? 'no' : null);
   if (option === null) return false;
   await tap(option);

@@ -42,6 +42,11 @@ async function skipTo(game: SoloLesson, task: string): Promise<void> {
   }
 }
 
+async function answer(game: SoloLesson, right: boolean): Promise<void> {
+  const { key } = questionAt(protocolIn(PROTOCOLS, game.view().header), game.view());
+  await send(game, options().find(({ dataset }) => (dataset['option'] === key) === right));
+}
+
 describe('prompts', () => {
   test('follow the cue, which also picks the recipients, and number 3 is officer 1’s own in a scene of two', async () => {
     const game = await soloLesson('crossing', 'P1');
@@ -147,17 +152,61 @@ describe('a question', () => {
     expect([options(), game.view().cue?.task]).toEqual([[], 'accept']);
   });
 
-  test('keeps its explanation up while the game ends behind it', async () => {
-    const game = await soloLesson('vanished', 'P1');
-    const key = questionAt(protocolIn(PROTOCOLS, game.view().header), game.view())?.key;
-    await tap(options().find(({ dataset }) => dataset['option'] === key) as HTMLElement);
-    await game.wait();
+  test('about the player’s own game comes before the result, which would give its answer away', async () => {
+    const own = builtIn('one-officer');
+    const steps = [...own.scene.steps.slice(0, -1), { do: 'ask', topic: 'is-chosen' }];
+    const game = await soloLesson({ ...own, id: 'mine', scene: { ...own.scene, steps } }, 'P1');
+    await skipTo(game, 'ask');
+    await answer(game, true);
     expect(game.model().view?.phase).toBe('over');
     expect(within(screen.getByRole('dialog')).getByRole('status').textContent).toMatch(/^Correct/);
     expect(screen.queryByRole('button', { name: 'Play again' })).toBeNull();
     await tap('Continue');
     await tap(await screen.findByRole('button', { name: /^Skip/ }));
     expect(await screen.findByRole('button', { name: 'Play again' })).toBeTruthy();
+  });
+});
+
+describe('a closing question', () => {
+  /** Orders the attack, and skips the film that follows it. */
+  async function attacked(): Promise<SoloLesson> {
+    const game = await soloLesson('one-general', 'A2');
+    for (const n of [1, 2]) await send(game, `Write down #${n} as promised`, 'Enclose nothing', 'Promise');
+    await send(game, 'Refuse');
+    await send(game, 'Write down #2 07:00 as accepted', 'Accept');
+    await send(game, 'Attack at 07:00');
+    await expect.poll(options).not.toEqual([]);
+    expect(screen.queryByRole('dialog')).toBeNull();
+    if (canTap(/^Skip/)) await tap(/^Skip/);
+    return game;
+  }
+
+  test('follows the attack’s result, and comes before the key points and the way onward', async () => {
+    await attacked();
+    const [headline, question] = screen.getAllByRole('heading', { level: 2 });
+    expect(headline.textContent).toContain('07:00');
+    expect(question.closest('.closing').contains(options()[0])).toBe(true);
+    expect(page()).not.toContain(m.lesson_take());
+    expect([canTap('Play again'), progress.isDone('one-general')]).toEqual([false, false]);
+  });
+
+  test('survives a reload', async () => {
+    const game = await attacked();
+    const asked = options().map(({ textContent }) => textContent);
+    await game.reload();
+    await expect.poll(() => options().map(({ textContent }) => textContent)).toEqual(asked);
+  });
+
+  test.each([
+    [true, m.goal_answer_met],
+    [false, m.goal_answer_missed],
+  ])('keeps its explanation up as the game ends, and counts for the goal (right: %s)', async (right, words) => {
+    const game = await attacked();
+    await answer(game, right);
+    expect([game.model().view?.phase, options().length > 0]).toEqual(['over', true]);
+    await tap('Continue');
+    expect(page()).toContain(words());
+    expect(page()).toContain(m.lesson_take());
   });
 });
 
@@ -179,7 +228,12 @@ describe('the board shows', () => {
   });
 
   test('a raid, and offers the raided officer nothing to write', async () => {
-    await soloLesson('vanished', 'P1');
+    const steps = [
+      { do: 'raid', on: 'P1' },
+      { do: 'ask', topic: 'chosen' },
+      { do: 'recover', on: 'P1' },
+    ];
+    await soloLesson('one-officer', 'P1', { scene: { officers: ['P1'], steps } });
     expect(page()).toContain('The red army has raided your camp');
     expect(stamps()).toEqual([]);
   });

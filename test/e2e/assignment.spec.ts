@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import Papa from 'papaparse';
 import { expect, test } from './fixtures.ts';
-import { optionsOn, verdictOn } from './table/lesson.ts';
+import { optionsOn, questionOn, verdictOn } from './table/lesson.ts';
 import { look, lookAround, NARROW } from './table/look.ts';
 import { pick } from './table/officer.ts';
 import { Person } from './table/person.ts';
@@ -117,8 +117,7 @@ async function play(phone: Page): Promise<number> {
   await pick(officer, 'Accepted（#1');
   for (const stamp of ['06:00 已选定', '通告 06:00', '06:00 进攻']) await officer.move(officer.stamp(stamp));
   await optionsOn(phone).first().tap();
-  const result = await phone
-    .getByRole('dialog')
+  const result = await questionOn(phone)
     .getByText(/^(答对了。|不对，)/)
     .innerText();
   await phone.getByRole('button', { name: '继续' }).tap();

@@ -1,6 +1,6 @@
 /** Somebody who has never heard of Paxos, alone with a phone, in Chinese: from the first lesson to the end of the second. */
 import { expect, test } from './fixtures.ts';
-import { recordGame, rightOption } from './table/lesson.ts';
+import { optionsOn, questionOn, recordGame, rightOption } from './table/lesson.ts';
 import { look } from './table/look.ts';
 import { Person } from './table/person.ts';
 
@@ -20,9 +20,9 @@ test('a newcomer climbs through the first lessons @journey', async ({ page }) =>
   newcomer.hands = 'tap';
   const stamp = (name: string) => newcomer.move(newcomer.stamp(name));
   const answerQuestion = async (): Promise<void> => {
-    await expect(page.getByRole('dialog')).toBeVisible();
+    await expect(optionsOn(page).first()).toBeVisible();
     await (await rightOption(page)).tap();
-    await page.getByRole('dialog').getByRole('button', { name: '继续' }).tap();
+    await questionOn(page).getByRole('button', { name: '继续' }).tap();
   };
   const reached = page.getByRole('heading', { name: '目标全部完成' });
 

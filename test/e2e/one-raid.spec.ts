@@ -1,7 +1,7 @@
 /** The last lesson: one raid under each protocol, and then both replays side by side. */
 import { sameRaid } from '../../shared/paxos/lessons/ladder/same-raid.ts';
 import { expect, test } from './fixtures.ts';
-import { optionsOn, recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
+import { optionsOn, questionOn, recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
 import { lookAround } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { RuleFollower } from './table/rule-follower.ts';
@@ -35,7 +35,7 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
   await player.move(player.stamp('Write “prepared”'));
   await optionsOn(page).first().waitFor();
   await (await rightOption(page)).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Continue' }).click();
+  await questionOn(page).getByRole('button', { name: 'Continue' }).click();
   await expect(page.getByRole('heading', { name: 'Blocked, and right to wait' })).toBeVisible();
   expect(await downloaded()).toEqual(TWO_PHASE_COMMIT);
   await page.getByRole('link', { name: /The same raid under Paxos/ }).click();

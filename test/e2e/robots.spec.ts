@@ -79,7 +79,7 @@ async function mash(page: Page, role: Role): Promise<readonly string[]> {
  */
 function mostProminent(desk: string): Element | true | null {
   if (document.querySelector('#lesson-over') !== null) return true;
-  const dialog = document.querySelector('[role=dialog], dialog[open]');
+  const dialog = document.querySelector('[role=dialog], dialog[open], .closing');
   const scope = dialog ?? document.querySelector(desk);
   if (scope === null || scope.matches('[aria-busy=true]')) return null;
   const offered = (selector: string, within = scope): Element[] =>

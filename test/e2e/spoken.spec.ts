@@ -37,7 +37,7 @@ class Ear {
   }
 }
 
-test('a lesson: what to do next, a warning, each letter that comes, a question, the verdict', async ({ page }) => {
+test('a lesson: what to do next, a warning, each letter that comes, the verdict, a question', async ({ page }) => {
   await listen(page);
   const ear = new Ear(page);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -58,11 +58,11 @@ test('a lesson: what to do next, a warning, each letter that comes, a question, 
   await officer.move(officer.stamp('Announce 06:00'));
   await ear.hears(/^(→ )?Order your army to attack at 06:00/);
   await officer.move(officer.stamp('Attack at 06:00'));
-  await ear.hears(/^→ .*promised your #\d+\?$|^→ How many more promises/);
+  await ear.hears(VERDICT);
   await optionsOn(page).first().click();
   await ear.hears(/^Correct\.|Not quite\./);
   await button('Continue').click();
-  await ear.hears(VERDICT);
+  await expect(page.getByRole('heading', { name: /goals? reached$/ })).toBeVisible();
 });
 
 test('a general: the letter, who asks, and the referee’s objection', async ({ page }) => {

@@ -6,7 +6,7 @@ import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { expect, test } from './fixtures.ts';
 import { accept, promise, refuse } from './table/general.ts';
 import { watchForChores } from './table/in-sight.ts';
-import { optionsOn, verdictOn } from './table/lesson.ts';
+import { optionsOn, questionOn, verdictOn } from './table/lesson.ts';
 import { announce, ask, propose, writeFreely } from './table/officer.ts';
 import type { Person } from './table/person.ts';
 import { endGame, judgedTwice, onPhones, sitDown, sixPeople } from './table/table.ts';
@@ -28,7 +28,7 @@ async function expectUnaware({ page, name }: Person, secret: RegExp): Promise<vo
 /** Answers the lesson's question, if it comes. A general also gives the army's order. */
 async function playOut(person: Person, isGeneral: boolean): Promise<void> {
   const { page } = person;
-  const onward = page.getByRole('dialog').getByRole('button', { name: 'Continue' });
+  const onward = questionOn(page).getByRole('button', { name: 'Continue' });
   const order = person.stamp('Attack at 07:00').and(page.locator(':enabled'));
   for (;;) {
     const next = optionsOn(page).or(verdictOn(page));

@@ -71,7 +71,7 @@ test('a player is given every field of PlayerHeader, the optional ones included'
 });
 
 /** How many settings each version of the wire knows. Add a version; never change one. */
-const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12, 2: 13, 3: 14, 4: 15, 5: 15 };
+const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12, 2: 13, 3: 14, 4: 15, 5: 15, 6: 15 };
 
 test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {
   const advice = `Raise WIRE_VERSION, and add the new version to SETTINGS_BY_VERSION with ${names.length}.`;

@@ -76,6 +76,39 @@ async function finish(player: LivePlayer, ...others: readonly LivePlayer[]) {
   return player.verdict?.verdict;
 }
 
+describe('the ending of a scene', () => {
+  const toQuestion = (player: LivePlayer) => follow([player], () => player.view.cue?.task === 'ask');
+  const WINNING = [prepare('P1'), accept('P1'), announce('P1')];
+  const playing = (...steps) => alone('P1', settingsWith({}, { scene: { officers: ['P1'], steps } }));
+
+  test('is told before the closing questions, and is the verdict that follows them', async () => {
+    const player = await playing(...WINNING, ask('majorities'), ask('chosen'));
+    expect(await player.request('ending', {})).toMatchObject({ code: 'game-on' });
+    await toQuestion(player);
+    const ending = await player.request('ending', {});
+    expect([player.view.ended, player.verdict]).toEqual([false, null]);
+    expect(ending).toMatchObject({ verdict: WON, text: expect.stringContaining('"ended"') });
+    expect(await finish(player)).toEqual(ending.verdict);
+  });
+
+  test.each([
+    ['a move is still to come', [prepare('P1'), ask('majorities'), accept('P1')]],
+    ['it would give an answer away', [...WINNING, ask('majorities'), ask('is-chosen')]],
+  ])('is kept back while %s', async (_, steps) => {
+    const player = await playing(...steps);
+    await toQuestion(player);
+    expect(await player.request('ending', {})).toMatchObject({ code: 'game-on' });
+  });
+
+  test('is told only to the player who is asked', async () => {
+    const player = await playing(...WINNING, ask('majorities'));
+    const watcher = closedLater(new LivePlayer(server.origin, 'Ben'));
+    await watcher.joinLate(player);
+    await toQuestion(player);
+    expect(await watcher.request('ending', {})).toMatchObject({ code: 'game-on' });
+  });
+});
+
 describe('a scene goes on', () => {
   test('after a restart with letters under way, and after another at a question', async () => {
     const restart = async (player: LivePlayer, name: string): Promise<LivePlayer> => {

@@ -136,7 +136,8 @@ function answering(here: LessonContext, view: PlayerView, letter: Request, cast:
 /** The prompt follows from the player's cue and their own letters. Only the guided level ever names the move. */
 function inScene(here: LessonContext, view: PlayerView, move: PlayerCommand | null): NextStep {
   const { cue, header } = view;
-  if (move === null) return waitFor(cue?.task === 'ask' ? m.lesson_question_due() : sceneWaitWords(view));
+  const isAsked = cue?.task === 'ask' && view.order === undefined;
+  if (move === null) return waitFor(isAsked ? m.lesson_question_due() : sceneWaitWords(view));
   if (header.letters === 'announcements') {
     if (move.type === 'order') return ask(m.lesson_order_enough(), move);
     return ask(view.received.size === 0 ? m.lesson_name_time() : m.lesson_confirm(), move);

@@ -1,8 +1,11 @@
 /** Handlers for room requests: entering a room, sending commands, and fetching the record. */
+import { isAtClosingQuestions } from '../../lessons/scene-questions.ts';
 import { mayOpenNight } from '../../room/campaign.ts';
+import { seatOf } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { Json, jsonObject } from '../base/json-text.ts';
+import { getsRecord } from '../room/room-view.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
 import type { Room } from '../room/room.ts';
 import type { Rooms } from '../room/rooms.ts';
@@ -87,6 +90,15 @@ export const ROOM = {
     if (!isOpen) return refused('record-closed');
     const text = await deps.verdicts.record(session);
     return text === '' ? refused('session-gone') : { ok: true, name: `${room.code}-${session}.jsonl`, text };
+  }),
+
+  ending: inRoom(async ({ room: { game, state }, subscriber: { member } }, _: Requests['ending'], { deps }) => {
+    const seat = seatOf(state, member);
+    if (game === null) return refused('no-game');
+    if (seat === null || !isAtClosingQuestions(game.protocol.outline, game.state, seat)) return refused('game-on');
+    const ending = await deps.verdicts.ifEnded(game.session);
+    if (ending === null) return refused('game-on');
+    return { ok: true, ...ending, text: getsRecord(state, member) ? ending.text : null };
   }),
 } satisfies RoomRequests;
 

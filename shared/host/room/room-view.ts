@@ -6,7 +6,7 @@ import { nextLineup } from '../../room/campaign-seating.ts';
 import { mayOpenNight, nightOf, nightsSoFar } from '../../room/campaign.ts';
 import type { Member } from '../../room/events.ts';
 import type { PartView } from '../../room/hosting.ts';
-import { seatOf } from '../../room/state.ts';
+import { seatOf, type RoomState } from '../../room/state.ts';
 import type { CampaignView, LessonView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { DurableRoom } from './uncommitted-room.ts';
@@ -35,7 +35,7 @@ export interface RoomViewer {
 
 export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer }: RoomViewer): RoomView {
   const { state, game, names, presence, missions } = room;
-  const { code, phase, settings, host, chairs, partners, red, members, released } = state;
+  const { code, phase, settings, host, chairs, partners, red, members } = state;
   const { mission } = settings;
   const seated = new Set<Member>(partners.keys());
   if (red !== null) seated.add(red);
@@ -102,10 +102,14 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer }: 
     frozen: state.frozen !== null,
     stalled: room.stalled,
     claims: room.claims,
-    record:
-      phase === 'over' &&
-      (isHost || released || state.attempt !== null || mayOpenNight(state, member, state.session ?? '')),
+    record: phase === 'over' && getsRecord(state, member),
   };
+}
+
+/** Whether a member may have the record of the room's latest game, once that is over. */
+export function getsRecord(state: RoomState, member: Member): boolean {
+  const { host, released, attempt, session } = state;
+  return member === host || released || attempt !== null || mayOpenNight(state, member, session ?? '');
 }
 
 /** A partner sees what the seat has read, but not the seat's secret lesson part. */

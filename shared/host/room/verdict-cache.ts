@@ -1,7 +1,8 @@
 /** Caches the verdicts of finished games. Each game is judged once, and the result stays in memory for a while. */
+import type { GameEvent } from '../../game/events.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { GameSummary, JudgeGame } from '../base/judge-game.ts';
-import type { VerdictFrame } from '../../wire/wire.ts';
+import type { Ending, VerdictFrame } from '../../wire/wire.ts';
 import type { Game } from './game.ts';
 import type { Store } from '../base/store.ts';
 
@@ -36,6 +37,15 @@ export class VerdictCache {
       keepOnly(VERDICTS_KEPT, this.#known);
     }
     return found;
+  }
+
+  /** Judges a running game as if it ended now. Nothing is cached, because its record will still grow. */
+  async ifEnded(session: string): Promise<Ending | null> {
+    const stored = await this.record(session);
+    const { seq, at, type } = JSON.parse(stored.trimEnd().split('\n').at(-1) ?? '') as GameEvent;
+    const text = type === 'ended' ? stored : `${stored}${JSON.stringify({ seq: seq + 1, at, type: 'ended' })}\n`;
+    const judged = (await this.#judge(text))?.judged;
+    return judged?.ok === true ? { session, verdict: judged.verdict, extent: judged.extent, text } : null;
   }
 
   /** Who did what, and who broke which rule. Null if the game is not over, or if the judge failed. */

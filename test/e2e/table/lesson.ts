@@ -9,9 +9,14 @@ import { expect } from '../fixtures.ts';
 import { PROTOCOLS } from '../../../shared/registry.ts';
 import { protocolIn } from '../../../shared/game/protocol-id.ts';
 
-export const verdictOn = (page: Page): Locator => page.getByRole('heading', { name: /^(Verdict|裁决)$/, level: 1 });
+/** Matches only once a lesson's closing questions have been answered. */
+export const verdictOn = (page: Page): Locator =>
+  page.locator('main:not(:has(.closing))').getByRole('heading', { name: /^(Verdict|裁决)$/, level: 1 });
 
-export const optionsOn = (page: Page): Locator => page.getByRole('dialog').locator('[data-option]');
+/** A scene's question, on a sheet over the board or under the result. */
+export const questionOn = (page: Page): Locator => page.getByRole('dialog').or(page.locator('.closing:visible'));
+
+export const optionsOn = (page: Page): Locator => questionOn(page).locator('[data-option]');
 
 /** Starts from the lesson's own page, in the recommended role unless another is given. */
 export async function startLesson(page: Page, id: string, role?: Role): Promise<void> {

@@ -4,7 +4,7 @@ import { quorumOf } from '../../../shared/game/seats.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import { expect } from '../fixtures.ts';
 import { accept, promise, refuse, type Pair } from './general.ts';
-import { optionsOn, pressAway, rightOption, verdictOn } from './lesson.ts';
+import { optionsOn, pressAway, questionOn, rightOption, verdictOn } from './lesson.ts';
 import { pick } from './officer.ts';
 import type { Person } from './person.ts';
 
@@ -57,11 +57,11 @@ export class RuleFollower {
   }
 
   async #answerQuestion(): Promise<void> {
-    const dialog = this.#page.getByRole('dialog');
+    const question = questionOn(this.#page);
     await (await rightOption(this.#page)).click();
-    await expect(dialog.getByText('Correct.', { exact: true })).toBeVisible();
+    await expect(question.getByText('Correct.', { exact: true })).toBeVisible();
     this.routine.push('Continue');
-    await pressAway(dialog.getByRole('button', { name: 'Continue' }));
+    await pressAway(question.getByRole('button', { name: 'Continue' }));
   }
 
   /** A general's reply to the open request. */

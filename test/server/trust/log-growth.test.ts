@@ -306,7 +306,7 @@ describe('in a class', () => {
       // One line for each game that somebody has paid for.
       deleteSession: null,
       // They add to no log.
-      ...{ look: null, enter: null, enterClass: null, record: null, assignment: null, results: null },
+      ...{ look: null, enter: null, enterClass: null, record: null, ending: null, assignment: null, results: null },
       ...{ session: null, breaches: null, deeds: null, lesson: null, nameStudent: null, sheets: null },
       ...{ marks: null, evidence: null, attemptEvidence: null, gradebook: null, ownTerm: null },
       links: () => instructor.request('links', {}),
