@@ -20,8 +20,8 @@ export interface Layout {
 }
 
 /** The two edges for someone without a seat: the generals far, and the officers near. */
-export function sidesOf(outline: Outline, armies: number): Pick<Layout, 'far' | 'near'> {
-  const seats = outline.seats(armies);
+export function sidesOf(outline: Outline, armies: number, without: readonly Seat[] = []): Pick<Layout, 'far' | 'near'> {
+  const seats = outline.seats(armies).filter((seat) => !without.includes(seat));
   return { far: seats.filter(isAcceptor), near: seats.filter(isProposer) };
 }
 

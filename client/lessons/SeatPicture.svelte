@@ -12,7 +12,7 @@
   provideCast(() => setting);
   const cast = castHere();
 
-  const seats = $derived(cast.outline.seats(setting.armies));
+  const seats = $derived(cast.outline.seats(setting.armies).filter((seat) => !cast.offstage(setting).includes(seat)));
   const near = $derived(role === 'red' ? seats.filter((seat) => !isAcceptor(seat)) : [role ?? 'P1']);
   const far = $derived(seats.filter((seat) => isAcceptor(seat) !== near.some(isAcceptor)));
 </script>

@@ -43,11 +43,16 @@
 
   const cast = castHere();
   const { words } = tableProtocol();
+  /** A seat without a part in the scene appears only while it acts. Announcements to it are left out. */
+  const offstage = $derived(
+    cast.offstage(setting).filter((seat) => !lit.includes(seat) && !letters.some(({ from }) => from === seat)),
+  );
+  const onstage = $derived(letters.filter(({ to }) => !offstage.includes(to)));
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
 </script>
 
 <div class={['game', { filmed }]}>
-  <Board {...sidesOf(cast.outline, setting.armies)} {down} {letters} apart={LETTER} {sky}>
+  <Board {...sidesOf(cast.outline, setting.armies, offstage)} {down} letters={onstage} apart={LETTER} {sky}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
       <SeatStanding standing={standing?.(seat)} order={battle?.orders.find((one) => one.seat === seat)?.words} />

@@ -8,6 +8,8 @@
     readonly content: Snippet;
     /** Says why the drawer is worth opening now. It gets a dot. */
     readonly news?: string | undefined;
+    /** No lesson teaches it. */
+    readonly isAdvanced?: boolean;
   }
 </script>
 
@@ -21,10 +23,12 @@
     drawers: readonly Drawer[];
     /** The icon of the open drawer. */
     open: string | null;
+    /** Switches between a simple desk and the full one. Null if the desk is always full. */
+    more: { readonly expanded: boolean; readonly toggle: () => void } | null;
     /** Ends every drawer. */
     children: Snippet;
   }
-  let { drawers, open = $bindable(), children }: Props = $props();
+  let { drawers, open = $bindable(), more, children }: Props = $props();
 
   const drawn = $derived(drawers.find(({ icon }) => icon === open));
 </script>
@@ -35,6 +39,11 @@
       <Icon name={icon} />{name}{#if news !== undefined}<i></i>{/if}
     </button>
   {/each}
+  {#if more !== null}
+    <button class="bare-button more" type="button" aria-expanded={more.expanded} onclick={more.toggle}>
+      <Icon name={more.expanded ? 'down' : 'up'} />{more.expanded ? m.table_less() : m.table_more()}
+    </button>
+  {/if}
 </nav>
 {#if drawn}
   <Dialog title={drawn.name} onclose={() => (open = null)} low>
@@ -60,6 +69,11 @@
     color: var(--ink-2);
     font-size: var(--text-1);
     line-height: 1.2;
+  }
+  /* It stays in its corner, however many drawers there are. */
+  .more {
+    flex: 0 0 3.5rem;
+    margin-left: auto;
   }
   button:focus-visible {
     outline-offset: -3px;

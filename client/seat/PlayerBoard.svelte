@@ -21,6 +21,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Said from '../lessons/Said.svelte';
   import { castHere } from '../parts/cast.ts';
+  import Icon from '../parts/Icon.svelte';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { Words } from '../words/protocol-words.ts';
   import Arrivals from './Arrivals.svelte';
@@ -35,6 +36,7 @@
   import LessonStory from './LessonStory.svelte';
   import Obstacle from './Obstacle.svelte';
   import OwnNotes from './OwnNotes.svelte';
+  import type { SimpleDesk } from './simple-desk.svelte.ts';
   import { soundIn } from './sound.svelte.ts';
   import type { Submission } from './submission.svelte.ts';
 
@@ -43,6 +45,9 @@
     desk: DeskProps<View, Command>;
     submission: Submission<View, Command>;
     inbox: Inbox<L>;
+    simple: SimpleDesk;
+    /** What the player is trying to achieve in a lesson. */
+    task: string | null;
     words: Words;
     far: readonly Seat[];
     pins: (from: Seat) => readonly Pin[];
@@ -70,6 +75,8 @@
     desk,
     submission,
     inbox,
+    simple,
+    task,
     words,
     far,
     pins,
@@ -139,11 +146,16 @@
   let heading = $state<HTMLElement>();
   let open = $state<string | null>(null);
   let hints = $state(0);
+  let hasStumbled = $state(false);
 
   $effect.pre(() => {
     void situation;
     hints = 0;
+    hasStumbled = false;
     untrack(() => submission.dismiss());
+  });
+  $effect(() => {
+    if (submission.obstacle !== null) hasStumbled = true;
   });
 
   // A pause may bring a question, and an open drawer would cover it.
@@ -182,9 +194,18 @@
 
   const all = $derived<readonly Drawer[]>([
     ...(laptop.current ? [] : [{ name: m.table_letters(), icon: 'letters', content: history } as const]),
-    ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: story } as const]),
+    ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: story, isAdvanced: true } as const]),
     ...drawers,
   ]);
+  const taught = $derived.by(() => {
+    if (!simple.isOn) return all;
+    const isFirstMove = play.view.sent.length + play.view.received.size === 0;
+    return simple.isFirstSeat || isFirstMove ? [] : all.filter(({ isAdvanced }) => !isAdvanced);
+  });
+  const more = $derived(lesson && { expanded: simple.expanded, toggle: () => (simple.expanded = !simple.expanded) });
+
+  /** While a lesson is explaining the step, a hint is offered only after a tap has gone wrong. */
+  const needsNoHint = $derived(simple.isOn && play.view.narration !== null && !hasStumbled);
 </script>
 
 {#snippet history()}
@@ -195,6 +216,9 @@
 {#snippet story()}{#if lesson !== null}<LessonStory {lesson} />{/if}{/snippet}
 
 <div class="seat" class:past={past !== null}>
+  {#if task !== null}
+    <p class="task small bold"><Icon name="attack" /><span class="hidden">{m.task_label()}</span> {task}</p>
+  {/if}
   <div class="field">
     <FogBoard seat={play.seat} {far} {pins} {leaving}>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if the notes outgrow the valley) -->
@@ -229,7 +253,7 @@
       </h2>
       {#if isLive && inbox.waiting > 0}<span class="chip">{m.board_waiting({ count: inbox.waiting })}</span>{/if}
       {#if isLive && night === null && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
-      {#if isLive && !desk.paused && help !== null && (hints < help.steps.length || help.show !== null)}
+      {#if isLive && !desk.paused && help !== null && !needsNoHint && (hints < help.steps.length || help.show !== null)}
         <button class="button plain" type="button" onclick={() => hint(help)}>
           {hints >= help.steps.length ? m.help_show() : hints === 0 ? m.help_button() : m.help_more()}
         </button>
@@ -241,9 +265,8 @@
     {#key situation}<div class="settling"></div>{/key}
   </section>
   {#if past?.retried === true || isLive}
-    <!-- A lesson's first screen shows only its first move. -->
-    <div class="bar" class:later={lesson !== null && play.view.sent.length + play.view.received.size === 0}>
-      <Drawers drawers={all} bind:open><Obstacle {submission} /></Drawers>
+    <div class="bar">
+      <Drawers drawers={taught} {more} bind:open><Obstacle {submission} /></Drawers>
     </div>
   {/if}
   {#if past === null}
@@ -262,12 +285,21 @@
   .seat {
     position: relative;
     display: grid;
-    grid-template: 'field' 1fr 'desk' auto 'bar' auto / minmax(0, 1fr);
+    grid-template: 'task' auto 'field' 1fr 'desk' auto 'bar' auto / minmax(0, 1fr);
     min-height: calc(100dvh - 3.25rem - var(--notices, 0px));
   }
   .past {
     height: 100%;
     min-height: 0;
+  }
+  .task {
+    display: flex;
+    grid-area: task;
+    align-items: center;
+    gap: var(--s-2);
+    padding: 2px var(--s-4);
+    background: var(--sunk);
+    line-height: 1.2;
   }
   .field {
     grid-area: field;
@@ -329,9 +361,6 @@
   .bar {
     grid-area: bar;
   }
-  .later {
-    visibility: hidden;
-  }
   aside {
     grid-area: side;
     align-content: start;
@@ -342,7 +371,7 @@
   }
   @media (min-width: 62rem) and (min-height: 501px) {
     .seat:not(.past) {
-      grid-template: 'field side' 1fr 'desk side' auto 'bar side' auto / minmax(0, 1fr) 22rem;
+      grid-template: 'task side' auto 'field side' 1fr 'desk side' auto 'bar side' auto / minmax(0, 1fr) 22rem;
     }
     h2.capital {
       font-size: var(--text-4);
@@ -350,7 +379,7 @@
   }
   @media (max-height: 500px) and (min-width: 36rem) {
     .seat {
-      grid-template: 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(20.375rem, 44%);
+      grid-template: 'task desk' auto 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(20.375rem, 44%);
     }
     .desk {
       padding: 0 var(--s-1) var(--s-1);

@@ -3,10 +3,13 @@ import { SvelteSet } from 'svelte/reactivity';
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { PlayerView, Received } from '../../shared/game/view.ts';
 import type { Past } from '../play/player-game.ts';
+import type { Drafts } from './drafts.svelte.ts';
 
 interface Source<L> {
   readonly view: () => PlayerView<L>;
   readonly past: () => Past | null | undefined;
+  /** Remembers which letter the player has taken up. */
+  readonly drafts: Drafts;
   /** Whether a letter calls for an answer. */
   readonly isDue: (letter: L) => boolean;
   /** Something more urgent has the desk, so only a letter that the player picks is opened. */
@@ -17,7 +20,6 @@ export class Inbox<L extends Letter> {
   readonly #source: Source<L>;
   /** Not by id: a copy that arrives after a raid has burnt the original is a new letter to the player. */
   readonly #aside = new SvelteSet<Received<L>>();
-  #picked = $state<string | null>(null);
 
   readonly #queue = $derived.by(() => {
     const { view, isDue } = this.#source;
@@ -27,8 +29,8 @@ export class Inbox<L extends Letter> {
   });
 
   readonly open = $derived.by((): L | null => {
-    const { view, past, isDue, isTaken } = this.#source;
-    const letter = view().received.get(this.#picked ?? past()?.letter ?? '')?.letter;
+    const { view, past, drafts, isDue, isTaken } = this.#source;
+    const letter = view().received.get(drafts.get('letter') ?? past()?.letter ?? '')?.letter;
     if (letter !== undefined && isDue(letter)) return letter;
     return view().ended || isTaken?.() === true ? null : (this.#queue[0] ?? null);
   });
@@ -42,13 +44,15 @@ export class Inbox<L extends Letter> {
 
   /** Returns the action that brings a letter to the desk, even an answered one. Undefined if it calls for no answer. */
   opener(letter: L): (() => void) | undefined {
-    return this.#source.isDue(letter) ? () => (this.#picked = letter.id) : undefined;
+    const { isDue, drafts } = this.#source;
+    return isDue(letter) ? () => drafts.set({ letter: letter.id }) : undefined;
   }
 
   /** The letter leaves the desk, and comes back only if the player picks it. */
   putAside(id: string): void {
-    const received = this.#source.view().received.get(id);
+    const { view, drafts } = this.#source;
+    const received = view().received.get(id);
     if (received !== undefined) this.#aside.add(received);
-    if (this.#picked === id) this.#picked = null;
+    if (drafts.get('letter') === id) drafts.set({ letter: undefined });
   }
 }

@@ -6,7 +6,7 @@ import type { Quadrant, Violation } from '../../shared/game/verdict.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel, seatSign } from './seats.ts';
-import type { PlayerHeader } from '../../shared/game/header.ts';
+import type { PlayerHeader, Setting } from '../../shared/game/header.ts';
 
 /** The headline of an ending. `won` is the reader's result; null if it isn't known. */
 export interface Headline {
@@ -42,6 +42,8 @@ export interface Cast {
   readonly secret: (header: PlayerHeader) => string;
   /** Whether this game comes before the protocol is taught, so that the referee's findings would mean nothing. */
   readonly isPlain?: (header: PlayerHeader) => boolean;
+  /** The seats that have no part in the scene of this lesson or header, and so no camp on its board. */
+  readonly offstage: (setting: Setting) => readonly Seat[];
   /** What the red army tries to do. */
   readonly redGoal: () => string;
   /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. */
@@ -65,6 +67,7 @@ export function defineCast(own: Pick<Cast, 'outline' | 'title'> & Partial<Cast>)
         quadrant
       ](),
     secret: () => '',
+    offstage: () => [],
     redGoal: m.red_goal,
     nights: {},
     redTip: () => m.red_night_job(),

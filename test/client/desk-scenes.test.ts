@@ -44,7 +44,10 @@ async function skipTo(game: SoloLesson, task: string): Promise<void> {
 
 async function answer(game: SoloLesson, right: boolean): Promise<void> {
   const { key } = questionAt(protocolIn(PROTOCOLS, game.view().header), game.view());
-  await send(game, options().find(({ dataset }) => (dataset['option'] === key) === right));
+  await send(
+    game,
+    options().find(({ dataset }) => (dataset['option'] === key) === right),
+  );
 }
 
 describe('prompts', () => {
@@ -72,7 +75,7 @@ describe('prompts', () => {
 
   test('warn before another officer’s number goes out', async () => {
     const game = await soloLesson('overtaken', 'P2');
-    await tap('Write freely');
+    await tap('More', 'Write freely');
     await fill({ Number: '3' });
     await tap(m.free_send());
     expect([warning(), game.view().sent]).toEqual([expect.stringContaining('Number 3 is another officer’s.'), []]);
@@ -87,7 +90,7 @@ describe('prompts', () => {
 
   test('ask a general to take up a letter that was put aside', async () => {
     await soloLesson('one-general', 'A2');
-    await tap('No reply');
+    await tap('More', 'No reply');
     expect(prompt()).toBe(m.desk_letter_aside());
     await tap(/^prepare #1, from/);
     expect(canTap('Promise')).toBe(true);
@@ -171,7 +174,7 @@ describe('a closing question', () => {
   /** Orders the attack, and skips the film that follows it. */
   async function attacked(): Promise<SoloLesson> {
     const game = await soloLesson('one-general', 'A2');
-    for (const n of [1, 2]) await send(game, `Write down #${n} as promised`, 'Enclose nothing', 'Promise');
+    for (const n of [1, 2]) await send(game, `Write down #${n} as promised`, 'Report nothing', 'Promise');
     await send(game, 'Refuse');
     await send(game, 'Write down #2 07:00 as accepted', 'Accept');
     await send(game, 'Attack at 07:00');

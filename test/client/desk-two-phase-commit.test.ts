@@ -133,7 +133,7 @@ describe('a general', () => {
 
   test('in a scene is told that a letter put aside still needs its answer', async () => {
     const game = await polled('A1').sit(IN_SCENE);
-    await tap('No reply');
+    await tap('More', 'No reply');
     expect([prompt(), game.moves]).toEqual([m.desk_letter_aside(), []]);
     await tap('prepare, from the officer');
     expect(prompt()).toBe(m.tpc_prompt_vote_ready());

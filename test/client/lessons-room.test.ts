@@ -100,9 +100,10 @@ describe('the table of a lesson', () => {
 
   test('before the first letter there is nothing to look up; then story and goal, and the rules', async () => {
     await sit(lessonView());
-    expect(screen.getByRole('navigation', { name: 'Panels' }).closest('.later')).not.toBeNull();
+    expect(screen.getByRole('navigation', { name: 'Panels' }).textContent.trim()).toBe('More');
     cleanup();
     await sit(lessonView(), prepared);
+    await press('More');
     await press('Goal');
     const goal = screen.getByRole('dialog', { name: 'Goal' });
     expect(goal.textContent).toContain('Promises');
@@ -111,6 +112,7 @@ describe('the table of a lesson', () => {
 
   test('the rule card has what was needed so far; what is new is new once', async () => {
     await sit(lessonView(), prepared);
+    await press('More');
     expect(screen.getByRole('button', { name: 'Rules' }).title).toContain('Never share a number');
     await press('Rules');
     const card = screen.getByRole('dialog', { name: 'Rules' });
@@ -127,7 +129,7 @@ describe('the table of a lesson', () => {
   test('without a lesson there is no goal to look up', async () => {
     await sit(lessonView({}, { lesson: null }), prepared);
     expect(screen.getByRole('button', { name: 'Rules' })).toBeTruthy();
-    expect(screen.queryByRole('button', { name: 'Goal' })).toBeNull();
+    expect([canTap('Goal'), canTap('More'), canTap('Write freely')]).toEqual([false, false, true]);
   });
 
   test('a lesson that this page does not know leaves the table as it is', async () => {
@@ -142,6 +144,7 @@ describe('the table of a lesson', () => {
     const title = { zh: '我的课' };
     const lesson = { id: 'mine', own: { ...own, title }, played: null, saboteurs: [] };
     await sit(lessonView({}, { lesson }), prepared);
+    await press('More');
     await press('Goal');
     expect(screen.getByText('我的课').getAttribute('lang')).toBe('zh-CN');
   });

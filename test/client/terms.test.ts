@@ -86,7 +86,7 @@ describe('pseudocode at the table', () => {
   test('appears on request, and follows the open letter', async () => {
     await soloLesson('one-general', 'A2');
     expect(lines()).toBeNull();
-    await tap(/^Rules/);
+    await tap('More', /^Rules/);
     await tap(screen.getByRole('checkbox', { name: /pseudocode/ }));
     await tap('Close');
     await expect.poll(lines).toContain(m.pseudocode_promise());

@@ -47,7 +47,10 @@ test('the table of each lesson begins with few words and few controls', async ({
     for (const locale of LOCALES) {
       await change(page, { ...NARROW, viewport: PHONE, locale });
       const { words, controls, text } = await inSight(page);
-      const most = (await page.locator('.seat nav').isVisible()) ? MOST_IN_PLAY : MOST;
+      const most =
+        (await page.locator('.seat :is(article, .board button, nav :not(.more) > svg)').count()) > 0
+          ? MOST_IN_PLAY
+          : MOST;
       const state = `${id}, ${locale}: ${words} words, ${controls} controls: ${text}`;
       expect.soft(words, state).toBeLessThanOrEqual(most[locale]);
       expect.soft(controls, state).toBeLessThanOrEqual(most.controls);
@@ -57,7 +60,7 @@ test('the table of each lesson begins with few words and few controls', async ({
 
 test('a letter, the notebook and the stamps fit one screen, and so does a warning', async ({ page }) => {
   await startLesson(page, 'one-general');
-  await page.getByRole('button', { name: '附上：没有' }).click();
+  await page.getByRole('button', { name: '报告：没有' }).click();
   await page.getByRole('button', { name: '承诺', exact: true }).click();
   const parts = [
     page.getByRole('article'),

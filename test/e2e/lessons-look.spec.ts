@@ -17,8 +17,10 @@ test('lessons look right', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^(Start|开始)$/ })).toBeVisible();
   await lookAround(page, 'lesson');
   await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
-  await expect(page.getByRole('button', { name: /^(Goal|目标)$/ })).toBeVisible();
+  const more = page.getByRole('button', { name: /^(More|更多)$/ });
+  await expect(more).toBeVisible();
   await lookAround(page, 'lesson-general');
+  await more.click();
   await page.getByRole('button', { name: /^(Goal|目标)$/ }).click();
   await lookAround(page, 'lesson-story');
   await page.getByRole('button', { name: /^(Close|关闭)$/ }).click();

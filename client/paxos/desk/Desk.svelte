@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { SvelteSet } from 'svelte/reactivity';
   import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../shared/game/seats.ts';
   import { lessons } from '../../../shared/paxos/lessons/lessons.ts';
   import { isRequest, samePair, type Letter, type Request } from '../../../shared/paxos/letters.ts';
@@ -19,16 +18,18 @@
   import Later from '../../parts/Later.svelte';
   import { Ticking } from '../../parts/ticking.svelte.ts';
   import type { DeskProps } from '../../seat/desk-props.ts';
+  import { Drafts } from '../../seat/drafts.svelte.ts';
   import type { Drawer } from '../../seat/Drawers.svelte';
   import { Inbox } from '../../seat/inbox.svelte.ts';
   import Knowledge from '../../seat/Knowledge.svelte';
   import PlayerBoard from '../../seat/PlayerBoard.svelte';
   import Row from '../../seat/Row.svelte';
+  import { SimpleDesk } from '../../seat/simple-desk.svelte.ts';
   import { Submission } from '../../seat/submission.svelte.ts';
   import { rightWords } from '../lessons/decision-words.ts';
   import { lessonIn, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
   import LessonQuestion from '../../compat/lessons/LessonQuestion.svelte';
-  import { againWords, hasLearnt, isOrderDue, nextStepFor } from '../lessons/next-step.ts';
+  import { againWords, hasLearnt, isOrderDue, nextStepFor, taskWords } from '../lessons/next-step.ts';
   import { Practice } from '../lessons/practice.ts';
   import { newRules } from '../lessons/rule-cards.ts';
   import RuleCard from '../lessons/RuleCard.svelte';
@@ -52,13 +53,20 @@
   const isGeneral = isAcceptor(seat);
   const isCampaign = header.campaign !== undefined && past === null;
   const isPaxos = header.letters !== 'announcements';
-  const far: readonly Seat[] = (isGeneral || !isPaxos ? proposersOf : acceptorsOf)(header.armies).filter(
-    (one) => one !== seat,
+  /** An officer who has no part in the scene appears only once a letter has come from them. */
+  const far: readonly Seat[] = $derived(
+    (isGeneral || !isPaxos ? proposersOf : acceptorsOf)(header.armies).filter(
+      (one) =>
+        one !== seat && (!cast.offstage(header).includes(one) || lettersOf(play.view).some(({ from }) => from === one)),
+    ),
   );
 
   const here = room === null ? NO_LESSON : lessonIn(room);
   const practice = new Practice(play);
+  const simple = new SimpleDesk(() => desk, lessons, cast.outline);
+  const drafts = new Drafts(play, past === null);
   const inbox = new Inbox<Letter>({
+    drafts,
     view: () => play.view,
     past: () => desk.past,
     isDue: isRequest,
@@ -68,7 +76,6 @@
       (actOf(here.part, play.view)?.type ?? 'answer') !== 'answer',
   });
   const submission = new Submission({ props: () => desk, hintsOn, onobjected: practice.missed, onsent });
-  const picks = new SvelteSet<string>();
   /** Outside a campaign, only an officer who is being advised is told when it is time to retry. */
   const clock =
     header.mission !== undefined || (!isGeneral && header.level === 'guided') ? new Ticking(() => desk.now()) : null;
@@ -86,7 +93,8 @@
   const orders = $derived(isOrderDue(isLed, play.view, step));
   const asked = $derived(here.asked(play.view) ?? actOf(here.part, play.view));
   const pinned = $derived(far.flatMap((from) => pinnedFrom(play.view, from)));
-  const picked = $derived(pinned.filter(({ key }) => picks.has(key)).map((pin) => pin.letter));
+  const isPicked = (key: string): boolean => drafts.get(`pin ${key}`) !== undefined;
+  const picked = $derived(pinned.filter(({ key }) => isPicked(key)).map((pin) => pin.letter));
   const times = $derived(
     timesIn(
       play.view,
@@ -106,6 +114,11 @@
   /** A campaign's officer who is done can still repeat the announcement, which may have been caught. */
   const repeats = $derived(isCampaign && !play.view.down && play.view.sent.some(({ kind }) => kind === 'announce'));
   const pace = $derived(isCampaign && clock !== null ? { now: clock.now, open: step.move?.type ?? null } : null);
+  /** On a simple desk, a scene's step gets only its own stamps, unless choosing the kind of move is the point. */
+  const focus = $derived.by(() => {
+    if (!simple.isOn || !here.isDirected(play.view)) return null;
+    return play.view.cue?.open === true ? 'open' : step.move;
+  });
   const situation = $derived(
     [letter?.id, writes, orders, play.view.sent.length, isGeneral ? '' : numbersFor(play.view), times].join(' '),
   );
@@ -117,7 +130,7 @@
   function onsent(command: PlayerCommand): void {
     practice.done(command);
     const isPraised = header.level !== 'exam' && isChosenWell(lessons, here.decisions, header.id, play.view, command);
-    picks.clear();
+    drafts.clear();
     if (command.type === 'answer') inbox.putAside(command.re);
     // One tap sends both a proof and its announcement.
     const kept = command.type === 'announce' && praised?.type === 'claim' ? praised.words : '';
@@ -147,13 +160,13 @@
       shown?.type === 'claim'
         ? samePair(voteIn(one), shown)
         : shown?.type === 'accept' && one.kind === 'promise' && one.n === shown.n;
-    return { ...face, picked: picks.has(key), hinted: supports && !isCopy, onpress: () => pick(key) };
+    return { ...face, picked: isPicked(key), hinted: supports && !isCopy, onpress: () => pick(key) };
   }
 
   function pick(key: string): void {
     if (submission.pending) return;
     submission.dismiss();
-    if (!picks.delete(key)) picks.add(key);
+    drafts.set({ [`pin ${key}`]: isPicked(key) ? undefined : 'picked' });
   }
 
   /** Announcements from the near side have no camp to be pinned under. */
@@ -174,8 +187,8 @@
 
   const drawers = $derived<readonly Drawer[]>([
     { name: m.lesson_rules(), icon: 'rules', content: rules, news: newRules(play.view) },
-    { name: m.desk_order(), icon: 'attack', content: orderDrawer },
-    { name: m.free_title(), icon: 'write', content: freely },
+    { name: m.desk_order(), icon: 'attack', content: orderDrawer, isAdvanced: true },
+    { name: m.free_title(), icon: 'write', content: freely, isAdvanced: true },
   ]);
 </script>
 
@@ -223,6 +236,8 @@
   {desk}
   {submission}
   {inbox}
+  {simple}
+  task={desk.lesson ? taskWords(desk.lesson, here, play.view) : null}
   {words}
   {far}
   pins={(from: Seat) => pinned.filter((pin) => pin.letter.from === from).map(pinOf)}
@@ -256,7 +271,16 @@
     {/if}
   {/snippet}
   {#if isGeneral}
-    <GeneralDesk {play} {letter} {submission} {shown} onaside={(id: string) => inbox.putAside(id)} children={closing}>
+    <GeneralDesk
+      {play}
+      {letter}
+      {submission}
+      {drafts}
+      offersSilence={!simple.isOn || (step.move?.type === 'answer' && step.move.reply === null)}
+      {shown}
+      onaside={(id: string) => inbox.putAside(id)}
+      children={closing}
+    >
       {#snippet instead()}<Knowledge {...knowledge} />{/snippet}
     </GeneralDesk>
     {#if letter !== null}{@render scripted()}{/if}
@@ -274,6 +298,7 @@
         {asked}
         dictated={isBound(here.part)}
         {pace}
+        {focus}
         done={!writes}
         {shown}
       />

@@ -8,6 +8,7 @@
   import Slip from '../../board/Slip.svelte';
   import Stamp from '../../board/Stamp.svelte';
   import { m } from '../../i18n/generated/messages.js';
+  import type { Drafts } from '../../seat/drafts.svelte.ts';
   import Panels from '../../seat/Panels.svelte';
   import Row from '../../seat/Row.svelte';
   import type { PlayerGame, Submission } from '../player-game.ts';
@@ -18,6 +19,9 @@
     play: PlayerGame;
     letter: Request | null;
     submission: Submission;
+    drafts: Drafts;
+    /** Whether the letter can be left without a reply. */
+    offersSilence: boolean;
     /** The move whose taps are pointed at. */
     shown: PlayerCommand | null;
     onaside: (id: string) => void;
@@ -25,15 +29,24 @@
     instead: Snippet;
     children: Snippet;
   }
-  let { play, letter, submission, shown, onaside, instead, children }: Props = $props();
+  let { play, letter, submission, drafts, offersSilence, shown, onaside, instead, children }: Props = $props();
 
-  /** `report` is undefined until the player has chosen what to enclose. Another letter starts a blank sheet. */
-  let sheet: { entry: NotebookChange; report?: Pair | null | undefined } = $derived.by(() => {
-    void [letter?.id, submission.made];
-    return { entry: {} };
-  });
+  /** Each letter has drafts of its own: one for each line of the notebook, and one for what is enclosed. */
+  type Part = keyof Page | 'report';
+  const drafted = (part: Part): string | undefined => drafts.get(`${letter?.id} ${part}`);
 
   const notebook = $derived(play.view.notebook);
+  /** `report` is undefined until the player has chosen what to enclose. */
+  const sheet = $derived.by((): { entry: NotebookChange; report?: Pair | null } => {
+    if (letter === null) return { entry: {} };
+    const { n } = letter;
+    const entry = {
+      ...(drafted('promised') && { promised: n }),
+      ...(drafted('accepted') && letter.kind === 'accept' && { accepted: { n, value: letter.value } }),
+    };
+    const report = drafted('report');
+    return report === undefined ? { entry } : { entry, report: report === 'nothing' ? null : notebook.accepted };
+  });
   const right = $derived(shown?.type === 'answer' && shown.re === letter?.id ? shown : null);
   const due = $derived(enter(notebook, right?.entry ?? {}));
   const written = $derived(enter(notebook, sheet.entry));
@@ -43,16 +56,10 @@
     return { label, entry, struck: [...play.notebooks.map(read)].findLast((earlier) => earlier !== entry) };
   }
 
-  function change(changed: Partial<typeof sheet>): void {
+  function draft(part: Part, value: string | undefined): void {
     if (submission.pending) return;
     submission.dismiss();
-    sheet = { ...sheet, ...changed };
-  }
-
-  /** A second tap takes the entry back. */
-  function write(line: keyof Page, value: number | Pair): void {
-    const { [line]: before, ...rest } = sheet.entry;
-    change({ entry: before === undefined ? { ...rest, [line]: value } : rest });
+    drafts.set({ [`${letter?.id} ${part}`]: value });
   }
 
   function answer({ id }: Request, reply: ReplyDraft | null, entry = sheet.entry): void {
@@ -69,12 +76,12 @@
 
   /** A refusal changes nothing, so it rubs out what was written for this letter. */
   function refuse(request: Request): void {
-    change({ entry: {}, report: undefined });
+    for (const part of ['promised', 'accepted', 'report'] as const) draft(part, undefined);
     answer(request, { kind: 'reject', promised: notebook.promised });
   }
 </script>
 
-{#snippet token(line: keyof Page, title: string, value: number | Pair, hinted: boolean)}
+{#snippet token(line: keyof Page, title: string, hinted: boolean)}
   {@const isWritten = sheet.entry[line] !== undefined}
   <Stamp
     {title}
@@ -82,7 +89,7 @@
     label={(line === 'promised' ? m.desk_write_promised : m.desk_write_accepted)({ entry: title })}
     pressed={isWritten}
     {hinted}
-    onpress={() => write(line, value)}
+    onpress={() => draft(line, isWritten ? undefined : 'written')}
   />
 {/snippet}
 
@@ -95,7 +102,7 @@
     label={m.desk_enclose_label({ entry: title })}
     pressed={isEnclosed}
     hinted={right?.reply?.kind === 'promise' && samePair(right.reply.accepted, report)}
-    onpress={() => change({ report })}
+    onpress={() => draft('report', report === null ? 'nothing' : 'accepted')}
   />
 {/snippet}
 
@@ -114,11 +121,11 @@
           <!-- An accept's number needs writing by itself only if it raises the promise. -->
           {#if letter.kind === 'prepare' || letter.n > notebook.promised}
             {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}
-            {@render token('promised', ballotLabel(letter.n), letter.n, isDue)}
+            {@render token('promised', ballotLabel(letter.n), isDue)}
           {/if}
           {#if letter.kind === 'accept'}
             {@const pair = { n: letter.n, value: letter.value }}
-            {@render token('accepted', pairSign(pair), pair, !samePair(due.accepted, notebook.accepted))}
+            {@render token('accepted', pairSign(pair), !samePair(due.accepted, notebook.accepted))}
           {/if}
         </Row>
       </Slip>
@@ -149,6 +156,8 @@
       onpress={() => grant(letter)}
     />
     <Stamp title={m.stamp_refuse()} hinted={kind === 'reject'} onpress={() => refuse(letter)} />
-    <Stamp title={m.stamp_silence()} hinted={kind === null} onpress={() => answer(letter, null)} />
+    {#if offersSilence}
+      <Stamp title={m.stamp_silence()} hinted={kind === null} onpress={() => answer(letter, null)} />
+    {/if}
   </Row>
 {/if}

@@ -28,8 +28,10 @@
     pace: { readonly now: number; readonly open: PlayerCommand['type'] | null } | null;
     /** Only the announcement is left on the desk. */
     done: boolean;
+    /** The move whose kind alone gets stamps. An `open` step offers every kind of new move. Null for the full desk. */
+    focus: PlayerCommand | 'open' | null;
   }
-  let { play, submission, pinned, picked, asked, dictated, shown, pace, done }: Props = $props();
+  let { play, submission, pinned, picked, asked, dictated, shown, pace, done, focus }: Props = $props();
 
   const given = $derived(dictated ? asked : shown);
   const numbers = $derived(
@@ -99,7 +101,13 @@
     submission.submit({ type: 'announce', to: asked?.type === 'announce' ? asked.to : others, value });
   }
 
-  const isResent = $derived(shown?.type === 'accept' && last?.kind === 'accept' && last.n === shown.n);
+  const resends = (move: PlayerCommand | null): boolean =>
+    move?.type === 'accept' && last?.kind === 'accept' && last.n === move.n;
+  const isResent = $derived(resends(shown));
+
+  const offers = (...types: readonly PlayerCommand['type'][]): boolean =>
+    focus === null || focus === 'open' || types.includes(focus.type);
+  const offersResend = $derived(focus === null || (focus !== 'open' && resends(focus)));
 </script>
 
 {#if play.header.letters === 'announcements'}
@@ -113,7 +121,8 @@
     {/each}
   </Row>
 {:else}
-  {#if done || play.view.proposer.accepts.size > 0 || pinned.some(voteIn) || given?.type === 'announce'}
+  {@const hasProof = done || play.view.proposer.accepts.size > 0 || pinned.some(voteIn) || given?.type === 'announce'}
+  {#if hasProof && offers('claim', 'announce')}
     <Row label={m.desk_prove()} open={isOpen('claim', 'announce')}>
       <Stamp
         title={pair === null ? m.desk_announce_any() : (isQuiet ? m.desk_declare : m.desk_announce)(pair)}
@@ -123,7 +132,7 @@
       />
     </Row>
   {/if}
-  {#if !done && (last !== undefined || given?.type === 'accept')}
+  {#if !done && offers('accept') && (last !== undefined || given?.type === 'accept')}
     <Row label={m.desk_propose()} open={isOpen('accept')}>
       {#each times as time (time)}
         <Stamp
@@ -137,9 +146,9 @@
       {/each}
     </Row>
   {/if}
-  {#if !done}
+  {#if !done && (offers('prepare') || offersResend)}
     <Row label={m.desk_ask()} open={isOpen('prepare')}>
-      {#each numbers as n (n)}
+      {#each offers('prepare') ? numbers : [] as n (n)}
         <Stamp
           title={ballotLabel(n)}
           detail={play.view.proposer.prepared.has(n) ? m.desk_used() : ''}
@@ -149,9 +158,9 @@
           onpress={() => submission.submit(asking(n))}
         />
       {/each}
-      {#if last === undefined || resending === null}
+      {#if offersResend && (last === undefined || resending === null)}
         <span class="reserved"></span>
-      {:else}
+      {:else if offersResend && last !== undefined && resending !== null}
         <Stamp
           title={m.desk_resend()}
           detail={ballotLabel(last.n)}

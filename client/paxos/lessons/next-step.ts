@@ -1,5 +1,7 @@
 /** What a player's desk asks of them now. Each call reads the current language, so the calling page updates. */
 import { acceptorsOf, armyOf, isAcceptor, proposerOf, proposersOf, type Seat } from '../../../shared/game/seats.ts';
+import type { LessonForPlayers } from '../../../shared/lessons/for-players.ts';
+import type { Goal } from '../../../shared/lessons/lesson.ts';
 import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
 import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
 import { isRequest, type Request } from '../../../shared/paxos/letters.ts';
@@ -55,6 +57,16 @@ export function nextStepFor(
   if (here.isDirected(view)) return inScene(here, view, asked);
   if (view.header.letters === 'announcements') return announcing(view);
   return view.header.level === 'exam' ? unaided(here, view) : freely(here, view, now);
+}
+
+/** What this player is trying to achieve in a lesson. It holds from start to finish, and never gives the outcome away. */
+export function taskWords({ goals }: LessonForPlayers, { part }: LessonContext, { seat, header }: PlayerView): string {
+  const wants = (kind: Goal['kind']): boolean => goals.some((goal) => goal.kind === kind);
+  if (header.letters === 'announcements') return m.task_two_armies();
+  if (part?.breaks) return isAcceptor(seat) ? m.task_saboteur_general() : m.task_saboteur_officer();
+  if (isAcceptor(seat)) return wants('consensus') ? m.task_general_choose() : m.task_general();
+  if (header.officers?.some((officer) => officer === seat) === false) return m.task_watch();
+  return wants('know') ? m.task_prove() : m.task_officer();
 }
 
 /** Whether the order belongs on the desk now. It can be given at any other time from its drawer. `isLed`: the lesson says whose turn it is. */

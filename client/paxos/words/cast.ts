@@ -1,5 +1,5 @@
 /** How Paxos and its seats are named. */
-import { quorumOf } from '../../../shared/game/seats.ts';
+import { proposersOf, quorumOf } from '../../../shared/game/seats.ts';
 import { outline } from '../../../shared/paxos/outline.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { defineCast } from '../../words/protocol-words.ts';
@@ -17,6 +17,11 @@ export const cast = defineCast({
     return wish === null ? '' : m.officer_wish({ time: wish });
   },
   isPlain: (header) => (header as PlayerHeader).letters === 'announcements',
+  offstage(setting) {
+    // Players get only the scene's `officers`. A record from elsewhere may hold anything under either name.
+    const { scene, officers = scene?.officers } = setting as { scene?: { officers?: unknown }; officers?: unknown };
+    return Array.isArray(officers) ? proposersOf(setting.armies).filter((seat) => !officers.includes(seat)) : [];
+  },
   nights: {
     rivals: [m.night_rivals, m.night_rivals_words],
     'lost-proposal': [m.night_lost, m.night_lost_words],

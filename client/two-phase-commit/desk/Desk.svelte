@@ -20,15 +20,17 @@
   import { noteChoice } from '../../lessons/choices.ts';
   import { castHere } from '../../parts/cast.ts';
   import type { DeskProps } from '../../seat/desk-props.ts';
+  import { Drafts } from '../../seat/drafts.svelte.ts';
   import { Inbox } from '../../seat/inbox.svelte.ts';
   import Knowledge from '../../seat/Knowledge.svelte';
   import Panels from '../../seat/Panels.svelte';
   import PlayerBoard from '../../seat/PlayerBoard.svelte';
   import Row from '../../seat/Row.svelte';
+  import { SimpleDesk } from '../../seat/simple-desk.svelte.ts';
   import { Submission } from '../../seat/submission.svelte.ts';
   import HowToPlay from '../HowToPlay.svelte';
   import words, { glossWords, meansWords, stateWords } from '../words.ts';
-  import { addressable, adviceFor, isDue, stampsOf, taskOf, usualAddressees } from './turn.ts';
+  import { addressable, adviceFor, isDue, stampsOf, stampsOfStep, taskOf, usualAddressees } from './turn.ts';
   import { answerPrompt, entryWords, hunchWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
   import { ruleWords } from '../../words/by-id.ts';
@@ -44,7 +46,10 @@
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
 
+  const simple = new SimpleDesk(() => desk, lessons, cast.outline);
+  const drafts = new Drafts(play, past === null);
   const inbox = new Inbox<Letter>({
+    drafts,
     view: () => play.view,
     past: () => desk.past,
     isDue: (one) => isDue(play.view, one),
@@ -53,7 +58,10 @@
     props: () => desk,
     // A lesson's own decision gets no warning.
     hintsOn: (view, command) => (view.cue?.open === true ? [] : hintsOn(view, command)),
-    onsent: (command) => command.type === 'answer' && inbox.putAside(command.re),
+    onsent(command) {
+      drafts.clear();
+      if (command.type === 'answer') inbox.putAside(command.re);
+    },
   });
 
   $effect(() => {
@@ -67,15 +75,13 @@
   /** A scene says whose turn it is. */
   const directed = $derived(Boolean(desk.lesson) && play.view.cue?.task !== 'play');
   const task = $derived(taskOf(play.view, directed));
-  const stamps = $derived(stampsOf(play.view, letter, task, directed));
-  const situation = $derived([letter?.id, task, play.view.notebook.state, stamps.states, stamps.kinds].join(' '));
+  const allStamps = $derived(stampsOf(play.view, letter, task, directed));
+  const stamps = $derived(simple.isOn && directed ? stampsOfStep(play.view, letter, task, allStamps) : allStamps);
+  const situation = $derived([letter?.id, task, play.view.notebook.state, allStamps.states, allStamps.kinds].join(' '));
   const knowledge = $derived(knowledgeWords(play.view, cast));
 
   /** What has been written for the open letter. It counts once the reply is stamped. */
-  let written: NotebookState | null = $derived.by(() => {
-    void [letter?.id, submission.made];
-    return null;
-  });
+  const written = $derived(allStamps.states.find((state) => state === drafts.get(`${letter?.id} state`)) ?? null);
   const entry = $derived(written ?? play.view.notebook.state);
 
   const prompt = $derived.by(() => {
@@ -130,7 +136,7 @@
     submission.dismiss();
     if (letter === null) submission.submit({ type: 'write', entry: { state } });
     else if (replies.length === 0) submission.submit({ type: 'answer', re: letter.id, entry: { state }, reply: null });
-    else written = written === state ? null : state;
+    else drafts.set({ [`${letter.id} state`]: written === state ? undefined : state });
   }
 
   function answer({ id }: Letter, kind: ReplyKind | null): void {
@@ -162,6 +168,8 @@
   {desk}
   {submission}
   {inbox}
+  {simple}
+  task={desk.lesson ? (isGeneral ? m.tpc_task_general : m.tpc_task_officer)() : null}
   {words}
   {far}
   {pins}
@@ -175,7 +183,7 @@
   forgotten={play.view.sentBeforeRaid ?? 0}
   drawers={[
     { name: m.lesson_rules(), icon: 'rules', content: rules },
-    { name: m.free_title(), icon: 'write', content: freely },
+    { name: m.free_title(), icon: 'write', content: freely, isAdvanced: true },
   ]}
 >
   {#snippet notes()}
@@ -214,7 +222,7 @@
       </Row>
       {#if letter !== null && replies.length > 0}
         <Row label={m.desk_reply()}>
-          {#each [...replies, null] as kind (kind)}
+          {#each simple.isOn ? replies : [...replies, null] as kind (kind)}
             <Stamp
               title={kind ?? m.stamp_silence()}
               detail={kind === null ? '' : glossWords(kind)}

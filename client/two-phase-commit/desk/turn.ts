@@ -84,6 +84,17 @@ export function stampsOf(view: PlayerView, letter: Letter | null, task: Task | n
   return { states, kinds: isInDoubt(duty) && task !== 'obey' ? ['ask'] : [] };
 }
 
+/** Those of `all` that belong to a scene's step. They include the wrong choice, and every move if the step is open. */
+export function stampsOfStep({ cue, duty }: PlayerView, letter: Letter | null, task: Task | null, all: Stamps): Stamps {
+  const without = (state: NotebookState) => all.states.filter((one) => one !== state);
+  if (letter?.kind === 'prepare') return { ...all, states: without('committed') };
+  if (letter === null ? task === 'obey' : isDecision(letter.kind)) return { ...all, states: without('prepared') };
+  if (task !== 'decide' && task !== 'tell') return all;
+  const kinds = all.kinds.filter(isDecision);
+  if (cue?.open === true) return { ...all, kinds };
+  return duty.decision === null ? { ...all, kinds: [] } : { states: [], kinds };
+}
+
 /** The correct move for a player who doesn't want to wait any longer. */
 export function adviceFor(view: PlayerView, task: Task | null): PlayerCommand | null {
   return task !== null && view.cue?.task === task ? moveFor(view, task) : nextMove(view, view.at, 0);

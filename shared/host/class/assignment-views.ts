@@ -101,8 +101,10 @@ export function assignmentCard(
 }
 
 export function lessonCard(lesson: Lesson) {
+  // The plot stays secret, but the lesson's picture needs to know who is in it.
+  const cast = lesson.scene !== undefined && 'officers' in lesson.scene && { officers: lesson.scene.officers };
   // Version-1 clients expect `questions` in every lesson.
-  return { lesson: { questions: [], ...forPlayers(examOf(lesson)) }, seats: lesson.seats };
+  return { lesson: { questions: [], ...forPlayers(examOf(lesson)), ...cast }, seats: lesson.seats };
 }
 
 /** From the first step to the wrap-up. Instructors don't always get that far, so a step that is an hour overdue is over too. */

@@ -59,8 +59,12 @@ export const heard = (): readonly string[] =>
 /** Asks for hints until the desk points at the move. */
 export async function showMe(): Promise<void> {
   await settled();
+  // A lesson puts its hint away while it explains the step itself.
+  const isPutAway = ![m.help_button(), m.help_more(), m.help_show()].some(canTap);
+  if (isPutAway) await tap(m.table_more());
   for (const hint of [m.help_button(), m.help_more()]) if (canTap(hint)) await tap(hint);
   await tap(m.help_show());
+  if (isPutAway) await tap(m.table_less());
 }
 
 /** Fills in fields of Write freely by their labels. A list names the boxes to leave ticked. */

@@ -99,8 +99,9 @@ export class RuleFollower {
 
   /** Of the numbers on the desk, only the first can be too low, and only once a letter has been sent. */
   async #ask(): Promise<void> {
-    const hasAsked = await this.#person.stamp(/^Resend/).isVisible();
-    await this.#person.move(this.#person.stamp(/^Ask with/).nth(hasAsked ? 1 : 0));
+    const numbers = this.#person.stamp(/^Ask with/);
+    const isFirst = (await this.#person.prompt.innerText()).startsWith('Ask the generals');
+    await this.#person.move(numbers.nth(isFirst ? 0 : 1));
   }
 
   /** The time that a secret order demands, or the highest-numbered report, or else its own wish. */
