@@ -20,7 +20,7 @@ export function blameFor(
   events: readonly ProtocolEvent[],
   suspects: readonly Suspect[],
 ): readonly Suspect[] {
-  const holds = (part: readonly Suspect[]): boolean => !isBroken(repair(setting, events, part));
+  const holds = (part: readonly Suspect[]): boolean => !isBroken(repair(setting, events, part).referee);
   return smallestSubset(suspects.toReversed(), holds, Math.ceil(MOST_EVENTS / events.length)).toReversed();
 }
 
@@ -28,24 +28,29 @@ export function blameFor(
  * Plays the game with the same deliveries and raids, but with these mistakes corrected. Another move stays if it is
  * right, or wrong in the same way as before.
  */
-export function repair(setting: Setting, events: readonly ProtocolEvent[], mistakes: readonly Suspect[]): Referee {
+export function repair(
+  setting: Setting,
+  events: readonly ProtocolEvent[],
+  mistakes: readonly Suspect[],
+): { readonly events: readonly ProtocolEvent[]; readonly referee: Referee } {
   // The referee reports a rule only once for each seat, so a mistake stands for its repetitions too.
   const named = new Set(mistakes.flatMap((one) => [one, ...one.sequels]).map(({ by, rule }) => `${by} ${rule}`));
-  const [played, repaired] = [newReferee(setting), newReferee(setting)];
-  for (const event of events) {
-    const before = isMove(event) ? findingIn(played, event) : null;
-    advance(played, event);
-    if (!isPossible(repaired.messages, event)) continue;
-    if (!isMove(event)) {
-      advance(repaired, event);
-      continue;
-    }
-    const now = findingIn(repaired, event);
-    const isAsBefore = now?.rule === before?.rule && now?.root === before?.root;
-    const stands = now === null || (isAsBefore && !named.has(`${moverOf(event)} ${now.rule}`));
-    for (const move of stands ? [event] : corrected(repaired, event)) advance(repaired, move);
+  const [played, referee] = [newReferee(setting), newReferee(setting)];
+
+  function stands(move: MoveEvent): boolean {
+    const [before, now] = [findingIn(played, move), findingIn(referee, move)];
+    if (now === null) return true;
+    return now.rule === before?.rule && now.root === before.root && !named.has(`${moverOf(move)} ${now.rule}`);
   }
-  return repaired;
+
+  const repaired = events.flatMap((event): readonly ProtocolEvent[] => {
+    const isKept = !isMove(event) || stands(event);
+    const again = isPossible(referee.messages, event) ? (isKept ? [event] : corrected(referee, event)) : [];
+    advance(played, event);
+    for (const one of again) advance(referee, one);
+    return again;
+  });
+  return { events: repaired, referee };
 }
 
 const isMove = (event: ProtocolEvent): event is MoveEvent =>

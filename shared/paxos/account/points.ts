@@ -57,8 +57,9 @@ export function momentsIn(
 
   const lie = falseNews(game);
   const stalls = (verdict.outcome === 'undecided' ? whyUndecided(game) : isFought ? whyUnheard(game) : [])
-    .map((one) => (one.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0 } : one))
-    .map(stalled);
+    .map(stalled)
+    // That a letter is late shows only after the last event.
+    .map((one): Point => (one.stall.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0, result: true } : one));
   const troubles = [...(lie === null ? [] : pointOf(lie)), ...stalls];
   const outbid = outbidIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
   const proof = firstProof(game);
@@ -143,7 +144,7 @@ function erred(mistake: Mistake): Point {
   return { type: 'mistake', seq: mistake.seq, letters: mistake.letter ? [mistake.letter] : [], mistake };
 }
 
-function stalled(stall: Stall): Point {
+function stalled(stall: Stall): Extract<Point, { type: 'stall' }> {
   const letters = 'letter' in stall && stall.type !== 'raided' ? [stall.letter] : [];
   return { type: 'stall', seq: stall.seq, letters, stall };
 }

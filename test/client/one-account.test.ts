@@ -1,0 +1,190 @@
+/** Every page that tells how a game ended agrees with the others, and with the judge. */
+import { createRawSnippet } from 'svelte';
+import { afterEach, describe, expect, test } from 'vitest';
+import GameEnding from '../../client/dawn/GameEnding.svelte';
+import VerdictSheet from '../../client/judge/VerdictSheet.svelte';
+import { ReplayedGame } from '../../client/replay/game.svelte.ts';
+import { replayOf } from '../../client/replay/replay-part.ts';
+import { asRed } from '../../client/replay/story.ts';
+import OwnVerdict from '../../client/room/OwnVerdict.svelte';
+import { namedCast } from '../../client/words/named-cast.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { repairedGame } from '../../shared/paxos/replay/repaired-game.ts';
+import { repair } from '../../shared/two-phase-commit/blame.ts';
+import { isProtocolEvent } from '../../shared/two-phase-commit/record.ts';
+import { sloppyGame } from '../support/sloppy-game.ts';
+import { naiveVerdict } from '../two-phase-commit/naive-referee.ts';
+import { castOf, cleanup, paxos, render, twoPhaseCommit } from './support/render.ts';
+
+afterEach(cleanup);
+
+const GAMES = 500;
+const lead = createRawSnippet(() => ({ render: () => '<span></span>' }));
+
+/** What each protocol's judge found, read from the verdict without the account. */
+const ORACLES = {
+  paxos: {
+    headline({ chosen }) {
+      const [value, ...more] = new Set(chosen.map((pair) => pair.value));
+      if (value === undefined) return /^No time was chosen/;
+      return more.length === 0
+        ? new RegExp(`^${value} was chosen`)
+        : new RegExp(`^Agreement broke: ${value}.* ${more.at(-1)} were`);
+    },
+    attackers: ({ battle }) => battle.armies.filter(({ value }) => value !== null).map(({ army }) => `A${army}`),
+    outcomeWithout: (record, faults) =>
+      judgeRecord(repairedGame(record, new Set(faults.map(({ seq }) => seq))).index).outcome,
+  },
+  'two-phase-commit': {
+    headline: ({ outcome }) => new RegExp(`^${outcome}`, 'i'),
+    attackers: ({ decided }) =>
+      Object.keys(decided).filter((seat) => seat[0] === 'A' && decided[seat]?.value === 'commit'),
+    outcomeWithout({ header, events }, faults) {
+      const repaired = repair(header, events.filter(isProtocolEvent), faults).events;
+      return naiveVerdict({ header, events: repaired.map((event, i) => ({ ...event, seq: i + 1 })) }).outcome;
+    },
+  },
+};
+
+const countIn = (text) => Number(/(\d+) mistakes?/.exec(text)?.[1] ?? (/No mistakes/.test(text) ? 0 : NaN));
+
+/** Mounts a component once, and then shows each game in it. */
+function surface(Component, protocol) {
+  let mounted;
+  return async (props) => {
+    if (mounted === undefined) mounted = render(Component, props, protocol);
+    else await mounted.rerender(props);
+    expect(mounted.container.textContent).not.toMatch(/undefined|null|NaN|\{/);
+    return mounted.container;
+  };
+}
+
+describe.each([
+  ['paxos', paxos],
+  ['two-phase-commit', twoPhaseCommit],
+])(`${GAMES} random games of %s`, (id, protocol) => {
+  const oracle = ORACLES[id];
+  const replay = replayOf(protocol);
+  const games = Array.from({ length: GAMES }, (_, i) => {
+    const record = sloppyGame(id, i + 1);
+    const [verdict, index] = [protocol.judge(record), replay.index(record)];
+    const replayed = new ReplayedGame({ kind: 'record', protocol, record, index }, verdict);
+    const seats = protocol.outline.seats(record.header.armies);
+    const cast = namedCast(castOf(record.header), new Map(seats.map((seat) => [seat, `Person-${seat}`])));
+    return { seed: `seed ${i + 1}`, record, verdict, index, replayed, account: replayed.account, seats, cast };
+  });
+  const isByBot = ({ events }, seat, seq) => events.some((one) => one.bot && one.seat === seat && one.seq < seq);
+
+  test('have every outcome, with mistakes, safe departures, raids and covering bots', () => {
+    const count = (holds) => games.filter(holds).length;
+    expect(new Set(games.map(({ verdict }) => verdict.quadrant)).size).toBe(4);
+    expect(count(({ account }) => account.outcome === 'broken')).toBeGreaterThan(20);
+    expect(count(({ account }) => account.blame.length > 1)).toBeGreaterThan(0);
+    expect(count(({ account }) => account.stars.clean && account.safeMoves.length > 0)).toBeGreaterThan(2);
+    expect(count(({ record }) => record.events.some(({ type }) => type === 'crashed'))).toBeGreaterThan(50);
+    expect(
+      count(({ record, account }) => account.deeds.some(({ seat, seq }) => isByBot(record, seat, seq))),
+    ).toBeGreaterThan(20);
+  });
+
+  test('end alike at dawn, for the red army, in the verdict, in each player’s own, and in the replay', async () => {
+    const [dawn, sheet, blindSheet, own] = [GameEnding, VerdictSheet, VerdictSheet, OwnVerdict].map((one) =>
+      surface(one, protocol),
+    );
+    for (const { seed, record, verdict, index, replayed, account, seats, cast } of games) {
+      const story = replay.story(account, { cast });
+      const [outcome, count] = [oracle.headline(verdict), account.mistakes.length];
+      const props = { story, headline: story.headline, cause: story.cause, isScored: true, onjudge() {}, lead };
+      const ending = await dawn({ ...props, setting: record.header, index });
+      const headline = ending.querySelector('h2').textContent;
+      expect(headline, seed).toMatch(outcome);
+      const stars = [...ending.querySelector('ul').children];
+      const earned = stars.map((star) => star.querySelector('.missed') === null);
+      expect(earned, seed).toEqual(Object.values(protocol.stars(verdict)));
+      expect(story.headline.won, seed).toBe(earned[0]);
+      expect(countIn(stars[2].textContent), seed).toBe(count);
+      expect(story.credits.length > 0 && !earned[0], seed).toBe(false);
+      expect(story.cause, seed).not.toEqual([]);
+      const attackers = story.battle.orders.filter(({ fate }) => fate !== 'stays').map(({ seat }) => seat);
+      expect(attackers, seed).toEqual(oracle.attackers(verdict));
+
+      const red = asRed(story);
+      expect([red.headline.won, red.cause[0]], seed).toEqual([!earned[0], `${headline}.`]);
+
+      const nameless = namedCast(castOf(record.header));
+      const told = replay.story(account, { cast: nameless });
+      const [seen, blind] = [await sheet({ verdict, index, under: 2 }), await blindSheet({ verdict, under: 2 })];
+      expect(seen.querySelector('p').textContent, seed).toBe(told.headline.words);
+      expect(seen.textContent, seed).toContain(told.cause.map(nameless.sentence).join(' '));
+      expect(blind.querySelector('p').textContent, seed).toMatch(outcome);
+      for (const page of [seen, blind]) expect(countIn(page.querySelector('h3').textContent), seed).toBe(count);
+
+      let owned = account.mistakes.filter(({ by, seq }) => isByBot(record, by, seq)).length;
+      for (const seat of new Set([seats[0], ...account.mistakes.map(({ by }) => by)])) {
+        owned += countIn(
+          (await own({ seat, story: replay.story(account, { cast, seat }) })).querySelector('summary').textContent,
+        );
+      }
+      expect(owned, seed).toBe(count);
+
+      const stops = replayed.stops('all');
+      expect(stops.at(-1).words(cast), seed).toBe(`${headline}.`);
+      const warned = stops.filter(({ words }) => /breaks a rule/.test(words(cast))).map(({ seq }) => seq);
+      expect(
+        account.mistakes.map(({ seq }) => seq),
+        seed,
+      ).toEqual(expect.arrayContaining(warned));
+    }
+  });
+
+  test('count each of the judge’s unsafe or unproven moves in exactly one mistake, and no safe move', () => {
+    for (const { seed, verdict, account } of games) {
+      const name = ({ seq, rule }) => `${seq} ${rule}`;
+      const wrong = verdict.violations.filter(({ severity, world }) => !world && /unsafe|belief/.test(severity));
+      const counted = account.mistakes.flatMap((one) => [one, ...one.sequels]);
+      expect(counted.map(name).sort(), seed).toEqual(wrong.map(name).sort());
+      expect(new Set(account.mistakes.map(({ seq }) => seq)).size, seed).toBe(account.mistakes.length);
+    }
+  });
+
+  test('name only real causes: correcting them repairs the game, and correcting fewer doesn’t', () => {
+    for (const { seed, record, verdict, account, cast } of games) {
+      const { blame, mistakes } = account;
+      expect(blame.length > 0, seed).toBe(verdict.outcome === 'broken');
+      if (blame.length === 0) continue;
+      expect(oracle.outcomeWithout(record, blame), seed).not.toBe('broken');
+      for (const spared of blame)
+        expect(
+          oracle.outcomeWithout(
+            record,
+            blame.filter((one) => one !== spared),
+          ),
+          seed,
+        ).toBe('broken');
+      const { cause, charges } = replay.story(account, { cast });
+      expect(charges.filter(({ isBlamed }) => isBlamed).flatMap(({ seqs }) => seqs).length, seed).toBe(blame.length);
+      for (const { by, seq } of blame) {
+        expect(
+          mistakes.map((one) => one.seq),
+          seed,
+        ).toContain(seq);
+        expect(cause.join(' '), seed).toContain(isByBot(record, by, seq) ? `${cast.seat(by)} (bot)` : `Person-${by}`);
+      }
+    }
+  });
+
+  test('credit a person only with their own moves, and show a raid among the turning points', () => {
+    for (const { seed, record, account, cast } of games) {
+      const { credits, beats } = replay.story(account, { cast });
+      const people = account.deeds
+        .filter(({ seat, seq }) => !isByBot(record, seat, seq))
+        .map(({ seat }) => `Person-${seat}`);
+      expect(new Set(credits.map(({ who }) => who).filter((who) => who.startsWith('Person'))), seed).toEqual(
+        new Set(people),
+      );
+      const isRaided = record.events.some(({ type }) => type === 'crashed');
+      if (isRaided && account.outcome !== 'broken')
+        expect(beats.map(({ words }) => words).join(), seed).toContain('raided');
+    }
+  });
+});
