@@ -28,7 +28,7 @@
 
 {#if charges.length > 0}
   <ul>
-    {#each charges as { kind, words, rule, severity, seqs, sequels, isBlamed }, i (i)}
+    {#each charges as { kind, words, rule, severity, seqs, sequels, isBlamed, isOwn }, i (i)}
       <li class="charge stack-3">
         {#if kind === 'safe'}<Icon name="check" />{:else}<RuleMark {rule} {severity} />{/if}
         <div class="stack-1">
@@ -52,20 +52,21 @@
             {/if}
             {#if isBlamed}<b class="unsafe">{m.verdict_blamed()}</b>{/if}
           </p>
-          <dl>
-            {#if kind !== 'rain'}
-              <dt class="muted">{m.label_done()}</dt>
-              <dd>{ruleWords(rule, 'done')}</dd>
-              <dt class="muted">{kind === 'safe' ? m.label_textbook() : m.label_right()}</dt>
-              <dd>{ruleWords(rule, 'right')}</dd>
-            {/if}
-            <dt class="muted">{m.label_why()}</dt>
-            <dd>{ruleWords(rule, 'why')}</dd>
-            {#if sequels.length > 0}
-              <dt class="muted">{m.label_sequels()}</dt>
-              <dd>{listed(sequels.map((id) => m.dawn_quoted({ letter: ruleWords(id) })))}</dd>
-            {/if}
-          </dl>
+          <!-- The reader's own verdict has explained it already. -->
+          {#if !(showsId && isOwn)}<dl>
+              {#if kind !== 'rain'}
+                <dt class="muted">{m.label_done()}</dt>
+                <dd>{ruleWords(rule, 'done')}</dd>
+                <dt class="muted">{kind === 'safe' ? m.label_textbook() : m.label_right()}</dt>
+                <dd>{ruleWords(rule, 'right')}</dd>
+              {/if}
+              <dt class="muted">{m.label_why()}</dt>
+              <dd>{ruleWords(rule, 'why')}</dd>
+              {#if sequels.length > 0}
+                <dt class="muted">{m.label_sequels()}</dt>
+                <dd>{listed(sequels.map((id) => m.dawn_quoted({ letter: ruleWords(id) })))}</dd>
+              {/if}
+            </dl>{/if}
         </div>
       </li>
     {/each}

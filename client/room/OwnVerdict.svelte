@@ -18,9 +18,10 @@
   const cast = castHere();
   const own = $derived(story.charges.filter(({ isOwn }) => isOwn));
   const count = $derived(countMistakes(own));
+  const beside = $derived(count === 0 && stopped > 0 ? m.dawn_star_clean() : m.verdict_mistakes({ count }));
 </script>
 
-<Fold heading={m.verdict_own({ who: cast.seat(seat) })} beside={m.verdict_mistakes({ count })} kept>
+<Fold heading={m.verdict_own({ who: cast.seat(seat) })} {beside} kept>
   <div class="stack-3">
     <ChargeList charges={own} showsId={false} />
     {#if stopped > 0}<p>{m.verdict_own_stopped({ count: stopped })}</p>

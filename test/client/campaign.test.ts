@@ -202,7 +202,7 @@ describe('honours', () => {
       [...((await read(exampleText(name)))?.seats.values() ?? [])].map(({ slip }) => slip);
     expect((await slips('two-to-blame')).filter((slip) => slip === 'broke')).toHaveLength(2);
     expect(await slips('lucky-report')).toContain('lucky');
-    const text = exampleText('story-sequential');
+    const text = exampleText('battle-luck');
     expect((await read(text))?.seats.get('P1')).toMatchObject({
       deeds: expect.arrayContaining(['proposed']),
       moved: true,

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '../../client/i18n/generated/messages.js';
 import { namedCast } from '../../client/words/named-cast.ts';
 import { storyOf } from '../../client/two-phase-commit/verdict/story.ts';
+import { accountOf } from '../../shared/two-phase-commit/account.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { canTap, heard, notebook, page, prompt, settled, showMe, shown, stamps, tap } from './support/desk.ts';
 import { castOf } from './support/render.ts';
@@ -123,7 +124,7 @@ describe('a general', () => {
       .sit();
     await tap(entry('aborted'));
     const verdict = judgeRecord(game.record);
-    const { headline, cause } = storyOf(verdict, null, { cast: namedCast(castOf(verdict)), seat: null, red: null });
+    const { headline, cause } = storyOf(accountOf(verdict, null), { cast: namedCast(castOf(verdict)) });
     expect(headline.won).toBe(false);
     expect(cause).toEqual([
       expect.stringMatching(/^general 2 and general 3 attacked, but general 1 went home/i),

@@ -97,7 +97,7 @@ describe('the debrief', () => {
   test('describes the battle in the folded verdict, and leaves winning and losing to the goals', async () => {
     await over();
     const sheet = screen.getByText('Everyone').closest('details');
-    expect(sheet?.textContent).toContain('At dawn, no one attacks');
+    expect(sheet?.textContent).toContain('No army attacked.');
     expect(sheet?.textContent).not.toMatch(/stalemate|defeat/i);
   });
 

@@ -85,17 +85,17 @@ test('a game against the bot is played from the desk, and ends with its verdict'
   await screen.findByText('Got it');
   await press('Attack');
   await model.rule({ type: 'end' });
-  await screen.findAllByText('Agreed');
-  await screen.findByText('You didn’t break any rules.');
+  await screen.findAllByText('Decided');
+  await screen.findByText('You followed the rules.');
 });
 
 test('the ending tells of a broken rule', async () => {
   const { model } = await startGame();
   await press('Attack');
   await model.rule({ type: 'end' });
-  await screen.findAllByText('Agreement broken');
-  await screen.findAllByText('Someone made an unsafe move.');
-  await screen.findAllByText('1 rule broken');
+  await screen.findAllByText('Agreement broke');
+  await screen.findAllByText(/^You broke the rule/);
+  await screen.findAllByText('1 mistake');
 });
 
 test('a host without a seat watches the bots play', async () => {
@@ -121,7 +121,7 @@ test('the red army gets its table, and then the verdict', async () => {
   await screen.findByText(m.red_goal());
   await play(clock);
   await model.rule({ type: 'end' });
-  await screen.findAllByText('Agreed');
+  await screen.findAllByText('Decided');
 });
 
 test('a stored game opens at its replay address, and plays to the end', async () => {
@@ -129,14 +129,14 @@ test('a stored game opens at its replay address, and plays to the end', async ()
   for (const name of ['Attack', 'Propose']) await press(name);
   await play(clock);
   await model.rule({ type: 'end' });
-  await screen.findAllByText('1 rule broken');
+  await screen.findAllByText('1 mistake');
   const { text } = await model.record();
   const card = { id: 'stored', origin: 'file', name: 'Game.jsonl', seat: null, protocol: outline.id };
   vi.spyOn(library, 'find').mockResolvedValue({ card, body: { kind: 'record', text } } as never);
   cleanup();
   render(ReplayPage, { context: rootContext(offered) });
   const slider = await screen.findByRole<HTMLInputElement>('slider');
-  await screen.findAllByText(/Someone made an unsafe move/);
+  await screen.findAllByText('1 mistake');
   await fireEvent.keyDown(window, { key: 'End' });
   await vi.waitFor(() => expect(slider.value).toBe(slider.max));
 });

@@ -53,7 +53,7 @@ async function giveRecord(line: FakeLine): Promise<void> {
   await line.flush();
 }
 
-const HEADLINE = 'Agreement broke: 07:00 and 06:00';
+const HEADLINE = 'Agreement broke: 07:00 and 06:00 were chosen';
 const result = () => screen.queryByRole('heading', { name: HEADLINE });
 const film = () => screen.queryByRole('region', { name: 'Dawn' });
 const caption = () => film()?.querySelector('.caption')?.textContent.trim();
@@ -76,7 +76,7 @@ test('a player without the record reads of an own violation once, and is led now
   await over(roomView({ seat: 'P1', phase: 'over' }));
   expect(screen.queryByRole('button', { name: 'event 48' })).toBeNull();
   expect(screen.getAllByText(/but not the one with the highest number/)).toHaveLength(1);
-  expect(screen.getByText('See “What you did” above.')).toBeTruthy();
+  expect(screen.getAllByText('1 mistake')).toHaveLength(2);
 });
 
 test('without the record the game ends as the verdict says, in sentences', async () => {
@@ -194,7 +194,7 @@ test('the verdict names the players, and shows no rule id', async () => {
   await over({ ...room, seats });
   model.seated = seats;
   expect(await screen.findByText(/^bo broke the rule/, { selector: '.cause' })).toBeTruthy();
-  expect(screen.getByRole('heading', { name: 'bo' })).toBeTruthy();
+  expect(screen.getByText(/^bo broke the rule/, { selector: 'li b' })).toBeTruthy();
   expect(document.body.innerHTML).not.toMatch(/\bO4\b|claim/);
 });
 

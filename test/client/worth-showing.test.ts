@@ -11,6 +11,7 @@ import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';
 import { cast } from '../../client/paxos/words/cast.ts';
 import { stopWords } from '../../client/paxos/replay/stop-words.ts';
+import { accountOf } from '../../shared/paxos/account/account.ts';
 import { tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleSession } from './support/replays.ts';
 
@@ -160,7 +161,7 @@ describe('O6: two officers use one number', () => {
 
   test('both are named, and whose number it is', () => {
     const { index, record } = exampleSession('number-reused');
-    expect(tourOf(index, judgeRecord(record)).map((stop) => stopWords(stop, cast))).toContain(
+    expect(tourOf(index, accountOf(judgeRecord(record), index)).map((stop) => stopWords(stop, cast))).toContain(
       'Two officers have used number 1: first officer 1, and now officer 2. Only officer 1 is supposed to use it.',
     );
   });

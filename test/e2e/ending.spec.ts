@@ -48,12 +48,12 @@ test('a lone army falls in full view before the result is given, and the guests 
   const { page } = olga;
   for (const name of ['Menu', 'End now', 'Yes, end it now']) await olga.button(name).click();
 
-  const [film, result] = [page.getByRole('region', { name: 'Dawn' }), page.getByRole('heading', { name: /agreement/ })];
-  await expect(film.getByText('Army 2 attacked alone at 06:00.')).toBeInViewport({ ratio: 1 });
+  const [film, result] = [page.getByRole('region', { name: 'Dawn' }), page.getByRole('heading', { name: /chosen/ })];
+  await expect(film.getByText('Army 2 attacked at 06:00 on a guess.')).toBeInViewport({ ratio: 1 });
   await expect(film.locator('.fallen')).toBeInViewport();
-  await expect(result).toHaveText('No agreement before dawn');
+  await expect(result).toHaveText('No time was chosen');
   await expect(film).toBeHidden();
-  await expect(page.getByText('Army 2 (Bo and idle P2) attacked without proof.')).toBeInViewport();
+  await expect(page.getByText('Army 2 (Bo and idle P2) attacked on a guess.')).toBeInViewport();
   await expect(page.locator('.ending .main-button')).toBeInViewport({ ratio: 1 });
   await guest.until(() => guest.room?.record === true, 'the record to be shared');
   guest.close();

@@ -152,7 +152,7 @@ test('one tap plays with bots; the host ends it, reads the verdict and keeps the
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
   await expect(page.getByRole('heading', { name: 'What you did as officer 1' })).toBeVisible();
-  await expect(page.getByText('You didn’t break any rules.')).toBeVisible();
+  await expect(page.getByRole('group').getByText('No mistakes', { exact: true }).first()).toBeVisible();
   await page.getByRole('heading', { name: 'Game record' }).click();
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download record' }).click();

@@ -14,21 +14,17 @@ test('a dropped record is judged in words', async ({ page }) => {
   await page.dispatchEvent('label.zone', 'drop', { dataTransfer: carried });
 
   const card = page.getByRole('article', { name: 'fatal.jsonl' });
-  await expect(card).toContainText('two different times were chosen');
-  await expect(card.getByText('Broken: more than one time was chosen')).toBeVisible();
-  await expect(card.getByText('What broke agreement')).toBeVisible();
-  await expect(card.getByRole('img', { name: 'Rule O3' })).toHaveCount(2);
-  await expect(card).toContainText('army 3');
-  await expect(card).toContainText('Rule broken: Never attack on a guess');
-  await expect(page.getByRole('status')).toContainText('fatal.jsonl: Agreement broken.');
+  await expect(card).toContainText(/Agreement broke: .* were chosen/);
+  await expect(card.getByText('A cause of this ending')).toBeVisible();
+  await expect(card.getByRole('img', { name: 'Rule O3' })).toHaveCount(1);
+  await expect(card).toContainText('Army 3 broke the rule “Never attack on a guess”');
+  await expect(page.getByRole('status')).toContainText('fatal.jsonl: Agreement broke:');
 });
 
 test('several files at once, one of them damaged', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', [file('good.jsonl', SOUND), file('cut.jsonl', DAMAGED)]);
-  await expect(page.getByRole('article', { name: 'good.jsonl' })).toContainText(
-    'A time was chosen, and no one made an unsafe move',
-  );
+  await expect(page.getByRole('article', { name: 'good.jsonl' })).toContainText(/was chosen.*No mistakes/s);
   const damaged = page.getByRole('article', { name: 'cut.jsonl' });
   await expect(damaged).toContainText('This isn’t a valid game record');
   await expect(damaged).toContainText('Line 3');
@@ -63,7 +59,7 @@ test('a record cut at the end of a line is said to stop early', async ({ page })
 test('who puts a card away goes on at the next one, then at the heading', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', [file('one.jsonl', SOUND), file('two.jsonl', SOUND)]);
-  await expect(page.getByRole('article', { name: 'two.jsonl' })).toContainText('Consensus reached');
+  await expect(page.getByRole('article', { name: 'two.jsonl' })).toContainText(' was chosen');
   await page.getByRole('button', { name: 'Close one.jsonl' }).press('Enter');
   await expect(page.getByRole('heading', { name: 'two.jsonl' })).toBeFocused();
   await page.getByRole('button', { name: 'Close two.jsonl' }).press('Enter');
@@ -77,7 +73,7 @@ test('the file chooser opens from the keyboard', async ({ page }) => {
   await page.goto('/judge');
   await page.getByLabel('Choose record files').press('Enter');
   await (await chooser).setFiles(file('typed.jsonl', SOUND));
-  await expect(page.getByRole('article', { name: 'typed.jsonl' })).toContainText('Consensus reached');
+  await expect(page.getByRole('article', { name: 'typed.jsonl' })).toContainText(' was chosen');
 });
 
 test('text may be pasted, and an empty box says what to do', async ({ page }) => {
@@ -87,9 +83,7 @@ test('text may be pasted, and an empty box says what to do', async ({ page }) =>
   await expect(page.getByRole('alert')).toContainText('Paste the text of a record first.');
   await page.getByLabel('Record text').fill(SOUND);
   await page.getByRole('button', { name: 'Judge this record' }).click();
-  await expect(page.getByRole('article', { name: 'Pasted text' })).toContainText(
-    'A time was chosen, and no one made an unsafe move',
-  );
+  await expect(page.getByRole('article', { name: 'Pasted text' })).toContainText(/was chosen.*No mistakes/s);
 });
 
 test('every example can be opened', async ({ page }) => {
@@ -128,7 +122,7 @@ test('a file of ten megabytes is judged while the page stays alive', async ({ pa
   // The page answers before the verdict is there.
   await page.getByRole('button', { name: '中文' }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(page.getByRole('article', { name: 'long.jsonl' })).toContainText('没有达成共识');
+  await expect(page.getByRole('article', { name: 'long.jsonl' })).toContainText('没有选定时间');
 });
 
 test('what is no text at all gets a reason, too', async ({ page }) => {

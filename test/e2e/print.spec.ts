@@ -89,7 +89,7 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       await endNow(page);
       const all = page.getByRole('heading', { name: /^(Everyone|所有人)$/ });
       await expect(all).toBeVisible();
-      const folded = page.getByText(/^(Held: no time was chosen|未被破坏：.*)$/);
+      const folded = page.getByText(/^(Known to|谁知道)$/);
       await expect(folded).toBeHidden();
       await onPaper(page);
       await expect(all).toBeVisible();

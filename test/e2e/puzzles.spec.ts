@@ -57,7 +57,7 @@ unwatched(
       }
       if (id === 'first-report') {
         await button(page, 'Replay').click();
-        await expect(page.getByText('Agreement broken').first()).toBeVisible();
+        await expect(page.getByText('Agreement broke').first()).toBeVisible();
         await page.getByRole('link', { name: 'Back to the puzzle' }).click();
       }
       if (puzzle.flaw !== null) {

@@ -45,12 +45,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   const heading = page.getByRole('heading', { name: 'Everyone' });
   await heading.click();
   const everyone = page.getByRole('group').filter({ has: heading });
-  await expect(everyone.getByText('Broken: more than one time was chosen')).toBeVisible();
-  const blame = everyone
-    .locator('section')
-    .filter({ has: page.getByRole('heading', { name: 'What broke agreement' }) });
-  await expect(blame.getByRole('listitem')).toHaveCount(1);
-  await expect(blame.getByRole('listitem')).toContainText(/officer \d/i);
-  await expect(blame).toContainText('Rule broken: Use the reported time with the highest number');
-  await expect(blame).toContainText('It only took one move');
+  const blame = everyone.getByRole('listitem').filter({ hasText: 'A cause of this ending' });
+  await expect(blame).toHaveCount(1);
+  await expect(blame).toContainText('You broke the rule “Use the reported time with the highest number”');
 });

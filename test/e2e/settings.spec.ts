@@ -25,7 +25,7 @@ test.describe('language', () => {
       await expect(card).toContainText('一致性被破坏');
       await expect(card).toContainText('参谋1');
       await page.getByRole('button', { name: 'English' }).click();
-      await expect(card).toContainText('Agreement broken');
+      await expect(card).toContainText('Agreement broke');
       await expect(card).toContainText('officer 1');
     });
   });

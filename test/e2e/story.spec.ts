@@ -182,9 +182,9 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   const cause = /^Had Olga proposed 07:00, as the rules required/;
   await expect(first.page.getByText(cause)).toBeVisible();
   await first.page.getByRole('heading', { name: 'What you did as officer 1' }).click();
-  await expect(first.page.getByText('Agreement was broken, and your moves played a part:')).toBeVisible();
+  await expect(first.page.getByText('A cause of this ending').first()).toBeVisible();
   const { page: third } = table.at('A3');
   await expect(third.getByText(cause)).toBeVisible();
   await third.getByRole('heading', { name: 'Everyone' }).click();
-  await expect(third.getByRole('heading', { name: 'What broke agreement' })).toBeVisible();
+  await expect(third.getByText('A cause of this ending')).toBeVisible();
 });

@@ -131,7 +131,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
     await expect(heading(person, 'Blocked: the generals can only wait')).toBeVisible();
   }
   await heading(first, 'Everyone').click();
-  await expect(first.page.getByRole('list', { name: 'Who decided what' }).first().getByRole('listitem')).toHaveText([
+  await expect(first.page.locator('dt:text("Who decided what") + dd p')).toHaveText([
     /Olga.*decided to commit/s,
     /Ann.*said yes, still in doubt/s,
     /Bo.*said yes, still in doubt/s,
