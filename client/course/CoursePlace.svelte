@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { placeOf, type Item } from '../../shared/course/course.ts';
+  import type { Item } from '../../shared/course/course.ts';
+  import { placeOf } from '../../shared/course/paths.ts';
   import { m } from '../i18n/generated/messages.js';
   import { pathNames } from '../words/course.ts';
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { after as inCourse, addressOf } from '../../shared/course/course.ts';
+  import { addressOf } from '../../shared/course/course.ts';
+  import { after as inCourse } from '../../shared/course/paths.ts';
   import type { Verdict } from '../../shared/game/verdict.ts';
   import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { isAsExpected } from '../../shared/lessons/expectation.ts';

@@ -1,12 +1,13 @@
 <script lang="ts">
-  import { addressOf, after, STORY } from '../../shared/course/course.ts';
+  import { addressOf, standingOf, STORY, type Item } from '../../shared/course/course.ts';
+  import { after } from '../../shared/course/paths.ts';
   import { m } from '../i18n/generated/messages.js';
   import { isFromExam } from './from-exam.ts';
   import { progress } from './progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
-  import { itemTitle } from '../words/course.ts';
+  import { finishedWords, itemTitle } from '../words/course.ts';
 
-  /** The link to the next item of the course, and to a scene of the story that it passes. */
+  /** Closes a finished chapter, and links to the next item of the course and to at most one alternative. */
   interface Props {
     /** The id of the item that the student is leaving. Null outside the course. */
     after: string | null;
@@ -15,21 +16,31 @@
   }
   let { after: id, primary = true }: Props = $props();
 
-  const { next, scene } = $derived(after(id, (other) => progress.isDone(other)));
+  const isDone = (other: string): boolean => progress.isDone(other);
+  const { next, way, finished, scene, again } = $derived(after(id, isDone));
+
+  function linkWords(item: Item): string {
+    const title = itemTitle(item);
+    if (way === 'ahead') return m.course_next({ title });
+    if (way === 'back') return m.course_next_skipped({ title });
+    if (!item.core) return m.course_explore({ title });
+    return standingOf(isDone).done === 0 ? m.course_next_paxos({ title }) : m.course_next_core({ title });
+  }
 </script>
 
 <div class="next screen-only">
   {#if isFromExam()}
     <a class="button primary" href="/course/exam">{m.exam_back()}</a>
   {:else}
+    {#if finished !== null}<p class="finished"><Icon name="check" />{finishedWords(finished)}</p>{/if}
     <a class={['button', primary && 'primary main-button']} href={next === null ? '/lessons' : addressOf(next)}>
-      {next === null ? m.course_back() : m.course_next({ title: itemTitle(next) })}<Icon name="forward" />
+      {next === null ? m.course_back() : linkWords(next)}<Icon name="forward" />
     </a>
-  {/if}
-  {#if scene !== null && !isFromExam()}
-    <a class="button" href={addressOf(scene)}>
-      {m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}
-    </a>
+    {#if scene !== null}
+      <a class="button" href={addressOf(scene)}>{m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}</a>
+    {:else if again !== null}
+      <a class="button" href={addressOf(again)}>{m.course_next_again({ title: itemTitle(again) })}</a>
+    {/if}
   {/if}
 </div>
 
@@ -38,6 +49,17 @@
     display: grid;
     gap: var(--s-2);
     width: 100%;
+  }
+  /* In a row of other buttons, it takes the line above them. */
+  .finished {
+    display: flex;
+    flex-basis: 100%;
+    order: -1;
+    align-items: center;
+    justify-content: center;
+    gap: var(--s-1);
+    color: var(--army-3);
+    font: 600 var(--text-1) / 1.25 var(--font-body);
   }
   .button {
     padding-block: var(--s-2);

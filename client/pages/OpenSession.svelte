@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { addressOf, after } from '../../shared/course/course.ts';
+  import { addressOf } from '../../shared/course/course.ts';
+  import { after } from '../../shared/course/paths.ts';
   import { goBack } from '../browser/navigation.ts';
   import Icon from '../parts/Icon.svelte';
   import { m } from '../i18n/generated/messages.js';

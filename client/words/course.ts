@@ -1,6 +1,7 @@
 /** The names of the course's chapters and items, in the reader's language. */
-import { chapterOfLesson, type Chapter, type Item, type Path } from '../../shared/course/course.ts';
+import { chapterOfLesson, type Chapter, type Item } from '../../shared/course/course.ts';
 import { outlineOf } from '../../shared/course/lesson-outlines.ts';
+import type { Path } from '../../shared/course/paths.ts';
 import { m } from '../i18n/generated/messages.js';
 import { localized } from './lesson-texts.ts';
 import { puzzleTitle } from './by-id.ts';
@@ -41,6 +42,12 @@ export function chapterTitle({ id }: Chapter): string {
 export function pathNames(path: Path): readonly string[] {
   if (!('chapter' in path)) return [path.kind === 'core' ? m.course_path() : m.course_story()];
   return [...(path.kind === 'extras' ? [m.course_extras()] : []), chapterTitle(path.chapter)];
+}
+
+export function finishedWords(path: Path): string {
+  if (!('chapter' in path)) return path.kind === 'core' ? m.course_finished_core() : m.course_finished_story();
+  const title = chapterTitle(path.chapter);
+  return path.kind === 'extras' ? m.course_finished_extras({ title }) : m.course_finished_chapter({ title });
 }
 
 /** The title of a lesson's chapter. Empty for a lesson that is not in the course. */

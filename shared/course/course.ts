@@ -131,36 +131,6 @@ export const CHAPTERS: readonly Chapter[] = [
 
 export const ITEMS: readonly Item[] = CHAPTERS.flatMap(({ items }) => items);
 
-/** Items that a student takes one after another. Every item is on exactly one path. */
-export type Path = { readonly items: readonly Item[] } & (
-  | { readonly kind: 'core' | 'story' }
-  /** `extras`: the optional items of a chapter of the core path. `chapter`: a whole chapter that stands alone. */
-  | { readonly kind: 'extras' | 'chapter'; readonly chapter: Chapter }
-);
-
-const CORE_PATH: Path = { kind: 'core', items: ITEMS.filter((item) => item.core) };
-
-export const PATHS: readonly Path[] = [
-  CORE_PATH,
-  { kind: 'story', items: STORY },
-  ...CHAPTERS.map((chapter): Path => {
-    const items = chapter.items.filter((item) => !item.core && !STORY.includes(item));
-    return { kind: items.length < chapter.items.length ? 'extras' : 'chapter', chapter, items };
-  }),
-];
-
-export interface Place {
-  readonly path: Path;
-  /** Counts from 1. */
-  readonly number: number;
-  readonly count: number;
-}
-
-export function placeOf(item: Item): Place {
-  const path = PATHS.find(({ items }) => items.includes(item)) ?? CORE_PATH;
-  return { path, number: path.items.indexOf(item) + 1, count: path.items.length };
-}
-
 /** The boss fight, with which the core path ends. */
 export const FINALE = ITEMS.find((item) => item.core && item.kind === 'workshop');
 
@@ -193,32 +163,6 @@ export function chapterOfLesson(id: string): Chapter | null {
 export function addressOf({ kind, id }: Item): string {
   if (kind === 'sandbox') return '/sandbox';
   return `/${{ lesson: 'lessons', puzzle: 'puzzles', page: 'course', workshop: 'course' }[kind]}/${id}`;
-}
-
-export interface Onward {
-  /** Null when there is nothing to lead to, and outside the course. */
-  readonly next: Item | null;
-  /** An unfinished scene of the story that `next` passes. */
-  readonly scene: Item | null;
-}
-
-/**
- * Where a student goes after an item, which is always to an unfinished one. A core item leads along the core path, a
- * scene of the story leads back to it, and any other item leads to whatever follows. At the end, the student returns to
- * any core item that they skipped.
- */
-export function after(id: string | null, isDone: (id: string) => boolean): Onward {
-  const item = itemWith(id);
-  if (item === null) return { next: null, scene: null };
-  const unfinished = ITEMS.filter((other) => other !== item && !isDone(other.id));
-  const ahead = unfinished.filter((other) => ITEMS.indexOf(other) > ITEMS.indexOf(item));
-  const firstGap = unfinished.find((other) => other.core);
-  if (!item.core && !STORY.includes(item)) return { next: ahead[0] ?? firstGap ?? null, scene: null };
-
-  const onPath = item.core ? (ahead.find((other) => other.core) ?? firstGap) : firstGap;
-  const next = onPath ?? ahead[0] ?? null;
-  const passed = next !== null && ahead.includes(next) ? ahead.slice(0, ahead.indexOf(next)) : ahead;
-  return { next, scene: passed.find((other) => STORY.includes(other)) ?? null };
 }
 
 function minutesOf(items: readonly Item[]): number {

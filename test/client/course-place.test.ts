@@ -1,13 +1,16 @@
-/** The header says where the student is in the course. */
+/** The header says where the student is in the course, and Next says where it leads. */
 import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import * as navigation from '../../client/browser/navigation.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
+import NextInCourse from '../../client/lessons/NextInCourse.svelte';
+import { progress } from '../../client/lessons/progress.svelte.ts';
 import CoursePage from '../../client/pages/CoursePage.svelte';
 import LessonPage from '../../client/pages/LessonPage.svelte';
 import PuzzlePage from '../../client/pages/PuzzlePage.svelte';
 import { Search } from '../../client/puzzles/search.svelte.ts';
 import SeatBar from '../../client/seat/SeatBar.svelte';
+import { CHAPTERS } from '../../shared/course/course.ts';
 import { roomView } from './support/rooms.ts';
 
 beforeEach(() => language.choose('en'));
@@ -62,4 +65,17 @@ test.each([
   const view = roomView({ rest: { code: '0K7Q4MX', lesson: LESSON, ...rest } });
   render(SeatBar, { model: { view, play: null, now: () => 0, ends: null } });
   expect(place()).toBe(words);
+});
+
+test('a chapter’s end says that it is finished before it offers Paxos, and a skipped item is named as one', () => {
+  const commit = CHAPTERS.find(({ id }) => id === 'commit').items.map(({ id }) => id);
+  const shown = (done: readonly string[]) => {
+    cleanup();
+    vi.spyOn(progress, 'isDone').mockImplementation((id) => done.includes(id));
+    const { container } = render(NextInCourse, { after: 'side-by-side' });
+    return [...container.querySelectorAll('p, a')].map(({ textContent }) => textContent.trim());
+  };
+  expect(shown(commit)).toEqual(['Chapter finished: Two-phase commit', 'Start the Paxos course: Three replicas, two clients']);
+  expect(shown([...commit, 'replicas'])[1]).toBe('Back to the core path: Never say no');
+  expect(shown(commit.slice(1))).toEqual(['Still to do: Two out of three']);
 });

@@ -79,8 +79,8 @@ describe('the debrief', () => {
         .getAttribute('href'),
     ).toBe('/glossary#O1');
     expect(within(card).getByRole('link', { name: 'Chosen' }).getAttribute('href')).toBe('/glossary#chosen');
-    expect(within(card).getByRole('link', { name: 'Next: One officer after another' }).getAttribute('href')).toBe(
-      '/lessons/one-after-another',
+    expect(within(card).getByRole('link', { name: 'Next: The stubborn officer' }).getAttribute('href')).toBe(
+      '/lessons/stubborn-officer',
     );
     expect(progress.climbed('one-officer')).toMatchObject({ times: 1, best: 4, goals: 4 });
   });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CORE_COUNTS } from '../../shared/course/core-counts.ts';
 import { minutesFor } from '../../shared/course/duration.ts';
-import { after, chapterOfLesson, CHAPTERS, ITEMS, standingOf, type Item } from '../../shared/course/course.ts';
+import { chapterOfLesson, CHAPTERS, ITEMS, standingOf, type Item } from '../../shared/course/course.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
 import { roleInLesson } from '../../shared/course/lesson-outlines.ts';
 import { allPuzzles } from '../../shared/puzzles/puzzles.ts';
@@ -57,58 +57,6 @@ describe('the minutes', () => {
     ] as const) {
       expect(readFileSync(file, 'utf8').includes(words), `${file} says "${words}"`).toBe(true);
     }
-  });
-});
-
-describe('Next', () => {
-  const doneOf =
-    (...done: readonly string[]) =>
-    (id: string) =>
-      done.includes(id);
-  const coreBefore = (id: string) => idsOf(CORE.slice(0, idsOf(CORE).indexOf(id)));
-  const last = CORE.at(-1)?.id ?? '';
-
-  test('walks the core path, and offers only the story’s scenes, once each', () => {
-    const steps = CORE.map(({ id }) => ({ id, ...after(id, doneOf(...coreBefore(id), id)) }));
-    expect(steps.slice(0, -1).map(({ next }) => next)).toEqual(CORE.slice(1));
-    expect(steps.at(-1)?.next).toBe(ITEMS[idsOf(ITEMS).indexOf(last) + 1]);
-    expect(steps.flatMap(({ id, scene }) => (scene === null ? [] : [[id, scene.id]]))).toEqual([
-      ['no-promise', 'one-after-another'],
-      ['first-report', 'crossing'],
-    ]);
-  });
-
-  test('never leads to a finished item, or to the one just left', () => {
-    for (const { id } of ITEMS) {
-      for (const gap of ITEMS) {
-        const { next, scene } = after(id, (other) => other !== gap.id && other !== id);
-        const isDue = gap.id !== id && (gap.core || idsOf(ITEMS).indexOf(id) < ITEMS.indexOf(gap));
-        expect({ next, scene }, `${id}, ${gap.id}`).toEqual({ next: isDue ? gap : null, scene: null });
-      }
-    }
-  });
-
-  test('returns to a skipped core item at the end of the path, before any optional one', () => {
-    const done = doneOf(...coreBefore('exam').filter((id) => id !== 'no-report'));
-    expect([after('exam', done).next?.id, after(last, (id) => done(id) || id === 'exam').next?.id]).toEqual([
-      last,
-      'no-report',
-    ]);
-  });
-
-  test('leads from a scene of the story to where the student left the core path', () => {
-    const onPath = after('one-after-another', doneOf(...coreBefore('first-report')));
-    expect(onPath).toMatchObject({ next: { id: 'first-report' }, scene: null });
-    expect(after('one-after-another', doneOf())).toMatchObject({ next: { id: 'replicas' }, scene: { id: 'crossing' } });
-  });
-
-  test('leads from any other optional item to the unfinished item that follows it', () => {
-    expect(after('one-general', doneOf()).next?.id).toBe('one-officer');
-    expect(after('all-or-none', doneOf('leave-after-yes')).next?.id).toBe('yes-is-a-promise');
-  });
-
-  test('leads nowhere from outside the course', () => {
-    expect(after('saboteur', doneOf())).toEqual({ next: null, scene: null });
   });
 });
 

@@ -74,7 +74,7 @@ unwatched(
           await expect(page.getByText(`#${n} must carry 07:00.`)).toBeVisible();
         }
       }
-      await expect(page.getByRole('link', { name: /^Next: / })).toBeVisible();
+      await expect(page.locator('.next a.primary')).toBeVisible();
     }
 
     await page.goto(`${home}sandbox?off=promise`);
