@@ -1,6 +1,7 @@
 <script lang="ts">
   import en from '../../docs/lab.md?raw';
   import zh from '../../docs/lab.zh.md?raw';
+  import { PACKAGE_FILE } from '../../shared/wire/page-addresses.ts';
   import { blocksOf, type Line } from '../course/handout.ts';
   import { m } from '../i18n/generated/messages.js';
   import { language } from '../i18n/language.svelte.ts';
@@ -26,6 +27,11 @@
       {:else if block.kind === 'heading'}
         <h2 class="heading-5">{@render spans(block.line)}</h2>
       {:else if block.kind === 'code'}
+        {#if block.text.includes(PACKAGE_FILE)}
+          <p class="screen-only">
+            <a class="button primary" href="/{PACKAGE_FILE}" download>{m.lab_download({ file: PACKAGE_FILE })}</a>
+          </p>
+        {/if}
         <pre translate="no">{block.text}</pre>
       {:else if block.kind === 'list'}
         <ul>

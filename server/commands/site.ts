@@ -2,10 +2,12 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { addressOf, FORMER_IDS, ITEMS } from '../../shared/course/course.ts';
 import { builtInLessons } from '../../shared/lessons/built-in.ts';
-import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
+import { PACKAGE_FILE, PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { built } from '../system/package-root.ts';
+import { packageTar } from '../system/package-tar.ts';
 import { CommandError, UsageError, type Command } from './command.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 
@@ -62,6 +64,8 @@ function siteFiles(build: typeof built): Files {
     text('404.html').replace('<script', () => `${DROP_PUNCTUATION}\n    <script`),
   );
   files.set('offline.js', workerConstants(files, version) + text('offline.js'));
+  // Added after the worker's list of files, because few visitors need it.
+  files.set(PACKAGE_FILE, gzipSync(packageTar()));
 
   for (const address of WRITTEN) files.set(`${address.slice(1)}/index.html`, pageAt(text('page.html'), address));
   // Without .nojekyll, GitHub Pages leaves out files whose names begin with an underscore.

@@ -10,10 +10,11 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { Logger, SerializedRequest } from 'pino';
 import { pinoHttp } from 'pino-http';
 import { decodeLink, repairAddress } from '../../shared/wire/altered-links.ts';
-import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
+import { PACKAGE_FILE, PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { peerOf, type ClientOf } from '../system/client-address.ts';
 import type { Metrics } from '../system/metrics.ts';
 import { isAtServer } from '../system/network-addresses.ts';
+import { packageTar } from '../system/package-tar.ts';
 import { pageUnder } from './base-path.ts';
 
 export interface AppOptions {
@@ -102,6 +103,7 @@ export function createApp(options: AppOptions): Express {
         .send(await metrics.registry.metrics());
   });
 
+  app.get(`/${PACKAGE_FILE}`, packageDownload());
   const setHeaders = (response: ServerResponse) => response.setHeader('Cache-Control', 'no-cache');
   app.use(express.static(page, { cacheControl: false, index: false, setHeaders }));
   const html = async (file: string) => pageUnder(base, await readFile(path.join(page, file), 'utf8'));
@@ -168,5 +170,14 @@ function assetsIn(folder: string): RequestHandler<{ name: string }> {
     }
     if (encoding !== 'identity') response.set('Content-Encoding', encoding);
     response.set({ 'Cache-Control': FOR_A_YEAR, Vary: 'Accept-Encoding' }).type(path.extname(name)).end(content);
+  };
+}
+
+/** The package is packed at the first request, and kept for the rest of the class. */
+function packageDownload(): RequestHandler {
+  let packed: Promise<Buffer> | undefined;
+  return async (_request, response) => {
+    const content = await (packed ??= promisify(gzip)(packageTar()));
+    response.set('Cache-Control', 'no-cache').attachment(PACKAGE_FILE).type('application/gzip').send(content);
   };
 }

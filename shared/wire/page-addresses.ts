@@ -27,3 +27,6 @@ export const PAGE_ADDRESSES = [
 ] as const;
 
 export type PageAddress = (typeof PAGE_ADDRESSES)[number];
+
+/** The package that the lab's page offers, at the root of a server or a static site. */
+export const PACKAGE_FILE = 'three-armies.tgz';

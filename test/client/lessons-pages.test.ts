@@ -4,6 +4,7 @@ import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import GlossaryPage from '../../client/pages/GlossaryPage.svelte';
+import LabPage from '../../client/pages/LabPage.svelte';
 import LessonsPage from '../../client/pages/LessonsPage.svelte';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import { addressOf, FINALE, ITEMS, STORY } from '../../shared/course/course.ts';
@@ -105,4 +106,11 @@ describe('the glossary', () => {
     expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('词汇表');
     expect(document.getElementById('quorum')?.textContent).toContain('多数');
   });
+});
+
+test.each(['en', 'zh'])('the lab offers the file that its first command installs: %s', (locale) => {
+  language.choose(locale);
+  const { container } = render(LabPage);
+  const [, file] = /^npm install --global \.\/(\S+)/.exec(container.querySelector('pre').textContent);
+  expect(container.querySelector('a[download]').getAttribute('href')).toBe(`/${file}`);
 });

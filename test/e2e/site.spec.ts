@@ -35,6 +35,11 @@ test('what needs a server says so; after the first visit lessons need no network
   await page.goto(home);
   await expect(page.getByRole('heading', { name: 'Play with others' })).toBeVisible();
   await expectLicences(page, home);
+  await page.goto(`${home}lab/`);
+  const downloading = page.waitForEvent('download');
+  await page.getByRole('link', { name: /^Download/ }).click();
+  const download = await downloading;
+  expect([download.url(), await download.failure()]).toEqual([`${home}three-armies.tgz`, null]);
   await goOffline(page, server);
   await expectLicences(page, home);
 

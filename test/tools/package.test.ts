@@ -203,6 +203,25 @@ test('it writes the starters, which fail only for making no progress, and passes
   expect(check('acceptor', 'paxos.mjs')).toMatchObject({ status: 0, passed: true });
 });
 
+test('a server and a site offer the same package, which npm installs without a network for the lab', async () => {
+  const cwd = temporaryFolder();
+  const { run, serve } = commandIn(cwd);
+  const download = Buffer.from(await (await fetch(`${await serve()}/three-armies.tgz`)).arrayBuffer());
+  expect(run('site').status).toBe(0);
+  expect(download.equals(readFileSync(path.join(cwd, 'site/three-armies.tgz')))).toBe(true);
+  expect(readFileSync(path.join(cwd, 'site/offline.js'), 'utf8')).not.toContain('.tgz');
+
+  const [, install] = /^npm (install --global .+)$/m.exec(read('docs/lab.md'));
+  const flags = ['--prefix', path.join(cwd, 'global'), '--offline', '--cache', path.join(cwd, 'cache')];
+  execFileSync('npm', [...install.split(' '), ...flags], { cwd: path.join(cwd, 'site'), stdio: 'pipe' });
+  const student = commandIn(cwd, path.join(cwd, 'global/bin/three-armies'));
+  expect(student.run('starter', 'javascript').status).toBe(0);
+  expect(student.run('check', 'acceptor', '--', process.execPath, 'acceptor.mjs')).toMatchObject({
+    status: 1,
+    stderr: '',
+  });
+});
+
 test('site refuses a folder with other files, and updates its own without deleting what was added', () => {
   const cwd = temporaryFolder();
   const { run } = commandIn(cwd);

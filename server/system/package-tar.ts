@@ -1,0 +1,45 @@
+/** This installation as a package that npm can install. The lab's page offers it to students. */
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { Header } from 'tar/header';
+import { built, packageRoot } from './package-root.ts';
+
+const BLOCK = 512;
+const BUILT = ['client', 'server', 'site-overlay'];
+/** Listed one by one, so that nothing that an instructor has added to a clone is handed out. */
+const OTHERS = [
+  'LICENSE',
+  ...['lab', 'lab.zh', 'configuration'].map((name) => `docs/${name}.md`),
+  ...['acceptor', 'proposer'].flatMap((role) => [
+    `examples/starters/python/${role}.py`,
+    `examples/starters/javascript/${role}.mjs`,
+  ]),
+];
+
+/** The lab needs no database, so the install must succeed even where the SQLite driver can't be fetched or compiled. */
+function manifestFrom(text: string): string {
+  const own = JSON.parse(text) as Record<string, unknown>;
+  const { name, version, license, type, engines, bin } = own;
+  const optionalDependencies = own['dependencies'] ?? own['optionalDependencies'];
+  return JSON.stringify({ name, version, license, type, engines, bin, optionalDependencies }, null, 2);
+}
+
+function entry(name: string, content: Buffer | string): readonly Buffer[] {
+  const [block, body] = [Buffer.alloc(BLOCK), Buffer.from(content)];
+  new Header({ path: `package/${name}`, type: 'File', mode: 0o644, size: body.length, mtime: new Date(0) }).encode(
+    block,
+  );
+  return [block, body, Buffer.alloc((BLOCK - (body.length % BLOCK)) % BLOCK)];
+}
+
+/** Uncompressed. It is made on demand, because a package can't contain itself. */
+export function packageTar(): Buffer {
+  const read = (name: string): Buffer => readFileSync(path.join(packageRoot(), name));
+  const records = readdirSync(path.join(packageRoot(), 'examples')).filter((name) => name.endsWith('.jsonl'));
+  return Buffer.concat([
+    ...entry('package.json', manifestFrom(String(read('package.json')))),
+    ...[...OTHERS, ...records.map((name) => `examples/${name}`)].flatMap((name) => entry(name, read(name))),
+    ...BUILT.flatMap((part) => [...built(part)].flatMap(([name, content]) => entry(`dist/${part}/${name}`, content))),
+    Buffer.alloc(2 * BLOCK),
+  ]);
+}
