@@ -10,14 +10,40 @@
   import RuleLines from '../lessons/RuleLines.svelte';
   import { offeredProtocols } from '../protocol.ts';
 
-  /** The textbook's terms that the story has no word for. */
-  const CONCEPTS: readonly (readonly [name: () => string, means: () => string])[] = [
+  type Entries = readonly (readonly [name: () => string, means: () => string])[];
+
+  /** The textbook's terms that the table doesn't have. */
+  const CONCEPTS: Entries = [
+    [m.term_basic, m.term_basic_means],
+    [m.term_round, m.term_round_means],
     [m.term_phases, m.term_phases_means],
     [m.term_safety, m.term_safety_means],
     [m.term_liveness, m.term_liveness_means],
+    [m.term_deadlock, m.term_deadlock_means],
+    [m.term_livelock, m.term_livelock_means],
+    [m.term_induction, m.term_induction_means],
+    [m.term_crash, m.term_crash_means],
+    [m.term_timeout, m.term_timeout_means],
+    [m.term_client, m.term_client_means],
     [m.term_replica, m.term_replica_means],
     [m.term_log, m.term_log_means],
+    [m.term_slot, m.term_slot_means],
     [m.term_leader, m.term_leader_means],
+  ];
+  const SYSTEMS: Entries = [
+    [m.term_multi, m.term_multi_means],
+    [m.term_flexible, m.term_flexible_means],
+    [m.term_raft, m.term_raft_means],
+    [m.term_etcd, m.term_etcd_means],
+    [m.term_cockroach, m.term_cockroach_means],
+    [m.term_zab, m.term_zab_means],
+    [m.term_chubby, m.term_chubby_means],
+    [m.term_spanner, m.term_spanner_means],
+    [m.term_cassandra, m.term_cassandra_means],
+  ];
+  const TRANSACTIONS: Entries = [
+    [m.term_commit, m.term_commit_means],
+    [m.term_prepared, m.term_prepared_means],
   ];
 
   onMount(showFragment);
@@ -31,6 +57,17 @@
       <li id={definition} tabindex="-1">
         <p class="name">{definitionName(definition)}</p>
         <p>{definitionWords(definition)}</p>
+      </li>
+    {/each}
+  </ul>
+{/snippet}
+
+{#snippet explained(entries: Entries)}
+  <ul class="stack-3">
+    {#each entries as [name, means] (name)}
+      <li>
+        <p class="name">{name()}</p>
+        <p>{means()}</p>
       </li>
     {/each}
   </ul>
@@ -56,14 +93,11 @@
     </section>
     <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="concepts-heading">
       <h2 class="heading-5" id="concepts-heading">{m.glossary_concepts()}</h2>
-      <ul class="stack-3">
-        {#each CONCEPTS as [name, means] (name)}
-          <li>
-            <p class="name">{name()}</p>
-            <p>{means()}</p>
-          </li>
-        {/each}
-      </ul>
+      {@render explained(CONCEPTS)}
+    </section>
+    <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="systems-heading">
+      <h2 class="heading-5" id="systems-heading">{m.glossary_systems()}</h2>
+      {@render explained(SYSTEMS)}
     </section>
     <section class="card stack-4 pad-4-5" aria-labelledby="definitions-heading">
       <h2 class="heading-5" id="definitions-heading">{m.glossary_definitions()}</h2>
@@ -72,6 +106,7 @@
     <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="commit-heading">
       <h2 class="heading-5" id="commit-heading">{m.course_chapter_commit()}</h2>
       <p>{m.glossary_not_paxos()}</p>
+      {@render explained(TRANSACTIONS)}
       {@render defined(COMMIT_DEFINITIONS)}
     </section>
     <section class="card stack-4 pad-4-5" aria-labelledby="rules-heading">

@@ -13,8 +13,8 @@ export const oneGeneral: SceneLesson = {
   before: [
     text('Now play by the rules yourself. You are general 2.', '现在轮到你亲手执行规则。你是将军2。'),
     text(
-      'You see only your own notebook and the letters that reach you.',
-      '你只看得到自己的记录本，和送到你手里的信。',
+      'You see only your own letters, and remember only what you write in your notebook.',
+      '你只看得到送到手里的信，只记得住写进记录本的事。',
     ),
     text(
       'A “prepare” letter brings a number. If you promise it, you must refuse lower numbers.',
@@ -67,8 +67,8 @@ export const oneGeneral: SceneLesson = {
         ...announce('P2'),
         say: {
           A2: text(
-            'Two of the three generals accepted, so the time is chosen. Your officer is busy announcing it, so step in and order the attack.',
-            '三个将军里有两个接受了，这个时间就选定了。你的参谋忙着发通告，就由你代为下令进攻。',
+            'Two generals accepted the same number, so its time is chosen. Your officer is busy announcing it, so step in and order the attack.',
+            '两个将军接受了同一个编号，这个时间就选定了。你的参谋忙着发通告，就由你代为下令进攻。',
           ),
         },
       },

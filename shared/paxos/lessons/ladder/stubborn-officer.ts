@@ -67,8 +67,8 @@ export const stubbornOfficer: SceneLesson = {
     {
       cites: 'agreement',
       text: text(
-        'Agreement can only be broken if someone makes an unsafe move, and one can be enough.',
-        '没有不安全的操作，一致性绝不会被破坏；有了，就可能被破坏。',
+        'As long as no notebook is lost, only an unsafe move can break agreement, and one can be enough.',
+        '只要记录本不丢，能破坏一致性的就只有不安全的操作，而且一次就可能够了。',
       ),
     },
   ],
