@@ -24,7 +24,7 @@
     if (way === 'ahead') return m.course_next({ title });
     if (way === 'back') return m.course_next_skipped({ title });
     if (!item.core) return m.course_explore({ title });
-    return standingOf(isDone).done === 0 ? m.course_next_paxos({ title }) : m.course_next_core({ title });
+    return standingOf(isDone).done === 0 ? m.course_next_paxos() : m.course_next_core();
   }
 </script>
 

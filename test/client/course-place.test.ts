@@ -75,10 +75,7 @@ test('a chapter’s end says that it is finished before it offers Paxos, and a s
     const { container } = render(NextInCourse, { after: 'side-by-side' });
     return [...container.querySelectorAll('p, a')].map(({ textContent }) => textContent.trim());
   };
-  expect(shown(commit)).toEqual([
-    'Chapter finished: Two-phase commit',
-    'Start the Paxos course: Three replicas, two clients',
-  ]);
-  expect(shown([...commit, 'replicas'])[1]).toBe('Back to the core path: Never say no');
+  expect(shown(commit)).toEqual(['Chapter finished: Two-phase commit', 'Start the Paxos course']);
+  expect(shown([...commit, 'replicas'])[1]).toBe('Back to the core path');
   expect(shown(commit.slice(1))).toEqual(['Still to do: Two out of three']);
 });
