@@ -118,13 +118,13 @@ describe('the next step', () => {
     expect(stepIn(paxos('P1'), part([], rests)).words).toBe(m.lesson_watches());
   });
 
-  test('for a guided general who was told a time is the order', () => {
+  test('for a guided general who has the announcement is to step in for the officer', () => {
     const game = promised(paxos('A3', { level: 'guided' }))
       .by('P1', accept(1, '06:00'))
       .answer(...GENERALS);
     game.by('P1', { type: 'announce', to: ['A3'], value: '06:00' }).wait();
     const move = { type: 'order', value: '06:00' };
-    expect(stepIn(game, null)).toMatchObject({ words: m.officer_advice_order({ time: '06:00' }), move });
+    expect(stepIn(game, null)).toMatchObject({ words: m.general_advice_order({ time: '06:00' }), move });
   });
 });
 
