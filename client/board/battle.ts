@@ -4,6 +4,8 @@ import type { Seat } from '../../shared/game/seats.ts';
 export interface Order {
   readonly seat: Seat;
   readonly words: string;
+  /** When it attacked. Left out by an army that stays, and in a protocol that chooses no time. */
+  readonly hour?: string;
   readonly fate: 'stays' | 'attacks' | 'repelled';
 }
 

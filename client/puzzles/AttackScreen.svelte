@@ -3,7 +3,9 @@
   import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Earned } from '../lessons/stored-progress.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import type { Attempt } from './attempt.svelte.ts';
+  import { endingOf } from './ending.ts';
   import type { Hint } from './kit.ts';
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
@@ -38,8 +40,10 @@
   /** After this many moves a hint is suggested anyway, because some lost games never run out. */
   const LONG = 24;
 
+  const protocols = offeredProtocols();
   const { kit, challenge, position, positions, moves, isWon, isAtStart } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge, positions));
+  const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);
   let screen = $state<ReturnType<typeof Screen>>();
 
   const search = new Search(untrack(() => kit));
@@ -96,12 +100,13 @@
   bind:this={screen}
   task={task ?? kit.goalWords(challenge, position)}
   isAttacking
+  isFitted={isWon}
   heading={isWon ? won.heading : undefined}
   board={{
     scene: kit.sceneOf(challenge, positions),
     onmove: isWon ? undefined : play,
     hinted: hint?.move && kit.model.moveId(hint.move),
-    ending: isWon ? kit.endingOf(challenge, position) : undefined,
+    ending,
     stars: won.stars,
   }}
   code={isWon && won.faulty

@@ -13,6 +13,7 @@
 {#if dawn.isOver}
   <div class="outcome">
     <p aria-hidden="true">{dawn.ending?.words}</p>
+    {#if dawn.ending?.reason}<p class="reason">{dawn.ending.reason}</p>{/if}
     {#if stars}<Stars earned={stars} />{/if}
   </div>
 {:else if hour}
@@ -23,7 +24,7 @@
   .outcome,
   .hour {
     margin-bottom: -0.6rem;
-    padding: 0.2rem var(--s-3);
+    padding: 0.2rem var(--s-2);
     border: 1px solid var(--edge);
     border-radius: var(--r-paper);
     background: var(--raised);
@@ -33,7 +34,10 @@
     animation: rise var(--t-move) var(--ease);
   }
   p {
-    font: 700 calc(1.35 * var(--size)) / 1.2 var(--font-display);
+    font: 700 calc(1.15 * var(--size)) / 1.2 var(--font-display);
+  }
+  .reason {
+    font: var(--size) / 1.25 var(--font-body);
   }
   .hour {
     display: flex;

@@ -4,6 +4,8 @@
   import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
+  import { offeredProtocols } from '../protocol.ts';
+  import { endingOf } from './ending.ts';
   import type { Kit } from './kit.ts';
   import { paceOf, QUICK } from './pace.ts';
   import type { Guess } from './puzzle-run.svelte.ts';
@@ -62,6 +64,8 @@
     onward,
   }: Props = $props();
 
+  const protocols = offeredProtocols();
+
   /** A stop at the last position is the film's end, so that dawn follows. */
   const stop = $derived(stopAt === positions.length - 1 ? positions.length : stopAt);
   /** The index of the position shown. One past the last shows the verdict. */
@@ -74,6 +78,7 @@
   const shown = $derived(positions.slice(0, frame + 1));
   const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
   const hasDawn = $derived(isOver && (dawn ?? kit.model.isWon(setup, position)));
+  const ending = $derived(hasDawn ? endingOf(protocols, kit, setup, positions) : undefined);
 
   /** The short captions of a film that is playing. Most moves have none. */
   const captions = $derived(
@@ -123,7 +128,7 @@
   isFitted={stop !== undefined && frame >= stop}
   board={{
     scene: kit.sceneOf(setup, shown),
-    ending: hasDawn ? kit.endingOf(setup, position) : undefined,
+    ending,
     tripMs: isPlaying && duration === QUICK ? QUICK : undefined,
   }}
   code={{ plan: kit.planOf(setup, shown), added, active }}

@@ -12,8 +12,9 @@
   import Badge from '../parts/Badge.svelte';
   import Icon from '../parts/Icon.svelte';
   import CampLines from './CampLines.svelte';
-  import { Dawn, type Ending } from './dawn.svelte.ts';
+  import { Dawn } from './dawn.svelte.ts';
   import DawnNote from './DawnNote.svelte';
+  import type { Ending } from './ending.ts';
   import { leastHeight, rowsIn } from './rows.ts';
   import type { Action, Scene, Stop } from './scene.ts';
 

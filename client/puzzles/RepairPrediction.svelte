@@ -9,7 +9,7 @@
   const uid = $props.id();
   const { kit, id } = $derived(run);
   const { challenge, added, positions } = $derived(run.trial(repair));
-  const { at, question, options } = $derived(run.prediction(repair));
+  const { at, move, question, options } = $derived(run.prediction(repair));
   const shown = $derived(positions.slice(0, Math.max(1, at)));
 </script>
 
@@ -17,7 +17,7 @@
   task={kit.taskWords(id)}
   heading={m.puzzle_predict()}
   isFitted
-  board={{ scene: kit.sceneOf(challenge, shown) }}
+  board={{ scene: kit.sceneOf(challenge, shown), hinted: move }}
   code={{ plan: kit.planOf(challenge, shown), added, active: added }}
 >
   {#snippet status()}<kit.Status position={shown.at(-1) ?? kit.model.opening(challenge)} />{/snippet}

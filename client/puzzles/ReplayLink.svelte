@@ -17,7 +17,7 @@
   let failed = $state(false);
 
   async function open(): Promise<void> {
-    const record = attempt.kit.model.recordOf(attempt.challenge, attempt.allMoves, id);
+    const record = attempt.kit.model.recordOf(attempt.challenge, attempt.positions, id);
     const protocol = await protocolIn(protocols, record.header).table.load();
     const text = writeRecord(record);
     const judged = judgeText([protocol], text);

@@ -21,7 +21,7 @@
     code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
     /** For content with two columns. */
     isWide?: boolean;
-    /** The board takes only the room that the text and the controls leave. Not for a board with moves on it. */
+    /** The board shrinks to the room that the text and the controls leave. Not for a board with moves on it. */
     isFitted?: boolean;
     board?: ComponentProps<typeof PuzzleBoard>;
     children: Snippet;
@@ -137,26 +137,28 @@
     line-height: 1.15;
   }
   .head .task {
-    font: 600 0.875rem / 1.15 var(--font-body);
+    font: 0.875rem / 1.15 var(--font-body);
   }
   .task b {
     float: left;
     margin-right: 0.3em;
     color: var(--violation);
+    line-height: inherit;
   }
   .playing .say {
     gap: var(--s-1);
   }
   /* The board's size doesn't depend on the text around it, so a letter never moves away from a finger. */
   .board {
+    --usual: min(100dvh - 19rem, 33rem);
     display: grid;
-    min-height: min(100dvh - 19rem, 33rem);
+    min-height: var(--usual);
     margin: 0 calc(-1 * var(--s-3));
   }
   .fitted .board {
     flex: 1 1 0;
     min-height: auto;
-    max-height: 33rem;
+    max-height: var(--usual);
   }
   .playing .say,
   .playing .say :global(:lang(zh)) {

@@ -1,14 +1,7 @@
 /** Plays the ending of a puzzle's game: dawn comes, and the armies charge, one wave for each hour. */
 import { prefersReducedMotion } from 'svelte/motion';
-import type { Battle, Order } from '../board/battle.ts';
-
-/** What the armies would do at dawn, if the night ended in this position. */
-export interface Ending extends Battle {
-  /** `hour` is left out by an army that stays, and in a protocol that chooses no time. */
-  readonly orders: readonly (Order & { readonly hour?: string })[];
-  /** The outcome, in a few words. */
-  readonly words: string;
-}
+import type { Battle } from '../board/battle.ts';
+import type { Ending } from './ending.ts';
 
 /** Milliseconds. The night lasts long enough for the last letter to arrive. */
 const [NIGHT, CHARGE, CLASH] = [700, 950, 650];
@@ -27,16 +20,16 @@ export class Dawn {
   readonly waves: readonly (Battle & { readonly hour: string; readonly charging: boolean })[];
   readonly isOver: boolean;
 
-  constructor(endingOf: () => Ending | undefined) {
+  constructor(current: () => Ending | undefined) {
     /** Step 0 is the night. Each wave then takes two steps, its charge and its clash. */
     let reached = $state(0);
-    const { won = false, orders = [] } = $derived(endingOf() ?? ({} as Partial<Ending>));
+    const { won = false, orders = [] } = $derived(current() ?? ({} as Partial<Ending>));
     const attacks = $derived(orders.filter(({ fate }) => fate !== 'stays'));
     const hours = $derived(hoursOf(attacks));
-    const last = $derived(endingOf() === undefined ? 0 : 2 * hours.length + 1);
+    const last = $derived(current() === undefined ? 0 : 2 * hours.length + 1);
     const step = $derived(prefersReducedMotion.current ? last : Math.min(last, reached));
 
-    this.ending = $derived(step === 0 ? undefined : endingOf());
+    this.ending = $derived(step === 0 ? undefined : current());
     this.isOver = $derived(step > 0 && step === last);
     this.waves = $derived(
       hours.slice(0, Math.ceil(step / 2)).map((hour, index) => ({

@@ -1,7 +1,7 @@
 import type { Component, Snippet } from 'svelte';
+import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Model, Types } from '../../shared/puzzles/part.ts';
 import type { PlanSection } from '../parts/plan-sections.ts';
-import type { Ending } from './dawn.svelte.ts';
 import type { Scene } from './scene.ts';
 
 /** A hint may also point at a line of the plan, or at a move on the board. */
@@ -29,6 +29,8 @@ export interface PuzzleWords {
 
 /** A question about one move of a game, which is asked in the position before it. */
 export interface Prediction {
+  /** The move's id, which outlines its letter on the board. */
+  readonly move?: string;
   readonly question: string;
   readonly options: readonly string[];
   /** The option that comes true, and the same as a sentence. */
@@ -52,9 +54,12 @@ export interface Kit<T extends Types = Types> {
   readonly linesRun: (challenge: T['challenge'], position: T['position']) => readonly string[];
   /** A few words on the last move, if it matters enough for a film to dwell on it. */
   readonly highlight: (challenge: T['challenge'], positions: readonly T['position'][]) => string | null;
-  /** Asks about the last move, if it puts the plan to the test. */
-  readonly predictionOf: (challenge: T['challenge'], positions: readonly T['position'][]) => Prediction | null;
-  readonly endingOf: (challenge: T['challenge'], position: T['position']) => Ending;
+  /** Asks about the last move, if it puts the plan to the test. `isTurningPoint`: it shows a repair at work. */
+  readonly predictionOf: (
+    challenge: T['challenge'],
+    positions: readonly T['position'][],
+    isTurningPoint: boolean,
+  ) => Prediction | null;
   /** Each gives away more of the solution than the one before. */
   readonly hints: (
     challenge: T['challenge'],
@@ -84,6 +89,10 @@ export interface Kit<T extends Types = Types> {
   readonly remark?: (challenge: T['challenge'], position: T['position'], unaided: boolean) => string | null;
   /** Whether the goal is to stop the armies from deciding, where by default it is to split them. */
   readonly isAboutProgress?: (challenge: T['challenge']) => boolean;
+  /** One sentence on who ordered the armies to attack, where the board doesn't show it. */
+  readonly ordersWords?: (record: SessionRecord) => string | null;
+  /** Whether the plan has its own idea of what is chosen, so that the referee's would contradict the board. */
+  readonly redefinesChosen?: (challenge: T['challenge']) => boolean;
   /** Whether the referee's verdict on an attack would give the repair away. */
   readonly hidesReplay?: (challenge: T['challenge']) => boolean;
   /** A screen that follows the right repair. It is given the control that leads on. */

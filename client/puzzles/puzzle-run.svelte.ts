@@ -107,9 +107,9 @@ export class PuzzleRun {
 
   /** Asks about the last move before the verdict that puts the plan to the test, or else about the whole attack. */
   prediction(repair: string): Asked {
-    const { challenge, positions, isBroken, stopAt: last = positions.length - 1 } = this.trial(repair);
-    for (let at = last; at > 0; at -= 1) {
-      const prediction = this.kit.predictionOf(challenge, positions.slice(0, at + 1));
+    const { challenge, positions, isBroken, stopAt } = this.trial(repair);
+    for (let at = stopAt ?? positions.length - 1; at > 0; at -= 1) {
+      const prediction = this.kit.predictionOf(challenge, positions.slice(0, at + 1), at === stopAt);
       if (prediction !== null) return { ...prediction, at };
     }
     const [works, stopped] = [m.puzzle_predict_works(), m.puzzle_predict_stopped()];

@@ -98,8 +98,8 @@ export interface Model<T extends Types = Types> extends Game<T['challenge'], T['
     attack: readonly T['move'][],
     repaired: T['challenge'],
   ) => Rematch<T['position']>;
-  /** The game as an ordinary record, for the referee and the replay. */
-  readonly recordOf: (challenge: T['challenge'], moves: readonly T['move'][], id: string) => SessionRecord;
+  /** The game with these positions as an ordinary record, from which dawn, the verdict and the replay are all told. */
+  readonly recordOf: (challenge: T['challenge'], positions: readonly T['position'][], id: string) => SessionRecord;
 }
 
 /** The position in which the student makes the first move. */

@@ -156,6 +156,14 @@ describe('before a repair is replayed', () => {
     expect(runOf(id).prediction(repair)).toMatchObject({ question: expect.stringContaining(question), answer });
   });
 
+  test('the board outlines the letter in question', async () => {
+    open('accept-everything', `choose ${ATTACK} `);
+    await choose('first_only');
+    expect([...document.querySelectorAll('.hinted')].map((one) => one.textContent)).toEqual([
+      expect.stringContaining('07:00'),
+    ]);
+  });
+
   test('the question follows the student’s own attack', () => {
     const run = open('accept-everything', 'choose s20.d23.d22.s10.d13.d11 ');
     expect(run.prediction('first_only').question).toBe('What will general 3 do with 06:00?');

@@ -1,18 +1,25 @@
 /** How a puzzle's game ends: the charge, the stars, the hint in a lost position, and the pace of a film. */
-import { cleanup, fireEvent, render, screen } from './support/render.ts';
+import { cleanup, fireEvent, OFFERED, render, screen } from './support/render.ts';
 import { createRawSnippet, flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import kit from '../../client/paxos/puzzles/kit.ts';
 import AttackScreen from '../../client/puzzles/AttackScreen.svelte';
 import { Attempt } from '../../client/puzzles/attempt.svelte.ts';
+import { endingOf } from '../../client/puzzles/ending.ts';
 import FilmScreen from '../../client/puzzles/FilmScreen.svelte';
 import type { Kit } from '../../client/puzzles/kit.ts';
 import { readingTime } from '../../client/puzzles/pace.ts';
 import { Search } from '../../client/puzzles/search.svelte.ts';
 import commitKit from '../../client/two-phase-commit/puzzles/kit.ts';
+import { writeRecord } from '../../shared/game/record.ts';
+import { judgeText } from '../../shared/judge/judge.ts';
+import { timesChosen } from '../../shared/paxos/puzzles/position.ts';
 import { PUZZLES } from '../../shared/paxos/puzzles/puzzles.ts';
-import { analyse } from '../../shared/puzzles/search.ts';
-import { finish, shortestWin } from '../support/puzzles.ts';
+import { allPuzzles } from '../../shared/puzzles/puzzles.ts';
+import { analyse, search } from '../../shared/puzzles/search.ts';
+import { PROTOCOLS } from '../../shared/registry.ts';
+import { finish, randomGameOf, randomWin, shortestWin } from '../support/puzzles.ts';
+import { seedsFrom } from '../support/seeds.ts';
 import { fakeMotion } from './support/stand-ins.ts';
 
 const motion = fakeMotion();
@@ -54,14 +61,71 @@ afterEach(() => {
 });
 
 describe('at dawn', () => {
-  const ordersOf = ({ kit: { endingOf }, challenge, position }: Attempt) =>
-    endingOf(challenge, position).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
+  const dawnOf = ({ kit: using, challenge, positions }: Attempt) => endingOf(OFFERED, using, challenge, positions);
+  const ordersOf = (attempt: Attempt) =>
+    dawnOf(attempt).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
 
-  test.each([
-    ['an army whose general chose both attack times holds', WIN, ['06:00 repelled', 'holds stays', '07:00 repelled']],
-    ['so does one who chose neither', 's10 d11 d12 s20 d21 d22', ['06:00 repelled', '07:00 repelled', 'holds stays']],
-  ])('%s', (_, ids, orders) => {
-    expect(ordersOf(after(FIRST, ids))).toEqual(orders);
+  test.each([WIN, 's10 d11 d12 s20 d21 d22'])('after %s, each officer sends its own army, and dawn says so', (ids) => {
+    expect(ordersOf(after(FIRST, ids))).toEqual(['06:00 repelled', '07:00 repelled', 'holds stays']);
+    expect(dawnOf(after(FIRST, ids)).reason).toBe('Officer 1 ordered 06:00 and officer 2 ordered 07:00.');
+  });
+
+  test.each(allPuzzles(PROTOCOLS))('%s agrees with the judge and the board, in wins and in unfinished games', (id) => {
+    const using = id in PUZZLES ? kit : commitKit;
+    const { model } = using;
+    const puzzle = model.puzzle(id);
+    const games = seedsFrom(1, 50).map((seed) => randomGameOf(model, puzzle, seed, 8 * (1 + (seed % 5))));
+    if (!puzzle.isImpossible) games.push(finish(search(model, puzzle)).moves);
+    if (using === kit && !puzzle.isImpossible) games.push(...seedsFrom(1, 20).map((seed) => randomWin(puzzle, seed)));
+    for (const moves of games) {
+      const attempt = new Attempt(using, puzzle, moves);
+      const { verdict } = judgeText(PROTOCOLS, writeRecord(model.recordOf(puzzle, attempt.positions, id)));
+      const { won, orders, words, reason } = dawnOf(attempt);
+      if (using === commitKit) {
+        const onCards = attempt.position.camps.slice(1).map(({ state }) => state === 'committed');
+        expect(orders.map(({ fate }) => fate !== 'stays')).toEqual(onCards);
+        expect(orders.map(({ seat }) => verdict.decided[seat]?.value === 'commit')).toEqual(onCards);
+        expect(won).toBe(verdict.outcome === 'committed');
+        continue;
+      }
+      const times = timesChosen(attempt.position);
+      expect([...new Set(verdict.chosen.map(({ value }) => value))]).toEqual(times);
+      expect(orders.map(({ hour }) => hour ?? null)).toEqual(verdict.battle.armies.map(({ value }) => value));
+      expect([won, verdict.battle.earned]).toEqual([times.length === 1, times.length === 1]);
+      expect(verdict.violations.filter(({ rule }) => rule === 'X1' || rule === 'O8')).toEqual([]);
+      for (const time of times) expect(words).toContain(time);
+      for (const { hour } of orders) if (hour !== undefined) expect(reason).toContain(hour);
+    }
+  });
+
+  test('the film of every Paxos repair is a valid record, and the right one ends in a victory', () => {
+    for (const puzzle of Object.values(PUZZLES).filter(({ flaw }) => flaw !== null)) {
+      const { allMoves } = new Attempt(kit, puzzle, shortestWin(puzzle));
+      for (const repair of puzzle.flaw.repairs) {
+        const challenge = kit.model.repaired(puzzle, repair);
+        const { positions } = kit.model.rematch(puzzle, allMoves, challenge);
+        const { verdict } = judgeText(PROTOCOLS, writeRecord(kit.model.recordOf(challenge, positions, repair)));
+        expect(
+          verdict.chosen.map(({ value }) => value),
+          repair,
+        ).toEqual(positions.at(-1).chosen.map(({ value }) => value));
+        if (repair === puzzle.flaw.right)
+          expect(endingOf(OFFERED, kit, challenge, positions), repair).toMatchObject({
+            won: true,
+            words: `${verdict.chosen[0].value} was chosen`,
+          });
+      }
+    }
+  });
+
+  test('an army whose general is cut off stays behind', () => {
+    const cut = after({ ...FIRST, cast: { ...FIRST.cast, powers: { cut: 1 } } }, 'x03 s10 d11 d12');
+    expect(ordersOf(cut)).toEqual(['06:00 attacks', '06:00 attacks', 'holds stays']);
+  });
+
+  test('a design with its own idea of “chosen” is told only by what the armies did', () => {
+    const lax = after({ ...FIRST, plan: { ...FIRST.plan, chosen: 'one' } }, 's10 d11 s20 d22');
+    expect(dawnOf(lax).words).toMatch(/attacked .*06:00.*07:00/);
   });
 
   test('one chosen time is a victory, and a deadlock moves nobody', () => {
@@ -79,7 +143,7 @@ describe('at dawn', () => {
     vi.useFakeTimers();
     attack(after(FIRST, WIN));
     expect(
-      screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 holds and army 3 attacks at 07:00/),
+      screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 attacks at 07:00 and army 3 holds/),
     ).toBeTruthy();
     const seen = new Set<string>();
     for (let ms = 0; ms < 4200; ms += 50) {
@@ -173,7 +237,7 @@ describe('a film', () => {
     expect(shown.size).toBeGreaterThan(3);
     for (const [text, ms] of shown) expect(ms, text).toBeGreaterThanOrEqual(readingTime(text));
     expect([...shown.values()].reduce((sum, ms) => sum + ms)).toBeLessThan(13_000);
-    expect(screen.getByText(/Beaten, one after the other!$/)).toBeTruthy();
+    expect(screen.getByText(/^At dawn, army 1 holds, army 2 attacks at 07:00/)).toBeTruthy();
   });
 
   test('tells each move in full when it is stepped, and can end with a victory', async () => {

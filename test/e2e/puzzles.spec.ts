@@ -80,7 +80,7 @@ unwatched(
     await page.goto(`${home}sandbox?off=promise`);
     await button(page, 'Face the red army').click();
     await button(page, 'Skip to the result').click();
-    await expect(page.getByText('Beaten, one after the other!').first()).toBeAttached();
+    await expect(page.getByText(/fficer \d ordered \d\d:00 and officer/).first()).toBeAttached();
   },
 );
 
@@ -128,7 +128,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await deliver(2, 2);
   await expect(page.getByRole('heading', { name: 'You did it, with 1 extra move' })).toBeVisible();
   await expect(page.getByRole('list', { name: '1 of 3 stars' })).toBeVisible();
-  await expect(page.getByText(/^At dawn, army 1 attacks at 07:00, .* army 3 attacks at 06:00/)).toBeAttached();
+  await expect(page.getByText(/^At dawn, army 1 attacks at 06:00, army 2 attacks at 07:00/)).toBeAttached();
   await check(page, 'a won puzzle');
   expect(await fits()).toBe(true);
 

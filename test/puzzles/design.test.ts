@@ -13,11 +13,10 @@ import {
   TEXTBOOK,
   writeDesign,
 } from '../../shared/paxos/puzzles/design.ts';
-import { recordOf } from '../../shared/paxos/puzzles/record.ts';
 import { challengeOf } from '../../shared/paxos/puzzles/sandbox.ts';
 import { isSafe, survivesOneDown } from '../support/design-oracle.ts';
 import { prngOf } from '../support/prng.ts';
-import { endOf, randomMoves, shortestWin, solve } from '../support/puzzles.ts';
+import { endOf, randomMoves, recordAfter, shortestWin, solve } from '../support/puzzles.ts';
 import { isLong, seedsFrom } from '../support/seeds.ts';
 
 const designOf = (text: string) => readDesign(text, CHOICES).design;
@@ -28,7 +27,7 @@ const ALL = Object.entries(CHOICES).reduce(
 const within = (lines: number) => ALL.filter((design) => changedLines(design).length <= lines);
 
 function judged(challenge, moves) {
-  const result = readRecord(writeRecord(recordOf(challenge, moves, 'design')));
+  const result = readRecord(writeRecord(recordAfter(challenge, moves, 'design')));
   if (!result.ok) throw new Error(JSON.stringify(result.flaw));
   return judgeRecord(result.record);
 }

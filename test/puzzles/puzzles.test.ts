@@ -10,11 +10,10 @@ import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
 import { legalMoves, play, positionsOf } from '../../shared/paxos/puzzles/moves.ts';
 import { timesChosen } from '../../shared/paxos/puzzles/position.ts';
 import { PUZZLE_IDS, PUZZLES, repaired, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
-import { recordOf } from '../../shared/paxos/puzzles/record.ts';
 import { rematch } from '../../shared/paxos/puzzles/rematch.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
 import { analyse, search } from '../../shared/puzzles/search.ts';
-import { endOf, finish, movesIn, randomMoves, randomWin, shortestWin, solve } from '../support/puzzles.ts';
+import { endOf, finish, movesIn, randomMoves, randomWin, recordAfter, shortestWin, solve } from '../support/puzzles.ts';
 import { isLong, seedsFrom } from '../support/seeds.ts';
 
 /** Each puzzle's par, the referee's outcome for its solution, and a rule that the referee blames. */
@@ -69,7 +68,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
   });
 
   test('the solution is the record in examples/puzzles/, and the referee agrees with the board', async () => {
-    const record = recordOf(puzzle, [...prologue, ...solution], id);
+    const record = recordAfter(puzzle, [...prologue, ...solution], id);
     const text = writeRecord(record);
     expect(readRecord(text)).toEqual({ ok: true, record });
     const verdict = judgeRecord(record);
@@ -154,7 +153,7 @@ describe('Paxos', () => {
       { n: 1, value: '06:00' },
       { n: 3, value: '06:00' },
     ]);
-    const record = recordOf(puzzle, [...(puzzle.prologue ?? []), ...shortestWin(puzzle)], 'same-number');
+    const record = recordAfter(puzzle, [...(puzzle.prologue ?? []), ...shortestWin(puzzle)], 'same-number');
     expect(judgeRecord(record)).toMatchObject({ chosen: [{ value: '07:00' }], violations: [] });
   });
 

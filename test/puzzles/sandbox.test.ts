@@ -5,10 +5,9 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { SANDBOX_CHOICES } from '../../shared/paxos/puzzles/design.ts';
 import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
 import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';
-import { recordOf } from '../../shared/paxos/puzzles/record.ts';
 import { challengeOf, DEFAULT_SANDBOX, queryOf, readQuery } from '../../shared/paxos/puzzles/sandbox.ts';
 import { prngOf } from '../support/prng.ts';
-import { endOf, randomMoves, shortestWin, solve } from '../support/puzzles.ts';
+import { endOf, randomMoves, recordAfter, shortestWin, solve } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
 
 const read = (query: string) => readQuery((name) => new URLSearchParams(query).get(name));
@@ -38,7 +37,7 @@ test.each([
   ['store', 'G8'],
 ] as const)('without the rule "%s" there is a break, in which the referee sees %s', (rule, broken) => {
   const challenge = challengeOf(read(`off=${rule}`).sandbox);
-  const { outcome, violations } = judgeRecord(recordOf(challenge, shortestWin(challenge), rule));
+  const { outcome, violations } = judgeRecord(recordAfter(challenge, shortestWin(challenge), rule));
   expect(outcome).toBe('broken');
   expect(violations.map((one) => one.rule)).toContain(broken);
 });
@@ -53,7 +52,7 @@ test('any game under any plan is a valid record, and the referee chooses what th
   ];
   for (const [seed, challenge] of challenges.entries()) {
     const moves = randomMoves(challenge, seed, 40);
-    const result = readRecord(writeRecord(recordOf(challenge, moves, 'game')));
+    const result = readRecord(writeRecord(recordAfter(challenge, moves, 'game')));
     if (!result.ok) throw new Error(`seed ${seed}: ${JSON.stringify(result.flaw)}`);
     const pairs = (chosen: readonly { n: number; value: string }[]) => chosen.map(({ n, value }) => [n, value]);
     expect(pairs(judgeRecord(result.record).chosen), `seed ${seed}`).toEqual(pairs(endOf(challenge, moves).chosen));
@@ -65,7 +64,7 @@ test('bots that follow Paxos break no rule, whatever the red army does', () => {
     const cast = { generals: seed % 2 === 0 ? 3 : 5, officers: 3, powers: { raid: 2, copy: 2, cut: 1 } };
     const challenge = { plan: PAXOS, cast, goal: { kind: 'split' } } as const;
     expect(
-      judgeRecord(recordOf(challenge, randomMoves(challenge, seed, 60), 'game')).violations,
+      judgeRecord(recordAfter(challenge, randomMoves(challenge, seed, 60), 'game')).violations,
       `seed ${seed}`,
     ).toEqual([]);
   }

@@ -26,7 +26,7 @@ function winAfter(challenge: Challenge, opening: readonly Move[] = []): readonly
 }
 
 function verdictOn(challenge: Challenge, moves: readonly Move[]) {
-  const record = model.recordOf(challenge, moves, 'game');
+  const record = model.recordOf(challenge, model.positionsOf(challenge, moves), 'game');
   expect(readRecord(PROTOCOLS, writeRecord(record))).toEqual({ ok: true, record });
   return judgeRecord(record);
 }
@@ -40,7 +40,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, rule, ending]) => {
   test(`the par is ${par}, and the referee reports ${rule} alone`, async () => {
     expect(solution).toHaveLength(par);
     expect(verdictOn(puzzle, solution)).toMatchObject({ outcome: 'broken', violations: [{ rule }] });
-    await expect(writeRecord(model.recordOf(puzzle, solution, id))).toMatchFileSnapshot(
+    await expect(writeRecord(model.recordOf(puzzle, model.positionsOf(puzzle, solution), id))).toMatchFileSnapshot(
       path.join(import.meta.dirname, `../../examples/puzzles/${id}.jsonl`),
     );
   });

@@ -26,6 +26,10 @@ export function shortestWin(challenge: Challenge, from?: Position): readonly Mov
 export const endOf = (challenge: Challenge, moves: readonly Move[]): Position =>
   moves.reduce((before, move) => play(challenge, before, move), startOf(challenge));
 
+/** The record of the game with these moves, which include any prologue. */
+export const recordAfter = (challenge: Challenge, moves: readonly Move[], id: string) =>
+  model.recordOf(challenge, model.positionsOf(challenge, moves), id);
+
 /** The moves with these names, such as "s10 d11". */
 export function movesIn(challenge: Challenge, ids: string): readonly Move[] {
   return ids.split(' ').reduce<readonly Move[]>((moves, id) => {

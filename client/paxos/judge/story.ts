@@ -192,6 +192,7 @@ function battleOf({ armies, attacked, ending }: Account): Battle {
     orders: armies.map(({ army, value }) => ({
       seat: acceptorOf(army),
       words: value === null ? m.army_holds() : m.army_attacks({ value }),
+      ...(value === null ? {} : { hour: value }),
       fate: value === null ? 'stays' : value === attacked ? 'attacks' : 'repelled',
     })),
   };

@@ -1,5 +1,8 @@
-/** What a film of a Paxos puzzle dwells on, what it asks beforehand, and how its night ends. */
-import { acceptorOf, armiesOf } from '../../../shared/game/seats.ts';
+/** What a film of a Paxos puzzle dwells on, what it asks beforehand, and who gave the orders at dawn. */
+import type { SessionRecord } from '../../../shared/game/record.ts';
+import { armyOf } from '../../../shared/game/seats.ts';
+import { isProtocolEvent } from '../../../shared/paxos/play/record.ts';
+import { moveId } from '../../../shared/paxos/puzzles/moves.ts';
 import { hasPhaseOne } from '../../../shared/paxos/puzzles/plan.ts';
 import {
   generalIn,
@@ -9,8 +12,8 @@ import {
   type Setup,
 } from '../../../shared/paxos/puzzles/position.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { Ending } from '../../puzzles/dawn.svelte.ts';
 import type { Prediction } from '../../puzzles/kit.ts';
+import { capitalised } from '../../words/text.ts';
 import { ballotLabel } from '../words/letters.ts';
 import { lateWords, proposalLabel, turnWords } from './words.ts';
 
@@ -44,12 +47,16 @@ export function highlight(setup: Setup, positions: readonly Position[]): string 
 const MOST_OPTIONS = 3;
 
 /**
- * Asks about an accept letter that its general has a reason to refuse or that makes the first choice, or about a reply
+ * Asks about an accept letter that its general has a reason to refuse or that shows the repair at work, or about a reply
  * that may make an officer propose after some general has accepted a time.
  */
-export function predictionOf({ plan }: Setup, positions: readonly Position[]): Prediction | null {
+export function predictionOf(
+  { plan }: Setup,
+  positions: readonly Position[],
+  isTurningPoint: boolean,
+): Prediction | null {
   const [before, after] = positions.slice(-2);
-  const { move, request, reply, proposed, chose } = after?.last ?? {};
+  const { move, request, reply, proposed } = after?.last ?? {};
   if (before === undefined || move?.officer === undefined || move.general === undefined) return null;
   const { officer, general } = move;
 
@@ -58,11 +65,11 @@ export function predictionOf({ plan }: Setup, positions: readonly Position[]): P
     const { promised, accepted } = generalIn(before, general);
     const holdsAnother = accepted !== null && accepted.value !== value;
     const isAccepted = reply?.kind === 'accepted';
-    const isFirstChoice = chose !== undefined && before.chosen.length === 0;
-    if (isAccepted && !isFirstChoice && promised <= n && (hasPhaseOne(plan) || !holdsAnother)) return null;
+    if (isAccepted && !isTurningPoint && promised <= n && (hasPhaseOne(plan) || !holdsAnother)) return null;
     const about = { general, proposal: proposalLabel(plan, { n, value }) };
     const [accepts, refuses] = [m.puzzle_predict_accept(), m.puzzle_predict_refuse()];
     return {
+      move: moveId(move),
       question: m.puzzle_predict_general(about),
       options: [accepts, refuses],
       answer: isAccepted ? accepts : refuses,
@@ -77,6 +84,7 @@ export function predictionOf({ plan }: Setup, positions: readonly Position[]): P
   const answer = proposed?.value ?? waits;
   const options = [...new Set([answer, officerIn(before, officer).wish, ...held, waits])].slice(0, MOST_OPTIONS);
   return {
+    move: moveId(move),
     question: (isRepeat ? m.puzzle_predict_repeat : m.puzzle_predict_officer)({ officer, general }),
     options: [...options.filter((one) => one !== waits).sort(), ...options.filter((one) => one === waits)],
     answer,
@@ -89,31 +97,15 @@ export function predictionOf({ plan }: Setup, positions: readonly Position[]): P
   };
 }
 
-/**
- * With two times chosen, an army follows a time if its general helped to choose that one alone, and the others stay.
- * So neither time has a majority, which would have won. Each gets an army even if the same generals chose both.
- */
-export function endingOf({ cast }: Setup, position: Position): Ending {
-  const [first, second] = timesChosen(position);
-  const armies = armiesOf(cast.generals);
-  const free = armies.filter((army) => !generalIn(position, army).isCut);
-  const [early = [], late = []] = [first, second].map(
-    (time) => position.chosen.find(({ value }) => value === time)?.by,
+/** An army attacks when its officer orders it, whatever its general's card says. So dawn says where the orders came from. */
+export function ordersWords(record: SessionRecord): string | null {
+  const events = record.events.filter(isProtocolEvent);
+  const [news] = events.flatMap((one) => (one.type === 'sent' && one.letter.kind === 'announce' ? [one.letter] : []));
+  if (news !== undefined) return m.puzzle_dawn_announced({ officer: armyOf(news.from), value: news.value });
+  const orders = new Map(
+    events.flatMap((one) => (one.type === 'ordered' ? [[one.army, one.value ?? ''] as const] : [])),
   );
-  const only = (by: readonly number[], other: readonly number[]): number[] =>
-    by.filter((army) => !other.includes(army));
-  const firsts = only(early, late).length > 0 ? only(early, late) : early.slice(0, 1);
-  const spare = [...late.toReversed(), ...armies].filter((army) => !firsts.includes(army));
-  const seconds = only(late, early).length > 0 ? only(late, early) : spare.slice(0, 1);
-  const won = first !== undefined && second === undefined;
-  return {
-    won,
-    words: first === undefined ? m.puzzle_dawn_still() : won ? m.puzzle_dawn_together() : m.puzzle_dawn_split(),
-    orders: armies.map((army) => {
-      const seat = acceptorOf(army);
-      const hour = won || firsts.includes(army) ? first : seconds.includes(army) ? second : undefined;
-      if (hour === undefined || !free.includes(army)) return { seat, words: m.puzzle_dawn_stays(), fate: 'stays' };
-      return { seat, hour, words: m.army_attacks({ value: hour }), fate: won ? 'attacks' : 'repelled' };
-    }),
-  };
+  if (orders.size === 0) return null;
+  const each = [...orders].map(([officer, value]) => m.puzzle_dawn_ordered({ officer, value }));
+  return m.dawn_sentence({ words: capitalised(each.reduce((first, second) => m.puzzle_dawn_and({ first, second }))) });
 }

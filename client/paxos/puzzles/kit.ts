@@ -10,7 +10,7 @@ import type { Kit } from '../../puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
 import ChosenTimes from './ChosenTimes.svelte';
 import Comeback from './Comeback.svelte';
-import { endingOf, highlight, predictionOf } from './film.ts';
+import { highlight, ordersWords, predictionOf } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
 import { failureWords, puzzleWords, taskWords } from './texts.ts';
@@ -46,7 +46,7 @@ const kit: Kit<Types> = {
   linesRun: ({ plan }, { last }) => linesRun(plan, last),
   highlight,
   predictionOf,
-  endingOf,
+  ordersWords,
   hints: (challenge, position, solution) =>
     hintsFor(challenge, position, solution).map((hint) => ({
       text: hintWords(challenge.plan, hint),
@@ -63,6 +63,7 @@ const kit: Kit<Types> = {
   headStart: (id) => HEAD_STARTS[id],
   remark,
   isAboutProgress: ({ goal }) => goal.kind !== 'split',
+  redefinesChosen: ({ plan }) => plan.chosen !== 'majority',
   hidesReplay: ({ plan }) => !hasPromises(plan),
   interludeAfter: (repair) => INTERLUDES[repair as RepairId],
   hasTried: ({ chosen }) => chosen.length > 0,

@@ -1,15 +1,13 @@
-/** What a film of a two-phase commit puzzle dwells on, what it asks beforehand, and how its night ends. */
+/** What a film of a two-phase commit puzzle dwells on, and what it asks beforehand. */
 import { decisionIn } from '../../../shared/two-phase-commit/letters.ts';
 import {
   campIn,
-  generalsIn,
-  isSplit,
+  GAME,
   seatAt,
   type Challenge,
   type Position,
 } from '../../../shared/two-phase-commit/puzzles/position.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { Ending } from '../../puzzles/dawn.svelte.ts';
 import type { Prediction } from '../../puzzles/kit.ts';
 import { cast } from '../cast.ts';
 import { turnWords } from './words.ts';
@@ -41,25 +39,10 @@ export function predictionOf(challenge: Challenge, positions: readonly Position[
   const answers = { commit, abort, wait: m.tpc_puzzle_predict_wait() };
   const who = cast.label(seatAt(camp));
   return {
+    move: GAME.moveId(after.move),
     question: kind === 'time-out' ? m.tpc_puzzle_predict_time_out({ who }) : m.tpc_puzzle_predict_vote({ who }),
     options: Object.values(answers),
     answer: answers[decisionIn(campIn(after, decider).state) ?? 'wait'],
     outcome: turnWords(challenge, positions),
   };
-}
-
-export function endingOf(_: Challenge, position: Position): Ending {
-  const states = generalsIn(position).map((general) => campIn(position, general).state);
-  const won = states.every((state) => state === 'committed');
-  const orders = states.map((state, index): Ending['orders'][number] => {
-    const seat = seatAt(index + 1);
-    if (state === 'committed') return { seat, words: m.tpc_dawn_attacks(), fate: won ? 'attacks' : 'repelled' };
-    const words =
-      state === 'aborted' ? m.tpc_dawn_home() : state === 'prepared' ? m.tpc_in_doubt() : m.puzzle_dawn_stays();
-    return { seat, words, fate: 'stays' };
-  });
-  if (won) return { won, orders, words: m.puzzle_dawn_together() };
-  if (isSplit(position)) return { won, orders, words: m.tpc_puzzle_dawn_split() };
-  if (states.includes('committed')) return { won, orders, words: m.tpc_puzzle_dawn_few() };
-  return { won, orders, words: states.includes('aborted') ? m.dawn_no_charge() : m.puzzle_dawn_still() };
 }

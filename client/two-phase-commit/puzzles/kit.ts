@@ -2,7 +2,7 @@
 import { puzzles, type PuzzleId, type RepairId, type Types } from '../../../shared/two-phase-commit/puzzles/model.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Kit, PuzzleWords } from '../../puzzles/kit.ts';
-import { endingOf, highlight, predictionOf } from './film.ts';
+import { highlight, predictionOf } from './film.ts';
 import { remark, sceneOf } from './scene.ts';
 import Standing from './Standing.svelte';
 import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
@@ -48,7 +48,6 @@ const kit: Kit<Types> = {
   linesRun,
   highlight,
   predictionOf,
-  endingOf,
   hints,
   puzzleWords: (id) => PUZZLES[id as PuzzleId](),
   taskWords: (id) => TASKS[id as PuzzleId](),

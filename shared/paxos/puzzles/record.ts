@@ -5,9 +5,8 @@ import type { SessionRecord } from '../play/record.ts';
 import { toReply, type ReplyDraft } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Request } from '../letters.ts';
-import { acceptorOf, proposerOf } from '../../game/seats.ts';
-import { positionsOf } from './moves.ts';
-import { generalIn, officerIn, storedOf, type Move, type Position, type Setup } from './position.ts';
+import { acceptorOf, armiesOf, proposerOf } from '../../game/seats.ts';
+import { generalIn, officerIn, storedOf, timesChosen, type Position, type Setup } from './position.ts';
 
 const MS_PER_EVENT = 500;
 
@@ -17,7 +16,45 @@ function recordable(draft: ReplyDraft): ReplyDraft {
   return { ...draft, accepted: { ...draft.accepted, n: 1 } };
 }
 
-export function recordOf(setup: Setup, moves: readonly Move[], id: string): SessionRecord {
+/**
+ * An officer who got a time chosen orders its army to attack then. If that is the only chosen time, the officer also
+ * announces it, and the other armies get the same order. A general gives it where there is no officer to do so. An army
+ * whose general is cut off stays.
+ */
+function lastOrders({ cast }: Setup, positions: readonly Position[], nextId: () => string): readonly ProtocolAct[] {
+  const end = positions.at(-1);
+  if (end === undefined) return [];
+  const hasOfficer = (army: number): boolean => army <= cast.officers && !officerIn(end, army).isCut;
+  const canAttack = (army: number): boolean => !generalIn(end, army).isCut;
+  const commanderOf = (army: number) => (hasOfficer(army) ? proposerOf(army) : acceptorOf(army));
+  const order = (army: number, value: string): ProtocolAct => ({ type: 'ordered', army, by: commanderOf(army), value });
+
+  const choices = positions.flatMap(({ last }) => {
+    const army = last?.move.officer ?? 0;
+    return last?.chose !== undefined && hasOfficer(army) ? [{ army, value: last.chose.value }] : [];
+  });
+  const firsts = timesChosen(end).flatMap((time) => choices.find(({ value }) => value === time) ?? []);
+  const [first] = firsts;
+  if (first === undefined || timesChosen(end).length > 1) {
+    return firsts.filter(({ army }) => canAttack(army)).map(({ army, value }) => order(army, value));
+  }
+  const { value } = first;
+  return armiesOf(cast.generals)
+    .filter(canAttack)
+    .flatMap((army): readonly ProtocolAct[] => {
+      if (army === first.army) return [order(army, value)];
+      const letter = {
+        id: nextId(),
+        from: proposerOf(first.army),
+        to: commanderOf(army),
+        kind: 'announce',
+        value,
+      } as const;
+      return [{ type: 'sent', letter }, { type: 'delivered', letter: letter.id }, order(army, value)];
+    });
+}
+
+export function recordOf(setup: Setup, positions: readonly Position[], id: string): SessionRecord {
   const acts: (ProtocolAct | Unstamped<Crashed | Recovered>)[] = [];
   /** For each road: the letter that waits there, a late prepare, and the id of the last promise that was counted. */
   const held = new Map<string, Request>();
@@ -47,7 +84,7 @@ export function recordOf(setup: Setup, moves: readonly Move[], id: string): Sess
     }
   }
 
-  for (const position of positionsOf(setup, moves)) {
+  for (const position of positions) {
     if (position.last === null) continue;
     const { move, request: arrived, reply: draft, proposed } = position.last;
     const road = roadOf(move.officer ?? 0, move.general ?? 0);
@@ -75,7 +112,7 @@ export function recordOf(setup: Setup, moves: readonly Move[], id: string): Sess
       send(position, move.officer);
     }
   }
-  acts.push({ type: 'ended' });
+  acts.push(...lastOrders(setup, positions, nextId), { type: 'ended' });
   return {
     header: { format: RECORD_FORMAT, id, armies: setup.cast.generals, acceptRule: 'textbook', tent: 'separate' },
     events: acts.map((act, index) => ({ seq: index + 1, at: (index + 1) * MS_PER_EVENT, ...act })),

@@ -81,8 +81,8 @@ function rematch(original: Challenge, attack: readonly Move[], challenge: Challe
 
 const MS_PER_EVENT = 500;
 
-function recordOf(challenge: Challenge, moves: readonly Move[], id: string): SessionRecord {
-  const acts = [...GAME.positionsOf(challenge, moves).flatMap((position) => position.acts), { type: 'ended' }];
+function recordOf(challenge: Challenge, positions: readonly Position[], id: string): SessionRecord {
+  const acts = [...positions.flatMap((position) => position.acts), { type: 'ended' }];
   return {
     header: { format: PROTOCOL_RECORD_FORMAT, protocol: outline.id, id, armies: challenge.ready.length },
     events: acts.map((act, index) => ({ seq: index + 1, at: (index + 1) * MS_PER_EVENT, ...act })),

@@ -1,0 +1,42 @@
+/** How a puzzle's game ends. Its record is judged and told as in the replay, so that the two can't disagree. */
+import { protocolIn } from '../../shared/game/protocol-id.ts';
+import type { Types } from '../../shared/puzzles/part.ts';
+import type { Battle } from '../board/battle.ts';
+import type { Offered } from '../protocol.ts';
+import { replayOf } from '../replay/replay-part.ts';
+import { namedCast } from '../words/named-cast.ts';
+import type { Kit } from './kit.ts';
+
+/** What the armies would do at dawn, if the night ended in this position. */
+export interface Ending extends Battle {
+  /** The outcome, in a few words. */
+  readonly words: string;
+  /** Who gave the orders. */
+  readonly reason: string | null;
+}
+
+/** Undefined until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
+export function endingOf<T extends Types>(
+  protocols: readonly Offered[],
+  kit: Kit<T>,
+  challenge: T['challenge'],
+  positions: readonly T['position'][],
+): Ending | undefined {
+  const record = kit.model.recordOf(challenge, positions, 'puzzle');
+  const { full } = protocolIn(protocols, record.header);
+  full.prefetch();
+  const protocol = full.value;
+  if (protocol === undefined) return undefined;
+
+  const replay = replayOf(protocol);
+  const account = replay.account(protocol.judge(record), replay.index(record));
+  // The story's headline would call a sound early plan lucky, because the referee expects the whole protocol.
+  const { outcome, charge, battle } = replay.story(account, {
+    cast: namedCast(protocol.words.cast),
+  });
+  return {
+    ...(battle ?? { won: false, orders: [] }),
+    words: kit.redefinesChosen?.(challenge) === true ? (charge ?? '') : outcome,
+    reason: kit.ordersWords?.(record) ?? null,
+  };
+}
