@@ -100,12 +100,17 @@ describe('the ending of a scene', () => {
     expect(await player.request('ending', {})).toMatchObject({ code: 'game-on' });
   });
 
-  test('is told only to the player who is asked', async () => {
-    const player = await playing(...WINNING, ask('majorities'));
-    const watcher = closedLater(new LivePlayer(server.origin, 'Ben'));
-    await watcher.joinLate(player);
-    await toQuestion(player);
-    expect(await watcher.request('ending', {})).toMatchObject({ code: 'game-on' });
+  test('is told only to the player who is asked, and without a record that the host has yet to release', async () => {
+    const [host, guest] = ['Ada', 'Ben'].map((name) => closedLater(new LivePlayer(server.origin, name)));
+    await host.open(settingsWith({}, { scene: { officers: ['P1'], steps: [...WINNING, ask('majorities')] } }));
+    await guest.join(host.code);
+    await guest.arrange({ type: 'sit', seat: 'P1' });
+    for (const type of ['fill', 'start']) await host.arrange({ type });
+    await guest.until(() => guest.room?.phase === 'playing', 'the game');
+    await guest.enter(true);
+    await toQuestion(guest);
+    expect(await host.request('ending', {})).toMatchObject({ code: 'game-on' });
+    expect(await guest.request('ending', {})).toMatchObject({ verdict: WON, text: null });
   });
 });
 
