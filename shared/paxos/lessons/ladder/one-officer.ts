@@ -41,7 +41,7 @@ export const oneOfficer: SceneLesson = {
       {
         ...prepare('P1', 'A1', 'A2'),
         say: {
-          P1: text('Phase 1: tap a number to ask the generals to promise it.', '第一阶段：点一个编号，请将军们承诺。'),
+          P1: text('Phase 1: tap a number to ask for promises.', '第一阶段：点一个编号，请将军们承诺。'),
         },
       },
       {
