@@ -3,8 +3,8 @@ import { startIn, type Model, type Types } from './part.ts';
 
 export type Found<Move = object> =
   | { readonly kind: 'win'; readonly moves: readonly Move[]; readonly searched: number }
-  /** Every position was tried. `levels` counts the new ones after each number of moves. */
-  | { readonly kind: 'none'; readonly searched: number; readonly levels: readonly number[] }
+  /** Every position was tried. */
+  | { readonly kind: 'none'; readonly searched: number }
   /** The search stopped early, so there may still be a win. */
   | { readonly kind: 'limit'; readonly searched: number };
 
@@ -36,9 +36,7 @@ export function* search<T extends Types>(
   if (isWon(challenge, from)) return { kind: 'win', moves: [], searched: 1 };
   const seen = new Set([keyOf(challenge, from)]);
   let frontier: readonly Reached[] = isHopeless(challenge, from) ? [] : [[from, null]];
-  const levels: number[] = [];
   for (let depth = 0; frontier.length > 0; depth += 1) {
-    levels.push(frontier.length);
     const next: Reached[] = [];
     for (const [position, before] of frontier) {
       for (const move of legalMoves(challenge, position)) {
@@ -55,7 +53,7 @@ export function* search<T extends Types>(
     }
     frontier = next;
   }
-  return { kind: 'none', searched: seen.size, levels };
+  return { kind: 'none', searched: seen.size };
 }
 
 /** Runs a search to its end. */
