@@ -1,6 +1,6 @@
 /** Keeps messengers apart, so that each can be tapped. The valley is cut into cells, and a cell holds one messenger. */
 import type { Point } from '../board/hill.ts';
-import { gateOf, pointOn, type Flight, type Layout } from '../board/layout.ts';
+import { pointOn, type Flight, type Layout } from '../board/layout.ts';
 
 /** The room that a messenger needs, in pixels. */
 interface Size {
@@ -20,7 +20,7 @@ export interface Places {
 }
 
 /**
- * Gives each messenger the free cell nearest to its place in the lane that leads to its addressee. `before` is the last
+ * Gives each messenger the free cell nearest to its place on the road from its sender. `before` is the last
  * result: a messenger keeps its cell until a neighbouring one is better, so that a newcomer never pushes it from under
  * a finger, and it never passes over another.
  */
@@ -37,7 +37,8 @@ export function placeInLanes(layout: Layout, size: Size, flights: readonly Fligh
   for (const { key, from, to, progress } of flights) {
     // Traffic keeps to the left, so that messengers don't meet head on.
     const side = layout.far.includes(to) ? -1 : 1;
-    const goal = { x: gateOf(layout, to).x + (side * size.width) / 4, y: pointOn(layout, from, to, progress).y };
+    const place = pointOn(layout, from, to, progress);
+    const goal = { x: place.x + (side * size.width) / 4, y: place.y };
     // A step to the side counts for more, so that a messenger would rather queue in its lane than leave it.
     const distance = ({ x, y }: Point): number => Math.round(Math.hypot(2 * (x - goal.x), y - goal.y));
     const own = points.get(key);

@@ -346,20 +346,27 @@ describe('the lanes', () => {
     expect(scale === 1).toBe(count <= 36);
   });
 
-  test('replies line up in front of their officer, and never pass over each other', () => {
-    const replies = (progress: number) =>
-      (['A1', 'A2', 'A3'] as const).map((from) => ({ key: from, from, to: 'P3' as const, progress }));
-    let places = placeInLanes(layout, size, replies(0));
-    for (let progress = 0; progress < 0.9; progress += 0.05) {
-      const next = placeInLanes(layout, size, replies(progress), places);
-      for (const [key, { column, row, x }] of next.points) {
+  /** Which third of the valley's width each messenger is in. */
+  const campsIn = ({ points }) => [...points.values()].map(({ x }) => 1 + Math.floor(x / 130));
+
+  test.each([
+    { ways: ['P1 A1', 'P1 A2', 'P1 A3'], start: [1, 1, 1], end: [1, 2, 3] },
+    { ways: ['A1 P3', 'A2 P3', 'A3 P3'], start: [1, 2, 3], end: [3, 3, 3] },
+    { ways: ['P1 A3', 'P3 A1'], start: [1, 3], end: [3, 1] },
+  ])('messengers walk from their sender’s camp to their addressee’s, a cell at a time: $ways', ({ ways, start, end }) => {
+    const at = (progress: number) =>
+      ways.map((key) => ({ key, from: key.slice(0, 2), to: key.slice(3), progress }));
+    let places = placeInLanes(layout, size, at(0));
+    expect(campsIn(places)).toEqual(start);
+    for (let step = 1; step <= 40; step += 1) {
+      const next = placeInLanes(layout, size, at(step / 40), places);
+      for (const [key, { column, row }] of next.points) {
         const before = places.points.get(key);
         expect(Math.abs(column - before.column) + Math.abs(row - before.row)).toBeLessThanOrEqual(1);
-        expect(x).toBeGreaterThan(260);
       }
       places = next;
     }
-    expect(Math.min(...[...places.points.values()].map(({ y }) => y))).toBeGreaterThan(100);
+    expect(campsIn(places)).toEqual(end);
   });
 
   test('a messenger walks under its addressee’s name, and a newcomer doesn’t push it aside', () => {
