@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, onMount, tick, untrack } from 'svelte';
+  import { findProtocol } from '../../shared/game/protocol-id.ts';
   import type { RoomCard } from '../../shared/wire/room-view.ts';
   import { goToClass, goToRoom } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -11,6 +12,7 @@
   import JoinRetryNotice from '../parts/JoinRetryNotice.svelte';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import CodePlate from './CodePlate.svelte';
   import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
   import AdmissionRequest from './AdmissionRequest.svelte';
@@ -44,6 +46,7 @@
 
   const UNKNOWN: ReadonlySet<string> = new Set(['unknown-room', 'unknown-class']);
 
+  const protocols = offeredProtocols();
   const { credentials } = untrack(() => ENTRANCES[of]);
   /** The people who have joined from this browser before, most recent first. */
   const earlier = untrack(() => credentials.all(code).toReversed());
@@ -98,9 +101,12 @@
     onentered();
   }
 
-  function roomWords({ phase, free, armies }: RoomCard): string {
+  function roomWords(card: RoomCard): string {
+    const { phase, free, armies } = card;
     if (phase === 'playing') return m.join_playing();
-    return phase === 'over' ? m.join_over() : m.join_waiting({ free, seats: 2 * armies });
+    if (phase === 'over') return m.join_over();
+    const seats = findProtocol(protocols, card)?.outline.seats(armies).length;
+    return seats === undefined ? '' : m.join_waiting({ free, seats });
   }
 
   onMount(() => void look());

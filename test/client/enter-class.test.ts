@@ -43,6 +43,21 @@ async function look(locked: boolean, onentered: () => void = () => undefined): P
   await found(locked);
 }
 
+test.each([
+  ['paxos', 3, 6],
+  ['two-phase-commit', 3, 4],
+  ['two-phase-commit', 5, 6],
+])('the link to a room of %s with %i armies counts %i seats', async (protocol, armies, seats) => {
+  render(EnterByCode, { code: CODE, of: 'room', onentered: () => undefined });
+  line().open();
+  await settled();
+  line()
+    .take('look')
+    .answer({ ok: true, home: CODE, room: { code: CODE, phase: 'lobby', protocol, armies, free: 3 } });
+  await flush();
+  expect(screen.getByText(/^Waiting to start/).textContent).toContain(`3 of ${seats} seats free`);
+});
+
 /** The code stands for a class. */
 async function found(locked: boolean): Promise<void> {
   line()

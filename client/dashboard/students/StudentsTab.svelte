@@ -90,7 +90,7 @@
         void settle({ ...settings, room: { ...settings.room, armies: Number(value) } })}
     >
       {#each ARMIES as armies (armies)}<option value={armies}>
-          {m.desk_armies({ armies, seats: 2 * armies })}
+          {m.desk_armies({ armies, seats: protocol.outline.seats(armies).length })}
         </option>{/each}
     </select>
     <select
