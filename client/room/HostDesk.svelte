@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { armiesFor } from '../../shared/room/seating.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
@@ -6,6 +7,7 @@
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { offeredProtocols } from '../protocol.ts';
+  import PinnedBar from './PinnedBar.svelte';
 
   /** The host's controls before a game, either the first or the next. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
@@ -24,21 +26,26 @@
   );
   const again = $derived(view.phase === 'over');
 
+  const narrow = new MediaQuery('max-width: 1000px');
+  /** After a lesson, its debrief has the main button. */
+  const isPinned = $derived(narrow.current && !(again && view.lesson !== null));
+
   function start(): void {
     if (mayStart) void model.arrange({ type: 'start' });
   }
 </script>
 
-{#if view.campaign !== null}
-  <div class="stack-2">
-    <button class="button primary main-button" onclick={() => void model.arrange({ type: 'start' })}>
-      <Icon name="play" />{again ? m.mission_start() : m.host_start_campaign()}
-    </button>
-    {#if view.you.role === 'instructor'}<p class="quiet">{m.host_will_watch()}</p>{/if}
-  </div>
-{:else}
-  <section class="card stack-3 pad-4" aria-labelledby="{uid}-host">
-    <h2 class="heading-4 row-2" id="{uid}-host"><Icon name="host" />{m.host_heading()}</h2>
+{#snippet controls()}
+  {#if view.campaign !== null}
+    <div class="stack-2">
+      <button class="button primary main-button" onclick={() => void model.arrange({ type: 'start' })}>
+        <Icon name="play" />{again ? m.mission_start() : m.host_start_campaign()}
+      </button>
+      {#if view.you.role === 'instructor'}<p class="quiet">{m.host_will_watch()}</p>{/if}
+    </div>
+  {:else}
+    <section class={isPinned ? 'pinned stack-1' : 'card stack-3 pad-4'} aria-labelledby="{uid}-host">
+      <h2 class={isPinned ? 'hidden' : 'heading-4 row-2'} id="{uid}-host"><Icon name="host" />{m.host_heading()}</h2>
     <div class="acts wrap-2">
       {#if empty > 0}
         <button class="button" onclick={() => void model.arrange({ type: 'fill' })}>
@@ -63,9 +70,26 @@
     {/if}
   </section>
 {/if}
+{/snippet}
+
+{#if isPinned}<PinnedBar>{@render controls()}</PinnedBar>{:else}{@render controls()}{/if}
 
 <style>
   .acts .primary {
     flex: 1 1 10rem;
+  }
+  .pinned .acts {
+    flex-wrap: nowrap;
+    align-items: stretch;
+  }
+  .pinned .button {
+    padding-inline: var(--s-2);
+    line-height: 1.15;
+  }
+  .pinned .primary {
+    flex: 1 0 auto;
+  }
+  .pinned p {
+    font-size: var(--text-1);
   }
 </style>

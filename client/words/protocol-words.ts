@@ -46,7 +46,7 @@ export interface Cast {
   readonly offstage: (setting: Setting) => readonly Seat[];
   /** What the red army tries to do. */
   readonly redGoal: () => string;
-  /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. */
+  /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. Watchers read it too. */
   readonly nights: Readonly<Record<string, readonly [name: () => string, briefing: () => string]>>;
   /** How the red army should spend its few catches in a campaign. */
   readonly redTip: (armies: number) => string;

@@ -61,6 +61,22 @@ describe('between nights', () => {
     expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true });
   });
 
+  test.each([
+    ['paxos', 'Stop them agreeing on a time.'],
+    ['two-phase-commit', 'Keep the generals from reaching a decision.'],
+  ])('the next red army of %s is briefed on its own goal', (protocol, goal) => {
+    afterNight(1, 'Bo', { next: 'red' }, { protocol });
+    const panel = screen.getByRole('region', { name: 'Before the next night' }).textContent;
+    expect(panel).toContain(`${goal} You can catch only a few messengers`);
+    expect(panel).not.toContain(nightBriefing(castOf({ protocol }), 2));
+    expect(panel).not.toContain('nobody stops a mistake');
+  });
+
+  test('a watcher’s briefing doesn’t put them in an army', () => {
+    afterNight(4, 'Di', { next: null });
+    expect(screen.getByText(/red army is hunting/).textContent).not.toMatch(/\byou/i);
+  });
+
   test('says that the first Ready starts a countdown, until one is running', () => {
     afterNight(2, 'Bo');
     expect(screen.getByRole('status').textContent).toBe('The first Ready starts a countdown.');

@@ -5,6 +5,7 @@
   import type { RoomModel } from '../../play/room-model.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import PersonName from '../PersonName.svelte';
+  import PinnedBar from '../PinnedBar.svelte';
   import Company from './Company.svelte';
   import NightTrack from '../NightTrack.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
@@ -58,8 +59,6 @@
       <p class="total" role="img" aria-label={m.campaign_total({ stars, most })}>★ {stars}<small>/{most}</small></p>
       <p class="rank">{rank.title}</p>
     {:else}<p role="status">{m.judging_short()}</p>{/if}
-    <!-- Play again is far below on a phone. Screen readers get the countdown there. -->
-    {#if seconds !== null}<p class="small" aria-hidden="true">{m.campaign_again_in({ seconds })}</p>{/if}
   </header>
   <div class="body stack-3">
     <NightTrack {model} {view} {campaign} />
@@ -81,7 +80,7 @@
         {rank.next === null ? m.campaign_again_perfect() : m.campaign_again({ count: rank.next - stars })}
       </p>
     {/if}
-    <ReadyCheck {model} {view} {campaign} {seconds} />
+    <PinnedBar><ReadyCheck {model} {view} {campaign} {seconds} /></PinnedBar>
     <Company {model} {view} {campaign} />
   </div>
 </section>

@@ -2,6 +2,7 @@
   import type { MissionView, RoomView } from '../../../shared/wire/room-view.ts';
   import BetweenNights from './BetweenNights.svelte';
   import Finale from './Finale.svelte';
+  import PinnedBar from '../PinnedBar.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import { provideCast } from '../../parts/cast.ts';
   import { Ticking } from '../../parts/ticking.svelte.ts';
@@ -24,7 +25,7 @@
     <h2 class="heading-5">{m.mission_title({ number: mission.number + 1 })}</h2>
     {#if seconds !== null}<p role="timer">{m.mission_next_in({ seconds })}</p>{/if}
     {#if view.you.host && view.class === null}
-      <button class="button primary" onclick={() => void model.arrange({ type: 'start' })}>{m.mission_start()}</button>
+      <PinnedBar><button class="button primary main-button" onclick={() => void model.arrange({ type: 'start' })}>{m.mission_start()}</button></PinnedBar>
     {:else if seconds === null && kept !== undefined}
       <button class="button primary" onclick={() => void model.arrange({ type: 'bot', seat: kept.seat, on: false })}>
         {m.room_take_back()}

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  /** Keeps a page's main button at the bottom of the screen, however long the page is. */
+  let { children }: { children: Snippet } = $props();
+
+  let height = $state(0);
+  $effect(() => {
+    const { style } = document.documentElement;
+    style.setProperty('--pinned-bar', `${height}px`);
+    return () => style.removeProperty('--pinned-bar');
+  });
+</script>
+
+<div class="pinned-bar" bind:offsetHeight={height}>{@render children()}</div>
+
+<style>
+  .pinned-bar {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  @media screen and (min-height: 501px) {
+    .pinned-bar {
+      position: fixed;
+      z-index: 5;
+      inset: auto 0 0;
+      margin: 0;
+      padding: var(--s-2) max(var(--s-4), 50% - 17rem);
+      border-top: 1px solid var(--line);
+      background: var(--raised);
+    }
+    /* The bar must cover neither the focus nor the end of the page. */
+    :global(html:has(.pinned-bar)) {
+      scroll-padding-bottom: calc(var(--pinned-bar) + var(--s-3));
+    }
+    :global(body:has(.pinned-bar)) {
+      padding-bottom: var(--pinned-bar);
+    }
+  }
+</style>
