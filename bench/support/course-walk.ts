@@ -3,17 +3,7 @@ import type { Page } from '@playwright/test';
 import { examQuestions } from '../../client/paxos/course/exam-questions.ts';
 import { addressOf, ITEMS, type Item } from '../../shared/course/course.ts';
 import type { Challenge } from '../../shared/paxos/puzzles/challenge.ts';
-import {
-  attackOn,
-  CHOICES,
-  LINE_IDS,
-  lineAtFault,
-  outageOf,
-  readDesign,
-  TEXTBOOK,
-  type Design,
-  type Line,
-} from '../../shared/paxos/puzzles/design.ts';
+import { CHOICES } from '../../shared/paxos/puzzles/design.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
 import { moveId } from '../../shared/paxos/puzzles/moves.ts';
 import type { Move } from '../../shared/paxos/puzzles/position.ts';
@@ -76,36 +66,17 @@ async function takeExam(reader: Reader): Promise<void> {
   for (const { key } of examQuestions(EXAM.seed)) await reader.press(page.locator(`[data-option="${key}"]`));
 }
 
-/** The line that the next battle shows to be at fault, if the design loses it. */
-function faultIn(design: Design): Line | undefined {
-  const attack = attackOn(design);
-  for (const challenge of [attack, outageOf(attack, 1)]) {
-    const win = shortestWin(challenge);
-    if (win !== null) return lineAtFault(design, challenge, win);
-  }
-  return undefined;
-}
-
-/** Fights one battle for each fault, and then the winning one. */
-async function repairDesign(reader: Reader): Promise<void> {
+/** Each choice opens the next blank line, and the first battle is won. */
+async function writePaxos(reader: Reader): Promise<void> {
   const { page } = reader;
-  await page.locator('.editor').waitFor();
-  const stored = await page.evaluate<string>("localStorage.getItem('workshop:workshop')");
-  let { design } = readDesign(stored.split(' ').at(-1) ?? '', CHOICES);
-  for (;;) {
-    await reader.press(page.locator(ONWARD));
-    const line = faultIn(design);
-    await pressUntil(reader, ONWARD, line === undefined ? NEXT : '.editor');
-    if (line === undefined) return;
-    await reader.press(page.locator(`.editor button[id$=-${LINE_IDS[line]}]`));
-    await reader.press(page.locator(`[data-choice="${TEXTBOOK[line]}"]`));
-    design = { ...design, [line]: TEXTBOOK[line] };
-  }
+  await reader.press(page.locator('.editor button').first());
+  for (const [choice] of Object.values(CHOICES)) await reader.press(page.locator(`[data-choice="${choice}"]`));
+  await pressUntil(reader, ONWARD, NEXT);
 }
 
 function complete(reader: Reader, item: Item): Promise<void> {
   if (item.kind === 'puzzle') return solvePuzzle(reader, item.id);
-  if (item.kind === 'workshop') return repairDesign(reader);
+  if (item.kind === 'workshop') return writePaxos(reader);
   if (item.id === 'exam') return takeExam(reader);
   return pressUntil(reader, 'main article button:enabled', NEXT);
 }

@@ -11,6 +11,15 @@ export interface PlanLine {
   readonly text: string;
   /** What the textbook calls this step, or empty. */
   readonly term: string;
+  /** The same text, around the words that a student may choose. */
+  readonly gap?: Gap;
+}
+
+export interface Gap {
+  readonly before: string;
+  /** Null while the gap is blank. */
+  readonly words: string | null;
+  readonly after: string;
 }
 
 /** The ids of the lines of `plan` that read differently in `before`, or aren't in it. */

@@ -10,7 +10,7 @@
   /** A plan whose lines can be rewritten in place. */
   interface Props {
     plan: readonly PlanSection[];
-    /** What each unlocked line can say. A choice with the line's own text is the current one. */
+    /** What each unlocked line can say, or its gap if it has one. The choice that it says already is the current one. */
     choices: Partial<Record<string, readonly { id: string; text: string; note?: string | undefined }[]>>;
     onpick: (line: string, choice: string) => void;
     faulty?: readonly string[];
@@ -37,15 +37,15 @@
 
   const elementOf = (line: string): HTMLElement | null => document.getElementById(`${uid}-${line}`);
 
-  async function toggle(line: string): Promise<void> {
-    open = open === line ? null : line;
+  export const openLine = (): string | null => open;
+
+  /** Moves the focus to a line and brings it into view, with or without its choices. */
+  export async function show(line: string, isOpen: boolean): Promise<void> {
+    open = isOpen ? line : null;
     await tick();
+    elementOf(line)?.focus({ preventScroll: true });
     elementOf(line)?.parentElement?.scrollIntoView({ block: 'nearest' });
   }
-
-  $effect(() => {
-    if (!isSingle && faulty[0] !== undefined) elementOf(faulty[0])?.parentElement?.scrollIntoView({ block: 'nearest' });
-  });
 
   /** The choices go, so the focus returns to their line. */
   function close(): void {
@@ -53,7 +53,9 @@
     open = null;
   }
 
-  function pick(line: string, choice: string): void {
+  /** The second half of a double tap would land on a choice of the next line, which may have just opened. */
+  function pick({ detail }: MouseEvent, line: string, choice: string): void {
+    if (detail > 1) return;
     close();
     onpick(line, choice);
   }
@@ -73,21 +75,30 @@
         {id}
         class="line bare-button"
         aria-expanded={open === line.id}
-        onclick={() => void toggle(line.id)}
+        onclick={() => void show(line.id, open !== line.id)}
         onkeydown={closeOnEscape}
       >
-        {@render words(line)}<Icon name={open === line.id ? 'up' : 'down'} />
+        {#if line.gap === undefined}{@render words(line)}
+        {:else}
+          <span>
+            {line.gap.before}{#if line.gap.words === null}<span class="blank">
+                <span class="hidden">{m.design_blank()}</span>
+              </span>{:else}<b>{line.gap.words}</b>{/if}{line.gap.after}
+          </span>
+          {#if line.term !== ''}<i class="chip">{line.term}</i>{/if}
+        {/if}
+        <Icon name={open === line.id ? 'up' : 'down'} />
       </button>
     {/if}
     {#if isSingle || open === line.id}
       <div class="choices stack-1" role="group" aria-labelledby={id}>
         {#each choices[line.id] ?? [] as choice (choice.id)}
-          {@const isCurrent = choice.text === line.text}
+          {@const isCurrent = choice.text === (line.gap === undefined ? line.text : line.gap.words)}
           <button
             class="choice button"
             aria-current={isCurrent || undefined}
             data-choice={choice.id}
-            onclick={() => pick(line.id, choice.id)}
+            onclick={(event) => pick(event, line.id, choice.id)}
             onkeydown={closeOnEscape}
           >
             <span>
@@ -117,7 +128,7 @@
   }
   /* The margins keep an opened line clear of a sticky header and a sticky row of buttons. */
   .control {
-    scroll-margin-block: 4rem;
+    scroll-margin-block: calc(var(--above, 0px) + var(--s-2)) 4rem;
   }
   .many :global(li) {
     border-top: 1px solid var(--edge);
@@ -154,6 +165,21 @@
   }
   .line > :global(:first-child) {
     flex: 1;
+  }
+  .line b {
+    color: var(--action);
+    font-weight: 600;
+  }
+  .blank {
+    position: relative;
+    display: inline-block;
+    width: 4.5em;
+    margin-inline: 0.15em;
+    border-bottom: 2px dashed var(--action);
+  }
+  .chip {
+    flex: none;
+    font-style: normal;
   }
   button.line:hover {
     background: color-mix(in srgb, var(--ink) 6%, transparent);

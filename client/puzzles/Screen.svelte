@@ -115,7 +115,8 @@
     flex-direction: column;
     gap: var(--s-3);
     max-width: 40rem;
-    min-height: calc(100dvh - 3.25rem);
+    /* `--above` is the height of anything that a page puts between its header and this. */
+    min-height: calc(100dvh - 3.25rem - var(--above, 0px));
     margin: 0 auto;
     padding: var(--s-2) var(--s-3) 0;
   }
@@ -150,7 +151,7 @@
   }
   /* The board's size doesn't depend on the text around it, so a letter never moves away from a finger. */
   .board {
-    --usual: min(100dvh - 19rem, 33rem);
+    --usual: min(100dvh - 19rem - var(--above, 0px), 33rem);
     display: grid;
     min-height: var(--usual);
     margin: 0 calc(-1 * var(--s-3));
@@ -289,7 +290,7 @@
       min-height: 6.5rem;
     }
     .board {
-      min-height: clamp(26rem, 100dvh - 19.5rem, 36rem);
+      min-height: clamp(26rem, 100dvh - 19.5rem - var(--above, 0px), 36rem);
       margin-inline: 0;
     }
   }

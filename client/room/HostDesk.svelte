@@ -46,30 +46,30 @@
   {:else}
     <section class={isPinned ? 'pinned stack-1' : 'card stack-3 pad-4'} aria-labelledby="{uid}-host">
       <h2 class={isPinned ? 'hidden' : 'heading-4 row-2'} id="{uid}-host"><Icon name="host" />{m.host_heading()}</h2>
-    <div class="acts wrap-2">
-      {#if empty > 0}
-        <button class="button" onclick={() => void model.arrange({ type: 'fill' })}>
-          <Icon name="bot" />{m.host_fill({ count: empty })}
+      <div class="acts wrap-2">
+        {#if empty > 0}
+          <button class="button" onclick={() => void model.arrange({ type: 'fill' })}>
+            <Icon name="bot" />{m.host_fill({ count: empty })}
+          </button>
+        {/if}
+        <button
+          class="button primary main-button"
+          aria-disabled={!mayStart}
+          aria-describedby={empty > 0 ? `${uid}-why` : null}
+          onclick={start}
+        >
+          <Icon name="play" />{again ? m.host_start_again() : m.host_start()}
         </button>
+      </div>
+      {#if empty > 0}
+        <p id="{uid}-why" class="quiet">
+          {mayStart ? m.host_starts_smaller({ count: empty }) : m.host_not_yet({ count: empty })}
+        </p>
+      {:else if view.you.role === 'instructor'}
+        <p class="quiet">{m.host_will_watch()}</p>
       {/if}
-      <button
-        class="button primary main-button"
-        aria-disabled={!mayStart}
-        aria-describedby={empty > 0 ? `${uid}-why` : null}
-        onclick={start}
-      >
-        <Icon name="play" />{again ? m.host_start_again() : m.host_start()}
-      </button>
-    </div>
-    {#if empty > 0}
-      <p id="{uid}-why" class="quiet">
-        {mayStart ? m.host_starts_smaller({ count: empty }) : m.host_not_yet({ count: empty })}
-      </p>
-    {:else if view.you.role === 'instructor'}
-      <p class="quiet">{m.host_will_watch()}</p>
-    {/if}
-  </section>
-{/if}
+    </section>
+  {/if}
 {/snippet}
 
 {#if isPinned}<PinnedBar>{@render controls()}</PinnedBar>{:else}{@render controls()}{/if}

@@ -75,6 +75,8 @@ const PHRASES: readonly Rule[] = [
 const IDIOMS: readonly Rule[] = [
   ['“(?:night|letters|raid|rain)”|"(?:red|capture)"|capture(?=, delay \\(by)'],
   ['number(?= the )'],
+  // The workshop counts its battles.
+  ['battle(?= \\{count)'],
   // An attack on a plan is the adversary's, and textbooks call it that too.
   ['(?:my|your|an|this|new|every|same|shortest) attack(?! time| at )|attack(?= this| it| the plan)'],
   ['in general(?! [\\d{]|’s)|general(?= (?:case|idea|rule|purpose))'],

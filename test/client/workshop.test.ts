@@ -1,23 +1,42 @@
 /** The workshop's tasks, and the words for whatever design a student makes. */
-import { beforeEach, expect, test } from 'vitest';
+import { cleanup, fireEvent, render, screen, within } from './support/render.ts';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { language } from '../../client/i18n/language.svelte.ts';
 import { highlight } from '../../client/paxos/puzzles/film.ts';
 import { sceneOf } from '../../client/paxos/puzzles/scene.ts';
 import { linesRun, turnWords } from '../../client/paxos/puzzles/words.ts';
 import { planLines } from '../../client/paxos/words/plan.ts';
 import { Bench } from '../../client/paxos/workshop/bench.svelte.ts';
-import { faultOf } from '../../client/paxos/workshop/faults.ts';
-import { choicesIn, TASKS } from '../../client/paxos/workshop/tasks.ts';
+import { faultOf, faultWords } from '../../client/paxos/workshop/faults.ts';
+import { blankWork } from '../../client/paxos/workshop/stored-work.ts';
+import { TASKS } from '../../client/paxos/workshop/tasks.ts';
+import Workshop from '../../client/paxos/workshop/Workshop.svelte';
+import SearchStatus from '../../client/puzzles/SearchStatus.svelte';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import { attackOn, LINE_IDS, outageOf, planOf, SANDBOX_CHOICES, TEXTBOOK } from '../../shared/paxos/puzzles/design.ts';
+import {
+  attackOn,
+  CHOICES,
+  LINE_IDS,
+  outageOf,
+  planOf,
+  SANDBOX_CHOICES,
+  TEXTBOOK,
+} from '../../shared/paxos/puzzles/design.ts';
 import { legalMoves, moveId, positionsOf } from '../../shared/paxos/puzzles/moves.ts';
 import { challengeOf } from '../../shared/paxos/puzzles/sandbox.ts';
 import { prngOf } from '../support/prng.ts';
 import { randomMoves, solve } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
+import { tap } from './support/desk.ts';
 
 beforeEach(() => {
   localStorage.clear();
   progress.clear();
+});
+
+afterEach(() => {
+  cleanup();
+  language.choose('en');
 });
 
 /** Null if the design wins. */
@@ -29,28 +48,50 @@ function battle(design, down) {
   return null;
 }
 
-test('repairing the blamed line after each battle wins the finale on par', () => {
-  const { start, down, par } = TASKS.workshop;
-  const blamed: string[] = [];
-  for (let design = start, fault = battle(design, down); fault?.line; fault = battle(design, down)) {
-    blamed.push(fault.line);
-    design = { ...design, [fault.line]: TEXTBOOK[fault.line] };
-  }
-  expect(blamed.toSorted()).toEqual(['ask', 'numbers', 'raise', 'value']);
-  expect(blamed).toHaveLength(par - 1);
+const IDS = Object.keys(TASKS);
+const benchFor = (id, isDone = false) => new Bench(id, TASKS[id], isDone);
+
+function fill(bench, changes = {}) {
+  for (const line of bench.blanks) bench.write(line, { ...TEXTBOOK, ...changes }[line]);
+  return bench;
+}
+
+test.each(IDS)('%s starts blank, and every answer that a hint draws on wins', (id) => {
+  const { locked, answers, down } = TASKS[id];
+  expect(benchFor(id).blanks).toEqual(Object.keys(CHOICES).filter((line) => !(line in locked)));
+  for (const changes of answers) expect(battle({ ...TEXTBOOK, ...locked, ...changes }, down)).toBeNull();
 });
 
-test.each(['one-acceptance', 'never-raise', 'trust-first'] as const)(
-  '%s starts broken, and its hint leads to a win',
-  (id) => {
-    const { start, down, lock } = TASKS[id];
-    const remedy = lock?.remedy ?? 'ask';
-    expect(battle(start, down)?.line).toBe(lock?.line);
-    expect(choicesIn(TASKS[id])[remedy]?.some((choice) => battle({ ...start, [remedy]: choice }, down) === null)).toBe(
-      true,
+test.each([
+  ['workshop', { numbers: 'shared', ask: '3', value: 'own', raise: 'no' }, ['ask', 'numbers', 'raise', 'value']],
+  ['workshop', { accept: 'exactly', raise: 'no', store: 'memory' }, ['store']],
+  ['one-acceptance', {}, ['ask']],
+  ['never-raise', {}, ['accept']],
+  ['trust-first', {}, ['quorum']],
+  ['trust-first', { ask: '3', report: 'nothing' }, ['report']],
+])('in %s, a hint after each defeat repairs %o and leaves the sound lines alone', (id, changes, repaired) => {
+  const bench = fill(benchFor(id), changes);
+  for (let fault; (fault = battle(bench.design, TASKS[id].down));) {
+    expect(bench.hasHint).toBe(false);
+    bench.face();
+    bench.lose(fault);
+    expect(bench.hasHint).toBe(true);
+    bench.hint();
+  }
+  expect(bench.work.hinted.toSorted()).toEqual(repaired);
+});
+
+test.each(['en', 'zh'])('in %s, the right choice doesn’t stand out by its length', (locale) => {
+  language.choose(locale);
+  for (const [line, choices] of Object.entries(CHOICES)) {
+    const [right, ...wrong] = choices.map(
+      (choice) =>
+        planLines(planOf({ ...TEXTBOOK, [line]: choice })).find(({ id }) => id === LINE_IDS[line]).gap.words.length,
     );
-  },
-);
+    expect(right, line).toBeLessThanOrEqual(1.2 * Math.max(...wrong));
+    expect(right, line).toBeGreaterThanOrEqual(0.8 * Math.min(...wrong));
+  }
+});
 
 test('every choice reads differently, and every defeat by one changed line has a reason', () => {
   for (const [line, choices] of Object.entries(SANDBOX_CHOICES)) {
@@ -58,7 +99,8 @@ test('every choice reads differently, and every defeat by one changed line has a
     const texts = designs.map((design) => planLines(planOf(design)).find(({ id }) => id === LINE_IDS[line])?.text);
     expect(new Set(texts.filter(Boolean)).size).toBe(choices.length);
     for (const design of designs.slice(1).filter(({ accept }) => accept !== 'exactly')) {
-      expect(battle(design, 1)).toEqual({ line, words: expect.stringMatching(/\.$/) });
+      const fault = battle(design, 1);
+      expect([fault.line, faultWords(design, fault)]).toEqual([line, expect.stringMatching(/\.$/)]);
     }
   }
 });
@@ -86,18 +128,118 @@ test('under any design, every move is told and every legal move is on the board'
   }
 });
 
-test('a reload keeps the design, the battles and the hint, and damaged storage starts afresh', () => {
-  const bench = new Bench('never-raise', TASKS['never-raise']);
-  bench.face();
-  bench.face();
-  bench.design = { ...bench.design, accept: 'exactly' };
-  bench.isAided = true;
-  bench.save();
-  const again = new Bench('never-raise', TASKS['never-raise']);
-  expect([again.design, again.battles, again.stars.unaided, again.seed]).toEqual([bench.design, 1, false, bench.seed]);
+describe('coming back', () => {
+  test('a reload keeps the blanks, the hints, the order of the choices and the last defeat', () => {
+    const bench = benchFor('workshop');
+    bench.write('value', 'own');
+    bench.hint('store');
+    expect(benchFor('workshop').work).toEqual(bench.work);
+    expect(benchFor('workshop').blanks).toHaveLength(7);
 
-  for (const stored of ['x', '1 1 - raise=maybe', '1 1 - ask=3']) {
-    localStorage.setItem('workshop:never-raise', stored);
-    expect(new Bench('never-raise', TASKS['never-raise']).design).toEqual(TASKS['never-raise'].start);
-  }
+    fill(bench).face();
+    bench.lose(battle(bench.design, 1));
+    const again = benchFor('workshop');
+    expect(again.defeatWords).toContain('proposed its own anyway');
+    again.face();
+    expect([again.work.battles, again.hint(), again.stars.unaided]).toEqual([1, 'value', false]);
+  });
+
+  test.each([
+    ['workshop', '0.5 0 - numbers=shared,ask=3,value=own,raise=no'],
+    ['never-raise', '0.5 0 - raise=no'],
+    ['never-raise', 'x'],
+    ['never-raise', '1 1 - raise=maybe'],
+    ['never-raise', '1 1 - ask=3'],
+    ['never-raise', JSON.stringify({ ...blankWork(), draft: { raise: 'yes' } })],
+    ['workshop', JSON.stringify({ ...blankWork(), draft: { ask: '0' } })],
+    ['workshop', JSON.stringify({ ...blankWork(), draft: { ask: '2' }, isWon: true })],
+  ])('%s starts blank if it was only looked at, damaged or erased from the course: %s', (id, stored) => {
+    localStorage.setItem(`workshop:${id}`, stored);
+    expect(benchFor(id).work).toMatchObject({ battles: 0, isWon: false });
+    expect(benchFor(id).work.draft).toEqual({});
+  });
+
+  test('work that an earlier release stored opens whole, finished or not', () => {
+    localStorage.setItem('workshop:workshop', '0.5 2 aided ask=3,raise=no');
+    const bench = benchFor('workshop');
+    expect([bench.design, bench.blanks]).toEqual([{ ...TEXTBOOK, ask: '3', raise: 'no' }, []]);
+    expect(bench.work).toMatchObject({ battles: 2, isAided: true, isWon: false });
+    localStorage.setItem('workshop:workshop', '0.5 5 - ');
+    expect(benchFor('workshop', true).work).toMatchObject({ battles: 5, isAided: false, isWon: true });
+  });
+});
+
+describe('the page', () => {
+  const button = (name) => screen.getByRole('button', { name });
+  const blanks = () => screen.queryAllByRole('button', { name: /\(blank\)/ });
+  const offered = () => within(screen.getByRole('group')).getAllByRole('button');
+
+  test('shows the task and blank lines, with nothing that fills them', async () => {
+    render(Workshop, { id: 'workshop' });
+    screen.getByText(/^Never let two different attack times be chosen/);
+    screen.getByText('Win within 5 battles for a star.');
+    expect(blanks()).toHaveLength(9);
+    expect(document.querySelector('.editor').textContent).not.toMatch(/majority|quorum|highest|notebook|storage/);
+    await tap(button(/^Wait for replies/));
+    expect(offered().map((choice) => choice.getAttribute('aria-current'))).toEqual([null, null, null]);
+    await tap(button('any one of the generals'));
+    expect(document.activeElement).toBe(screen.getByRole('button', { name: /^Count/, expanded: true }));
+    button('Wait for replies from any one of the generals');
+    // The second half of a double tap.
+    await fireEvent.click(offered()[0], { detail: 2 });
+    expect(blanks()).toHaveLength(8);
+  });
+
+  test('the right choice has no fixed place', async () => {
+    const places = new Set();
+    for (let seed = 0; seed < 12; seed += 1) {
+      localStorage.setItem('workshop:workshop', JSON.stringify({ ...blankWork(), seed: `${seed}` }));
+      render(Workshop, { id: 'workshop' });
+      await tap(document.querySelector('.editor button'));
+      places.add(
+        [...document.querySelectorAll('[data-choice]')].findIndex(({ dataset }) => dataset.choice === 'unique'),
+      );
+      cleanup();
+    }
+    expect(places).toEqual(new Set([0, 1, 2]));
+  });
+
+  test('a battle doesn’t start with a blank line, which is named and opened', async () => {
+    render(Workshop, { id: 'never-raise' });
+    await tap(button('Hint'));
+    await tap(button('Face the red army'));
+    expect(screen.getByRole('alert').textContent).toBe(
+      '7 lines are still blank, starting with “Wait for replies from …”',
+    );
+    expect(document.activeElement).toBe(screen.getByRole('button', { name: /^Wait/, expanded: true }));
+    expect(benchFor('never-raise').work.battles).toBe(0);
+  });
+
+  test('a hint fills the open line, which is marked until the student rewrites it', async () => {
+    render(Workshop, { id: 'workshop' });
+    await tap(button(/^Before you reply/));
+    await tap(button('Hint'));
+    expect(blanks()).toHaveLength(8);
+    await tap(button(/in your notebook.*From a hint/));
+    await tap(button(/to memory/));
+    expect(screen.queryByText('From a hint')).toBeNull();
+    expect(benchFor('workshop').stars.unaided).toBe(false);
+  });
+
+  test('a student who has won returns to their result, and starts over from blank lines', async () => {
+    const bench = fill(benchFor('workshop'));
+    bench.face();
+    bench.win();
+    progress.finish('workshop', { stars: bench.stars });
+    render(Workshop, { id: 'workshop' });
+    screen.getByText('You have built Paxos, line for line.');
+    await tap(button('Start over'));
+    expect([blanks().length, progress.isDone('workshop')]).toEqual([9, true]);
+  });
+
+  test('a search that found no attack shows no figure without its words', () => {
+    const result = { found: solve(attackOn({ ...TEXTBOOK, ask: '3' })) };
+    const { container } = render(SearchStatus, { search: { progress: null, failed: false, result } });
+    expect(container.textContent.trim()).toMatch(/^The red army tried every attack, in [\d,]+ positions, \D+$/);
+  });
 });

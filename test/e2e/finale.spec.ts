@@ -56,34 +56,40 @@ test('a student completes the proof and takes the exam', async ({ page }) => {
   expect(Object.keys(items).sort()).toEqual(['exam', 'why-highest']);
 });
 
-test('a student repairs the workshop’s design until the red army is beaten @journey', async ({ page }) => {
+test('a student writes a design from blank lines, and repairs it until the red army is beaten @journey', async ({
+  page,
+}) => {
   const press = async (...names: readonly (string | RegExp)[]): Promise<void> => {
     for (const name of names) await activate(page, page.getByRole('button', { name }).first());
   };
   await page.goto('/course/assemble');
-  await press('Face the red army', 'Skip to the result');
-  await expect(page.getByText('Two different attack times are chosen.')).toBeVisible();
-  await press('Repair the plan', 'Hint');
-  await expect(page.getByText('At fault:')).toBeVisible();
-  await press(/Use number 1/, /nobody has used/, /time that you want/);
+  const task = page.getByText(/^Never let two different attack times/);
+  await press('Face the red army');
+  await expect(page.getByRole('alert')).toContainText('9 lines are still blank');
+  await press(
+    /^the number that all/,
+    /^every one of/,
+    /^the generals who replied in this/,
+    /^the one with the highest/,
+  );
   await check(page, 'the workshop');
-  await press(/highest number/);
 
   await page.reload();
+  await press(/^In your reply/, /and its number$/, /exactly n$/, /^keep your promise/, /^put all/, /^a majority/);
+  const [header, shown] = [await page.getByRole('banner').boundingBox(), await task.boundingBox()];
+  expect(shown?.y).toBeGreaterThanOrEqual(header?.height ?? Infinity);
+  await press('Face the red army', 'Skip to the result');
+  await expect(page.getByText('Two officers both used #1')).toBeVisible();
+  await expect(task).toBeInViewport({ ratio: 1 });
+  await press('Repair the plan', 'Hint');
+  await expect(page.getByRole('button', { name: /new in every round.*From a hint/ })).toBeFocused();
   await press('Face the red army');
   await expect(page.getByText('The red army tried every attack')).toBeVisible();
   await check(page, 'a search that ran out');
   await press('Now lose a general', 'Skip to the result');
   await expect(page.getByText('waits forever for a reply')).toBeVisible();
-  await press('Repair the plan', /from all the generals/, /from a majority of generals/);
-  await press(
-    /^Accept n unless/,
-    /exactly n/,
-    'Face the red army',
-    'Now lose a general',
-    'Skip to the result',
-    'Take the victory',
-  );
+  await press('Repair the plan', /^Wait for replies/, /^a majority/);
+  await press('Face the red army', 'Now lose a general', 'Skip to the result', 'Take the victory');
   await expect(page.getByText('a Paxos of your own')).toBeVisible();
   const { items } = JSON.parse((await page.evaluate(() => localStorage.getItem('progress'))) ?? '');
   expect(items.workshop.stars).toEqual({ solved: true, par: true, unaided: false });

@@ -62,6 +62,8 @@ test('a code may be typed in any form, and everyone sees the seats fill', async 
   await expect(page.getByText('5 of 6 seats free')).toBeVisible();
 
   const begin = host.button('Start game');
+  await page.setViewportSize({ width: 360, height: 640 });
+  await expect(begin).toBeInViewport({ ratio: 1 });
   await expect(begin).toBeDisabled();
   await expect(begin).toHaveAccessibleDescription('You can’t start yet: 5 seats are still empty.');
   await host.button('Put bots in the 5 empty seats').click();

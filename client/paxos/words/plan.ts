@@ -9,7 +9,7 @@ import {
 } from '../../../shared/paxos/puzzles/plan.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { terms } from '../../i18n/terms.svelte.ts';
-import type { PlanSection } from '../../parts/plan-sections.ts';
+import type { Gap, PlanSection } from '../../parts/plan-sections.ts';
 
 export type PlanRole = 'proposer' | 'acceptor' | 'learner';
 
@@ -19,6 +19,7 @@ export interface PlanLine {
   readonly text: string;
   /** What the textbook calls this step. Empty if it has no name there. */
   readonly term: string;
+  readonly gap?: Gap;
 }
 
 type Words<Field extends Exclude<keyof Plan, 'raise'>> = Readonly<Record<NonNullable<Plan[Field]>, () => string>>;
@@ -34,11 +35,6 @@ const WAIT: Words<'wait'> = {
   'first-general': m.pseudocode_wait_first_general,
   majority: m.pseudocode_wait_majority,
   all: m.pseudocode_wait_all,
-};
-const COUNT: Words<'count'> = {
-  generals: m.pseudocode_count_generals,
-  letters: m.pseudocode_count_letters,
-  'any-round': m.pseudocode_count_any_round,
 };
 const PICK: Words<'pick'> = {
   own: m.pseudocode_pick_own,
@@ -61,11 +57,6 @@ const PROMISE: Words<'promise'> = {
   any: m.pseudocode_promise_any,
   higher: m.pseudocode_promise,
 };
-const REPORT: Words<'report'> = {
-  accepted: m.pseudocode_report_accepted,
-  promised: m.pseudocode_report_promised,
-  nothing: m.pseudocode_report_nothing,
-};
 const ACCEPT: Words<'accept'> = {
   all: m.pseudocode_accept_all,
   first: m.pseudocode_accept_first,
@@ -84,60 +75,36 @@ const STORE: Words<'storage'> = {
 };
 
 export function planLines(plan: Plan): readonly PlanLine[] {
+  if (isSpelledOut(plan)) return designLines(plan);
   const [numbered, asks, promises] = [hasNumbers(plan), hasPhaseOne(plan), hasPromises(plan)];
   const line = (id: LineId, role: PlanRole, text: string | false | undefined, term: string | false): PlanLine[] =>
     typeof text === 'string' ? [{ id, role, text, term: term === false ? '' : term }] : [];
-  // In a design, a term that came and went with the choice would give the textbook's away.
-  const spelled = isSpelledOut(plan);
-  const number = spelled && plan.numbers === 'own' ? m.pseudocode_number_fresh : NUMBER[plan.numbers];
-  const raise = plan.raise === false ? m.pseudocode_raise_no : m.pseudocode_raise;
   const propose = numbered ? m.pseudocode_propose : m.pseudocode_propose_plain;
   return [
-    line('number', 'proposer', numbered && number(), m.pseudocode_term_ballot()),
+    line('number', 'proposer', numbered && NUMBER[plan.numbers](), m.pseudocode_term_ballot()),
     line('prepare', 'proposer', asks && m.pseudocode_prepare(), m.pseudocode_term_1a()),
-    line(
-      'wait',
-      'proposer',
-      (asks || spelled) && waitWords(plan),
-      (spelled || plan.wait === 'majority') && m.pseudocode_term_quorum(),
-    ),
-    line('count', 'proposer', asks && spelled && COUNT[plan.count](), false),
+    line('wait', 'proposer', asks && waitWords(plan), plan.wait === 'majority' && m.pseudocode_term_quorum()),
     line('pick', 'proposer', PICK[asks ? plan.pick : 'own'](), m.pseudocode_term_value()),
     line('propose', 'proposer', propose(), asks && m.pseudocode_term_2a()),
     line('retry', 'proposer', plan.refused && RETRY[plan.refused](), false),
-    line('promise', 'acceptor', asks && promiseWords(plan), m.pseudocode_term_1b()),
-    line('report', 'acceptor', asks && plan.report && REPORT[plan.report](), false),
+    line('promise', 'acceptor', asks && PROMISE[plan.promise](), m.pseudocode_term_1b()),
     line('accept', 'acceptor', acceptWords(plan, promises), asks && m.pseudocode_term_2b()),
-    line('raise', 'acceptor', numbered && spelled && raise(), false),
     line(
       'store',
       'acceptor',
       plan.storage && STORE[plan.storage](),
-      (spelled || plan.storage !== 'nothing') && m.pseudocode_term_storage(),
+      plan.storage !== 'nothing' && m.pseudocode_term_storage(),
     ),
-    line(
-      'chosen',
-      'learner',
-      chosenWords(plan, numbered),
-      (spelled || plan.chosen === 'majority') && m.pseudocode_term_quorum(),
-    ),
+    line('chosen', 'learner', chosenWords(plan, numbered), plan.chosen === 'majority' && m.pseudocode_term_quorum()),
   ].flat();
 }
 
-function waitWords(plan: Plan): string {
-  const { wait, count } = plan;
-  if (count === 'generals' || isSpelledOut(plan) || (wait !== 'majority' && wait !== 'all')) return WAIT[wait]();
+function waitWords({ wait, count }: Plan): string {
+  if (count === 'generals' || (wait !== 'majority' && wait !== 'all')) return WAIT[wait]();
   return wait === 'all' ? m.pseudocode_wait_all_letters() : m.pseudocode_wait_letters();
 }
 
-function promiseWords(plan: Plan): string {
-  if (!isSpelledOut(plan)) return PROMISE[plan.promise]();
-  return plan.promise === 'none' ? m.pseudocode_promise_never() : m.pseudocode_promise_alone();
-}
-
-function acceptWords(plan: Plan, promises: boolean): string {
-  const { accept, promise } = plan;
-  if (accept === 'higher' && isSpelledOut(plan)) return m.pseudocode_accept_at_least();
+function acceptWords({ accept, promise }: Plan, promises: boolean): string {
   if (promise === 'first') return m.pseudocode_accept_locked();
   return promises && accept === 'higher' ? m.pseudocode_accept() : ACCEPT[accept]();
 }
@@ -146,6 +113,68 @@ function chosenWords({ chosen }: Plan, numbered: boolean): string {
   if (chosen === 'one') return m.pseudocode_chosen_one();
   if (chosen === 'all') return m.pseudocode_chosen_all();
   return numbered ? m.pseudocode_chosen() : m.pseudocode_chosen_plain();
+}
+
+/**
+ * The words that fill the gaps in a design's lines. A line's choices are alike in form and length, and don't repeat the
+ * puzzles' sentences, so that only their meaning tells them apart.
+ */
+const GENERALS = { nobody: m.design_none, one: m.design_one, majority: m.design_majority, all: m.design_all };
+const FILLINGS: Readonly<Partial<Record<LineId, Partial<Record<string, () => string>>>>> = {
+  number: { own: m.design_number_own, shared: m.design_number_shared, forgotten: m.design_number_forgotten },
+  wait: GENERALS,
+  count: { generals: m.design_count_generals, letters: m.design_count_letters, 'any-round': m.design_count_any_round },
+  pick: { highest: m.design_pick_highest, first: m.design_pick_first, own: m.design_pick_own },
+  promise: { higher: m.design_promise_higher, none: m.design_promise_none },
+  report: { accepted: m.design_report_accepted, promised: m.design_report_promised, nothing: m.design_report_nothing },
+  accept: {
+    higher: m.design_accept_higher,
+    promised: m.design_accept_promised,
+    all: m.design_accept_all,
+    first: m.design_accept_first,
+  },
+  raise: { yes: m.design_raise_yes, no: m.design_raise_no },
+  store: { both: m.design_store_both, nothing: m.design_store_nothing },
+  chosen: GENERALS,
+};
+/** Stands for the gap while a sentence is cut in two. */
+const GAP = '\0';
+
+/** Each line that a design decides is a sentence with a gap. */
+function designLines(plan: Plan): readonly PlanLine[] {
+  const [numbered, asks] = [hasNumbers(plan), hasPhaseOne(plan)];
+  const fixed = (id: LineId, text: string, term: string): PlanLine => ({ id, role: 'proposer', text, term });
+  const filled = (
+    id: LineId,
+    role: PlanRole,
+    sentence: (params: { gap: string }) => string,
+    choice = '',
+    term = '',
+  ): PlanLine => {
+    const words = FILLINGS[id]?.[choice]?.() ?? '';
+    const [before = '', after = ''] = sentence({ gap: GAP }).split(GAP);
+    return { id, role, text: before + words + after, term, gap: { before, words, after } };
+  };
+  return [
+    numbered && filled('number', 'proposer', m.design_number, plan.numbers, m.pseudocode_term_ballot()),
+    asks && fixed('prepare', m.design_prepare(), m.pseudocode_term_1a()),
+    filled('wait', 'proposer', m.design_wait, plan.wait, m.pseudocode_term_quorum()),
+    asks && filled('count', 'proposer', m.design_count, plan.count),
+    asks
+      ? filled('pick', 'proposer', m.design_pick, plan.pick, m.pseudocode_term_value())
+      : fixed('pick', m.pseudocode_pick_own(), m.pseudocode_term_value()),
+    fixed(
+      'propose',
+      numbered ? m.pseudocode_propose() : m.pseudocode_propose_plain(),
+      asks ? m.pseudocode_term_2a() : '',
+    ),
+    asks && filled('promise', 'acceptor', m.design_promise, plan.promise, m.pseudocode_term_1b()),
+    asks && filled('report', 'acceptor', m.design_report, plan.report),
+    filled('accept', 'acceptor', m.design_accept, plan.accept, asks ? m.pseudocode_term_2b() : ''),
+    numbered && filled('raise', 'acceptor', m.design_raise, plan.raise === false ? 'no' : 'yes'),
+    filled('store', 'acceptor', m.design_store, plan.storage, m.pseudocode_term_storage()),
+    filled('chosen', 'learner', m.design_chosen, plan.chosen, m.pseudocode_term_quorum()),
+  ].filter((line) => line !== false);
 }
 
 /** The heading of a role's lines, and the textbook's word for the role. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { freshRounds, startOf, type Challenge } from '../../../shared/paxos/puzzles/challenge.ts';
   import { outageOf, type Design } from '../../../shared/paxos/puzzles/design.ts';
   import type { Types } from '../../../shared/paxos/puzzles/model.ts';
@@ -13,7 +13,7 @@
   import { Search } from '../../puzzles/search.svelte.ts';
   import SearchStatus from '../../puzzles/SearchStatus.svelte';
   import kit from '../puzzles/kit.ts';
-  import { faultOf, type Fault } from './faults.ts';
+  import { faultOf, faultWords, type Fault } from './faults.ts';
 
   /** A design faces the red army. The search first tries to get two times chosen, and then to stop any being chosen. */
   interface Props {
@@ -43,7 +43,7 @@
   $effect(() => safety.start(attack, played));
   $effect(() => (isSafe ? liveness.start(outage) : undefined));
   $effect(() => {
-    if (test === 'liveness' && isLive) onwon?.();
+    if (test === 'liveness' && isLive) untrack(() => onwon?.());
   });
 
   /** The red army's moves, and then a fresh round: the one that fails, if any does. */
@@ -69,7 +69,7 @@
     from={played.length}
     intro={m.workshop_attack_found({ count: safety.win.length })}
   >
-    {#snippet verdict()}<Note tone="bad"><b>{m.workshop_split()}</b> {fault.words}</Note>{/snippet}
+    {#snippet verdict()}<Note tone="bad"><b>{m.workshop_split()}</b> {faultWords(design, fault)}</Note>{/snippet}
     {#snippet onward()}{@render lost(fault, split)}{/snippet}
   </FilmScreen>
 {:else if test === 'liveness' && (isLive || liveness.win !== null)}
@@ -84,7 +84,7 @@
   >
     {#snippet verdict()}
       {#if isLive}<Note tone="good">{down === 1 ? m.workshop_survives() : m.workshop_decides()}</Note>
-      {:else}<Note tone="bad"><b>{m.workshop_stuck()}</b> {fault.words}</Note>{/if}
+      {:else}<Note tone="bad"><b>{m.workshop_stuck()}</b> {faultWords(design, fault)}</Note>{/if}
     {/snippet}
     {#snippet onward()}{#if isLive}{@render won()}{:else}{@render lost(fault, null)}{/if}{/snippet}
   </FilmScreen>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { SANDBOX_CHOICES } from '../../../shared/paxos/puzzles/design.ts';
+  import { SANDBOX_CHOICES, type Line } from '../../../shared/paxos/puzzles/design.ts';
   import type { Types } from '../../../shared/paxos/puzzles/model.ts';
   import {
     challengeOf,
@@ -28,7 +28,7 @@
   import kit from '../puzzles/kit.ts';
   import Battle from './Battle.svelte';
   import DesignEditor from './DesignEditor.svelte';
-  import { faultOf } from './faults.ts';
+  import { faultOf, faultWords } from './faults.ts';
 
   const linked = readQuery(searchOf);
   let sandbox = $state.raw(linked.sandbox);
@@ -53,6 +53,10 @@
   function change(changes: Partial<Sandbox>): void {
     sandbox = { ...sandbox, ...changes };
     attempt = new Attempt(kit, challengeOf(sandbox));
+  }
+
+  function rewrite(line: Line, choice: string): void {
+    if (sandbox.design[line] !== choice) change({ design: { ...sandbox.design, [line]: choice } });
   }
 
   function share(): void {
@@ -96,12 +100,7 @@
     <Screen heading={m.sandbox_heading()} isWide>
       {#if !linked.isWhole && sandbox === linked.sandbox}<Note tone="bad">{m.sandbox_link_damaged()}</Note>{/if}
       <p>{m.sandbox_words()}</p>
-      <DesignEditor
-        design={sandbox.design}
-        choices={SANDBOX_CHOICES}
-        seed="sandbox"
-        onchange={(design) => change({ design })}
-      />
+      <DesignEditor design={sandbox.design} choices={SANDBOX_CHOICES} seed="sandbox" onpick={rewrite} />
       <div class="wrap-2-4">
         <Choice
           legend={m.sandbox_generals()}
@@ -129,7 +128,9 @@
       intro={m.puzzle_how()}
       won={{
         heading: m.puzzle_won({ count: attempt.moves.length }),
-        words: attempt.isWon ? faultOf(sandbox.design, attempt.challenge, attempt.moves).words : '',
+        words: attempt.isWon
+          ? faultWords(sandbox.design, faultOf(sandbox.design, attempt.challenge, attempt.moves))
+          : '',
       }}
     >
       {#snippet unaided()}

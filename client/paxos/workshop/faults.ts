@@ -26,15 +26,17 @@ const OUTAGES: Reasons = {
 };
 
 export interface Fault {
-  readonly line: Line | undefined;
-  readonly words: string;
+  readonly line?: Line | undefined;
+  /** Whether two different attack times were chosen, or none could be. */
+  readonly goal: 'split' | 'outage';
 }
 
 export function faultOf(design: Design, challenge: Challenge, win: readonly Move[]): Fault {
-  const line = lineAtFault(design, challenge, win);
-  if (line === undefined) return { line, words: '' };
-  const reasons: Partial<Record<string, () => string>> | undefined = (
-    challenge.goal.kind === 'split' ? SPLITS : OUTAGES
-  )[line];
-  return { line, words: reasons?.[design[line]]?.() ?? '' };
+  return { line: lineAtFault(design, challenge, win), goal: challenge.goal.kind === 'split' ? 'split' : 'outage' };
+}
+
+export function faultWords(design: Design, { line, goal }: Fault): string {
+  if (line === undefined) return '';
+  const reasons: Partial<Record<string, () => string>> | undefined = (goal === 'split' ? SPLITS : OUTAGES)[line];
+  return reasons?.[design[line]]?.() ?? '';
 }

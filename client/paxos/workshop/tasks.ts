@@ -2,6 +2,7 @@
 import type { WorkshopId } from '../../../shared/course/course.ts';
 import {
   CHOICES,
+  LINES,
   TEXTBOOK,
   writeDesign,
   type Choices,
@@ -10,46 +11,50 @@ import {
 } from '../../../shared/paxos/puzzles/design.ts';
 import { m } from '../../i18n/generated/messages.js';
 
+/** A design that is being written. A line that is left out is blank. */
+export type Draft = Partial<Design>;
+
 export interface Task {
-  readonly start: Design;
-  /** A line that can't be changed, and the line that makes up for it. */
-  readonly lock?: { readonly line: Line; readonly remedy: Line };
+  /** The lines that can't be changed. All the others start blank. */
+  readonly locked: Draft;
+  /** Winning designs, for hints. Each lists what it changes in Paxos, besides the locked lines. */
+  readonly answers: readonly [Draft, ...Draft[]];
   /** How many generals the design must manage without. */
   readonly down: 0 | 1;
-  /** The most battles that earn the second star: one for each fault, and one to win. */
+  /** The most battles that earn the second star. */
   readonly par: number;
   readonly brief: () => string;
   readonly takeaway: (design: Design) => string;
 }
 
 export const TASKS: Readonly<Record<WorkshopId, Task>> = {
-  // Asking every general hides the unraised promise, so that attack appears only once the rest is repaired.
   workshop: {
-    start: { ...TEXTBOOK, numbers: 'shared', ask: '3', value: 'own', raise: 'no' },
+    locked: {},
+    answers: [{}, { accept: 'exactly' }, { accept: 'exactly', raise: 'no' }],
     down: 1,
     par: 5,
     brief: m.workshop_brief,
     takeaway: (design) => (writeDesign(design) === '' ? m.workshop_textbook() : m.workshop_variant()),
   },
   'one-acceptance': {
-    start: { ...TEXTBOOK, quorum: '1' },
-    lock: { line: 'quorum', remedy: 'ask' },
+    locked: { quorum: '1' },
+    answers: [{ ask: '3' }],
     down: 0,
     par: 2,
     brief: m.workshop_one_acceptance_brief,
     takeaway: () => m.workshop_one_acceptance_takeaway(),
   },
   'never-raise': {
-    start: { ...TEXTBOOK, raise: 'no' },
-    lock: { line: 'raise', remedy: 'accept' },
+    locked: { raise: 'no' },
+    answers: [{ accept: 'exactly' }],
     down: 1,
     par: 2,
     brief: m.workshop_never_raise_brief,
     takeaway: () => m.workshop_never_raise_takeaway(),
   },
   'trust-first': {
-    start: { ...TEXTBOOK, value: 'first' },
-    lock: { line: 'value', remedy: 'quorum' },
+    locked: { value: 'first' },
+    answers: [{ quorum: '3' }, { ask: '3' }],
     down: 0,
     par: 2,
     brief: m.workshop_trust_first_brief,
@@ -57,6 +62,20 @@ export const TASKS: Readonly<Record<WorkshopId, Task>> = {
   },
 };
 
-export function choicesIn({ lock }: Task): Choices {
-  return lock === undefined ? CHOICES : { ...CHOICES, [lock.line]: [] };
+/** The lines that the student writes, in reading order. */
+export function linesIn({ locked }: Task): readonly Line[] {
+  return LINES.filter((line) => line in CHOICES && !(line in locked));
+}
+
+export function choicesIn(task: Task): Choices {
+  const all: Choices = CHOICES;
+  return Object.fromEntries(linesIn(task).map((line) => [line, all[line]]));
+}
+
+/** The winning design that keeps the most of a draft, and the lines in which the two differ. */
+export function nearestAnswer(task: Task, draft: Draft): { answer: Design; differing: readonly Line[] } {
+  return task.answers
+    .map((changes) => ({ ...TEXTBOOK, ...task.locked, ...changes }))
+    .map((answer) => ({ answer, differing: linesIn(task).filter((line) => draft[line] !== answer[line]) }))
+    .reduce((best, other) => (other.differing.length < best.differing.length ? other : best));
 }

@@ -25,7 +25,11 @@
     <h2 class="heading-5">{m.mission_title({ number: mission.number + 1 })}</h2>
     {#if seconds !== null}<p role="timer">{m.mission_next_in({ seconds })}</p>{/if}
     {#if view.you.host && view.class === null}
-      <PinnedBar><button class="button primary main-button" onclick={() => void model.arrange({ type: 'start' })}>{m.mission_start()}</button></PinnedBar>
+      <PinnedBar>
+        <button class="button primary main-button" onclick={() => void model.arrange({ type: 'start' })}>
+          {m.mission_start()}
+        </button>
+      </PinnedBar>
     {:else if seconds === null && kept !== undefined}
       <button class="button primary" onclick={() => void model.arrange({ type: 'bot', seat: kept.seat, on: false })}>
         {m.room_take_back()}
