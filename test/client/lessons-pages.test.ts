@@ -111,6 +111,6 @@ describe('the glossary', () => {
 test.each(['en', 'zh'])('the lab offers the file that its first command installs: %s', (locale) => {
   language.choose(locale);
   const { container } = render(LabPage);
-  const [, file] = /^npm install --global \.\/(\S+)/.exec(container.querySelector('pre').textContent);
+  const [, file] = /^npm install .* \.\/(\S+)/.exec(container.querySelector('pre').textContent);
   expect(container.querySelector('a[download]').getAttribute('href')).toBe(`/${file}`);
 });
