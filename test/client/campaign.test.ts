@@ -195,7 +195,7 @@ describe('honours', () => {
     expect(lines(nights, records)).toEqual([
       'Master planner: Proposed the time that was chosen on one night',
       'Team player: Gave up their own time for the winning one on one night',
-      'Worthy foe: Caught 4 messengers as the red army',
+      'Worthy foe: Captured 4 messengers as the red army',
     ]);
   });
 

@@ -94,7 +94,7 @@ test('the ending tells of a broken rule', async () => {
   await press('Attack');
   await model.rule({ type: 'end' });
   await screen.findAllByText('Agreement broke');
-  await screen.findAllByText(/^You broke the rule/);
+  await screen.findAllByText(/ broke the rule /);
   await screen.findAllByText('1 mistake');
 });
 

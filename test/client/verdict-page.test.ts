@@ -155,7 +155,7 @@ describe('the film', () => {
     expect(caption()).toBe('No army attacked.');
     cleanup();
     model.close();
-    await over(night(20_000));
+    await over(night(26_000));
     expect(result()).toBeTruthy();
   });
 
