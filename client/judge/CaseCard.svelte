@@ -1,9 +1,12 @@
 <script lang="ts">
   import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import type { SessionIndex } from '../../shared/replay/session-index.ts';
+  import { readText } from '../browser/read-file.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
+  import { openRecord } from '../replay/open-session.ts';
   import type { Case } from './judged-files.svelte.ts';
   import FlawNote from './FlawNote.svelte';
   import VerdictSheet from './VerdictSheet.svelte';
@@ -12,6 +15,20 @@
 
   const protocols = offeredProtocols();
   const finding = $derived(one.finding);
+
+  /** A longer record would freeze the page, so it is told from its verdict alone. */
+  const MOST_EVENTS = 2000;
+
+  let index = $state.raw<SessionIndex | null>(null);
+  $effect(() => {
+    if (finding.state === 'judged' && finding.extent.events <= MOST_EVENTS) void open(one.content).catch(() => null);
+  });
+
+  async function open(content: Case['content']): Promise<void> {
+    const file = await readText(content, 'record');
+    const opened = file.ok ? await openRecord(protocols, file.text) : null;
+    if (opened?.ok === true) index = opened.session.index;
+  }
 </script>
 
 <article
@@ -37,7 +54,7 @@
     <p class="eyebrow">{m.judging_short()}</p>
   {:else if finding.state === 'judged'}
     {#if !finding.extent.ended}<p class="quiet">{m.record_unended()}</p>{/if}
-    <WithProtocol of={finding.verdict} full><VerdictSheet verdict={finding.verdict} under={3} /></WithProtocol>
+    <WithProtocol of={finding.verdict} full><VerdictSheet verdict={finding.verdict} {index} under={3} /></WithProtocol>
     <p>
       <button
         class="button primary"

@@ -18,6 +18,8 @@
   let { charges, showsId = true }: Props = $props();
 
   const goTo = goToOffered();
+  const mistakes = $derived(charges.filter(({ kind }) => kind === 'mistake'));
+  const others = $derived(charges.filter(({ kind }) => kind !== 'mistake'));
   const SEVERITIES = {
     unsafe: { word: m.severity_unsafe, means: m.severity_unsafe_means },
     belief: { word: m.severity_belief, means: m.severity_belief_means },
@@ -26,9 +28,11 @@
   };
 </script>
 
-{#if charges.length > 0}
+{#snippet list(some: readonly Charge[])}
   <ul>
-    {#each charges as { kind, words, rule, severity, seqs, sequels, isBlamed, isOwn }, i (i)}
+    {#each some as { kind, words, rule, severity, seqs, sequels, isBlamed, isOwn }, i (i)}
+      <!-- A rule is explained once, and the reader's own verdict has done that already. -->
+      {@const explains = some.findIndex((one) => one.rule === rule) === i && !(showsId && isOwn)}
       <li class="charge stack-3">
         {#if kind === 'safe'}<Icon name="check" />{:else}<RuleMark {rule} {severity} />{/if}
         <div class="stack-1">
@@ -52,8 +56,7 @@
             {/if}
             {#if isBlamed}<b class="unsafe">{m.verdict_blamed()}</b>{/if}
           </p>
-          <!-- The reader's own verdict has explained it already. -->
-          {#if !(showsId && isOwn)}<dl>
+          {#if explains}<dl>
               {#if kind !== 'rain'}
                 <dt class="muted">{m.label_done()}</dt>
                 <dd>{ruleWords(rule, 'done')}</dd>
@@ -71,6 +74,12 @@
       </li>
     {/each}
   </ul>
+{/snippet}
+
+{#if mistakes.length > 0}{@render list(mistakes)}{/if}
+{#if others.length > 0}
+  <p class="heading-3-tight">{m.verdict_not_mistakes()}</p>
+  {@render list(others)}
 {/if}
 
 <style>

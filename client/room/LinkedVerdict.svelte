@@ -28,5 +28,5 @@
   }
 </script>
 
-<VerdictSheet {verdict} told={story} under={3} />
+<div class="stack-3"><VerdictSheet {verdict} told={story} under={3} /></div>
 {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}

@@ -106,6 +106,7 @@ describe.each([
       expect(story.credits.length > 0 && !earned[0], seed).toBe(false);
       expect(story.cause, seed).not.toEqual([]);
       const attackers = story.battle.orders.filter(({ fate }) => fate !== 'stays').map(({ seat }) => seat);
+      expect(story.battle.won && !earned[0], seed).toBe(false);
       expect(attackers, seed).toEqual(oracle.attackers(verdict));
 
       const red = asRed(story);

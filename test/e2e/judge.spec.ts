@@ -17,7 +17,7 @@ test('a dropped record is judged in words', async ({ page }) => {
   await expect(card).toContainText(/Agreement broke: .* were chosen/);
   await expect(card.getByText('A cause of this ending')).toBeVisible();
   await expect(card.getByRole('img', { name: 'Rule O3' })).toHaveCount(1);
-  await expect(card).toContainText('Army 3 broke the rule “Never attack on a guess”');
+  await expect(card).toContainText(/ordered the attack at .* on a guess/);
   await expect(page.getByRole('status')).toContainText('fatal.jsonl: Agreement broke:');
 });
 

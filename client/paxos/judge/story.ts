@@ -5,6 +5,7 @@ import type { Account, Army } from '../../../shared/paxos/account/account.ts';
 import type { Deed } from '../../../shared/paxos/account/credits.ts';
 import type { Insight } from '../../../shared/paxos/account/insight.ts';
 import type { Point } from '../../../shared/paxos/account/points.ts';
+import { seatingAt } from '../../../shared/replay/account.ts';
 import type { Battle } from '../../board/battle.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Fact, Reader, Story } from '../../replay/story.ts';
@@ -19,9 +20,12 @@ export function storyOf(account: Account, reader: Reader): Story {
   const telling = { ...voiceOf(account, reader, letterLabel), account, cast };
   const { ending, attacked, stars } = account;
   const isFought = ending !== 'chosen';
-  const insight = seat === null || plain ? null : account.insights[seat];
+  const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
+  const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
+  const insight = seat === null || plain || wasCovered ? null : account.insights[seat];
   const isLucky = attacked !== null && !stars.agreed;
   const orders = ordersWords(account.armies).map(cast.sentence).join(' ');
+  const headline = plain ? plainHeadline(account) : { words: headlineWords(telling), won: account.won };
   const miss = { broken: m.dawn_miss_broken, undecided: m.reason_undecided, consensus: m.dawn_miss_battle };
   const shortfall = shortfalls(telling).slice(0, 2).map(cast.sentence).join(' ') || m.dawn_miss_no_plan();
   return {
@@ -32,12 +36,12 @@ export function storyOf(account: Account, reader: Reader): Story {
       },
       (mistake: Account['mistakes'][number]) => mistakeWords(mistake, telling),
     ),
-    headline: plain ? plainHeadline(account) : { words: headlineWords(telling), won: account.won },
-    outcome: plain ? plainHeadline(account).words : outcomeWords(account),
+    headline,
+    outcome: plain ? headline.words : outcomeWords(account),
     cause: plain ? plainCause(telling) : causeWords(telling),
     beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
-    battle: isFought ? battleOf(account) : null,
+    battle: isFought ? battleOf(account, headline.won === true) : null,
     credits: telling.credits(account.deeds, deedWords),
     facts: factsOf(account),
     insight: insight ? insightWords(insight, cast) : null,
@@ -108,7 +112,9 @@ function causeWords(telling: Telling): readonly string[] {
     return [...(luck === null ? [] : [luck]), ...telling.blame((one) => whatIfWords(one, telling))];
   const guesses = ending === 'astray' ? ordersWords(armies.filter(({ basis }) => basis === 'guess')) : [];
   if (cause.length > 0) return [...cause.map((point) => pointWords(point, telling)), ...guesses];
-  return [chosen[0] === undefined ? m.chosen_none() : m.reason_chosen(chosen[0]), ...guesses];
+  // Without the record, only the verdict's facts can explain the result.
+  if (chosen.length === 0) return [m.chosen_none()];
+  return account.stars.together || ending === 'astray' ? ordersWords(armies) : shortfalls(telling).slice(0, 2);
 }
 
 function whatIfWords(blamed: Violation, telling: Telling): readonly string[] {
@@ -185,10 +191,10 @@ function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): re
   });
 }
 
-function battleOf({ armies, attacked, ending }: Account): Battle {
+/** The sun rises only if the headline is a success, and not whenever the orders happen to match. */
+function battleOf({ armies, attacked }: Account, won: boolean): Battle {
   return {
-    // The sun doesn't rise over two chosen times, even if the orders happened to match.
-    won: attacked !== null && ending !== 'broken',
+    won,
     orders: armies.map(({ army, value }) => ({
       seat: acceptorOf(army),
       words: value === null ? m.army_holds() : m.army_attacks({ value }),
