@@ -62,17 +62,16 @@ function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: Pro
     : { type: 'keep-rule' };
 }
 
-/** The last unsafe move that a pair's round relied on. If that round was fair, the one whose time it adopted is searched. */
+/** The last unsafe move that a pair's round relied on. If that round was fair, the one behind the time that it adopted. */
 export function lastSlipBehind(game: Game, pair: Pair): Violation | undefined {
   const ballot = ballotFor(game, pair);
   if (ballot === undefined) return undefined;
-  const { promises, proposal, report } = ballot;
+  const { promises, proposal } = ballot;
   const moves = [...promises.map(({ sent }) => sent), proposal?.seq, ...votesFor(game, pair).map(({ seq }) => seq)];
   const slip = game.verdict.violations.findLast(
     ({ seq, severity, world }) => severity === 'unsafe' && world !== true && moves.includes(seq),
   );
-  const origin = report?.letter.accepted;
-  return slip ?? (origin && origin.n < pair.n ? lastSlipBehind(game, origin) : undefined);
+  return slip ?? taintedIn(game).find((one) => samePair(one.pair, pair))?.mistake;
 }
 
 /** The proposals that rest on an unsafe move: the proposal itself, a promise that it relied on, or an earlier such proposal. */

@@ -51,10 +51,12 @@ function detailed(game: Game, mistake: Mistake): Mistake {
       if (letter.kind === 'prepare') return { ...mistake, letter };
       const { value } = letter;
       const copied =
-        letter.kind === 'announce'
+        mistake.rule === 'O8'
           ? repliedTwice(game, mistake, 'accepted', { value })
-          : repliedTwice(game, mistake, 'promise', { n: letter.n });
-      return { ...mistake, letter, value, copied: mistake.rule === 'O1' || mistake.rule === 'O8' ? copied : undefined };
+          : mistake.rule === 'O1' && letter.kind === 'accept'
+            ? repliedTwice(game, mistake, 'promise', { n: letter.n })
+            : undefined;
+      return { ...mistake, letter, value, copied };
     }
     default:
       return mistake;
