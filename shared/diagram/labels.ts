@@ -1,6 +1,6 @@
 /**
  * Places labels. Each label names its possible places in order, and gets the first free one. A label without a free
- * place is left out; the list beside the picture has its text.
+ * place is shortened or left out; the list beside the picture has its text.
  */
 import type { Line, Point } from './geometry.ts';
 
@@ -20,6 +20,8 @@ export interface Place {
 export interface Wanted {
   readonly key: string;
   readonly lines: readonly string[];
+  /** Shown instead of the lines if they fit nowhere. */
+  readonly short?: string | undefined;
   /** The minimum width, for a label that is wider than its text. */
   readonly width?: number;
   /** Extra space to keep free above the text. */
@@ -75,19 +77,30 @@ export function placeLabels(
 ): readonly Label[] {
   const lineGrid = new Grid<Line>(lines, ({ start, end }) => boxBetween(start, end), crosses);
   const taken = new Grid<Box>(boxes, (box) => box, overlap);
-  return wanted.flatMap(
-    ({ key, lines: words, width = 0, headroom = 0, opaque = false, needed = false, inLane = false, places }) => {
-      const isFree = (onLetters: boolean) => (place: Place) => {
-        const box = boxOf(words, width, place, size);
-        if (!inLane && lanes.some((lane) => overlap(lane, box))) return false;
-        return contains(within, box) && !taken.meets(padded(box)) && (onLetters || !lineGrid.meets(box));
-      };
-      const place = places.find(isFree(opaque)) ?? (needed ? places.find(isFree(true)) : undefined);
-      if (place === undefined) return [];
+  const placed = (label: Wanted): Label | null => {
+    const {
+      key,
+      lines: words,
+      width = 0,
+      headroom = 0,
+      opaque = false,
+      needed = false,
+      inLane = false,
+      places,
+    } = label;
+    const isFree = (onLetters: boolean) => (place: Place) => {
       const box = boxOf(words, width, place, size);
-      taken.add({ ...box, y: box.y - headroom, height: box.height + headroom });
-      return [{ key, lines: words, box, ...place }];
-    },
+      if (!inLane && lanes.some((lane) => overlap(lane, box))) return false;
+      return contains(within, box) && !taken.meets(padded(box)) && (onLetters || !lineGrid.meets(box));
+    };
+    const place = places.find(isFree(opaque)) ?? (needed ? places.find(isFree(true)) : undefined);
+    if (place === undefined) return null;
+    const box = boxOf(words, width, place, size);
+    taken.add({ ...box, y: box.y - headroom, height: box.height + headroom });
+    return { key, lines: words, box, ...place };
+  };
+  return wanted.flatMap(
+    (label) => placed(label) ?? (label.short ? placed({ ...label, lines: [label.short] }) : null) ?? [],
   );
 }
 

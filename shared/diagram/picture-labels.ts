@@ -151,7 +151,9 @@ function letterLabels(view: View, flights: readonly Drawn[], words: Words): read
       const report = `${letter.to} ${lines.join(' ')}`;
       const needed = view.projected && view.state.notation.isCrucial?.(letter) === true && !reports.has(report);
       if (needed) reports.add(report);
-      return [...taken, { ...shared, needed, places: besidePlaces(view, line) }];
+      // Where space is tight, a reply shows only its kind. A second line is too important to drop.
+      const short = lines.length === 1 ? lines[0]?.split(' ')[0] : undefined;
+      return [...taken, { ...shared, short, needed, places: besidePlaces(view, line) }];
     }
     const fan = `${letter.from} ${lines.join(' ')}`;
     const before = fans.get(fan);

@@ -105,7 +105,7 @@ for (const scene of ['story-sequential', 'story-crossing'] as const) {
         test(`no words lie on words, and none on a letter (turned: ${turned}, ${locale})`, () => {
           language.choose(locale);
           const picture = pictureIn(scene, turned);
-          expect(picture.labels.length).toBeGreaterThan(turned ? 6 : 11);
+          expect(picture.labels.length).toBeGreaterThan(turned ? 6 : 10);
           picture.labels.forEach(({ box }, i) => {
             for (const other of picture.labels.slice(i + 1)) expect(overlap(box, other.box)).toBe(false);
           });

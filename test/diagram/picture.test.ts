@@ -108,6 +108,14 @@ describe('a label', () => {
     expect(label?.at.x).toBe(80);
   });
 
+  test('is shortened where only its short form fits', () => {
+    const linesAt = (x: number) =>
+      placeLabels([{ key: 'a', lines: ['promise #1'], short: 'promise', places: [place(x)] }], {
+        ...{ within, boxes: [], lines: [] },
+      }).map(({ lines }) => lines);
+    expect([10, 130, 190].map(linesAt)).toEqual([[['promise #1']], [['promise']], []]);
+  });
+
   test('is left out where it would lie on a letter, or reach out of the picture', () => {
     const line = { start: { x: 0, y: 0 }, end: { x: 100, y: 90 } };
     const wanted = [{ key: 'a', lines: ['ok 1'], places: [place(40), place(190)] }];
