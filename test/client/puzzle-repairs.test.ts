@@ -1,6 +1,5 @@
 /** From a won attack to the summary: the choice of a repair, its trial, and what the browser remembers. */
 import { cleanup, render, screen } from './support/render.ts';
-import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import paxosKit from '../../client/paxos/puzzles/kit.ts';
