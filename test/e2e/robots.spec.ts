@@ -59,7 +59,9 @@ async function mash(page: Page, role: Role): Promise<readonly string[]> {
     const control = (await page.waitForFunction(mostProminent, desk)).asElement();
     if (control === null || (await verdictOn(page).isVisible())) break;
     const name = (await control.innerText()).replaceAll(/\s+/g, ' ').trim();
-    const screen = name + (await page.locator('main').innerText());
+    // The log of arrivals grows even if a press only gets the same replies again.
+    const parts = page.locator(role === 'red' ? 'main' : '.seat :is(.field, .desk), [role=dialog], .closing');
+    const screen = name + (await parts.allInnerTexts()).join();
     if (screens.filter((one) => one === screen).length >= REPEATS) break;
     screens.push(screen);
     pressed.push(name);
