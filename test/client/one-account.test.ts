@@ -25,7 +25,7 @@ const lead = createRawSnippet(() => ({ render: () => '<span></span>' }));
 const ORACLES = {
   paxos: {
     headline({ chosen }) {
-      const [value, ...more] = new Set(chosen.map((pair) => pair.value));
+      const [value, ...more] = new Set<string>(chosen.map((pair) => pair.value));
       if (value === undefined) return /^No time was chosen/;
       return more.length === 0
         ? new RegExp(`^${value} was chosen`)
