@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { MoveSource } from '../../shared/class/model/evidence.ts';
+  import { isMistakeIn } from '../../shared/game/outline.ts';
   import { protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
   import { provideCast } from '../parts/cast.ts';
@@ -24,10 +25,11 @@
   const { rule, stopped, warned, held, seq, session } = $derived(source);
   const picture = $derived(held && presenterOf(protocols, concept)?.pictureOfMove(source, held));
   const open = $derived(replays(session));
-  /** Earlier releases stored no position, and did not note whether a move was sent after the objection. */
-  const fate = $derived(
-    stopped ? (held ? m.marks_stopped : m.marks_objected) : warned ? m.marks_sent_anyway : m.marks_broke,
+  const made = $derived(
+    rule !== null && !isMistakeIn(outline, rule) ? m.marks_safe : warned ? m.marks_sent_anyway : m.marks_broke,
   );
+  /** Earlier releases stored no position, and did not note whether a move was sent after the objection. */
+  const fate = $derived(stopped ? (held ? m.marks_stopped : m.marks_objected) : made);
 </script>
 
 <p>{full.value?.classWords?.move(source)}</p>

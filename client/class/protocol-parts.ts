@@ -2,12 +2,8 @@
 import type { MoveSource } from '../../shared/class/model/evidence.ts';
 import type { Slide } from '../../shared/class/model/plan.ts';
 import type { WatchedGame } from '../../shared/diagram/watched-game.ts';
-import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { Verdict, Violation, RuleId } from '../../shared/game/verdict.ts';
-import type { Goal } from '../../shared/lessons/lesson.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
-import type { DebriefPlace } from '../../shared/wire/debrief.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 
 type Text = () => string;
@@ -56,9 +52,6 @@ export interface Lecture {
   readonly takeaways: readonly Text[];
 }
 
-/** open: the goal can still be reached or missed. */
-export type GoalState = 'reached' | 'missed' | 'open';
-
 /** After this much game time without a move, a room or a player with a task may need help. */
 export const STILL_MS = 60_000;
 
@@ -91,8 +84,6 @@ export interface Outbidding {
 export interface Reading {
   /** Null before the first game. */
   readonly outcome: Outcome | null;
-  /** The state of the lesson's goal; null if the lesson has no goal for the whole room. */
-  readonly goal: GoalState | null;
   /** Seats of which the game wants nothing now. */
   readonly resting: readonly Seat[];
   readonly outbidding?: Outbidding | null;
@@ -110,7 +101,6 @@ export interface Moment {
   /** Game time: now, and of the last move. */
   readonly now: number;
   readonly lastAct: number;
-  readonly broken: readonly RuleId[];
 }
 
 /** Follows one game. Mutated in place by its single owner. */
@@ -124,7 +114,7 @@ export interface GameReader {
 
 export interface Rooms<Own = Reading> {
   readonly newReader: (game: WatchedGame, settings: Partial<RoomSettings>) => GameReader;
-  /** A word or two for the outcome, and the most important detail beside it. `now` is game time. */
+  /** A word or two for how a running game stands, and the most important detail beside it. `now` is game time. */
   readonly outcomeWords: (reading: Own) => string;
   readonly lineWords: (reading: Own, armies: number, now: number) => string;
   /** A label and a sentence for each kind of task that has been left undone. */
@@ -133,28 +123,10 @@ export interface Rooms<Own = Reading> {
   readonly tally?: (readings: readonly Own[]) => string;
 }
 
-/** The mistake to talk about. */
-export interface Mistake extends Pick<Violation<RuleId>, 'rule' | 'by'> {
-  /** The pseudonym of the player who made it; null for a bot. */
-  readonly player: string | null;
-}
-
-/** What makes a finished game worth showing to the class. */
-export interface Review {
-  readonly goal: GoalState | null;
-  /** The moment right before the turning point, so the class can be asked what comes next. */
-  readonly from: DebriefPlace;
-  readonly mistake: Mistake | null;
-  /** `who` names the player who made the mistake. */
-  readonly why: (who: string) => string;
-}
-
 /** The `dashboard` part, which the projector uses too. */
-export interface DashboardPart<Own = Reading, Played = SessionRecord, Judged = Verdict> {
+export interface DashboardPart<Own = Reading> {
   readonly lecture: Lecture;
   readonly rooms: Rooms<Own>;
   /** Names each of a verdict's outcomes, in a table of attempts. */
   readonly outcomes: Readonly<Record<string, Text>>;
-  /** The result doesn't hold on to the record. `goals` are those of the game's lesson. */
-  readonly review: (record: Played, verdict: Judged) => (goals: readonly Goal[]) => Review;
 }

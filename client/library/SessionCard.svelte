@@ -1,14 +1,16 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
   import SureButton from '../parts/SureButton.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';
   import { dateWords } from '../words/dates.ts';
-  import QuadrantChip from '../parts/QuadrantChip.svelte';
   import Icon from '../parts/Icon.svelte';
   import { offeredProtocols } from '../protocol.ts';
+  import { countMistakes, type Story } from '../replay/story.ts';
   import ShareButton from './ShareButton.svelte';
-  import { ownLogOf, type Game } from './games.ts';
+  import { hasMistakes, ownLogOf, type Game } from './games.ts';
+  import { storyOfGame } from './story-of-game.ts';
   import { friendsWords, ORIGIN_WORDS, placeWords, titleOf } from './words.ts';
 
   interface Props {
@@ -22,16 +24,33 @@
   const title = $derived(titleOf(protocols, card));
   const friends = $derived(friendsWords([card]));
   const own = $derived(ownLogOf(card));
-  const broken = $derived((own ?? card).about?.rules.length ?? 0);
   const saved = $derived(dateWords(card.savedAt));
   const named = (what: string): string => m.keep_named({ what, game: title });
+
+  /** Null until the game has been read. The list hands over a new card each time that it loads, even for the same game. */
+  let tell = $state.raw<(() => Story) | null>(null);
+  const version = $derived([card.id, card.events, card.outcome].join());
+  $effect(() => {
+    const asked = version;
+    void untrack(() => storyOfGame(protocols, card))
+      .catch(() => null)
+      .then((told) => asked === version && (tell = told));
+  });
+  const story = $derived(tell?.());
+  const count = $derived(countMistakes(story?.charges ?? []));
+  const owned = $derived(countMistakes(story?.charges.filter(({ isOwn }) => isOwn) ?? []));
+  const canRetry = $derived(
+    protocolIn(protocols, card).outline.canRetry && hasMistakes(protocols, card) && (story === undefined || owned > 0),
+  );
 </script>
 
 <li class="card stack-2" class:fatal={card.quadrant === 'fatal'}>
   <h3><a href="/replay/{encodeURIComponent(card.id)}">{title}</a></h3>
   {#if friends !== null}<p class="bold breaks">{friends}</p>{/if}
-  <p class="line-1-2">
-    {#if card.quadrant !== null}<QuadrantChip of={card} quadrant={card.quadrant} />{/if}
+  {#if card.quadrant !== null}
+    <p class="breaks">{story?.headline.words ?? protocolIn(protocols, card).cast.quadrant(card.quadrant)}</p>
+  {/if}
+  <p class="chips line-1-2">
     {#if card.protocol !== undefined}<span class="chip">{protocolIn(protocols, card).cast.title()}</span>{/if}
     {#if card.origin !== 'room'}<span class="chip">{ORIGIN_WORDS[card.origin]()}</span>{/if}
     {#if card.lesson && card.origin === 'class'}<span class="chip">
@@ -42,16 +61,16 @@
   <p class="small quiet">
     {saved}{#if card.seat === null && card.place !== undefined}&ensp;·&ensp;{placeWords(protocols, card)}{/if}
   </p>
-  {#if broken > 0}
+  {#if count > 0}
     <p class="small rules line-1-2">
-      <Icon name="warn" />{(own === undefined ? m.library_rules : m.library_rules_own)({ count: broken })}
+      <Icon name="warn" />{owned === 0 ? m.verdict_mistakes({ count }) : m.library_mistakes_own({ count, own: owned })}
     </p>
   {/if}
   <div class="acts line-1-2">
     <a class="button primary" href="/replay/{encodeURIComponent(card.id)}" aria-label={named(m.library_replay())}>
       <Icon name="play" />{m.library_replay()}
     </a>
-    {#if own !== undefined && broken > 0 && protocolIn(protocols, card).outline.canRetry}
+    {#if own !== undefined && canRetry}
       <a class="button" href="/replay/{encodeURIComponent(own.id)}/retry" aria-label={named(m.retry_title())}>
         {m.retry_title()}
       </a>
@@ -83,6 +102,9 @@
     color: inherit;
     text-decoration-thickness: 1px;
     text-underline-offset: 4px;
+  }
+  .chips:not(:has(*)) {
+    display: none;
   }
   .acts {
     margin-top: auto;

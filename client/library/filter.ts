@@ -3,8 +3,9 @@ import type { Quadrant } from '../../shared/game/verdict.ts';
 import { protocolIdOf } from '../../shared/game/protocol-id.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 import type { Offered } from '../protocol.ts';
-import { ownLogOf, type Game } from './games.ts';
+import { hasMistakes, type Game } from './games.ts';
 import { ORIGINS, type SessionSummary, type Origin } from './stored-session.ts';
+import { titleOf as cardTitle } from './words.ts';
 
 export const SORTS = ['newest', 'name', 'longest', 'outcome'] as const;
 export type Sort = (typeof SORTS)[number];
@@ -17,7 +18,7 @@ export interface Filter {
   origin: Origin | 'any';
   /** A protocol's id, or "any". */
   protocol: string;
-  /** Only the player's own games in which the player broke a rule. */
+  /** Only the player's own games in which the player made a mistake. */
   mistaken: boolean;
   sort: Sort;
 }
@@ -33,12 +34,13 @@ export const NO_FILTER: Readonly<Filter> = {
 
 const searchable = (text: string): string => plainText(text).toLowerCase();
 
-/** `titleOf` gives the title on the card, because users search for the text that they see. */
+/** A search includes the title on the card, because users search for the text that they see. */
 export function filterSessions(
+  protocols: readonly Offered[],
   cards: readonly Game[],
   filter: Readonly<Filter>,
-  titleOf: (card: SessionSummary) => string,
 ): readonly Game[] {
+  const titleOf = (card: SessionSummary): string => cardTitle(protocols, card);
   const words = searchable(filter.text)
     .split(/\s+/)
     .filter((word) => word !== '');
@@ -47,7 +49,7 @@ export function filterSessions(
       (filter.quadrant === 'any' || card.quadrant === filter.quadrant) &&
       (filter.origin === 'any' || card.origin === filter.origin) &&
       (filter.protocol === 'any' || protocolIdOf(card) === filter.protocol) &&
-      (!filter.mistaken || (ownLogOf(card)?.about?.rules.length ?? 0) > 0) &&
+      (!filter.mistaken || hasMistakes(protocols, card)) &&
       words.every((word) => isFound(card, word, titleOf)),
   );
   return left.sort(ORDERS[filter.sort](titleOf));

@@ -1,4 +1,6 @@
 /** Arranges stored sessions as the reader thinks of them: one entry for each game, and nights together in campaigns. */
+import { isMistakeIn, type Outline } from '../../shared/game/outline.ts';
+import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { countStars } from '../../shared/game/verdict.ts';
 import { sessionOf } from './session-summary.ts';
 import type { Night, SessionSummary } from './stored-session.ts';
@@ -39,6 +41,12 @@ export function gamesIn(cards: readonly SessionSummary[]): readonly Game[] {
 
 /** The reader's own log of a game, if it is stored. */
 export const ownLogOf = (game: Game): SessionSummary | undefined => (game.seat === null ? game.ownLogs?.[0] : game);
+
+/** Whether the reader's own log of a game has a mistake. Its card also lists the rules of safe moves. */
+export function hasMistakes(protocols: readonly { readonly outline: Outline }[], game: Game): boolean {
+  const { outline } = protocolIn(protocols, game);
+  return ownLogOf(game)?.about?.rules.some((rule) => isMistakeIn(outline, rule)) === true;
+}
 
 /** Everything that must be deleted to delete these games. */
 export const idsOf = (games: readonly Game[]): readonly string[] =>

@@ -26,7 +26,7 @@
   import FilterFields from '../library/FilterFields.svelte';
   import { campaignTitle, sizeWords, titleOf } from '../library/words.ts';
   import CampaignCard from '../library/CampaignCard.svelte';
-  import { campaignsIn, gamesIn, idsOf, isNight, type Campaign, type Game } from '../library/games.ts';
+  import { campaignsIn, gamesIn, hasMistakes, idsOf, isNight, type Campaign, type Game } from '../library/games.ts';
   import { wayBack, type WayBack } from '../library/way-back.ts';
   import Fold from '../parts/Fold.svelte';
   import { offeredProtocols } from '../protocol.ts';
@@ -54,7 +54,7 @@
   const games = $derived(gamesIn(cards ?? []));
   const allCampaigns = $derived(campaignsIn(games));
   const entries = $derived(allCampaigns.length + games.filter((game) => !isNight(game)).length);
-  const found = $derived(filterSessions(games, filter, (card) => titleOf(protocols, card)));
+  const found = $derived(filterSessions(protocols, games, filter));
   const singles = $derived(found.filter((game) => !isNight(game)));
   /** A campaign is shown whole if any of its nights is found. */
   const campaigns = $derived.by(() => {
@@ -62,9 +62,7 @@
     return [...ids].flatMap((id) => allCampaigns.find((campaign) => campaign.id === id) ?? []);
   });
   const mistaken = $derived(
-    ownOf(cards ?? []).some(
-      (card) => (card.about?.rules.length ?? 0) > 0 && protocolIn(protocols, card).outline.canRetry,
-    ),
+    ownOf(cards ?? []).some((card) => hasMistakes(protocols, card) && protocolIn(protocols, card).outline.canRetry),
   );
   const size = $derived((cards ?? []).reduce((sum, { about }) => sum + (about?.size ?? 0), 0));
 

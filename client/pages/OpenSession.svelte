@@ -2,6 +2,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { addressOf } from '../../shared/course/course.ts';
   import { after } from '../../shared/course/paths.ts';
+  import { isMistake } from '../../shared/game/verdict.ts';
   import { goBack } from '../browser/navigation.ts';
   import Icon from '../parts/Icon.svelte';
   import { m } from '../i18n/generated/messages.js';
@@ -68,7 +69,7 @@
   // A program's game opens at its mistake, unless the reader is already somewhere else.
   $effect(() => {
     if (program === undefined || game.verdict === null) return;
-    const mistake = game.verdict.violations.find(({ by, severity }) => by === program && severity !== 'odd');
+    const mistake = game.verdict.violations.find((one) => one.by === program && isMistake(one));
     untrack(() => {
       if (mistake !== undefined && head.seq === 0 && !head.playing) head.go(mistake.seq);
     });

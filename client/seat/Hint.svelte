@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isMistake } from '../../shared/game/verdict.ts';
   import Note from '../board/Note.svelte';
   import { m } from '../i18n/generated/messages.js';
   import type { Hint } from './submission.svelte.ts';
@@ -9,12 +10,15 @@
   let { hint, blocks = false, children }: { hint: Hint; blocks?: boolean; children?: Snippet } = $props();
 
   const { rule } = $derived(hint);
+  const heading = $derived(
+    isMistake(hint) ? (blocks ? m.letter_referee_blocks : m.letter_referee_warns) : m.letter_referee_advises,
+  );
   let explains = $state(false);
 </script>
 
-<Note tone={hint.severity === 'odd' ? 'plain' : 'warning'}>
+<Note tone={isMistake(hint) ? 'warning' : 'plain'}>
   <p class="small bold">
-    {(blocks ? m.letter_referee_blocks : m.letter_referee_warns)({ name: ruleWords(rule) })}
+    {heading({ name: ruleWords(rule) })}
   </p>
   <p>{explains ? `${ruleWords(rule, 'right')} ${ruleWords(rule, 'why')}` : hintWords(hint)}</p>
   <div class="row-2">

@@ -3,6 +3,8 @@ import compile from 'icu-minify/compile';
 import messages from '../../messages/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { inTextbookWords } from '../../messages/textbook/rewrite.ts';
+import type { Violation } from '../../shared/game/verdict.ts';
+import { accountOf } from '../../shared/paxos/account/account.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Letter, Pair } from '../../shared/paxos/letters.ts';
@@ -57,17 +59,24 @@ export function refusalWords({ code, params }: Refused): string {
   return say(`refusal_${code.replaceAll('-', '_')}`, params) ?? `The server refused it (${code}).`;
 }
 
-export function verdictWords({ outcome, chosen, violations, battle }: Verdict, seat: Seat): string {
+export function verdictWords(verdict: Verdict, seat: Seat): string {
+  const { outcome, chosen, attacked, mistakes, safeMoves } = accountOf(verdict, null);
   const values = [...new Set(chosen.map(({ value }) => value))].join(' and ');
   const result = {
-    consensus: `consensus on ${values}`,
+    consensus: `${values} was chosen`,
     undecided: 'no value was chosen',
     broken: `agreement was broken, because ${values} were chosen`,
   }[outcome];
-  const own = violations.filter(({ by, root, world }) => by === seat && root && world !== true);
-  const broken = [...new Set(own.map(({ rule }) => rule))].map((rule) => `${seat} broke ${ruleWords(rule)}`);
-  const conduct = broken.length === 0 ? [`${seat} broke no rule.`] : broken;
-  return [`Verdict: ${result}. The battle was a ${battle.outcome}.`, ...conduct].join('\n');
+  const battle = attacked === null ? 'No majority attacked together.' : `A majority attacked at ${attacked}.`;
+  const rulesIn = (moves: readonly Violation[]): readonly string[] => [
+    ...new Set(moves.flatMap(({ by, rule }) => (by === seat ? [ruleWords(rule)] : []))),
+  ];
+  const broken = rulesIn(mistakes).map((rule) => `${seat} broke ${rule}`);
+  return [
+    `Verdict: ${result}. ${battle}`,
+    ...(broken.length === 0 ? [`${seat} broke no rule.`] : broken),
+    ...rulesIn(safeMoves).map((rule) => `${seat} made a safe move that differs from the textbook's, ${rule}`),
+  ].join('\n');
 }
 
 function ruleWords(id: string): string {

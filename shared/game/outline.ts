@@ -1,6 +1,6 @@
 /** The little that rooms, classes and lists need to know of a protocol. Every page loads it, so keep it to data. */
 import type { Seat } from './seats.ts';
-import type { RuleId, Severity } from './verdict.ts';
+import { isMistake, type RuleId, type Severity } from './verdict.ts';
 
 export interface Outline {
   readonly id: string;
@@ -60,3 +60,8 @@ export interface Syllabus {
 
 /** Protocols, for code that reads only their outlines. */
 export type Outlined = readonly { readonly outline: Outline }[];
+
+/** Whether breaking this rule is a mistake. For stored data that has only the rule's id. */
+export function isMistakeIn({ rules }: Outline, rule: RuleId): boolean {
+  return rules.some((one) => one.id === rule && isMistake(one));
+}

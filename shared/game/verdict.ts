@@ -32,7 +32,7 @@ export interface Violation<Rule extends string = string> extends Finding<Rule> {
 /** An event with the referee's findings, to which a protocol adds its own. Diagrams and replays are folds of these. */
 export interface JudgedEvent<Rule extends string = string> {
   readonly event: GameEvent;
-  /** The ids of the rules that the player broke. What the rain caused is left out. */
+  /** The ids of the rules that the player broke by mistake. Safe moves, and what the rain caused, are left out. */
   readonly broken: readonly Rule[];
 }
 

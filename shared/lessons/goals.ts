@@ -56,6 +56,26 @@ export function goalsReached(
   return goals.map((goal) => ({ goal, reached: own.acted && isReached(protocol, goal, role, verdict, clock, own) }));
 }
 
+/** These are one player's goals, and not the whole room's. */
+const PERSONAL: ReadonlySet<Goal['kind']> = new Set(['clean', 'decide', 'answer', 'know']);
+
+/** Whether the room as a whole reached a lesson's goals. Null if they are all personal. */
+export function isRoomGoalMet(
+  protocol: WithLessons,
+  goals: readonly Goal[],
+  verdict: Verdict,
+  clock: Clock,
+): boolean | null {
+  const met = goals
+    .filter(({ kind }) => !PERSONAL.has(kind))
+    .map((goal) =>
+      goal.kind === 'break'
+        ? verdict.violations.some(({ rule, world }) => rule === goal.rule && world !== true)
+        : isReached(protocol, goal, 'red', verdict, clock, { acted: true, decided: true, answered: null }),
+    );
+  return met.length === 0 ? null : met.every(Boolean);
+}
+
 function isReached(
   { outline, lessons }: WithLessons,
   goal: Goal,

@@ -2,6 +2,7 @@
 import type { GameEvent } from './play/events.ts';
 import { isProtocolEvent } from './play/record.ts';
 import { isRain } from '../game/events.ts';
+import { isMistake } from '../game/verdict.ts';
 import type { ProtocolEvent } from './events.ts';
 import { isExcused } from './finding.ts';
 import { voteOf } from './general-rules.ts';
@@ -13,7 +14,7 @@ import { letterOf } from '../game/message-log.ts';
 
 export interface JudgedEvent {
   readonly event: GameEvent;
-  /** The rules that the player broke. What the rain caused is left out. */
+  /** The rules that the player broke by mistake. Safe moves, and what the rain caused, are left out. */
   readonly broken: readonly RuleId[];
   /** A pair became chosen with this event. */
   readonly chosen: boolean;
@@ -39,7 +40,9 @@ export function watcher(referee: Referee): (event: GameEvent) => JudgedEvent {
 function judgeEvent(referee: Referee, event: GameEvent, ruined: Set<Seat>): JudgedEvent {
   if (!isProtocolEvent(event)) return { event, ...NOTHING };
   if (isRain(event)) ruined.add(event.by);
-  const broken = findings(referee, event).flatMap((one) => (isExcused(one, event, ruined) ? [] : [one.rule]));
+  const broken = findings(referee, event).flatMap((one) =>
+    isMistake(one) && !isExcused(one, event, ruined) ? [one.rule] : [],
+  );
   const vote = event.type === 'answered' ? voteOf(generalActOf(referee, event)) : null;
   const minds = taught(referee, event).map((seat) => {
     const knowledge = knowledgeOf(referee, seat);

@@ -1,7 +1,7 @@
 /** The verdict on a whole record, and its timeline (docs/two-phase-commit.md, "The verdict"). Both are public formats. */
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
-import { isClean, quadrantOf, type Stars, type Verdict as EngineVerdict } from '../game/verdict.ts';
+import { isClean, isMistake, quadrantOf, type Stars, type Verdict as EngineVerdict } from '../game/verdict.ts';
 import { moverOf, type GameEvent } from './events.ts';
 import type { Decision, NotebookState } from './letters.ts';
 import { OFFICER, outline, type RuleId, type Violation } from './outline.ts';
@@ -120,7 +120,7 @@ export function watcher(referee: Referee): (event: GameEvent) => JudgedEvent {
       decided: player.decided?.seq === event.seq ? player.decided.value : null,
       inDoubt: isInDoubt(player.duty),
     };
-    const broken = violation === null || violation.world === true ? [] : [violation.rule];
+    const broken = violation !== null && isMistake(violation) ? [violation.rule] : [];
     return { event, broken, move, outcome: outcomeOf(referee) };
   };
 }

@@ -1,4 +1,6 @@
 /** Two-phase commit in a class: what each move shows, which moves to discuss, and how a simulated student plays. */
+import { isMistakeIn } from '../game/outline.ts';
+import { isMistake } from '../game/verdict.ts';
 import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../class/part.ts';
 import { isRain } from '../game/events.ts';
 import { acceptorsOf, isAcceptor, quorumOf } from '../game/seats.ts';
@@ -21,7 +23,8 @@ import { questionBefore } from './questions/from-game.ts';
 import { conclusionOn } from './questions/knowledge.ts';
 import type { PosedQuestion, Statement } from './questions/question.ts';
 
-const isMistake = (rule: AnyRuleId): boolean => RULES.some(({ id, severity }) => id === rule && severity !== 'odd');
+/** Marks also count a safe move that makes others wait. */
+const isMarkedWrong = (rule: AnyRuleId): boolean => RULES.some(({ id, severity }) => id === rule && severity !== 'odd');
 
 function commandOf(event: MoveEvent): PlayerCommand {
   if (event.type === 'sent') return { type: 'send', kind: event.letter.kind, to: [event.letter.to] };
@@ -57,7 +60,7 @@ const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
     return isRepeat ? null : commandOf(event);
   },
   progressOf: ({ sent, notebook }) => `${sent.length} ${notebook.state}`,
-  faultOf: (view, move) => hintsOn(view, move).find(({ rule }) => isMistake(rule))?.rule ?? null,
+  faultOf: (view, move) => hintsOn(view, move).find(({ rule }) => isMarkedWrong(rule))?.rule ?? null,
   testOf,
   bearsOn: ({ kind }) => kind !== 'prepare' && kind !== 'ask',
   // A guided lesson tells the player what to do in every turn but the lesson's decision.
@@ -91,7 +94,7 @@ const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
       const violation = isProtocolEvent(event) ? advance(referee, event) : null;
       if (!isMove(event)) return [];
       const move = commandOf(event);
-      const rule = violation?.root === true && isMistake(violation.rule) ? violation.rule : null;
+      const rule = violation?.root === true && isMistake(violation) ? violation.rule : null;
       // A letter to several seats is one decision.
       const broadcast =
         event.type === 'sent' ? [moverOf(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
@@ -111,7 +114,7 @@ const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
     };
   },
   pointsIn: (record, verdict) => accountOf(verdict, indexRecord(protocol, record, notation)).points,
-  isMistake,
+  isMistake: (rule) => isMistakeIn(protocol.outline, rule),
   questionBefore: (header, before, { seat, move, rule }, seed) => {
     const isAboutDeciding = rule === null ? move.type !== 'answer' : DECIDING.has(rule);
     return isAboutDeciding ? questionBefore(header, before, seat, seed) : null;

@@ -82,7 +82,7 @@ describe('the cards', () => {
     one.line.send('log', { session: 'g-ROOM01', from: 0, events: [accept] });
     await one.line.flush();
     await vi.advanceTimersByTimeAsync(1000);
-    expect(within(card(1)).getByText('Rules broken: O1')).toBeTruthy();
+    expect(within(card(1)).getByText('Mistakes: O1')).toBeTruthy();
   });
 
   test('a time that is chosen is heard as well', async () => {
@@ -119,11 +119,11 @@ describe('the cards', () => {
     await fireEvent.click(button('Hide outcomes'));
     cleanup();
     const { onroom } = await board(all);
-    expect(card(1).textContent).not.toMatch(/undecided|06:00|Rules broken/);
+    expect(card(1).textContent).not.toMatch(/undecided|06:00|Mistakes/);
     await fireEvent.click(button('Open room 1'));
     expect(onroom).toHaveBeenCalledExactlyOnceWith('ROOM01');
     await fireEvent.click(button('Show outcomes'));
-    expect(card(1).textContent).toContain('Rules broken: O1');
+    expect(card(1).textContent).toContain('Mistakes: O1');
   });
 
   test('leave latecomers to be seated with one press', async () => {
@@ -245,6 +245,6 @@ describe('a room whose game is over', () => {
   test('on its card: says so, with the rules that were broken', async () => {
     await board([await deskRoom('ROOM01', over)]);
     expect(within(card(1)).getByText('finished')).toBeTruthy();
-    expect(within(card(1)).getByText('Rules broken: O1')).toBeTruthy();
+    expect(within(card(1)).getByText('Mistakes: O1')).toBeTruthy();
   });
 });

@@ -82,7 +82,9 @@ describe('another try', () => {
     const whole = session(exampleText('story-stubborn'));
     const { unmount } = render(TryAgain, { session: whole, id: 'kept', seq: 47, as: 'P1' });
     await press('Try again');
-    expect(screen.getByRole('link', { name: /wrong moves?$/ }).getAttribute('href')).toBe('/replay/kept/retry?as=P1');
+    expect(screen.getByRole('link', { name: 'Retry just the mistakes' }).getAttribute('href')).toBe(
+      '/replay/kept/retry?as=P1',
+    );
     await fireEvent.click(screen.getByRole('radio', { name: 'Watch only' }));
     expect(screen.queryByRole('link')).toBeNull();
     unmount();

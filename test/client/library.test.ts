@@ -219,7 +219,7 @@ describe('finding', () => {
     }),
   ];
   const ids = (rest: Partial<typeof NO_FILTER>): readonly string[] =>
-    filterSessions(all, { ...NO_FILTER, ...rest }, (card) => titleOf(OFFERED, card)).map(({ id }) => id);
+    filterSessions(OFFERED, all, { ...NO_FILTER, ...rest }).map(({ id }) => id);
 
   test.each([
     [{}, ['mine', 'clean', 'file']],

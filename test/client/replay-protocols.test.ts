@@ -6,9 +6,8 @@ import { cleanup, fireEvent, render, screen, within, castOf } from './support/re
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { filterSessions, NO_FILTER, protocolsIn } from '../../client/library/filter.ts';
 import { library } from '../../client/library/library.ts';
-import { keptOwn, keptRecord } from '../../client/library/session-summary.ts';
+import { keptRecord } from '../../client/library/session-summary.ts';
 import SessionCard from '../../client/library/SessionCard.svelte';
-import { titleOf } from '../../client/library/words.ts';
 import { OFFERED } from '../../client/registry.ts';
 import SideBySide from '../../client/replay/SideBySide.svelte';
 import { seatsIn } from '../../client/replay/open-session.ts';
@@ -72,19 +71,9 @@ describe('the library', () => {
 
   test('filters by protocol, and counts a card without one as Paxos', () => {
     const cards = [cardOf(BLOCKED), cardOf('duel')];
-    const found = (protocol) =>
-      filterSessions(cards, { ...NO_FILTER, protocol }, (card) => titleOf(OFFERED, card)).map(({ id }) => id);
+    const found = (protocol) => filterSessions(OFFERED, cards, { ...NO_FILTER, protocol }).map(({ id }) => id);
     expect(cards[1]).not.toHaveProperty('protocol');
     expect(protocolsIn(OFFERED, cards).map(({ outline }) => found(outline.id))).toEqual([['duel'], [BLOCKED]]);
-  });
-
-  test('says that a player broke a rule, but offers no retry where the protocol has none', () => {
-    const session = exampleSession(SPLIT);
-    const { verdict } = judged(session);
-    const { card } = keptOwn(perspectiveOf(session.index, verdict.violations[0].by), { verdict }, [], source);
-    render(SessionCard, { card });
-    expect(screen.getByRole('listitem').textContent).toMatch(/Two-phase commit[^]*You broke 1 rule/);
-    expect(screen.queryByRole('link', { name: /Try again/ })).toBeNull();
   });
 });
 

@@ -75,7 +75,7 @@ describe('a rehearsal', () => {
 describe('the desk', () => {
   test('it stands as it did before the mistake, with the letter open; nothing of it is kept', () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Mistake 1 of 2 (0 solved)');
+    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Move 1 of 2 (0 solved)');
     expect(screen.getByText(/You’re general 1/).textContent).toContain('0:03 into the game');
     expect(canTap('Write down #2 as promised')).toBe(true);
     expect(localStorage.length).toBe(0);
@@ -115,11 +115,11 @@ describe('the desk', () => {
   test('skip goes on; an order that nothing proves is rightly left out, and the focus is on what is said', async () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
     await fireEvent.click(screen.getByRole('button', { name: 'Skip' }));
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Mistake 2 of 2 (0 solved)');
+    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Move 2 of 2 (0 solved)');
     await fireEvent.click(screen.getByRole('button', { name: 'Do nothing' }));
     const said = screen.getByText('Correct.').closest('.result');
     expect(document.activeElement).toBe(said);
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Mistake 2 of 2 (1 solved)');
+    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Move 2 of 2 (1 solved)');
   });
 
   test('without a mistake there is nothing to try', () => {

@@ -78,13 +78,14 @@ describe('what becomes of a game', () => {
     expect(told.slips.map(({ rule }) => rule)).toContain('G3');
   });
 
-  test('a slip is told with how often it happened, and by whom', () => {
+  test('a mistake is listed once for each seat that made it', () => {
     const accept = (n: number, from: 'P1' | 'P2'): GameEvent => ({
       ...{ ...numbered(0), type: 'sent' },
       letter: { id: `L${n}`, from, to: 'A1', kind: 'accept', n, value: '06:00' },
     });
     expect(summary([accept(1, 'P1'), accept(4, 'P1'), accept(2, 'P2')], 0).slips).toEqual([
-      { rule: 'O1', times: 3, seats: ['P1', 'P2'] },
+      { rule: 'O1', seat: 'P1' },
+      { rule: 'O1', seat: 'P2' },
     ]);
   });
 
@@ -99,17 +100,6 @@ describe('what becomes of a game', () => {
   test('a room that plays without a game to be seen yet has no outcome', () => {
     expect(summaryOf(hostedRoom('ROOM01', {}), null, newTrace(), 0)).toMatchObject({ phase: 'playing', outcome: null });
   });
-});
-
-test('a lesson whose goal is missed says so as soon as it is certain', () => {
-  const lesson = { id: 'duel', own: null, played: 'duel', saboteurs: [] };
-  const play = playWithBots(newPlay(headerFor('board')));
-  const goal = (events: readonly GameEvent[], shape: Shape) =>
-    summary(events, play.state.at, { ...shape, rest: { lesson } }).goal;
-  expect(goal([], {})).toBe('open');
-  expect(goal([], { phase: 'over' })).toBe('reached');
-  expect(goal(play.events, {})).toBe('missed');
-  expect(summary(play.events, play.state.at).goal).toBeNull();
 });
 
 describe('a room is stuck', () => {

@@ -61,7 +61,7 @@ describe.each(['all-at-once', 'saboteur', 'vanished', 'lost-notebook'])('a full 
       expect(summary.resting.filter((seat) => asked.includes(seat))).toEqual([]);
       expect(summary).toMatchObject({ outbidding: null, held: 0 });
     }
-    expect(moments.at(-1)?.summary.slips).toMatchObject(id === 'saboteur' ? [{ rule: 'O3', seats: ['P3'] }] : []);
+    expect(moments.at(-1)?.summary.slips).toMatchObject(id === 'saboteur' ? [{ rule: 'O3', seat: 'P3' }] : []);
   });
 });
 

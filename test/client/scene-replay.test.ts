@@ -3,7 +3,6 @@ import { cleanup, render, screen, castOf, paxos } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { diagramOf } from '../../client/diagram/diagram-part.ts';
 import { markTitle } from '../../client/diagram/picture-words.ts';
-import { factsOf } from '../../client/paxos/class/game-facts.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import VerdictSheet from '../../client/judge/VerdictSheet.svelte';
 import { namedCast } from '../../client/words/named-cast.ts';
@@ -103,7 +102,6 @@ describe('rain', () => {
     expect(stopped).toContain('The referee stopped you twice.');
     expect(stopped).not.toContain('followed the rules');
     expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^It wasn’t your fault/);
-    expect(factsOf(record, verdict).mistake).toBeNull();
   });
 
   test('is nothing to try again, whether the general then goes by the notebook or by memory', () => {

@@ -220,7 +220,7 @@ describe('the page that a link leads to', () => {
     expect(screen.queryByRole('combobox', { name: 'View as' })).toBeNull();
     expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
     expect(screen.queryByText('The referee is reviewing the game…')).toBeNull();
-    expect(screen.queryByRole('link', { name: /wrong moves?$/ })).toBeNull();
+    expect(screen.queryByRole('link', { name: 'Retry just the mistakes' })).toBeNull();
   });
 
   test.each([

@@ -40,7 +40,7 @@ test('bots go on from the moment, and both verdicts stand side by side', async (
 test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved', async ({ page }) => {
   await open(page, '?at=48&as=P1');
   await page.getByRole('button', { name: 'Try again' }).click();
-  await page.getByRole('link', { name: /^Retry just the .*wrong moves?$/ }).click();
+  await page.getByRole('link', { name: 'Retry just the mistakes' }).click();
   await page.waitForURL(/\/retry\?as=P1$/);
   const officer = new Person(page, 'Player');
   await expect(page.getByRole('heading', { name: '(0 solved)' })).toBeVisible();

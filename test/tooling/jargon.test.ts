@@ -17,7 +17,15 @@ const hasJargon = (text: string): boolean => RULE_ID.test(text) || JARGON.test(t
 /** The messages that may have jargon, by where they are shown. */
 const ELSEWHERE = {
   dashboard: [
-    ...['board_slips', 'board_slip_times', 'marks_stopped', 'marks_broke', 'marks_objected', 'marks_sent_anyway'],
+    ...[
+      'board_slips',
+      'board_mistakes',
+      'marks_safe',
+      'marks_stopped',
+      'marks_broke',
+      'marks_objected',
+      'marks_sent_anyway',
+    ],
     ...['people_broken', 'people_stuck_claim', 'people_stuck_errs', 'people_short_claim'],
   ],
   editor: ['lesson_fault_goal_needs_saboteur', 'lesson_cites', 'own_step_claim'],

@@ -7,6 +7,7 @@
     type GradebookRow,
   } from '../../../shared/class/marks/gradebook.ts';
   import { protocolOfLesson } from '../../../shared/course/lesson-outlines.ts';
+  import { isMistakeIn } from '../../../shared/game/outline.ts';
   import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
@@ -22,6 +23,7 @@
   import { dateWords } from '../../words/dates.ts';
   import { withIdentifier } from '../../words/identities.ts';
   import { refusalWords } from '../../words/refusals.ts';
+  import { listed } from '../../words/text.ts';
   import RestartHomework from '../students/RestartHomework.svelte';
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../class/CorrectKey.svelte';
@@ -75,7 +77,7 @@
     <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
     {#if concept === undefined && !isLegacy}<ActivityList activities={work.answer?.activities} />{/if}
     {#if concept === undefined && assignment && 'lesson' in assignment}
-      {@const outcomes = protocolIn(protocols, protocolOfLesson(assignment.lesson.id)).dashboard.outcomes}
+      {@const { outline, dashboard } = protocolIn(protocols, protocolOfLesson(assignment.lesson.id))}
       <ol>
         {#each results.answer?.attempts.filter((one) => one.record === row.record) ?? [] as { room, number, begun, result, session } (room)}
           {@const replay = result && session !== null ? replays(session) : null}
@@ -83,8 +85,12 @@
             <p>
               <b>{m.assign_attempt({ number })}</b> <span class="small quiet">{dateWords(begun)}</span><br />
               {#if result === null}{m.assign_unfinished()}{:else}
+                {@const rules = result.broken.flatMap(({ rule }) => (isMistakeIn(outline, rule) ? [rule] : []))}
                 {m.assign_goals({ count: result.goals.filter(Boolean).length, all: result.goals.length })} ·
-                {outcomes[result.outcome]?.()} · {m.keep_violations({ count: result.broken.length })}
+                {dashboard.outcomes[result.outcome]?.()} ·
+                {rules.length === 0
+                  ? m.verdict_mistakes({ count: 0 })
+                  : m.board_slips({ rules: listed([...new Set(rules)]) })}
               {/if}
             </p>
             {#if replay !== null}

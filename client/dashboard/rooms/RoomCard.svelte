@@ -39,7 +39,7 @@
   }
 </script>
 
-<li class="card stack-1 {outcome ?? ''}" class:missed={summary?.goal === 'missed'} aria-labelledby="{uid}-name">
+<li class="card stack-1 {outcome ?? ''}" class:missed={card.isGoalMet === false} aria-labelledby="{uid}-name">
   <header class="line-1-2">
     <h3 class="heading-4">
       <button
@@ -71,8 +71,10 @@
   {/if}
   {#if card.model.view !== null}<SeatChips view={card.model.view} />{/if}
   {#if !hidden && summary !== null && summary.slips.length > 0}
-    {@const rules = summary.slips.map(({ rule, times }) => (times === 1 ? rule : m.board_slip_times({ rule, times })))}
-    <p class="small fault-text">{m.board_slips({ rules: listed(rules) })}</p>
+    {@const rules = listed([...new Set(summary.slips.map(({ rule }) => rule))])}
+    <p class="small fault-text">
+      {card.review === null ? m.board_slips({ rules }) : m.board_mistakes({ count: summary.slips.length, rules })}
+    </p>
   {/if}
 </li>
 

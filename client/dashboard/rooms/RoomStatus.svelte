@@ -12,15 +12,21 @@
   const kind = $derived(summary?.outcome?.kind);
 </script>
 
-<p class="line-1-2">
+<p class="line-1-2 breaks">
   <b class="row-2" class:fault-text={kind === 'broken'}>
     {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
     {:else if kind === 'broken'}<Icon name="warn" />
     {:else if kind === 'stuck'}<Icon name="duel" />{/if}
     {card.outcomeWords}
   </b>
-  <GoalMark goal={summary?.goal ?? null} />
-  {#if summary?.outcome && view !== null}<span class="small muted">
+  <GoalMark isMet={card.isGoalMet} />
+  {#if summary?.outcome && view !== null && card.review === null}<span class="small muted">
       {card.protocol.dashboard.rooms.lineWords(summary, view.armies, card.now)}
     </span>{/if}
 </p>
+
+<style>
+  b > :global(svg) {
+    flex: none;
+  }
+</style>

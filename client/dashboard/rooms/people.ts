@@ -43,7 +43,7 @@ export interface Person {
   readonly doing: Doing | null;
   /** Null if the student needs no help. */
   readonly trouble: Trouble | null;
-  /** Rules broken in the current or last game. */
+  /** The rules of the student's own mistakes in the current or last game. */
   readonly broken: readonly RuleId[];
 }
 
@@ -109,7 +109,7 @@ function doingAt(seat: Seat, { model, summary }: SeenRoom, isHere: boolean): Doi
 }
 
 function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
-  return (summary?.slips ?? []).flatMap(({ rule, seats }) => (seats.includes(seat) ? [rule] : []));
+  return (summary?.slips ?? []).flatMap((slip) => (slip.seat === seat ? [slip.rule] : []));
 }
 
 /** A student who needs help. Such a student always has a seat. */

@@ -4,20 +4,31 @@
  */
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
+import type { SessionRecord } from '../../../shared/game/record.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
+import { clockOf, isRoomGoalMet } from '../../../shared/lessons/goals.ts';
+import type { Goal } from '../../../shared/lessons/lesson.ts';
+import { seatingAt } from '../../../shared/replay/account.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
 import type { ClassProtocols, ClassProtocol } from '../../class/class-protocols.ts';
 import { m } from '../../i18n/generated/messages.js';
+import { lessonPlayed } from '../../play/room-view.ts';
+import { commanderOf, peopleIn } from '../../room/players-of.ts';
+import { reviewOf, type Review } from '../review.ts';
 import { playerAt } from './seat-options.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
-import { summaryOf, follow, newTrace, type RoomSummary, type SummaryFold } from './room-summary.ts';
+import { summaryOf, follow, newTrace, type RoomSummary, type Slip, type SummaryFold } from './room-summary.ts';
 import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
 
 const LOOK_MS = 500;
 const DRAW_MS = 1000;
 const TURNS = 4;
+
+/** The first decision settles these goals, so a card needn't wait for the end. */
+const EARLY_GOALS: ReadonlySet<Goal['kind']> = new Set(['consensus', 'chosen', 'undecided', 'delay']);
 
 export interface Away {
   readonly seat: Seat;
@@ -38,6 +49,10 @@ export class RoomCardModel {
   readonly model: RoomModel;
   number = $state(0);
   summary = $state.raw<RoomSummary | null>(null);
+  /** Null until the game is over and judged. */
+  review = $state.raw<Review | null>(null);
+  /** Null while the lesson's goal is open, and if the room has none. */
+  isGoalMet = $state<boolean | null>(null);
   away = $state.raw<readonly Away[]>([]);
   /** The drawn part of the log; null if there is nothing to draw. It is replaced after the log grows. */
   drawn = $state.raw<Drawn | null>(null);
@@ -50,6 +65,8 @@ export class RoomCardModel {
   readonly #protocols: ClassProtocols;
   #trace: SummaryFold = newTrace();
   #watched: WatchedGame | null = null;
+  /** What `review` and `isGoalMet` were last worked out from: the verdict, or a running game that has decided. */
+  #judged: object | null = null;
   /** This time and those below come from performance.now(). */
   #drawAgain = 0;
   #gone: readonly (readonly [seat: Seat, since: number])[] = [];
@@ -65,9 +82,11 @@ export class RoomCardModel {
     return protocolIn(this.#protocols, this.summary ?? this.#trace.settings);
   }
 
-  /** A word or two for how the game stands. */
+  /** A word or two for how the game stands, or the headline of its dawn. */
   get outcomeWords(): string {
-    const { summary } = this;
+    const { summary, review } = this;
+    const { view } = this.model;
+    if (review && view) return review.story({ people: peopleIn(view), red: commanderOf(view) }).headline.words;
     if (summary === null) return m.board_entering();
     if (summary.phase === 'lobby') return m.board_lobby();
     return summary.outcome === null ? m.board_playing() : this.protocol.dashboard.rooms.outcomeWords(summary);
@@ -89,13 +108,39 @@ export class RoomCardModel {
       follow(protocolIn(this.#protocols, this.#trace.settings).dashboard.rooms, this.#trace, watched);
     this.now = this.model.now();
     this.drawn = this.#draw(watched, at);
-    const summary = kept(this.summary, summaryOf(view, watched, this.#trace, this.now));
+    const live = summaryOf(view, watched, this.#trace, this.now);
+    this.#judge(view, watched, live);
+    const summary = kept(this.summary, this.review === null ? live : { ...live, slips: slipsIn(this.review) });
     this.summary = summary;
     this.#gone = summary.away.map(
       (seat) => this.#gone.find(([one]) => one === seat) ?? [seat, at - awayFor(seat) * 1000],
     );
     const away = this.#gone.map(([seat, since]) => ({ seat, seconds: Math.floor((at - since) / 1000) }));
     this.away = kept(this.away, away);
+  }
+
+  #judge(view: RoomView, watched: WatchedGame | null, { phase, session, outcome }: RoomSummary): void {
+    const { verdict: frame } = this.model;
+    const isOver = phase === 'over' && watched?.seen.findLast(({ event }) => event.type === 'ended') !== undefined;
+    const verdict = isOver && frame?.session === session ? frame.verdict : null;
+    const source = verdict ?? (phase !== 'lobby' && outcome?.kind === 'chosen' ? watched : null);
+    if (source === this.#judged) return;
+    [this.#judged, this.review, this.isGoalMet] = [source, null, null];
+    if (source === null || watched === null) return;
+    const protocol = protocolIn(this.#protocols, this.#trace.settings);
+    const goals = lessonPlayed(protocol.lessons, view)?.goals ?? [];
+    // A watcher's header leaves out the scene.
+    const header = { scene: this.#trace.settings.scene, ...watched.setting };
+    const record = { header, events: watched.seen.map(({ event }) => event) } as SessionRecord;
+    if (verdict !== null) {
+      this.review = reviewOf(protocol, record, verdict, goals);
+      this.isGoalMet = this.review.isGoalMet;
+    } else if (goals.length > 0) {
+      const [soFar, clock] = [protocol.judge(record), clockOf(record.events)];
+      const early = goals.filter(({ kind }) => EARLY_GOALS.has(kind));
+      if (isRoomGoalMet(protocol, early, soFar, clock) === false) this.isGoalMet = false;
+      else if (isRoomGoalMet(protocol, goals, soFar, clock) === true) this.isGoalMet = true;
+    }
   }
 
   /** Drawing is expensive, so it runs at most once a second, staggered across rooms. It is skipped if nothing moves. */
@@ -111,6 +156,13 @@ export class RoomCardModel {
     this.#drawAgain = at + (drawn === null ? DRAW_MS * (1 + (this.number % TURNS) / TURNS) : DRAW_MS);
     return { session, setting, seen, upTo: seen.length, now };
   }
+}
+
+function slipsIn({ account, isPlain }: Review): readonly Slip[] {
+  return (isPlain ? [] : account.mistakes).map(({ rule, by, seq }) => {
+    const seat = by as Seat;
+    return { rule, seat: seatingAt(account, { seat, seq })?.player === null ? null : seat };
+  });
 }
 
 /** Keeps the old object if the value is equal, so nothing is rendered again. */

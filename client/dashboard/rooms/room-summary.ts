@@ -18,11 +18,10 @@ import {
 
 export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
 
+/** A mistake, and the seat of the person who made it. `seat` is null if a bot did. */
 export interface Slip {
   readonly rule: RuleId;
-  readonly times: number;
-  /** The seats that broke the rule. */
-  readonly seats: readonly Seat[];
+  readonly seat: Seat | null;
 }
 
 export interface RoomSummary extends Reading, Named {
@@ -44,7 +43,9 @@ export interface SummaryFold {
   /** Game time of the last act of any seat, and of each. */
   lastAct: number;
   readonly acts: Map<Seat, number>;
-  readonly slips: Map<RuleId, Map<Seat, number>>;
+  slips: readonly Slip[];
+  /** The seats that a bot plays now. */
+  readonly bots: Set<Seat>;
   /** Game time at which the players sat down, which is after the prologue. Null until then. */
   seatedAt: number | null;
   readonly settings: Partial<RoomSettings>;
@@ -53,7 +54,7 @@ export interface SummaryFold {
 }
 
 export function newTrace(settings: Partial<RoomSettings> = {}): SummaryFold {
-  return { read: 0, lastAct: 0, acts: new Map(), slips: new Map(), seatedAt: null, settings, reader: null };
+  return { read: 0, lastAct: 0, acts: new Map(), slips: [], bots: new Set(), seatedAt: null, settings, reader: null };
 }
 
 /** Adds the watched game's new events to the trace. */
@@ -62,12 +63,16 @@ export function follow(rooms: Rooms, trace: SummaryFold, game: WatchedGame): voi
   for (const seen of game.seen.slice(trace.read)) {
     const { event, broken } = seen;
     trace.reader.follow(seen);
-    if (event.type === 'seated') begin(trace, event.at);
+    if (event.type === 'seated') {
+      begin(trace, event.at);
+      trace.bots[event.bot ? 'add' : 'delete'](event.seat);
+    }
     const by = moverOf(event);
     if (by === null) continue;
     trace.lastAct = event.at;
     trace.acts.set(by, event.at);
-    for (const rule of broken) slip(trace, rule, by);
+    const [rule] = broken;
+    if (rule !== undefined) slip(trace, { rule, seat: trace.bots.has(by) ? null : by });
   }
   trace.read = game.seen.length;
 }
@@ -77,13 +82,13 @@ function begin(trace: SummaryFold, at: number): void {
   if (trace.seatedAt !== null) return;
   trace.seatedAt = at;
   trace.lastAct = at;
-  trace.slips.clear();
+  trace.slips = [];
 }
 
-function slip({ slips }: SummaryFold, rule: RuleId, by: Seat): void {
-  const seats = slips.get(rule) ?? new Map<Seat, number>();
-  seats.set(by, (seats.get(by) ?? 0) + 1);
-  slips.set(rule, seats);
+/** Only the account of the finished game can count mistakes, so a repeat adds nothing. */
+function slip(trace: SummaryFold, made: Slip): void {
+  if (!trace.slips.some(({ rule, seat }) => rule === made.rule && seat === made.seat))
+    trace.slips = [...trace.slips, made];
 }
 
 /** `watched` is null if no game has begun, or none of its data has arrived yet. */
@@ -107,24 +112,15 @@ export function summaryOf(
     held: still.filter((walker) => !isWaitingItsTurn(walker, trace.settings)).length,
     now,
     lastAct: trace.lastAct,
-    broken: [...trace.slips.keys()],
   };
   const tasks = phase === 'playing' ? tasksIn(view, trace, now) : [];
-  return { ...trace.reader.read(moment), ...room, slips: slipsIn(trace), tasks, idle: idleOf(tasks, away, moment) };
+  return { ...trace.reader.read(moment), ...room, slips: trace.slips, tasks, idle: idleOf(tasks, away, moment) };
 }
 
-const NOTHING = { outcome: null, goal: null, resting: [], slips: [], tasks: [], idle: [] } as const;
+const NOTHING = { outcome: null, resting: [], slips: [], tasks: [], idle: [] } as const;
 
 function phaseOf({ phase, game }: RoomView): RoomPhase {
   return phase === 'playing' && game?.running === false ? 'paused' : phase;
-}
-
-function slipsIn({ slips }: SummaryFold): readonly Slip[] {
-  return [...slips].map(([rule, seats]) => ({
-    rule,
-    times: [...seats.values()].reduce((sum, times) => sum + times, 0),
-    seats: [...seats.keys()],
-  }));
 }
 
 /** The tasks of human players only, as their own pages show them. */

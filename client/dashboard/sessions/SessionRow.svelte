@@ -1,18 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView, PlayedGame } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
+  import type { Players } from '../../../shared/wire/wire.ts';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
   import { classProtocols } from '../../class/class-protocols.ts';
   import { replaysHere } from '../../class/replays.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import QuadrantChip from '../../parts/QuadrantChip.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import { dateWords } from '../../words/dates.ts';
   import { allStudents } from '../../words/identities.ts';
+  import { capitalised } from '../../words/text.ts';
   import type { Students } from '../gradebook/students.ts';
-  import { titleWith, builtInLesson } from '../lessons/lesson-choices.ts';
+  import { titleWith } from '../lessons/lesson-choices.ts';
   import GoalMark from '../rooms/GoalMark.svelte';
   import { actsCsv, nameFor } from './exports.ts';
   import type { fetchGame } from './fetch-game.ts';
@@ -35,7 +35,17 @@
   let error = $state<string | null>(null);
 
   const name = $derived(gameWords(game, view));
-  const nameOf = (who: string | undefined) => allStudents(view).find(({ student }) => student === who)?.name;
+
+  /** The students' names, by their pseudonyms in the game. */
+  function peopleAmong(players: Players): ReadonlyMap<string, string> {
+    const names = new Map(allStudents(view).map((one) => [one.student, one.name]));
+    return new Map(
+      Object.entries(players).flatMap(([member, student]) => {
+        const known = names.get(student);
+        return known ? [[member, known] as const] : [];
+      }),
+    );
+  }
 </script>
 
 {#snippet action(what: string, onclick: () => unknown)}
@@ -56,18 +66,19 @@
         <p class="fault-text" style:width="100%">{found.error()}</p>
         {@render action(m.keep_again(), () => (coming = fetch(game)))}
       {:else}
-        {@const { verdict } = found}
-        {@const review = found.review?.(builtInLesson(protocols, game.lesson)?.goals ?? [])}
-        <p class="line-2" style:width="100%">
-          <QuadrantChip of={verdict} quadrant={verdict.quadrant} />
-          <GoalMark goal={review?.goal ?? null} />
-          {review?.why(
-            review.mistake
-              ? (nameOf(found.players[review.mistake.player ?? '']) ??
-                  protocolIn(protocols, verdict).cast.label(review.mistake.by))
-              : '',
-          )}
-        </p>
+        {@const { review, players } = found}
+        {#if review !== null}
+          {@const { headline, cause, stars } = review.story({ people: peopleAmong(players) })}
+          <div class="stack-1 breaks" style:width="100%">
+            <p class="line-2"><b>{headline.words}</b><GoalMark isMet={review.isGoalMet} /></p>
+            <p class="readable">{cause.map(capitalised).join(' ')}</p>
+            {#if !review.isPlain}
+              <p class="readable small" class:fault-text={!stars.clean.earned}>
+                {stars.clean.earned ? m.verdict_mistakes({ count: 0 }) : stars.clean.miss}
+              </p>
+            {/if}
+          </div>
+        {/if}
         {@render action(m.library_replay(), async () => (error = (await replays(game.session)?.(0)) ?? null))}
         {@render action(m.debrief_lead(), () => onlead(game.session, review?.from))}
         {@render action(m.keep_record(), () => saveFile(`${nameFor(game)}.jsonl`, found.text, FILE_TYPES.record))}

@@ -7,6 +7,8 @@ import { fetchSession } from '../../class/replays.ts';
 import type { Connection } from '../../net/connection.svelte.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { refusalWords } from '../../words/refusals.ts';
+import { builtInLesson } from '../lessons/lesson-choices.ts';
+import { reviewOf } from '../review.ts';
 
 /** Has only an `error` if the game can't be had at the moment. */
 export async function fetchGame(protocols: ClassProtocols, request: Connection['request'], game: PlayedGame) {
@@ -16,6 +18,7 @@ export async function fetchGame(protocols: ClassProtocols, request: Connection['
   const { text, players } = reply;
   const { verdict } = reply.verdict;
   const read = readRecord(protocols, text);
-  const review = read.ok ? protocolIn(protocols, verdict).dashboard.review(read.record, verdict) : null;
+  const goals = builtInLesson(protocols, game.lesson)?.goals ?? [];
+  const review = read.ok ? reviewOf(protocolIn(protocols, verdict), read.record, verdict, goals) : null;
   return { game, text, verdict, players, review };
 }

@@ -1,25 +1,16 @@
 /** Paxos on the instructor's dashboard. */
 import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
-import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
-import type { SessionRecord } from '../../../shared/paxos/play/record.ts';
 import type { DashboardPart } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { formatGameTime } from '../../words/events.ts';
 import { seatLabel } from '../../words/seats.ts';
 import { capitalised, listed } from '../../words/text.ts';
-import { factsOf } from './game-facts.ts';
 import { lecture } from './lecture.ts';
-import { goalIn } from './room-goal.ts';
 import { newReader, type Reading } from './room-reader.ts';
-import { worthOf, type Reason } from './worth-showing.ts';
 
-const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
+const dashboard: DashboardPart<Reading> = {
   lecture,
-  outcomes: {
-    consensus: m.assign_outcome_consensus,
-    undecided: m.assign_outcome_undecided,
-    broken: m.assign_outcome_broken,
-  },
+  outcomes: { consensus: m.quadrant_sound, undecided: m.quadrant_stuck, broken: m.quadrant_fatal },
   rooms: {
     newReader,
     outcomeWords,
@@ -35,28 +26,6 @@ const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
       write: [m.people_short_write, m.people_stuck_write],
       question: [m.people_short_question, m.people_stuck_question],
     },
-  },
-  review(record, verdict) {
-    const facts = factsOf(record, verdict);
-    const { armies } = record.header;
-    const now = record.events.at(-1)?.at ?? 0;
-    return (goals) => {
-      const goal = goalIn(goals, {
-        chosen: [...new Set(verdict.chosen.map(({ value }) => value))],
-        chosenAt: facts.chosenAt,
-        broken: verdict.violations.flatMap(({ rule, world }) => (world === true ? [] : [rule])),
-        victory: verdict.battle.outcome === 'victory',
-        over: true,
-        now,
-      });
-      const { reason, from } = worthOf({ verdict, facts, goal, armies });
-      return {
-        goal,
-        from,
-        mistake: 'mistake' in reason ? reason.mistake : null,
-        why: (who) => reasonWords(reason, who),
-      };
-    };
   },
 };
 
@@ -107,35 +76,4 @@ function underWayWords({ held, votes, numbers }: Reading): string {
   }
   if (numbers === 0) return m.board_line_no_letter();
   return m.board_line_numbers({ count: numbers });
-}
-
-function reasonWords(reason: Reason, who: string): string {
-  switch (reason.kind) {
-    case 'broken':
-      return reason.mistake === null ? m.worth_broken() : m.worth_broken_by({ who });
-    case 'deadlock':
-      return m.worth_deadlock({ numbers: reason.numbers });
-    case 'undecided':
-      return m.worth_undecided();
-    case 'missed':
-      return m.worth_missed({ value: reason.value });
-    case 'stranger':
-      return m.worth_stranger({ value: reason.value });
-    case 'duel':
-      return m.worth_duel({ numbers: reason.numbers });
-    case 'harmless': {
-      if (reason.value === null) return m.worth_harmless_undecided({ who });
-      return m.worth_harmless({ who, value: reason.value });
-    }
-    case 'contested':
-      return m.worth_contested({ numbers: reason.numbers, value: reason.value });
-    case 'clean':
-      return m.worth_clean({ value: reason.value });
-    case 'planned':
-      return m.worth_planned();
-    case 'reused':
-      return m.worth_reused();
-    case 'silent':
-      return m.worth_silent();
-  }
 }

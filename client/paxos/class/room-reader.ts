@@ -8,9 +8,7 @@ import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import { letterOf } from '../../../shared/game/message-log.ts';
 import { bitCount } from '../../../shared/paxos/tally.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import { lessonAt, lessonPlayed } from '../../play/room-view.ts';
-import { battleOf } from '../../../shared/paxos/judge/battle.ts';
-import { goalIn } from './room-goal.ts';
+import { lessonAt } from '../../play/room-view.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
 import { rests, taskOf } from './seat-task.ts';
 import { followSeats, newSeatViews, type SeatViews } from './seat-views.ts';
@@ -47,8 +45,6 @@ interface Trace {
   readonly numbers: Set<number>;
   /** The seat and time of each new ballot number since the last vote, except those that a scene asked for. */
   bids: readonly { readonly seat: Seat; readonly at: number }[];
-  /** Game time; null while no time is chosen. */
-  chosenAt: number | null;
   readonly seats: SeatViews;
 }
 
@@ -59,14 +55,12 @@ export function newReader(game: WatchedGame, plot: object): GameReader {
   const trace: Trace = {
     numbers: new Set(),
     bids: [],
-    chosenAt: null,
     seats: newSeatViews(referee.settings, plot, campaign),
   };
   return {
     follow(seen) {
-      const { event, chosen } = seen as JudgedEvent;
+      const { event } = seen as JudgedEvent;
       followBids(trace, event, find);
-      if (chosen) trace.chosenAt ??= event.at;
       followSeats(trace.seats, event, find);
     },
     taskOf: (seat, lastAct, now) => taskOf(trace.seats, seat, lastAct, now),
@@ -86,7 +80,7 @@ function followBids(trace: Trace, event: GameEvent, find: (id: string) => Letter
 }
 
 function read(referee: Referee, trace: Trace, moment: Moment): Reading {
-  const { view, on, held, now, broken } = moment;
+  const { view, on, held } = moment;
   const seats = seatsOf(view.armies);
   const isOpen = on && view.game?.running !== false && referee.chosenValues.size === 0;
   return {
@@ -96,10 +90,6 @@ function read(referee: Referee, trace: Trace, moment: Moment): Reading {
     votes: mostVotes(referee),
     knowing: seats.filter((seat) => knowledgeOf(referee, seat).known.size > 0),
     outbidding: isOpen ? outbiddingIn(view, trace) : null,
-    goal: goalIn(lessonPlayed(lessons, view)?.goals ?? [], {
-      ...{ chosen: [...referee.chosenValues], chosenAt: trace.chosenAt, broken, now },
-      ...{ over: !on, victory: on ? null : battleOf(referee).outcome === 'victory' },
-    }),
     resting: seats.filter((seat) => rests(trace.seats, seat)),
   };
 }

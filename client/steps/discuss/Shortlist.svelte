@@ -105,8 +105,8 @@
     <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
       {#if game !== null}
         {@const part = replayOf(protocol)}
-        {@const { headline } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
-        <p class="bold">{placeWords(chosen)} · {headline.words}</p>
+        {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
+        <p class="bold">{placeWords(chosen)} · {outcome}</p>
       {/if}
       {#if origin !== null}<p class="small">{originWords(origin)} {moverWords(origin, view)}</p>{/if}
       <h3 class="heading-4">{questionWords(protocols, question)}</h3>

@@ -1,14 +1,10 @@
 /** Two-phase commit on the instructor's dashboard. */
-import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
-import type { SessionRecord } from '../../../shared/game/record.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
-import { timeline, type Verdict } from '../../../shared/two-phase-commit/judge.ts';
-import { BEGINNING } from '../../../shared/wire/debrief.ts';
-import type { DashboardPart, Review } from '../../class/protocol-parts.ts';
+import type { DashboardPart } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { listed } from '../../words/text.ts';
 import { lecture } from './lecture.ts';
-import { goalIn, newReader, type Reading, type Todo } from './room-reader.ts';
+import { newReader, type Reading, type Todo } from './room-reader.ts';
 import { cast } from '../cast.ts';
 
 const OUTCOMES: Readonly<Record<Reading['result'], () => string>> = {
@@ -29,7 +25,7 @@ const UNDONE: Readonly<Record<Todo, readonly [() => string, () => string]>> = {
   ask: [m.tpc_people_short_ask, m.tpc_people_stuck_ask],
 };
 
-const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
+const dashboard: DashboardPart<Reading> = {
   lecture,
   outcomes: OUTCOMES,
   rooms: {
@@ -46,10 +42,6 @@ const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
         blocked: rooms.filter(({ result }) => result === 'blocked').length,
       }),
   },
-  review(record, verdict) {
-    const review = reviewOf(record, verdict);
-    return (goals) => ({ ...review, goal: goalIn(goals, verdict.outcome, true) });
-  },
 };
 
 export default dashboard;
@@ -63,29 +55,4 @@ function lineWords({ result, inDoubt, down, votes }: Reading, armies: number): s
   if (facts.length > 0) return facts.join(' · ');
   if (result !== 'undecided') return m.tpc_board_line_settled();
   return votes === null ? m.board_line_no_letter() : m.tpc_board_line_votes({ count: votes, all: armies });
-}
-
-/** Names the most notable thing: a split, then blocking, then a harmless mistake. */
-function reviewOf(record: SessionRecord, { outcome, violations, decided }: Verdict): Review {
-  const rows = actRows(record, violations);
-  const unsafe = violations.find(({ severity, root, world }) => severity === 'unsafe' && root && world !== true);
-  const row = rows.find(({ seq }) => seq === unsafe?.seq);
-  const mistake =
-    unsafe === undefined ? null : { rule: unsafe.rule, by: unsafe.by, player: row?.bot === false ? row.player : null };
-  const blocked = [...timeline(record)].find((moment) => moment.outcome === 'blocked');
-  const review = (before: number | undefined, why: Review['why']): Review => {
-    const { seq, at } = record.events.findLast((event) => event.seq < (before ?? 0)) ?? BEGINNING;
-    return { goal: null, from: { seq, at }, mistake, why };
-  };
-  if (outcome === 'broken') {
-    return review(unsafe?.seq, (who) => (mistake === null ? m.tpc_worth_broken() : m.tpc_worth_broken_by({ who })));
-  }
-  if (blocked !== undefined) return review(blocked.seq, () => m.tpc_worth_blocked());
-  if (mistake !== null) return review(unsafe?.seq, (who) => m.tpc_worth_harmless({ who }));
-  if (rows.length === 0) return review(undefined, () => m.worth_silent());
-  if (outcome === 'undecided') return review(rows.at(-1)?.seq, () => m.tpc_worth_undecided());
-  const turn = decided['P1']?.seq;
-  return outcome === 'aborted'
-    ? review(turn, () => m.tpc_worth_aborted())
-    : review(turn, () => m.tpc_worth_committed());
 }

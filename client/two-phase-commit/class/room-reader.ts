@@ -7,14 +7,11 @@ import type { Seat } from '../../../shared/game/seats.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
 import type { PlayerCommand, PlayerEvent } from '../../../shared/two-phase-commit/events.ts';
 import { nextMove, unanswered } from '../../../shared/two-phase-commit/help.ts';
-import { lessons } from '../../../shared/two-phase-commit/lessons/lessons.ts';
 import { isDecision } from '../../../shared/two-phase-commit/letters.ts';
 import { OFFICER, outline } from '../../../shared/two-phase-commit/outline.ts';
 import { inDoubt, outcomeOf, type Outcome, type Referee } from '../../../shared/two-phase-commit/referee.ts';
 import { newView, viewEvent, type PlayerView } from '../../../shared/two-phase-commit/view.ts';
-import type { GameReader, GoalState, Reading as AnyReading, Task } from '../../class/protocol-parts.ts';
-import type { Goal } from '../../../shared/lessons/lesson.ts';
-import { lessonPlayed } from '../../play/room-view.ts';
+import type { GameReader, Reading as AnyReading, Task } from '../../class/protocol-parts.ts';
 
 export interface Reading extends AnyReading {
   readonly result: Outcome;
@@ -58,7 +55,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const view = views.get(seat);
       return view === undefined || view.down || view.ended ? null : taskOf(view, scene !== undefined, lastAct, now);
     },
-    read({ view, on }): Reading {
+    read(): Reading {
       const result = outcomeOf(referee);
       const voters = [...referee.seats.values()].filter(
         ({ seat, duty }) => seat !== OFFICER && (duty.promised || duty.decision !== null),
@@ -66,7 +63,6 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const votes = letters.size === 0 ? null : voters.length;
       return {
         outcome: { kind: KINDS[result] },
-        goal: goalIn(lessonPlayed(lessons, view)?.goals ?? [], result, !on),
         resting: [...down],
         result,
         inDoubt: inDoubt(referee),
@@ -75,15 +71,6 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       };
     },
   };
-}
-
-/** Only goals that name an outcome are the whole room's. Null if the lesson has none. */
-export function goalIn(goals: readonly Goal[], outcome: Outcome, isOver: boolean): GoalState | null {
-  const met = goals.flatMap(({ kind }) =>
-    kind === 'unbroken' ? [outcome !== 'broken'] : kind in KINDS ? [kind === outcome] : [],
-  );
-  if (met.length === 0) return null;
-  return isOver || outcome === 'broken' ? (met.includes(false) ? 'missed' : 'reached') : 'open';
 }
 
 /** `isDirected`: a scene says whose turn it is. */

@@ -1,5 +1,7 @@
 /** The decisions in a game of Paxos that a class can discuss. */
 import { isRain } from '../../game/events.ts';
+import { isMistake } from '../../game/verdict.ts';
+import type { Finding } from '../finding.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
 import { evolve, newGame } from '../play/game.ts';
@@ -18,7 +20,7 @@ export const discussing: Discussing<Move, GameEvent, GameHeader, Verdict> = {
   turnsIn,
   upsetIn,
   pointsIn: (record, verdict) => accountOf(verdict, sessionIndexOf(record as SessionRecord)).points,
-  isMistake: (rule) => isMistake(rule as RuleId),
+  isMistake: (rule) => isToDiscuss({ rule: rule as RuleId, severity: severityOf(rule as RuleId) }),
   questionBefore: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed),
   fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],
 };
@@ -51,7 +53,7 @@ function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Tur
 }
 
 function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verdict): Upset | null {
-  const { outcome, blame, battle, violations } = verdict;
+  const { outcome, blame, armies, mistakes } = accountOf(verdict, sessionIndexOf({ header, events }));
   if (outcome === 'broken') {
     const causes = blame.map(({ seq, by, rule, world }) => ({ seq, seat: by as Seat, rule: world ? null : rule }));
     return { kind: 'split', causes };
@@ -60,33 +62,29 @@ function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verd
   const wasCutShort =
     new Set(orders.map(({ army }) => army)).size < header.armies &&
     (events.at(-1)?.at ?? 0) < (header.campaign?.ends ?? Infinity);
-  const causes = battle.armies.flatMap(({ army, value, justified }): Upset['causes'] => {
+  const causes = armies.flatMap(({ army, value, basis }): Upset['causes'] => {
     const order = orders.findLast((one) => one.army === army);
     if (value === null || order === undefined) return [];
-    if (battle.armies.some((other) => other.army !== army && other.value === value)) return [];
-    if (!justified) return [{ seq: order.seq, seat: order.by, rule: 'X1' }];
+    if (armies.some((other) => other.army !== army && other.value === value)) return [];
+    if (basis === 'guess') return [{ seq: order.seq, seat: order.by, rule: 'X1' }];
     // An army that trusted an unproven announcement isn't to blame.
-    const news = violations.find(({ rule, seq }) => {
-      const event = events[seq - 1];
-      return (
-        rule === 'O8' && event?.type === 'sent' && event.letter.kind === 'announce' && event.letter.value === value
-      );
-    });
-    if (news !== undefined) return [{ seq: news.seq, seat: news.by as Seat, rule: 'O8' }];
+    const news = mistakes.find((one) => one.value === value && [one, ...one.sequels].some(({ rule }) => rule === 'O8'));
+    if (news !== undefined) return [{ seq: news.seq, seat: news.by as Seat, rule: news.rule }];
     // The first army to give its order is alone only because the others had no time to give theirs.
     return wasCutShort ? [] : [{ seq: order.seq, seat: order.by, rule: null }];
   });
   return causes.length === 0 ? null : { kind: 'alone', causes };
 }
 
-function isMistake(rule: RuleId): boolean {
-  return severityOf(rule) !== 'odd' && causeOf(rule) !== 'hidden';
+/** A mistake that the player couldn't have known of makes no fair question. */
+function isToDiscuss(finding: Pick<Finding, 'rule' | 'severity'>): boolean {
+  return isMistake(finding) && causeOf(finding.rule) !== 'hidden';
 }
 
 function turnOf(referee: Referee, event: GameEvent): Moved | null {
   if (!isProtocolEvent(event) || isRain(event)) return null;
   const by = (seat: Seat, move: Move): Moved => {
-    const mistake = findings(referee, event).find(({ rule, root }) => root && isMistake(rule));
+    const mistake = findings(referee, event).find((one) => one.root && isToDiscuss(one));
     return { seat, move, rule: mistake?.rule ?? null };
   };
   if (event.type === 'answered') return by(event.by, { type: 'answer', re: event.re });

@@ -9,6 +9,7 @@ import type { Hint } from '../play/hint.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
 import { fits, type ReplyDraft } from '../answer.ts';
 import { isRain } from '../../game/events.ts';
+import { isMistake } from '../../game/verdict.ts';
 import { firstKnownAt } from '../knowledge.ts';
 import type { Reply } from '../letters.ts';
 import { isProposer, type Seat } from '../../game/seats.ts';
@@ -25,7 +26,7 @@ export interface Mistake {
   readonly count: number;
   /** The player's command. */
   readonly command: PlayerCommand;
-  /** The command's serious faults. Severity "odd" does not count as a mistake. */
+  /** What made the command a mistake. */
   readonly remarks: readonly Hint[];
 }
 
@@ -48,8 +49,14 @@ export function mistakesIn(log: PlayerLog): readonly Mistake[] {
     const command = isGoneOn(before, event) ? null : commandAt(log, count);
     if (command !== null) {
       // Not restoring the erased entries (G10) is no fault of memory.
-      const byMemory = remembering !== null && wrongIn(remembering, command).every(({ rule }) => rule === 'G10');
-      const remarks = wrongIn(view, command).filter(({ rule }) => !byMemory || rule === 'G10');
+      const byMemory =
+        remembering !== null &&
+        wrongIn(remembering, command)
+          .filter(isMistake)
+          .every(({ rule }) => rule === 'G10');
+      const remarks = wrongIn(view, command)
+        .filter(isMistake)
+        .filter(({ rule }) => !byMemory || rule === 'G10');
       if (remarks.length > 0) mistakes.push({ count, command, remarks });
     }
     viewEvent(view, event);

@@ -54,10 +54,9 @@
 </script>
 
 {#snippet mistakes(log: PlayerLog, search: string)}
-  {@const count = mistakesIn(log).length}
-  {#if id !== null && count > 0}
+  {#if id !== null && mistakesIn(log).length > 0}
     <a class="button" href="/replay/{encodeURIComponent(id)}/retry{search}">
-      <Icon name="duel" />{m.retry_entry({ count })}
+      <Icon name="duel" />{m.retry_entry()}
     </a>
   {/if}
 {/snippet}

@@ -1,0 +1,53 @@
+/** What an instructor needs of a game. The account says what happened, and the protocol's story words it. */
+import type { PlayerHeader } from '../../shared/game/header.ts';
+import type { SessionRecord } from '../../shared/game/record.ts';
+import type { Verdict } from '../../shared/game/verdict.ts';
+import { clockOf, isRoomGoalMet } from '../../shared/lessons/goals.ts';
+import type { Goal } from '../../shared/lessons/lesson.ts';
+import type { Account } from '../../shared/replay/account.ts';
+import { BEGINNING, type DebriefPlace } from '../../shared/wire/debrief.ts';
+import type { ClassProtocol } from '../class/class-protocols.ts';
+import { replayOf } from '../replay/replay-part.ts';
+import type { Reader, Story } from '../replay/story.ts';
+import { namedCast } from '../words/named-cast.ts';
+
+export interface Review {
+  readonly account: Account;
+  /** The game came before the protocol was taught, so it has no mistakes to speak of. */
+  readonly isPlain: boolean;
+  /** Null if the lesson has no goal for the whole room. */
+  readonly isGoalMet: boolean | null;
+  /** The moment right before the turning point, so that the class can be asked what comes next. */
+  readonly from: DebriefPlace;
+  readonly story: (names?: Pick<Reader, 'people' | 'red'>) => Story;
+}
+
+/** `goals` are those of the game's lesson. */
+export function reviewOf(
+  protocol: ClassProtocol,
+  record: SessionRecord,
+  verdict: Verdict,
+  goals: readonly Goal[],
+): Review {
+  const part = replayOf(protocol);
+  const account = part.account(verdict, part.index(record));
+  const isPlain = protocol.cast.isPlain?.(record.header as PlayerHeader) === true;
+  const story: Review['story'] = ({ people = new Map<string, string>(), red = null } = {}) => {
+    const names = account.seatings.flatMap(({ seat, player }) => {
+      const name = people.get(player ?? '');
+      return name === undefined ? [] : [[seat, name] as const];
+    });
+    return part.story(account, { cast: namedCast(protocol.cast, new Map(names)), people, red, plain: isPlain });
+  };
+  const turn = turnOf(account, story());
+  const { seq, at } = record.events.findLast((event) => event.seq < turn) ?? BEGINNING;
+  const isGoalMet = isRoomGoalMet(protocol, goals, verdict, clockOf(record.events));
+  return { account, isPlain, isGoalMet, from: { seq, at }, story };
+}
+
+/** The move to blame, or else the gravest mistake, the decision, or the last thing that happened. */
+function turnOf({ blame, mistakes, won }: Account, { beats }: Story): number {
+  const mistake = blame[0] ?? mistakes.find(({ severity }) => severity === 'unsafe') ?? mistakes[0];
+  const decision = won ? beats.find(({ tone }) => tone === 'chosen') : undefined;
+  return (mistake ?? decision ?? beats.at(-1))?.seq ?? 0;
+}
