@@ -10,7 +10,8 @@
   import type { Clock } from '../../shared/lessons/part.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
-  import { tableProtocol } from '../protocol.ts';
+  import { pageProtocol } from '../protocol.ts';
+  import { replayOf } from '../replay/replay-part.ts';
   import { isHalfOfRaid, keepRaid } from './one-raid.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
@@ -76,7 +77,7 @@
     retries = false,
   }: Props = $props();
 
-  const protocol = tableProtocol();
+  const protocol = pageProtocol();
   const { lessons } = protocol;
 
   /** The most key points shown. Learners do not remember more. */
@@ -131,8 +132,9 @@
   const reached = $derived(goals.filter((one) => one.reached === true).length);
   /** Violations that a secret order asked for do not count as mistakes. */
   const ordered = $derived(lesson.goals.flatMap((goal) => (goal.kind === 'break' ? [goal.rule] : [])));
+  const mistaken = $derived({ ...verdict, violations: replayOf(protocol).account(verdict, null).mistakes });
   const broken = $derived(
-    role === null ? [] : ownMistakes(protocol.outline, role, verdict).filter(({ rule }) => !ordered.includes(rule)),
+    role === null ? [] : ownMistakes(protocol.outline, role, mistaken).filter(({ rule }) => !ordered.includes(rule)),
   );
 
   const headline = $derived({ ...headlineOf(goals, own.acted), ...(!isClosing && { idea: saidIn(lesson.idea) }) });

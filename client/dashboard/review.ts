@@ -1,5 +1,5 @@
 /** What an instructor needs of a game. The account says what happened, and the protocol's story words it. */
-import type { PlayerHeader } from '../../shared/game/header.ts';
+import type { PlayerHeader, Setting } from '../../shared/game/header.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
 import { clockOf, isRoomGoalMet } from '../../shared/lessons/goals.ts';
@@ -31,7 +31,7 @@ export function reviewOf(
 ): Review {
   const part = replayOf(protocol);
   const account = part.account(verdict, part.index(record));
-  const isPlain = protocol.cast.isPlain?.(record.header as PlayerHeader) === true;
+  const isPlain = protocol.cast.isPlain?.(record.header as Setting as PlayerHeader) === true;
   const story: Review['story'] = ({ people = new Map<string, string>(), red = null } = {}) => {
     const names = account.seatings.flatMap(({ seat, player }) => {
       const name = people.get(player ?? '');
@@ -45,9 +45,9 @@ export function reviewOf(
   return { account, isPlain, isGoalMet, from: { seq, at }, story };
 }
 
-/** The move to blame, or else the gravest mistake, the decision, or the last thing that happened. */
+/** The move to blame, or else the gravest mistake, the decision or the raid, or the last thing that happened. */
 function turnOf({ blame, mistakes, won }: Account, { beats }: Story): number {
   const mistake = blame[0] ?? mistakes.find(({ severity }) => severity === 'unsafe') ?? mistakes[0];
-  const decision = won ? beats.find(({ tone }) => tone === 'chosen') : undefined;
-  return (mistake ?? decision ?? beats.at(-1))?.seq ?? 0;
+  const decisive = beats.find(({ tone }) => tone === (won ? 'chosen' : 'warning'));
+  return (mistake ?? decisive ?? beats.at(-1))?.seq ?? 0;
 }

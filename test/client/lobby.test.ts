@@ -142,7 +142,7 @@ describe('the lobby', () => {
   test('shows the nights and the red army’s seat, and starts with one press', async () => {
     const room = await enter(hosting());
     expect((await screen.findByRole('list', { name: 'Nights' })).children).toHaveLength(5);
-    screen.getByText(/Stop them agreeing on a time\.\s+If taken, it plays every night, in turns\./);
+    screen.getByText(/Keep any time from being chosen\.\s+If taken, it plays every night, in turns\./);
     expect(screen.queryByRole('button', { name: /Put (a )?bot/ })).toBeNull();
     for (const name of ['Sit here: the red army', 'Sit here: general 2', 'Start the campaign']) await press(name);
     expect(await room.sent()).toEqual([{ type: 'command' }, { type: 'sit', seat: 'A2' }, { type: 'start' }]);

@@ -191,7 +191,7 @@ describe('the red table', () => {
   test('in homework, the clock counts down to the goal, and the student can end the game', async () => {
     const lesson = { id: 'red-army', own: null, played: 'red-army', saboteurs: [] };
     open(() => 23_000, { lesson, attempt: 1 });
-    expect(screen.getByText('Stop them agreeing for 60 s.')).toBeTruthy();
+    expect(screen.getByText('Let no time be chosen for 60 s.')).toBeTruthy();
     expect(screen.getByRole('timer').textContent).toContain('0:37');
     await press('End now');
     await press('Yes, end it now');

@@ -7,7 +7,6 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { filterSessions, NO_FILTER, protocolsIn } from '../../client/library/filter.ts';
 import { library } from '../../client/library/library.ts';
 import { keptRecord } from '../../client/library/session-summary.ts';
-import SessionCard from '../../client/library/SessionCard.svelte';
 import { OFFERED } from '../../client/registry.ts';
 import SideBySide from '../../client/replay/SideBySide.svelte';
 import { seatsIn } from '../../client/replay/open-session.ts';
@@ -63,6 +62,14 @@ test.each([
   const session = exampleSession(name);
   const stops = new ReplayedGame(session, judged(session).verdict).stops('all');
   expect(stops.map(({ words }) => words(namedCast(castOf(session.record.header)))).join(' ')).toMatch(story);
+});
+
+test('a number that two officers used is told with both of them, and with whose it is', () => {
+  const session = exampleSession('number-reused');
+  const stops = new ReplayedGame(session, judged(session).verdict).stops('all');
+  expect(stops.map(({ words }) => words(namedCast(castOf(session.record.header))))).toContain(
+    'Two officers have used number 1: first officer 1, and now officer 2. Only officer 1 is supposed to use it.',
+  );
 });
 
 describe('the library', () => {

@@ -36,7 +36,7 @@ test('a red army that captures only accept letters holds out within its budget, 
   await page.addInitScript(capture, 'accept #');
   await startLesson(page, 'red-army');
   await expect(page.getByText('Failures and real systems')).toBeVisible();
-  await expect(page.getByText('Stop them agreeing for 60 s.')).toBeInViewport();
+  await expect(page.getByText('Let no time be chosen for 60 s.')).toBeInViewport();
   await expect(page.getByText(/^Captures left: \d+ of 20$/)).toBeInViewport();
   await expect(red.button('End now')).toBeInViewport();
   for (const left of [/0:3\d/, /0:0\d/]) await expect(page.getByRole('timer')).toContainText(left);

@@ -8,12 +8,12 @@ test.describe('language', () => {
       document.body.dataset['marked'] = 'yes';
     });
     await page.getByRole('button', { name: '中文' }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('达成共识了吗');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('时间选定了吗');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     await expect(page).toHaveTitle('评判对局记录 · 三军');
     await expect(page.locator('body')).toHaveAttribute('data-marked', 'yes');
     await page.reload();
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('达成共识了吗');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('时间选定了吗');
   });
 
   test.describe('of a Chinese browser', () => {

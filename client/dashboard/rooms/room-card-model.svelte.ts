@@ -4,7 +4,7 @@
  */
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
-import type { SessionRecord } from '../../../shared/game/record.ts';
+import type { Header } from '../../../shared/game/header.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import { clockOf, isRoomGoalMet } from '../../../shared/lessons/goals.ts';
 import type { Goal } from '../../../shared/lessons/lesson.ts';
@@ -130,8 +130,8 @@ export class RoomCardModel {
     const protocol = protocolIn(this.#protocols, this.#trace.settings);
     const goals = lessonPlayed(protocol.lessons, view)?.goals ?? [];
     // A watcher's header leaves out the scene.
-    const header = { scene: this.#trace.settings.scene, ...watched.setting };
-    const record = { header, events: watched.seen.map(({ event }) => event) } as SessionRecord;
+    const header = { scene: this.#trace.settings.scene, ...(watched.setting as Header) };
+    const record = { header, events: watched.seen.map(({ event }) => event) };
     if (verdict !== null) {
       this.review = reviewOf(protocol, record, verdict, goals);
       this.isGoalMet = this.review.isGoalMet;
