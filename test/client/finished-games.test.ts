@@ -150,7 +150,8 @@ describe('a mistake belongs to whoever made it', () => {
 });
 
 describe('a player’s own game', () => {
-  const keptBy = ({ index, verdict }) => keptOwn(perspectiveOf(index, verdict.violations[0].by), { verdict }, [], SOURCE);
+  const keptBy = ({ index, verdict }) =>
+    keptOwn(perspectiveOf(index, verdict.violations[0].by), { verdict }, [], SOURCE);
 
   test.each([
     ['break-o3', true],
@@ -162,7 +163,9 @@ describe('a player’s own game', () => {
   });
 
   test('is found by the filter for mistakes only if it has one', () => {
-    const cards = ['break-o3', 'reject-wrong-number', 'value-unconventional'].map((name) => keptBy(finished(name)).card);
+    const cards = ['break-o3', 'reject-wrong-number', 'value-unconventional'].map(
+      (name) => keptBy(finished(name)).card,
+    );
     expect(filterSessions(OFFERED, cards, { ...NO_FILTER, mistaken: true })).toEqual([cards[0]]);
   });
 });

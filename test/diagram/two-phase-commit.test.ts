@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { isMistake } from '../../shared/game/verdict.ts';
 import { overlap } from '../../shared/diagram/labels.ts';
 import { pictureOf } from '../../shared/diagram/picture.ts';
 import { thumbnailOf } from '../../shared/diagram/thumbnail.ts';
@@ -60,14 +61,14 @@ describe.each(NAMES)('the diagram of %s', (name) => {
   const { index, verdict } = example(name);
   const { drawing } = index;
 
-  test('agrees with the verdict on the decision, the doubts and the broken rules', () => {
+  test('agrees with the verdict on the decision, the doubts and the mistakes', () => {
     const { P1 } = verdict.decided;
     expect(drawing.chosen.map(({ value, seq }) => ({ value, seq }))).toEqual(P1 === null ? [] : [P1]);
     const doubts = [...drawing.periods.open].filter(({ kind }) => kind === 'doubt');
     expect(doubts.map(({ seat }) => seat).sort()).toEqual(verdict.inDoubt);
     const violations = drawing.marks.filter(({ type }) => type === 'violation');
     expect(violations.map(({ seq, seat, rules }) => [seq, seat, ...rules])).toEqual(
-      verdict.violations.filter(({ world }) => !world).map(({ seq, by, rule }) => [seq, by, rule]),
+      verdict.violations.filter(isMistake).map(({ seq, by, rule }) => [seq, by, rule]),
     );
   });
 

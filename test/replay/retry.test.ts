@@ -35,14 +35,14 @@ function* mistakes(): Generator<{ log: PlayerLog; mistake: Mistake; where: strin
 }
 
 describe('mistakesIn', () => {
-  test('every finding of the referee about what a player could know is one, and nothing else', () => {
+  test('finds every unsafe or unproven move that the player could know of, and nothing else', () => {
     const rules = new Set<string>();
     for (const { seed, record, logs } of GAMES) {
       const { violations } = judgeRecord(record);
       for (const log of logs) {
         // O6 hangs on what others did; an order on what the other player of the army knows.
         const judged = violations.filter(
-          ({ by, rule, severity }) => by === log.seat && rule !== 'O6' && severity !== 'odd',
+          ({ by, rule, severity }) => by === log.seat && rule !== 'O6' && ['unsafe', 'belief'].includes(severity),
         );
         const found = mistakesIn(log)
           .flatMap(({ count, remarks }) => remarks.map(({ rule }) => ({ seq: log.seqs[count] ?? 0, rule })))
@@ -73,8 +73,6 @@ describe('mistakesIn', () => {
         'G7',
         'G8',
         'G9',
-        'L1',
-        'L2',
         'O1',
         'O2',
         'O3',
