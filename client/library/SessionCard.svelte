@@ -31,10 +31,12 @@
   let tell = $state.raw<(() => Story) | null>(null);
   const version = $derived([card.id, card.events, card.outcome].join());
   $effect(() => {
-    const asked = version;
+    void version;
+    let isWanted = true;
     void untrack(() => storyOfGame(protocols, card))
       .catch(() => null)
-      .then((told) => asked === version && (tell = told));
+      .then((told) => isWanted && (tell = told));
+    return () => (isWanted = false);
   });
   const story = $derived(tell?.());
   const count = $derived(countMistakes(story?.charges ?? []));
