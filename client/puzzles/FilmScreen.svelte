@@ -136,11 +136,11 @@
   {#snippet status()}<kit.Status {position} />{/snippet}
   <div class="stack-1" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
     {#if guess !== undefined && (stop === undefined ? isOver : isStopped)}
-      {@const isRight = guess.picked === guess.answer}
+      {@const { isRight, outcome } = guess}
       <p class="guess">
         <Icon name={isRight ? 'check' : 'close'} />
-        <b>{isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong({ guess: guess.picked })}</b>
-        {guess.outcome}
+        <b>{isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong()}</b>
+        {outcome}
       </p>
     {/if}
     {#if isStopped && (guess === undefined || guess.at !== stopAt)}

@@ -25,7 +25,7 @@ export type Stage = 'old-attack' | 'attack' | 'choose' | Repairing | 'end' | 'in
 /** A prediction about the move that leads to the position at this index. */
 type Asked = Prediction & { readonly at: number };
 
-export type Guess = Asked & { readonly picked: string };
+export type Guess = Asked & { readonly isRight: boolean };
 
 interface Trial extends Rematch<object> {
   readonly challenge: object;
@@ -126,7 +126,7 @@ export class PuzzleRun {
   guess(repair: string): Guess | undefined {
     if (this.#picked === null) return undefined;
     const prediction = this.prediction(repair);
-    return { ...prediction, picked: prediction.options[this.#picked] ?? '' };
+    return { ...prediction, isRight: prediction.options[this.#picked] === prediction.answer };
   }
 
   /** Starts a new attack by hand. The repairs are then a fresh choice too. */

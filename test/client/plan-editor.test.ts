@@ -42,6 +42,6 @@ test('a single unlocked line is open, and a phone shows the other lines on reque
   render(PlanEditor, { plan, choices: { accept }, faulty: ['accept'], onpick: () => undefined });
   expect(within(screen.getByRole('group', { name: 'At fault: Accept all' })).getAllByRole('button')).toHaveLength(2);
   expect(screen.queryByText('Propose')).toBeNull();
-  await tap(button('Show the whole plan'));
+  await tap(button('Whole plan'));
   expect(screen.queryByText('Propose')).not.toBeNull();
 });

@@ -86,7 +86,7 @@ test('the right repair runs to the move that fails, and waits there for the stud
   await press('Refuse');
   expect(progress.isDone('accept-everything')).toBe(true);
   await vi.advanceTimersByTimeAsync(2500);
-  expect(text()).toContain('The same attack, against your repair');
+  expect(text()).toContain('Replaying the attack');
   await vi.advanceTimersByTimeAsync(60_000);
   expect(text()).toContain('General 1 refuses 07:00');
   expect(document.querySelector('.added')?.textContent).toContain('Accept the first proposal');
@@ -116,14 +116,14 @@ describe('before a repair is replayed', () => {
 
   test.each([
     ['no-report', 'ask', '06:00', 'You predicted it! Officer 2 adopts 06:00.'],
-    ['no-report', 'ask', '07:00', 'Your prediction, “07:00”, was wrong. Officer 2 adopts 06:00.'],
+    ['no-report', 'ask', '07:00', 'Not as predicted. Officer 2 adopts 06:00.'],
     ['no-report', 'ask_latest', '07:00', 'You predicted it! Officer 2 proposes 07:00.'],
-    ['first-order-wins', 'same_time', 'It’s stopped', 'was wrong. The attack still works.'],
+    ['first-order-wins', 'same_time', 'It’s stopped', 'Not as predicted. The attack still works.'],
     [
       'majority-commit',
       'quiet_majority',
       'Commit',
-      'was wrong. The officer gets yes from general 2. That isn’t enough',
+      'Not as predicted. The officer gets yes from general 2. That isn’t enough',
     ],
   ])(
     '%s, %s: the student taps “%s”, and the replay marks it, with the task in view',
