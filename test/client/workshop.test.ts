@@ -182,9 +182,9 @@ describe('the page', () => {
     expect(document.querySelector('.editor').textContent).not.toMatch(/majority|quorum|highest|notebook|storage/);
     await tap(button(/^Wait for replies/));
     expect(offered().map((choice) => choice.getAttribute('aria-current'))).toEqual([null, null, null]);
-    await tap(button('any one of the generals'));
+    await tap(button('one general'));
     expect(document.activeElement).toBe(screen.getByRole('button', { name: /^Count/, expanded: true }));
-    button('Wait for replies from any one of the generals');
+    button('Wait for replies from one general');
     // The second half of a double tap.
     await fireEvent.click(offered()[0], { detail: 2 });
     expect(blanks()).toHaveLength(8);

@@ -66,23 +66,18 @@ test('a student writes a design from blank lines, and repairs it until the red a
   const task = page.getByText(/^Never let two different attack times/);
   await press('Face the red army');
   await expect(page.getByRole('alert')).toContainText('9 lines are still blank');
-  await press(
-    /^the number that all/,
-    /^every one of/,
-    /^the generals who replied in this/,
-    /^the one with the highest/,
-  );
+  await press(/^the same for all/, /^every general/, /^one per general, this/, /^the highest-numbered/);
   await check(page, 'the workshop');
 
   await page.reload();
-  await press(/^In your reply/, /and its number$/, /exactly n$/, /^keep your promise/, /^put all/, /^a majority/);
+  await press(/^Report/, /and its number$/, /exactly n$/, /^keep your promise/, /^put it all/, /^a majority/);
   const [header, shown] = [await page.getByRole('banner').boundingBox(), await task.boundingBox()];
   expect(shown?.y).toBeGreaterThanOrEqual(header?.height ?? Infinity);
   await press('Face the red army', 'Skip to the result');
   await expect(page.getByText('Two officers both used #1')).toBeVisible();
   await expect(task).toBeInViewport({ ratio: 1 });
   await press('Repair the plan', 'Hint');
-  await expect(page.getByRole('button', { name: /new in every round.*From a hint/ })).toBeFocused();
+  await expect(page.getByRole('button', { name: /never reused.*From a hint/ })).toBeFocused();
   await press('Face the red army');
   await expect(page.getByText('The red army tried every attack')).toBeVisible();
   await check(page, 'a search that ran out');
