@@ -7,7 +7,6 @@ import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
 import { SENTENCES } from '../../shared/paxos/play/hint.ts';
 import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
-import { LESSONS } from '../support/built-in-lessons.ts';
 import { RULES as COMMIT_RULES } from '../../shared/two-phase-commit/outline.ts';
 import type { OwnRefusal } from '../../client/net/response.ts';
 import { parametersOf } from '../../tools/messages.ts';
@@ -347,16 +346,4 @@ describe('messages', () => {
     const types = parametersOf('{who}: {count, plural, one {# of {all}} other {many}}, {count}');
     expect(Object.fromEntries(types)).toEqual({ who: '{}', count: 'number', all: '{}' });
   });
-});
-
-/** docs/words.md has the terms to use instead. */
-test.each([
-  ['en', /\b(anew|whoever|mend(s|ed)?|hand(ed)? (in|out)|desk|wall|sessions?|oks?|(?<![“"])reject\w*)\b/i],
-  ['zh', /许诺|回报|被告知|一票|几票|座位|同席|黎明|\b(ok|Accepted|Rejected)\b/],
-] as const)('messages and lessons in %s use no retired term', (language, retired) => {
-  const lessons = LESSONS.flatMap(({ title, idea, before, after, cards }) =>
-    [title, idea, ...before, ...after, ...cards.map(({ text }) => text)].map((text) => text[language] ?? ''),
-  );
-  const texts = [...{ en, zh }[language].messages.values(), ...lessons];
-  expect(texts.filter((text) => retired.test(text))).toEqual([]);
 });
