@@ -67,7 +67,7 @@ describe('between nights', () => {
   ])('the next red army of %s is briefed on its own goal', (protocol, goal) => {
     afterNight(1, 'Bo', { next: 'red' }, { protocol });
     const panel = screen.getByRole('region', { name: 'Before the next night' }).textContent;
-    expect(panel).toContain(`${goal} You can catch only a few messengers`);
+    expect(panel).toContain(`${goal} You can capture only a few messengers`);
     expect(panel).not.toContain(nightBriefing(castOf({ protocol }), 2));
     expect(panel).not.toContain('nobody stops a mistake');
   });

@@ -70,10 +70,10 @@ const LIED = `${CHOSEN}P2 prepare 2 -> A1 A2
 describe('a break with several liars', () => {
   test('has one cause, but names them all, excuses nobody, and shows the last lie', () => {
     const { cause, misses, points } = tell(scene(LIED));
-    expect(cause).toEqual(['Had Al enclosed #1 06:00, Pia would have proposed 06:00.']);
+    expect(cause).toEqual(['Had Al reported #1 06:00, Pia would have proposed 06:00.']);
     expect(misses.clean).toMatch(/^2 mistakes\. Al had accepted a time.* Bo had accepted a time/);
     expect(points.slice(1, 3)).toEqual(
-      ['Al', 'Bo'].map((who) => `${who} had accepted a time, but enclosed “nothing”.`),
+      ['Al', 'Bo'].map((who) => `${who} had accepted a time, but reported “nothing”.`),
     );
   });
 
@@ -88,7 +88,7 @@ describe('a break with several liars', () => {
     expect(cause).toEqual([
       `${story.headline.words}.`,
       ...story.cause,
-      'You won because it broke, not because of your catches.',
+      'You won because it broke, not because of your captures.',
     ]);
   });
 });
@@ -132,10 +132,10 @@ describe('the cause', () => {
         A2 A3 accept`),
     );
     expect(headline).toEqual({ words: 'Agreement broke: 06:00 and 07:00 were chosen', won: false });
-    expect(cause).toEqual(['Had Bo enclosed #1 06:00, Pia would have proposed 06:00.']);
+    expect(cause).toEqual(['Had Bo reported #1 06:00, Pia would have proposed 06:00.']);
     expect(points).toEqual([
       'Al and Bo accepted #1 06:00, and so it was chosen.',
-      'Bo had accepted a time, but enclosed “nothing”.',
+      'Bo had accepted a time, but reported “nothing”.',
       'Pia proposed #2 07:00.',
       'Bo and Cy accepted #2 07:00, but 06:00 was already chosen!',
     ]);
@@ -239,7 +239,7 @@ describe('the cause', () => {
 
   test('calls a nameless reader “you”', () => {
     const { cause } = tell(example('break-g4'), { names: new Map(), seat: 'A2' });
-    expect(cause).toEqual(['Had you enclosed #1 06:00, officer 2 would have proposed 06:00.']);
+    expect(cause).toEqual(['Had you reported #1 06:00, officer 2 would have proposed 06:00.']);
   });
 
   test('has no Paxos terms in a game of announcements', () => {
@@ -277,7 +277,7 @@ describe('credits', () => {
     expect(credits).toEqual({
       A1: 'gave a promise that counted and joined the deciding majority',
       A2: 'gave a promise that counted and joined the deciding majority',
-      P1: 'proposed 06:00, got the proof first and spread the word',
+      P1: 'proposed 06:00, got the proof first and announced it',
     });
   });
 
@@ -303,7 +303,7 @@ describe('credits', () => {
     const { credits, points } = tell(record);
     expect(credits).toEqual({
       P1: 'proposed 06:00',
-      A2: 'carried 06:00 into the next round and joined the deciding majority',
+      A2: 'reported 06:00 and joined the deciding majority',
       A3: 'gave a promise that counted and joined the deciding majority',
       P2: 'gave up 07:00 for 06:00',
     });
@@ -340,7 +340,7 @@ describe('the red army', () => {
   test('is beaten by name, and its catch is a turning point', () => {
     const moves = `P1 prepare 1 -> A3\ncapture prepare 1\n${WON}A3 orders attack 06:00`;
     const { headline, points } = tell(night(moves, true), { red: 'Rex' });
-    expect(headline.words).toBe('06:00 was chosen, though Rex caught a letter');
+    expect(headline.words).toBe('06:00 was chosen, though Rex captured a letter');
     expect(points).toContain('Rex captured a letter from Ann to Cy.');
   });
 
@@ -428,7 +428,9 @@ describe('a mistake', () => {
   test('is never a safe move that differs from the textbook’s', () => {
     const story = tell(example('value-unconventional'));
     expect([kinds(story), story.stars.clean]).toEqual([['safe'], true]);
-    expect(kinds(tell(scene('P1 prepare 1 -> A1\ndeliver prepare 1\nA1 answers P1 prepare 1 with [0 | nothing] reject 0')))).toEqual(['safe']);
+    expect(
+      kinds(tell(scene('P1 prepare 1 -> A1\ndeliver prepare 1\nA1 answers P1 prepare 1 with [0 | nothing] reject 0'))),
+    ).toEqual(['safe']);
   });
 
   test('is charged once if an officer counts a copy and announces it, and the copy is named', () => {

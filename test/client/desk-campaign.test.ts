@@ -143,7 +143,7 @@ describe('a general', () => {
     const game = await told(paxos('A2', NIGHT)).sit({ names: NAMES });
     expect([prompt(), stamps()]).toEqual([m.turn_officer_orders({ who: 'Bo' }), []]);
     await pass(game, 20);
-    expect(prompt()).toBe(m.turn_step_in({ who: 'Bo' }));
+    expect(prompt()).toBe(m.turn_step_in());
     await tap('Attack at 06:00');
     game.by('P2', prepare(2)).wait();
     await settled();

@@ -23,7 +23,7 @@ test.each([
   ['A key decision to revisit', 'decide'],
   ['A question to revisit', 'answer'],
   ['You broke a rule', 'clean'],
-  ['Not this time', 'broken'],
+  ['Goal missed', 'broken'],
 ] as const)('missing a goal is a failure even after a victory: %s', (words, kind) => {
   expect(headline(kind, false)).toEqual([words, false]);
 });
@@ -31,6 +31,6 @@ test.each([
 test('the lesson’s own headline needs every goal', () => {
   const lesson = { headline: { en: 'You broke it' } };
   expect(headline('broken', true, lesson)).toEqual(['You broke it', true]);
-  expect(headline('broken', false, lesson)).toEqual(['Not this time', false]);
+  expect(headline('broken', false, lesson)).toEqual(['Goal missed', false]);
   expect(headline('answer', null, lesson)).toEqual(['End of lesson', null]);
 });

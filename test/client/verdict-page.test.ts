@@ -86,7 +86,7 @@ test('without the record the game ends as the verdict says, in sentences', async
     'Officer 1 broke the rule “Use the reported time with the highest number”.',
   );
   const stars = screen.getByRole('list', { name: 'The team’s stars: 0 of 3' });
-  expect(stars.textContent).toContain('More than one time was chosen.');
+  expect(stars.textContent).toContain('More than one attack time was chosen.');
 });
 
 test('without the record the board shows the battle, and no notebook', async () => {

@@ -40,7 +40,7 @@ export const oneGeneral: SceneLesson = {
         say: {
           A2: text(
             'Tap the letter’s number to write it down. You haven’t accepted anything, so report “nothing”. Then stamp Promise.',
-            '点信上的编号，把它记下来。你还没接受过时间，就报告“没有”，再点“承诺”。',
+            '点信上的编号，把它记下来。你还没接受过时间，就报告“没接受过”，再点“承诺”。',
           ),
         },
       },
