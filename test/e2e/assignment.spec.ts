@@ -55,7 +55,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   const mark = page.getByRole('row', { name: NAME }).getByRole('gridcell').getByRole('button');
   await mark.click();
   const attempt = page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'Attempt 1' });
-  await expect(attempt).toContainText(`${3 + right} of 4 goals reached · One time chosen · No mistakes`);
+  await expect(attempt).toContainText(`${3 + right} of 4 goals reached · One attack time chosen · No mistakes`);
   await look(page, 'assignment-results', 'laptop-light-en');
   await page.keyboard.press('Escape');
 

@@ -81,10 +81,10 @@ test('a student writes a design from blank lines, and repairs it until the red a
   await press('Face the red army');
   await expect(page.getByText('The red army tried every attack')).toBeVisible();
   await check(page, 'a search that ran out');
-  await press('Now lose a general', 'Skip to the result');
+  await press('Now cut off a general', 'Skip to the result');
   await expect(page.getByText('waits forever for a reply')).toBeVisible();
   await press('Repair the plan', /^Wait for replies/, /^a majority/);
-  await press('Face the red army', 'Now lose a general', 'Skip to the result', 'Take the victory');
+  await press('Face the red army', 'Now cut off a general', 'Skip to the result', 'Take the victory');
   await expect(page.getByText('a Paxos of your own')).toBeVisible();
   const { items } = JSON.parse((await page.evaluate(() => localStorage.getItem('progress'))) ?? '');
   expect(items.workshop.stars).toEqual({ solved: true, par: true, unaided: false });
