@@ -101,7 +101,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
       ...textsOf(question),
       ...Object.values(question.explanation.misconceptions).map((one) => misconceptionWords(OFFERED, one)),
     ]);
-    expect(texts.filter((text) => /chosen|report|claim|announce|quorum|vote|选定|带回|声明|通告/i.test(text))).toEqual(
+    expect(texts.filter((text) => /chosen|report|claim|announce|quorum|vote|选定|报告|声明|通告/i.test(text))).toEqual(
       [],
     );
   });
