@@ -62,7 +62,7 @@ describe('between nights', () => {
   });
 
   test.each([
-    ['paxos', 'Stop them agreeing on a time.'],
+    ['paxos', 'Keep any time from being chosen.'],
     ['two-phase-commit', 'Keep the generals from reaching a decision.'],
   ])('the next red army of %s is briefed on its own goal', (protocol, goal) => {
     afterNight(1, 'Bo', { next: 'red' }, { protocol });
