@@ -49,7 +49,7 @@ test('a program and five people finish a game', async ({ page, baseURL: origin }
         }
       }),
     );
-    await expect(page.getByRole('log')).toContainText('Letter from program: attack at 06:00.');
+    await expect(page.getByRole('log')).toContainText('Letter from program: announce 06:00.');
     await host.do({ type: 'end' });
 
     await expect.poll(() => printed).toContain('Verdict: 06:00 was chosen. A majority attacked at 06:00.');

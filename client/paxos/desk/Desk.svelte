@@ -132,6 +132,8 @@
     const isPraised = header.level !== 'exam' && isChosenWell(lessons, here.decisions, header.id, play.view, command);
     drafts.clear();
     if (command.type === 'answer') inbox.putAside(command.re);
+    // A retried move has replaced this desk by now, and its page gives the result.
+    if (past?.retried === true) return;
     // One tap sends both a proof and its announcement.
     const kept = command.type === 'announce' && praised?.type === 'claim' ? praised.words : '';
     praised = { words: isPraised ? rightWords(command, play.view) : kept, type: command.type, moment };
