@@ -20,13 +20,10 @@ export class ReplayedGame<S extends Session = Session> {
   readonly part: ReplayPart;
   /** Null until the worker has judged the record. A player's own log is never judged here. */
   verdict = $state.raw<Verdict | null>(null);
-  readonly account: Account | null = $derived.by(() => {
-    const { session, verdict } = this;
-    return verdict && this.part.account(verdict, session.kind === 'record' ? session.index : null);
-  });
   failed = $state(false);
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- A cache, whose entries never change.
   readonly #tracks = new Map<Viewpoint, Track>();
+  #account: Account | null = null;
 
   /** `verdict`: the caller has it already. */
   constructor(session: S, verdict?: Verdict) {
@@ -35,6 +32,13 @@ export class ReplayedGame<S extends Session = Session> {
     this.part = replayOf(session.protocol);
     if (verdict !== undefined) this.verdict = verdict;
     else if (session.kind === 'record') void this.#judge(session.text);
+  }
+
+  /** Null until the game is judged. */
+  get account(): Account | null {
+    const { session, verdict } = this;
+    this.#account ??= verdict && this.part.account(verdict, session.kind === 'record' ? session.index : null);
+    return this.#account;
   }
 
   /** A player's own log has only one viewpoint, whichever is asked for. */
