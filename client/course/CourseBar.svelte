@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Item } from '../../shared/course/course.ts';
   import { m } from '../i18n/generated/messages.js';
-  import CoursePlace from './CoursePlace.svelte';
+  import CoursePlace from '../parts/CoursePlace.svelte';
 
   /** The header's link to the course, above the place of the item on this page. `item` is null outside the course. */
   let { item }: { item: Item | null } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { itemWith } from '../../shared/course/course.ts';
-  import CoursePlace from '../course/CoursePlace.svelte';
+  import CoursePlace from '../parts/CoursePlace.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';

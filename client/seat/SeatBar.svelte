@@ -8,7 +8,7 @@
 </script>
 
 <script lang="ts">
-  import CoursePlace from '../course/CoursePlace.svelte';
+  import CoursePlace from '../parts/CoursePlace.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { provideCast, castHere } from '../parts/cast.ts';

@@ -60,20 +60,20 @@ export function refusalWords({ code, params }: Refused): string {
 }
 
 export function verdictWords(verdict: Verdict, seat: Seat): string {
-  const { outcome, chosen, attacked, mistakes, safeMoves } = accountOf(verdict, null);
+  const { outcome, chosen, mistakes, safeMoves } = accountOf(verdict, null);
   const values = [...new Set(chosen.map(({ value }) => value))].join(' and ');
   const result = {
-    consensus: `${values} was chosen`,
+    consensus: `consensus on ${values}`,
     undecided: 'no value was chosen',
     broken: `agreement was broken, because ${values} were chosen`,
   }[outcome];
-  const battle = attacked === null ? 'No majority attacked together.' : `A majority attacked at ${attacked}.`;
   const rulesIn = (moves: readonly Violation[]): readonly string[] => [
     ...new Set(moves.flatMap(({ by, rule }) => (by === seat ? [ruleWords(rule)] : []))),
   ];
   const broken = rulesIn(mistakes).map((rule) => `${seat} broke ${rule}`);
   return [
-    `Verdict: ${result}. ${battle}`,
+    // Scripts may match this line, so it keeps the judge's own terms.
+    `Verdict: ${result}. The battle was a ${verdict.battle.outcome}.`,
     ...(broken.length === 0 ? [`${seat} broke no rule.`] : broken),
     ...rulesIn(safeMoves).map((rule) => `${seat} made a safe move that differs from the textbook's, ${rule}`),
   ].join('\n');

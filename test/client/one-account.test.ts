@@ -1,11 +1,12 @@
 /** Every page that tells how a game ended agrees with the others, and with the judge. */
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
+import { reviewOf } from '../../client/dashboard/review.ts';
 import GameEnding from '../../client/dawn/GameEnding.svelte';
 import VerdictSheet from '../../client/judge/VerdictSheet.svelte';
 import { ReplayedGame } from '../../client/replay/game.svelte.ts';
 import { replayOf } from '../../client/replay/replay-part.ts';
-import { asRed } from '../../client/replay/story.ts';
+import { asRed, countMistakes } from '../../client/replay/story.ts';
 import OwnVerdict from '../../client/room/OwnVerdict.svelte';
 import { namedCast } from '../../client/words/named-cast.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
@@ -87,7 +88,7 @@ describe.each([
     ).toBeGreaterThan(20);
   });
 
-  test('end alike at dawn, for the red army, in the verdict, in each player’s own, and in the replay', async () => {
+  test('end alike at dawn, for the red army, in the verdict, in each player’s own, on the dashboard and in the replay', async () => {
     const [dawn, sheet, blindSheet, own] = [GameEnding, VerdictSheet, VerdictSheet, OwnVerdict].map((one) =>
       surface(one, protocol),
     );
@@ -127,6 +128,13 @@ describe.each([
         );
       }
       expect(owned, seed).toBe(count);
+
+      const review = reviewOf({ ...protocol, cast: castOf(record.header) }, record, verdict, []).story();
+      expect([review.headline, review.cause, countMistakes(review.charges)], seed).toEqual([
+        told.headline,
+        told.cause,
+        count,
+      ]);
 
       const stops = replayed.stops('all');
       expect(stops.at(-1).words(cast), seed).toBe(`${headline}.`);

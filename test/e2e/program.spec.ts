@@ -52,7 +52,7 @@ test('a program and five people finish a game', async ({ page, baseURL: origin }
     await expect(page.getByRole('log')).toContainText('Letter from program: announce 06:00.');
     await host.do({ type: 'end' });
 
-    await expect.poll(() => printed).toContain('Verdict: 06:00 was chosen. A majority attacked at 06:00.');
+    await expect.poll(() => printed).toContain('Verdict: consensus on 06:00. The battle was a victory.');
     expect(printed).toContain('P1 broke no rule.');
     await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
     await lookAround(page, 'program-verdict');

@@ -114,7 +114,7 @@ describe('a game', () => {
       };
       expect(proposer.inputs.filter(({ type }) => type === 'init')).toEqual(Array(games).fill(init));
     }
-    await proposer.says('Verdict: 07:00 was chosen. A majority attacked at 07:00.\nP2 broke no rule.');
+    await proposer.says('Verdict: consensus on 07:00. The battle was a victory.\nP2 broke no rule.');
     expect(acceptors[0].types()).toEqual(['init', 'prepare', 'accept', 'init', 'prepare', 'accept']);
     const rows = actRows({ header: {}, events: host.log }, []);
     expect(rows.length).toBeGreaterThan(10);
