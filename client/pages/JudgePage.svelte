@@ -10,7 +10,7 @@
   import Valley from '../home/Valley.svelte';
   import Page from '../parts/Page.svelte';
   import { goToReplay } from '../browser/navigation.ts';
-  import CaseCard from '../judge/CaseCard.svelte';
+  import CaseCard from './CaseCard.svelte';
   import { JudgedFiles, type Case, type JudgedFile } from '../judge/judged-files.svelte.ts';
   import DropZone from '../judge/DropZone.svelte';
   import ExampleList from '../judge/ExampleList.svelte';

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Verdict } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
-  import VerdictSheet from '../judge/VerdictSheet.svelte';
+  import VerdictSheet from './VerdictSheet.svelte';
   import { offerGoTo } from '../parts/event-target.ts';
   import Soon from '../parts/Soon.svelte';
   import type { FullSession } from './open-session.ts';

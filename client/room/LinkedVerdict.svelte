@@ -2,7 +2,7 @@
   import type { Verdict } from '../../shared/game/verdict.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { goToReplay } from '../browser/navigation.ts';
-  import VerdictSheet from '../judge/VerdictSheet.svelte';
+  import VerdictSheet from '../replay/VerdictSheet.svelte';
   import { offerGoTo } from '../parts/event-target.ts';
   import type { Story } from '../replay/story.ts';
   import { openReplay, replayOpener } from './open-replay.ts';

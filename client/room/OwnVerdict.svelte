@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import ChargeList from '../judge/ChargeList.svelte';
+  import ChargeList from '../replay/ChargeList.svelte';
   import { castHere } from '../parts/cast.ts';
   import Fold from '../parts/Fold.svelte';
   import { countMistakes, type Story } from '../replay/story.ts';

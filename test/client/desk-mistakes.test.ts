@@ -266,7 +266,8 @@ describe.each(
     const game = await tapped(level, wrong);
     const blocks = level === 'guided' && unblocked === undefined;
     const name = m[`rule_${rule}_name`]();
-    expect(warning()).toContain((blocks ? m.letter_referee_blocks : m.letter_referee_warns)({ name }));
+    const objection = blocks ? m.letter_referee_blocks : m.letter_referee_warns;
+    expect(warning()).toContain((rule === 'L1' ? m.letter_referee_advises : objection)({ name }));
     await tap(m.letter_why());
     expect(warning()).toContain(m[`rule_${rule}_right`]());
     expect(page()).not.toMatch(/\b[GOLXTD]\d{1,2}\b|[Cc]laim/);
@@ -320,7 +321,7 @@ test.each([
 ])('%s: an odd move gets a warning, but is never blocked', async (rule, newGame, seat, after, taps) => {
   const game = await after(newGame(seat, { level: 'guided' })).sit();
   await tap(...taps);
-  expect(warning()).toContain(m.letter_referee_warns({ name: m[`rule_${rule}_name`]() }));
+  expect(warning()).toContain(m.letter_referee_advises({ name: m[`rule_${rule}_name`]() }));
   await tap(m.letter_anyway());
   expect([warning(), game.broken()]).toEqual(['', [rule]]);
 });

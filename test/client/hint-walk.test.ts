@@ -82,7 +82,9 @@ test('each rule has its sentence: guided stops what is certain, coached warns, e
         expect(mayGoOn, where).toBe(!blocks);
         expect(said, where).toContain(hintWords(remark));
         const name = m[`rule_${rule}_name` as const]();
-        expect(said, where).toContain(blocks ? m.letter_referee_blocks({ name }) : m.letter_referee_warns({ name }));
+        const objection = blocks ? m.letter_referee_blocks : m.letter_referee_warns;
+        const isSafe = remark.severity === 'odd' || remark.severity === 'slow';
+        expect(said, where).toContain((isSafe ? m.letter_referee_advises : objection)({ name }));
         expect(said, where).not.toMatch(/[{}]|undefined|null|NaN|\b[GOLXD]\d{1,2}\b|[Cc]laim/);
         sentences.add(hintWords(remark));
       }

@@ -31,7 +31,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   const protocol = protocolIn(CLASS_PROTOCOLS, header);
   const verdict = protocolIn(PROTOCOLS, header).judge(record);
   const cast = namedCast(protocol.cast);
-  const story = protocol.replay.story(verdict, index, { cast, seat: null, red: null });
+  const story = protocol.replay.story(protocol.replay.account(verdict, index), { cast });
   const points = protocolIn(PROTOCOLS, header).teaching.discussing.pointsIn(record, verdict);
   expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
 

@@ -3,7 +3,7 @@ import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { reviewOf } from '../../client/dashboard/review.ts';
 import GameEnding from '../../client/dawn/GameEnding.svelte';
-import VerdictSheet from '../../client/judge/VerdictSheet.svelte';
+import VerdictSheet from '../../client/replay/VerdictSheet.svelte';
 import { ReplayedGame } from '../../client/replay/game.svelte.ts';
 import { replayOf } from '../../client/replay/replay-part.ts';
 import { asRed, countMistakes } from '../../client/replay/story.ts';

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { diagramOf } from '../../client/diagram/diagram-part.ts';
 import { markTitle } from '../../client/diagram/picture-words.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
-import VerdictSheet from '../../client/judge/VerdictSheet.svelte';
+import VerdictSheet from '../../client/replay/VerdictSheet.svelte';
 import { namedCast } from '../../client/words/named-cast.ts';
 import replay from '../../client/paxos/replay/replay.ts';
 import { stopWords as wordsFor } from '../../client/paxos/replay/stop-words.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { writeRecord } from '../../shared/game/record.ts';
+import { accountOf } from '../../shared/paxos/account/account.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { brokenRules } from '../../shared/paxos/programs/check.ts';
@@ -169,7 +170,8 @@ describe('in a given game', () => {
 
   test('the replay stops at both accepts', async () => {
     const record = (await play('never stores', [...first, ...again])).record('test');
-    const stops = tourOf(sessionIndexOf(record), judgeRecord(record));
+    const index = sessionIndexOf(record);
+    const stops = tourOf(index, accountOf(judgeRecord(record), index));
     expect(stops.filter(({ type }) => type === 'fixed' || type === 'violation')).toMatchObject([
       { seat: 'P2', n: 2, value: 'x' },
       { switched: { n: 2, before: 'x', value: 'y' } },

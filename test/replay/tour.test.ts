@@ -24,7 +24,7 @@ test('the turning points of a broken game lead from the mistake to the second ti
 test('a tour that is too long keeps the last number', () => {
   const { stops } = opened('story-stubborn');
   expect(stops).toHaveLength(14);
-  expect(stops.filter(({ type }) => type === 'proposal')).toMatchObject([{ n: 3 }]);
+  expect(stops.filter(({ type }) => type === 'proposal')).toMatchObject([{ n: 1 }, { n: 3 }]);
 });
 
 test('the tour of a game of announcements follows its letters, and says nothing of ballots', () => {

@@ -18,6 +18,7 @@ export const BARE: readonly string[] = [
   'records',
   'links',
   'record',
+  'ending',
   'debrief',
   'discussion',
   'shortlist',
@@ -158,6 +159,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
     },
   ],
   ['record', {}],
+  ['ending', {}],
 ];
 
 /** JSON that is right in no field. */

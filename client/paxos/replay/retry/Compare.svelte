@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { GameEvent } from '../../../../shared/game/events.ts';
-  import FactList from '../../../judge/FactList.svelte';
+  import FactList from '../../../replay/FactList.svelte';
   import { castHere } from '../../../parts/cast.ts';
   import { countMistakes } from '../../../replay/story.ts';
   import { m } from '../../../i18n/generated/messages.js';

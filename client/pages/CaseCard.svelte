@@ -7,9 +7,9 @@
   import WithProtocol from '../parts/WithProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import { openRecord } from '../replay/open-session.ts';
-  import type { Case } from './judged-files.svelte.ts';
-  import FlawNote from './FlawNote.svelte';
-  import VerdictSheet from './VerdictSheet.svelte';
+  import type { Case } from '../judge/judged-files.svelte.ts';
+  import FlawNote from '../judge/FlawNote.svelte';
+  import VerdictSheet from '../replay/VerdictSheet.svelte';
 
   let { one, onclose, onreplay }: { one: Case; onclose: () => void; onreplay: () => void } = $props();
 

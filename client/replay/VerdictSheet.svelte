@@ -6,8 +6,8 @@
   import { castHere, provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { pageProtocol } from '../protocol.ts';
-  import { replayOf } from '../replay/replay-part.ts';
-  import { countMistakes, type Story } from '../replay/story.ts';
+  import { replayOf } from './replay-part.ts';
+  import { countMistakes, type Story } from './story.ts';
   import ChargeList from './ChargeList.svelte';
   import FactList from './FactList.svelte';
 

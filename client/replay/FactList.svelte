@@ -1,7 +1,7 @@
 <script lang="ts">
   import EventLink from '../parts/EventLink.svelte';
   import SeatName from '../parts/SeatName.svelte';
-  import type { Fact } from '../replay/story.ts';
+  import type { Fact } from './story.ts';
 
   let { facts }: { facts: readonly Fact[] } = $props();
 </script>

@@ -4,7 +4,7 @@
   import EventLink from '../parts/EventLink.svelte';
   import Icon from '../parts/Icon.svelte';
   import RuleMark from '../parts/RuleMark.svelte';
-  import type { Charge } from '../replay/story.ts';
+  import type { Charge } from './story.ts';
   import { ruleWords } from '../words/by-id.ts';
   import { eventsWords, SHOWN } from '../words/events.ts';
   import { listed } from '../words/text.ts';
