@@ -5,6 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import PuzzleBoard from '../puzzles/PuzzleBoard.svelte';
   import Explorable from './Explorable.svelte';
+  import { keepPlace } from './keep-place.svelte.ts';
   import NetworkPicture from './NetworkPicture.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { broadcast, inValley, REPLICAS, type Fate } from './opening-messages.ts';
@@ -31,6 +32,11 @@
   let missed = $state<number | null>(null);
   /** The generals who have accepted the proposal. */
   let accepted = $state.raw<readonly number[]>([]);
+  keepPlace('replicas', {
+    read: () => ({ step, missed, accepted }),
+    restore: (place) => ({ step, missed, accepted } = place),
+    isAtEnd: () => step === 'chosen',
+  });
 
   const valley = $derived(step === 'cast' || step === 'choose' || step === 'chosen');
 

@@ -1,6 +1,8 @@
 /** The core path's pages on who knows the outcome and on the replicated log. */
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { tabMemory } from '../../client/browser/storage.ts';
+import Opening from '../../client/course/Opening.svelte';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import {
   accept,
@@ -15,9 +17,11 @@ import {
 import ReplicatedLog from '../../client/paxos/course/ReplicatedLog.svelte';
 import { deliver, NOTHING_DELIVERED, sceneOf, type Delivered } from '../../client/paxos/course/who-knows.ts';
 import WhoKnows from '../../client/paxos/course/WhoKnows.svelte';
+import WhyHighest from '../../client/paxos/course/WhyHighest.svelte';
 
 beforeEach(() => {
   localStorage.clear();
+  sessionStorage.clear();
   progress.clear();
 });
 afterEach(cleanup);
@@ -26,6 +30,38 @@ async function press(...names: readonly (string | RegExp)[]): Promise<void> {
   for (const name of names) await fireEvent.click(screen.getByRole('button', { name }));
 }
 const caption = (): string => document.querySelector('.caption')?.textContent ?? '';
+
+describe('a page that is opened again', () => {
+  test.each([
+    ['the opening', Opening, ['Write 06:00 to all three', /replica 2$/]],
+    ['who knows', WhoKnows, [/to general 3$/, /to general 1$/]],
+    ['the log', ReplicatedLog, ['Scout', 'March', 'Let officer 1 outbid']],
+    ['the proof', WhyHighest, ['#3, 06:00', 'Continue', 'Ask general 1']],
+  ])('keeps its place: %s', async (_, Page, moves) => {
+    const place = () =>
+      [...document.querySelectorAll('h1, .caption, [data-seat], table')].map((one) => one.textContent);
+    render(Page);
+    const start = place();
+    await press(...moves);
+    const left = place();
+    expect(left).not.toEqual(start);
+    cleanup();
+    render(Page);
+    expect(place()).toEqual(left);
+  });
+
+  test('starts afresh if it was left at its end, or if its place is damaged', async () => {
+    render(Opening);
+    await press(/^Write/, /replica 2$/, 'Enter the valley', /general 1/, /general 2/);
+    cleanup();
+    render(Opening);
+    expect(caption()).toContain('Don’t miss your flight');
+    cleanup();
+    tabMemory.remember('place:replicas', '{');
+    render(Opening);
+    expect(caption()).toContain('Don’t miss your flight');
+  });
+});
 
 describe('who knows', () => {
   /** Every way to play on, as the seats that know after each move. */
@@ -84,15 +120,16 @@ describe('the replicated log', () => {
     render(ReplicatedLog);
     await press('Scout');
     expect(trips()).toBe(2);
+    expect(screen.getByRole('rowheader', { name: 'Round trips' })).toBeTruthy();
     for (const [at, name] of ['March', 'Let officer 1 outbid', 'Let officer 2 outbid'].entries()) {
       await press(name);
-      for (const general of REPLICAS) expect(row(general)).toContain(`Scout#${at + 2}promisedempty`);
+      for (const general of REPLICAS) expect(row(general)).toContain(`Scout#${[2, 4, 5][at]}promisedempty`);
     }
     await press('Let officer 1 prepare every page');
     const before = trips();
     await press('Camp');
     expect(trips()).toBe(before + 1);
-    await press('Raid the leader', 'Take over with #6');
+    await press('Raid the leader', 'Take over with #8');
     expect(row(1)).not.toContain('Attack');
     await press('Put Rest on page 4');
     expect(caption()).toContain('It may be chosen already');

@@ -20,6 +20,7 @@ import { allowedBy, allows } from '../../shared/paxos/safe-values.ts';
 
 beforeEach(() => {
   localStorage.clear();
+  sessionStorage.clear();
   progress.clear();
 });
 afterEach(cleanup);

@@ -74,6 +74,7 @@
     {/each}
   </tbody>
   <tfoot>
+    <tr><th scope="rowgroup" colspan={log.length + 1} class="label">{m.log_trips()}</th></tr>
     {#each PHASES as [phase, kind] (phase)}
       <tr>
         <th scope="row">{kindWords(kind)}</th>
@@ -170,6 +171,10 @@
   }
   tfoot th {
     height: 2.2em;
+  }
+  tfoot .label {
+    height: auto;
+    font-weight: 700;
   }
   .trips {
     display: flex;

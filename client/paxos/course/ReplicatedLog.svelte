@@ -1,5 +1,6 @@
 <script lang="ts">
   import Explorable from '../../course/Explorable.svelte';
+  import { keepPlace } from '../../course/keep-place.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
@@ -40,15 +41,20 @@
   };
   const nameOf = (order: string): string => ORDERS[order]?.() ?? order;
 
-  /** Officer 1 has the odd numbers, and officer 2 the even ones. */
+  /** As in the puzzles, officer 1's numbers are 1, 4, 7 and officer 2's are 2, 5, 8. */
   const bid = (n: number): Proposer => ({ n, reach: REPLICAS });
-  const LEADER = bid(5);
-  const SUCCESSOR: Proposer = { n: 6, reach: [2, 3] };
+  const LEADER = bid(7);
+  const SUCCESSOR: Proposer = { n: 8, reach: [2, 3] };
 
   let step = $state<keyof typeof CAPTIONS>('first');
   let log = $state.raw(EMPTY_LOG);
   /** The order that the duel holds up. */
-  let delayed = '';
+  let delayed = $state('');
+  keepPlace('replicated-log', {
+    read: () => ({ step, log, delayed }),
+    restore: (place) => ({ step, log, delayed } = place),
+    isAtEnd: () => step === 'systems',
+  });
 
   const open = $derived(firstOpen(log));
   const isRecovering = $derived(step === 'recover' || step === 'taken');
@@ -65,13 +71,13 @@
       step = 'second';
     } else {
       delayed = order;
-      outbid(2, 'rival');
+      outbid(2, 1, 'rival');
     }
   }
 
-  /** The prepare for `n` arrives just before the other officer's accept, which is therefore refused. */
-  function outbid(n: number, next: typeof step): void {
-    log = accept(prepare(log, bid(n), open, open), bid(n - 1), open, delayed);
+  /** The prepare for `n` arrives just before the accept for `beaten`, which is therefore refused. */
+  function outbid(n: number, beaten: number, next: typeof step): void {
+    log = accept(prepare(log, bid(n), open, open), bid(beaten), open, delayed);
     step = next;
   }
 
@@ -133,8 +139,8 @@
       <div class="orders" role="group" aria-label={m.log_orders()}>
         {#each ['march', 'scout', 'camp'] as order (order)}{@render button(nameOf(order), () => send(order))}{/each}
       </div>
-    {:else if step === 'rival'}{@render button(m.log_outbid_button({ officer: 1 }), () => outbid(3, 'duel'))}
-    {:else if step === 'duel'}{@render button(m.log_outbid_button({ officer: 2 }), () => outbid(4, 'elect'))}
+    {:else if step === 'rival'}{@render button(m.log_outbid_button({ officer: 1 }), () => outbid(4, 2, 'duel'))}
+    {:else if step === 'duel'}{@render button(m.log_outbid_button({ officer: 2 }), () => outbid(5, 4, 'elect'))}
     {:else if step === 'elect'}{@render button(m.log_elect_button(), elect)}
     {:else if step === 'raid'}{@render button(m.log_raid_button(), raid)}
     {:else if step === 'succeed'}{@render button(m.log_succeed_button(SUCCESSOR), succeed)}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Explorable from '../../course/Explorable.svelte';
+  import { keepPlace } from '../../course/keep-place.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
@@ -15,6 +16,11 @@
   };
 
   let delivered = $state.raw(NOTHING_DELIVERED);
+  keepPlace('who-knows', {
+    read: () => ({ delivered }),
+    restore: (place) => ({ delivered } = place),
+    isAtEnd: () => waitingKind(delivered) === null,
+  });
 
   const kind = $derived(waitingKind(delivered));
   const words = $derived.by(() => {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { acceptorOf } from '../../../shared/game/seats.ts';
+  import { keepPlace } from '../../course/keep-place.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
   import { seatLabel } from '../../words/seats.ts';
@@ -32,6 +33,12 @@
   let picked = $state.raw<readonly number[]>([]);
   let adopted = $state(false);
   let rival = $state<string | null>(null);
+  // A reload asks the current question again, so its answer isn't kept.
+  keepPlace('why-highest', {
+    read: () => ({ index, marked, rows, picked }),
+    restore: (place) => ({ index, marked, rows, picked } = place),
+    isAtEnd: () => index === STEPS.length - 1,
+  });
 
   const step = $derived(STEPS[index] ?? STEPS[0]);
   const n = $derived(rows.length + 1);
