@@ -7,7 +7,7 @@
   import { offeredProtocols } from '../protocol.ts';
   import { endingOf } from './ending.ts';
   import type { Kit } from './kit.ts';
-  import { paceOf, QUICK } from './pace.ts';
+  import { narrated, paceOf, QUICK } from './pace.ts';
   import type { Guess } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
 
@@ -41,6 +41,8 @@
     guess?: Guess | undefined;
     /** The text before the first move. */
     intro?: string;
+    /** For an attack that the student has never seen: ordinary moves get a caption now and then. */
+    isNarrated?: boolean;
     /** The text and the controls after the last move. */
     verdict: Snippet;
     onward: Snippet;
@@ -60,6 +62,7 @@
     opensAtStop = false,
     guess,
     intro = '',
+    isNarrated = false,
     verdict,
     onward,
   }: Props = $props();
@@ -81,13 +84,16 @@
   const ending = $derived(hasDawn ? endingOf(protocols, kit, setup, positions) : undefined);
 
   /** The short captions of a film that is playing. Most moves have none. */
-  const captions = $derived(
+  const highlights = $derived(
     positions.map((_, index) => {
       if (index <= from || index < (stopAt ?? 0)) return index === from ? intro : null;
       // The verdict replaces the introduction here, so its reading time must be over.
       if (index === stop) return '';
       return index === attackEnds + 1 ? m.puzzle_film_open() : kit.highlight(setup, positions.slice(0, index + 1));
     }),
+  );
+  const captions = $derived(
+    isNarrated ? narrated(highlights, (index) => kit.turnWords(setup, positions.slice(0, index + 1))) : highlights,
   );
   /** The frame whose caption and plan line are shown. Nobody could read them if they changed with every move. */
   const told = $derived(isPlaying ? captions.slice(0, frame + 1).findLastIndex((caption) => caption !== null) : frame);

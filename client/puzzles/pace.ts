@@ -24,3 +24,17 @@ export function paceOf(captions: readonly (string | null)[]): readonly number[] 
     return Math.max(DWELL, readingTime(caption) - QUICK * (next === -1 ? later.length : next));
   });
 }
+
+/** The most moves that one caption covers in a narrated film. */
+const LONGEST_STAY = 3;
+
+/** Adds a caption from `tell` wherever the one before it would stay up for too many moves. */
+export function narrated(
+  captions: readonly (string | null)[],
+  tell: (frame: number) => string,
+): readonly (string | null)[] {
+  return captions.map((caption, frame) => {
+    const last = captions.slice(0, frame).findLastIndex((one) => one !== null);
+    return caption ?? (last >= 0 && (frame - last) % LONGEST_STAY === 0 ? tell(frame) : null);
+  });
+}

@@ -240,6 +240,15 @@ describe('a film', () => {
     expect(screen.getByText(/^At dawn, army 1 holds, army 2 attacks at 07:00/)).toBeTruthy();
   });
 
+  test('that is narrated leaves its introduction by the third move, and every caption can be read', () => {
+    vi.useFakeTimers();
+    film(new Attempt(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])), { isNarrated: true });
+    const shown = new Map<string, number>();
+    for (wait(0); caption() !== ''; wait(50)) shown.set(caption(), (shown.get(caption()) ?? 0) + 50);
+    expect([...shown.keys()][1]).toMatch(/^General \d promises #1 /);
+    for (const [text, ms] of shown) expect(ms, text).toBeGreaterThanOrEqual(readingTime(text));
+  });
+
   test('tells each move in full when it is stepped, and can end with a victory', async () => {
     motion.isReduced = true;
     film(after(FIRST, 's10 d11 d12'), { dawn: true });

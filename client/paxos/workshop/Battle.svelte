@@ -68,6 +68,7 @@
     positions={split.positions}
     from={played.length}
     intro={m.workshop_attack_found({ count: safety.win.length })}
+    isNarrated
   >
     {#snippet verdict()}<Note tone="bad"><b>{m.workshop_split()}</b> {faultWords(design, fault)}</Note>{/snippet}
     {#snippet onward()}{@render lost(fault, split)}{/snippet}
