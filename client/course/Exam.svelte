@@ -68,6 +68,12 @@
   <ExamResult {entries} answers={attempt.answers} onagain={restart} />
 {:else}
   <Step {index} count={entries.length} heading={questionWords(protocols, entry.question)}>
+    {#snippet lead()}
+      <p class="wrap-0-3">
+        <b>{m.course_item_exam()}</b>
+        {#if index === 0}<span class="small muted">{m.exam_rules({ count: entries.length })}</span>{/if}
+      </p>
+    {/snippet}
     <ExamQuestion {entry} {answer} onanswer={(id) => save({ ...attempt, answers: [...attempt.answers, id] })}>
       {#if answer === entry.question.key}
         <p class="right bold" role="alert">{m.question_right()}</p>
@@ -75,18 +81,17 @@
         <button class="button primary main-button" onclick={() => (index += 1)}>
           {index === entries.length - 1 ? m.practice_finish() : m.practice_next()}
         </button>
-      {:else if index === 0}
-        <p class="muted">{m.exam_rules({ count: entries.length })}</p>
       {/if}
     </ExamQuestion>
   </Step>
 {/if}
 
 <style>
-  p {
-    text-align: center;
+  span {
+    align-self: center;
   }
   .right {
     color: var(--army-3);
+    text-align: center;
   }
 </style>

@@ -10,7 +10,7 @@
   import type { ExamEntry } from './exam.ts';
   import ExamQuestion from './ExamQuestion.svelte';
 
-  /** What each miss should have taught, then the score, then the way to the workshop. */
+  /** The score and the way to the workshop, which fit on a phone's first screen, then what each miss should have taught. */
   interface Props {
     entries: readonly ExamEntry[];
     answers: readonly string[];
@@ -34,9 +34,29 @@
 </script>
 
 <div class="result page-body stack-3">
-  <h1 class="heading-4 no-outline" tabindex="-1" bind:this={title}>
+  <div class="score">
+    <svg viewBox="0 0 360 84" aria-hidden="true">
+      <g class="sun">
+        <circle cx="180" cy="56" r="24" />
+        {#each results as { right }, at (at)}
+          <path class:right d="M180 25v-17" transform="rotate({(at - (results.length - 1) / 2) * 20} 180 56)" />
+        {/each}
+      </g>
+      <path class="hills" d="M0 84V50l38-22 44 30 30-10 50 22h36l52-24 32 12 40-32 38 26v32z" />
+    </svg>
+    <div>
+      <h1 class="heading-5 no-outline" tabindex="-1" bind:this={title}>
+        {m.practice_score({ right: results.length - missed.length, count: results.length })}
+      </h1>
+    </div>
+  </div>
+
+  {#if !progress.isDone('workshop')}<p class="large">{m.exam_onward()}</p>{/if}
+  <NextInCourse after="exam" />
+
+  <h2 class="heading-4">
     {missed.length === 0 ? m.exam_perfect() : m.exam_missed({ count: missed.length })}
-  </h1>
+  </h2>
 
   {#if missed.length > 0}
     <ul class="stack-2">
@@ -44,7 +64,7 @@
         {@const { concept } = question}
         {@const item = itemWith(taughtBy)}
         <li class="card">
-          <h2 class="heading-3">{questionWords(protocols, question)}</h2>
+          <h3 class="heading-3">{questionWords(protocols, question)}</h3>
           <p>{feedbackWords(protocols, question, answer)}</p>
           <p class="wrap-0-3">
             {#if item !== null}
@@ -62,36 +82,18 @@
     </ul>
   {/if}
 
-  <div class="score">
-    <svg viewBox="0 0 360 84" aria-hidden="true">
-      <g class="sun">
-        <circle cx="180" cy="56" r="24" />
-        {#each results as { right }, at (at)}
-          <path class:right d="M180 25v-17" transform="rotate({(at - (results.length - 1) / 2) * 20} 180 56)" />
-        {/each}
-      </g>
-      <path class="hills" d="M0 84V50l38-22 44 30 30-10 50 22h36l52-24 32 12 40-32 38 26v32z" />
-    </svg>
-    <div>
-      <p class="heading-5">{m.practice_score({ right: results.length - missed.length, count: results.length })}</p>
-    </div>
-  </div>
-
   <details bind:open={isReviewing}>
     <summary>{m.exam_review()}</summary>
     {#if isReviewing}
       {#each results as { entry, answer } (entry.question.concept)}
         <section class="review ruled stack-2">
-          <h2 class="heading-3">{questionWords(protocols, entry.question)}</h2>
+          <h3 class="heading-3">{questionWords(protocols, entry.question)}</h3>
           <ExamQuestion {entry} {answer} />
         </section>
       {/each}
     {/if}
   </details>
   <button class="button" onclick={onagain}>{m.exam_again()}</button>
-
-  {#if !progress.isDone('workshop')}<p class="large">{m.exam_onward()}</p>{/if}
-  <NextInCourse after="exam" />
 </div>
 
 <style>

@@ -8,10 +8,12 @@
     index: number;
     count: number;
     heading: string;
+    /** Stands above the heading. */
+    lead?: Snippet;
     picture?: Snippet;
     children: Snippet;
   }
-  let { index, count, heading, picture, children }: Props = $props();
+  let { index, count, heading, lead, picture, children }: Props = $props();
 
   let title = $state<HTMLElement>();
 
@@ -24,6 +26,7 @@
 
 <section class="step page-body" class:illustrated={picture !== undefined}>
   <header class="stack-2">
+    {@render lead?.()}
     {#if index >= 0}<div class="track" role="img" aria-label={m.finale_step({ number: index + 1, count })}>
         {#each { length: count }, at (at)}<span class:reached={at <= index}></span>{/each}
       </div>{/if}

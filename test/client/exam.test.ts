@@ -154,6 +154,13 @@ describe('the page', () => {
     },
   );
 
+  test('opens with its title and its rules, above the first question', async () => {
+    await open();
+    const [first] = examQuestions(stored()?.seed ?? '');
+    expect(text().trim()).toMatch(/^Final exam\s+6 questions. Your first tap counts/);
+    expect(questionWords(first)).toMatch(/^(You have promises|How many more promises)/);
+  });
+
   test('takes one press for each right answer, in the puzzles’ words, and starts afresh', async () => {
     await open();
     const seed = stored()?.seed ?? '';
@@ -170,7 +177,7 @@ describe('the page', () => {
     expect(stored()?.seed).not.toBe(seed);
   });
 
-  test('explains each miss before the mark, links to its moment, and counts once however often it reopens', async () => {
+  test('explains each miss below the score and Next, links to its moment, and counts once however often it reopens', async () => {
     await open();
     const questions = examQuestions(stored()?.seed ?? '');
     for (const [at, question] of questions.entries()) {
@@ -184,7 +191,7 @@ describe('the page', () => {
       if (at === 2) await open();
     }
     await open();
-    expect(text()).toMatch(/2 ideas are worth another look.*You promised #.*You got 4 of 6 right/s);
+    expect(text()).toMatch(/You got 4 of 6 right.*Next: .*2 ideas are worth another look.*You promised #/s);
     expect(links()).toEqual(['/puzzles/no-promise?at=summary&from=exam', '/course/who-knows?from=exam']);
     expect(progress.kept.concepts).toMatchObject({
       promising: { asked: 1, recent: [false] },

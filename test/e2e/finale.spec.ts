@@ -44,7 +44,8 @@ test('a student completes the proof and takes the exam', async ({ page }) => {
     await activate(page, page.locator(`[data-option="${answer}"]`));
     if (answer !== key) await press('Next question');
   }
-  await expect(page.getByRole('heading', { name: 'One idea is worth another look' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'You got 5 of 6 right.' })).toBeFocused();
+  await expect(page.getByRole('link', { name: /^Next: / })).toBeInViewport({ ratio: 1 });
   await activate(page, page.getByRole('link', { name: /^See why in/ }));
   await expect(page).toHaveURL(/\/puzzles\/no-promise/);
   await activate(page, page.getByRole('link', { name: 'Back to your result' }));
