@@ -56,7 +56,8 @@ const TERMS = [
   [/\bballot/, /round \(a ballot\)/],
   [/\bprepare\b/, /ask what the generals have accepted, in a prepare/],
   [/\brounds?\b/, /Each number starts a round/],
-  [/\bphases?\b/, /two phases/],
+  [/\bphases?\b/, /prepare letter \(phase 1\).*propose \(phase 2\)/],
+  [/\bcop(y|ies|ied)\b/, /lost, late or copied/],
   [/\bpromis/, /To promise n is to refuse/],
   [/\bnotebook/, /notebook survives a raid|remember only what you write in your notebook/],
   [/\braid/, /its general forgets everything|red army raided the camp/],
@@ -80,6 +81,22 @@ describe.each([
     expect(early).toEqual([]);
   });
 
+  test('says what n stands for before a line of the plan uses it', () => {
+    expect(read(items).find(({ text }) => /\bn\b/.test(text))?.text).toContain('a number, n');
+  });
+
+  test.each([
+    ['a letter can be copied', /messages are lost, late or copied/],
+    ['accepting raises the promise', /Accepting n raises the promise to n/],
+    ['a raid can reset an officer’s number', /Officers store their numbers too, or a raid would reset them/],
+  ])('teaches that %s before the workshop tests it', (_, sentence) => {
+    const before = items.slice(
+      0,
+      items.findIndex(({ id }) => id === 'workshop'),
+    );
+    expect(read(before).filter(({ text }) => sentence.test(text))).not.toEqual([]);
+  });
+
   test('never defines “chosen” without its condition, unless it says that one is to come', () => {
     const definitions = read(items).filter(({ text }) =>
       /is chosen once|(majority|two of the three)[^.]* accept[^.]*(it’s|is) chosen/i.test(text),
@@ -88,6 +105,17 @@ describe.each([
     const qualified = /number|#|add a condition later|For now|In this plan/;
     expect(definitions.filter(({ text }) => !qualified.test(text))).toEqual([]);
   });
+});
+
+test('a plan’s lines are tagged with the two phases that the course teaches', () => {
+  const { puzzleKit: kit } = paxos;
+  const tags = kit.planOf(kit.model.puzzle('paxos')).flatMap(({ lines }) => lines.map(({ term }) => term));
+  expect(tags.filter((tag) => tag.startsWith('phase'))).toEqual(['phase 1', 'phase 2', 'phase 1', 'phase 2']);
+});
+
+test('“Almost chosen” opens by asking whether different numbers count', () => {
+  language.choose('en');
+  expect(puzzleTexts('same-number')[0]).toContain('Should that count as chosen?');
 });
 
 test('the glossary has an entry for each term that the course teaches, and explains each system that it names', () => {

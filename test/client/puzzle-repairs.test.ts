@@ -1,6 +1,7 @@
 /** From a won attack to the summary: the choice of a repair, its trial, and what the browser remembers. */
 import { cleanup, render, screen } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { language } from '../../client/i18n/language.svelte.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import paxosKit from '../../client/paxos/puzzles/kit.ts';
 import type { Kit } from '../../client/puzzles/kit.ts';
@@ -58,6 +59,16 @@ describe.each(FLAWED)('%s', (id) => {
     expect(new Set(texts).size).toBe(repairs.length + 1);
     expect(repairs.filter((repair) => kit.failureWords(repair) === '')).toEqual([right]);
   });
+
+  test.each(['en', 'zh'] as const)('its repairs are about equally long in %s', (code) => {
+    language.choose(code);
+    const lengths = repairs.map((repair) => {
+      const lines = kit.planOf(kit.model.repaired(puzzle, repair)).flatMap((section) => section.lines);
+      return lines.find((one) => one.id === line)?.text.length ?? 0;
+    });
+    language.choose('en');
+    expect(Math.max(...lengths) / Math.min(...lengths)).toBeLessThanOrEqual(1.25);
+  });
 });
 
 test.each([
@@ -82,14 +93,14 @@ test.each([
 test('the right repair runs to the move that fails, and waits there for the student', async () => {
   vi.useFakeTimers();
   open('accept-everything', `choose ${ATTACK} `);
-  await press(/^Accept the first proposal/);
+  await press(/hold one already/);
   await press('Refuse');
   expect(progress.isDone('accept-everything')).toBe(true);
   await vi.advanceTimersByTimeAsync(2500);
   expect(text()).toContain('Replaying the attack');
   await vi.advanceTimersByTimeAsync(60_000);
   expect(text()).toContain('General 1 refuses 07:00');
-  expect(document.querySelector('.added')?.textContent).toContain('Accept the first proposal');
+  expect(document.querySelector('.added')?.textContent).toContain('hold one already');
   await press('Play on');
   await vi.advanceTimersByTimeAsync(60_000);
   expect(screen.queryByRole('button', { name: 'Play on' })).toBeNull();

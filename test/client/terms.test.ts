@@ -87,7 +87,7 @@ describe('pseudocode at the table', () => {
     await soloLesson('one-general', 'A2');
     expect(lines()).toBeNull();
     await tap('More', /^Rules/);
-    await tap(screen.getByRole('checkbox', { name: /pseudocode/ }));
+    await tap(screen.getByRole('checkbox', { name: /line of the plan/ }));
     await tap('Close');
     await expect.poll(lines).toContain(m.pseudocode_promise());
   });

@@ -74,6 +74,10 @@ const STORE: Words<'storage'> = {
   both: m.pseudocode_store,
 };
 
+/** The course teaches two phases. Only the textbook splits each into a request and a reply. */
+const phaseTerm = (phase: 1 | 2, half: 'a' | 'b'): string =>
+  m.pseudocode_term_phase({ phase: terms.textbook ? `${phase}${half}` : `${phase}` });
+
 export function planLines(plan: Plan): readonly PlanLine[] {
   if (isSpelledOut(plan)) return designLines(plan);
   const [numbered, asks, promises] = [hasNumbers(plan), hasPhaseOne(plan), hasPromises(plan)];
@@ -82,13 +86,13 @@ export function planLines(plan: Plan): readonly PlanLine[] {
   const propose = numbered ? m.pseudocode_propose : m.pseudocode_propose_plain;
   return [
     line('number', 'proposer', numbered && NUMBER[plan.numbers](), m.pseudocode_term_ballot()),
-    line('prepare', 'proposer', asks && m.pseudocode_prepare(), m.pseudocode_term_1a()),
+    line('prepare', 'proposer', asks && m.pseudocode_prepare(), phaseTerm(1, 'a')),
     line('wait', 'proposer', asks && waitWords(plan), plan.wait === 'majority' && m.pseudocode_term_quorum()),
     line('pick', 'proposer', PICK[asks ? plan.pick : 'own'](), m.pseudocode_term_value()),
-    line('propose', 'proposer', propose(), asks && m.pseudocode_term_2a()),
+    line('propose', 'proposer', propose(), asks && phaseTerm(2, 'a')),
     line('retry', 'proposer', plan.refused && RETRY[plan.refused](), false),
-    line('promise', 'acceptor', asks && PROMISE[plan.promise](), m.pseudocode_term_1b()),
-    line('accept', 'acceptor', acceptWords(plan, promises), asks && m.pseudocode_term_2b()),
+    line('promise', 'acceptor', asks && PROMISE[plan.promise](), phaseTerm(1, 'b')),
+    line('accept', 'acceptor', acceptWords(plan, promises), asks && phaseTerm(2, 'b')),
     line(
       'store',
       'acceptor',
@@ -157,20 +161,16 @@ function designLines(plan: Plan): readonly PlanLine[] {
   };
   return [
     numbered && filled('number', 'proposer', m.design_number, plan.numbers, m.pseudocode_term_ballot()),
-    asks && fixed('prepare', m.design_prepare(), m.pseudocode_term_1a()),
+    asks && fixed('prepare', m.design_prepare(), phaseTerm(1, 'a')),
     filled('wait', 'proposer', m.design_wait, plan.wait, m.pseudocode_term_quorum()),
     asks && filled('count', 'proposer', m.design_count, plan.count),
     asks
       ? filled('pick', 'proposer', m.design_pick, plan.pick, m.pseudocode_term_value())
       : fixed('pick', m.pseudocode_pick_own(), m.pseudocode_term_value()),
-    fixed(
-      'propose',
-      numbered ? m.pseudocode_propose() : m.pseudocode_propose_plain(),
-      asks ? m.pseudocode_term_2a() : '',
-    ),
-    asks && filled('promise', 'acceptor', m.design_promise, plan.promise, m.pseudocode_term_1b()),
+    fixed('propose', numbered ? m.pseudocode_propose() : m.pseudocode_propose_plain(), asks ? phaseTerm(2, 'a') : ''),
+    asks && filled('promise', 'acceptor', m.design_promise, plan.promise, phaseTerm(1, 'b')),
     asks && filled('report', 'acceptor', m.design_report, plan.report),
-    filled('accept', 'acceptor', m.design_accept, plan.accept, asks ? m.pseudocode_term_2b() : ''),
+    filled('accept', 'acceptor', m.design_accept, plan.accept, asks ? phaseTerm(2, 'b') : ''),
     numbered && filled('raise', 'acceptor', m.design_raise, plan.raise === false ? 'no' : 'yes'),
     filled('store', 'acceptor', m.design_store, plan.storage, m.pseudocode_term_storage()),
     filled('chosen', 'learner', m.design_chosen, plan.chosen, m.pseudocode_term_quorum()),
