@@ -21,7 +21,7 @@
   import { keeperOf, ownOf } from '../library/store-session.ts';
   import { withLesson } from '../library/lesson-title.ts';
   import { downloadSession, library } from '../library/library.ts';
-  import SessionCard from '../library/SessionCard.svelte';
+  import SessionCard from '../past-games/SessionCard.svelte';
   import { NO_FILTER, filterSessions, type Filter } from '../library/filter.ts';
   import FilterFields from '../library/FilterFields.svelte';
   import { campaignTitle, sizeWords, titleOf } from '../library/words.ts';

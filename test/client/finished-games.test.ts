@@ -8,7 +8,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import { filterSessions, NO_FILTER } from '../../client/library/filter.ts';
 import { library } from '../../client/library/library.ts';
 import { keptOwn, keptRecord } from '../../client/library/session-summary.ts';
-import SessionCard from '../../client/library/SessionCard.svelte';
+import SessionCard from '../../client/past-games/SessionCard.svelte';
 import { countMistakes } from '../../client/replay/story.ts';
 import Hint from '../../client/seat/Hint.svelte';
 import { namedCast } from '../../client/words/named-cast.ts';

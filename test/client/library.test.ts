@@ -9,7 +9,7 @@ import { keeperOf, keepOwn, keepRecord, OWN_LIMIT, ownOf } from '../../client/li
 import type { SessionSummary } from '../../client/library/stored-session.ts';
 import { browserLibrary } from '../../client/library/library.ts';
 import IntakeList from '../../client/library/IntakeList.svelte';
-import SessionCard from '../../client/library/SessionCard.svelte';
+import SessionCard from '../../client/past-games/SessionCard.svelte';
 import { NO_FILTER, filterSessions } from '../../client/library/filter.ts';
 import { withLesson } from '../../client/library/lesson-title.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';

@@ -8,10 +8,10 @@
   import Icon from '../parts/Icon.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import { countMistakes, type Story } from '../replay/story.ts';
-  import ShareButton from './ShareButton.svelte';
-  import { hasMistakes, ownLogOf, type Game } from './games.ts';
+  import ShareButton from '../library/ShareButton.svelte';
+  import { hasMistakes, ownLogOf, type Game } from '../library/games.ts';
   import { storyOfGame } from './story-of-game.ts';
-  import { friendsWords, ORIGIN_WORDS, placeWords, titleOf } from './words.ts';
+  import { friendsWords, ORIGIN_WORDS, placeWords, titleOf } from '../library/words.ts';
 
   interface Props {
     card: Game;

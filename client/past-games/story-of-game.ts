@@ -8,9 +8,9 @@ import { openSession } from '../replay/open-session.ts';
 import { replayOf } from '../replay/replay-part.ts';
 import type { Story } from '../replay/story.ts';
 import { namedCast } from '../words/named-cast.ts';
-import type { Game } from './games.ts';
-import { library } from './library.ts';
-import type { StoredBody } from './stored-session.ts';
+import type { Game } from '../library/games.ts';
+import { library } from '../library/library.ts';
+import type { StoredBody } from '../library/stored-session.ts';
 
 const judge = judgeInWorker();
 
