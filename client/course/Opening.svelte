@@ -50,7 +50,7 @@
     return [...broadcast(1, FIRST, () => 'delivered'), ...broadcast(2, SECOND, fate)];
   });
 
-  const words = $derived(CAPTIONS[step].words({ value: FIRST, second: SECOND }));
+  const words = $derived(CAPTIONS[step].words({ second: SECOND }));
 
   function lose(replica: number): void {
     missed = replica;
