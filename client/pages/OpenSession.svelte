@@ -10,6 +10,7 @@
   import Page from '../parts/Page.svelte';
   import { placeIn } from '../replay/address.ts';
   import { keepAddress } from '../replay/sync-address.svelte.ts';
+  import { puzzleOf } from '../replay/plan-game.ts';
   import { Playhead } from '../replay/playhead.svelte.ts';
   import ReplayDesk from '../replay/ReplayDesk.svelte';
   import { seatsIn, stampsOf, type Session } from '../replay/open-session.ts';
@@ -53,9 +54,7 @@
     typeof lesson === 'string' && !inClass ? after(lesson, (id) => progress.isDone(id)).next : null,
   );
 
-  const puzzle = $derived(
-    outline.puzzles?.find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
-  );
+  const puzzle = $derived(session.kind === 'record' ? puzzleOf(outline, session.record.header) : undefined);
 
   /** The seat of the program that `three-armies check` has tested in this game. */
   const program = $derived(
@@ -110,7 +109,6 @@
         {/if}
         {@render beside?.()}
       {/snippet}
-      {#if puzzle !== undefined}<p class="small muted">{m.puzzle_replay_note()}</p>{/if}
       {#if session.kind === 'record' && as === 'all' && session.record.header['parent'] !== undefined && BesideParent}
         <BesideParent {session} />
       {/if}

@@ -49,7 +49,8 @@
 <li class="card stack-2" class:fatal={card.quadrant === 'fatal'}>
   <h3><a href="/replay/{encodeURIComponent(card.id)}">{title}</a></h3>
   {#if friends !== null}<p class="bold breaks">{friends}</p>{/if}
-  {#if card.quadrant !== null}
+  <!-- The stored quadrant is by the full rules, which a puzzle's plan doesn't follow. -->
+  {#if card.quadrant !== null && (story !== undefined || card.origin !== 'puzzle')}
     <p class="breaks">{story?.headline.words ?? protocolIn(protocols, card).cast.quadrant(card.quadrant)}</p>
   {/if}
   <p class="chips line-1-2">

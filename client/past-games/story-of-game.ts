@@ -5,7 +5,7 @@ import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { Offered } from '../protocol.ts';
 import { openSession } from '../replay/open-session.ts';
-import { replayOf } from '../replay/replay-part.ts';
+import { replayFor } from '../replay/plan-game.ts';
 import type { Story } from '../replay/story.ts';
 import { namedCast } from '../words/named-cast.ts';
 import type { Game } from '../library/games.ts';
@@ -23,7 +23,7 @@ export async function storyOfGame(protocols: readonly Offered[], card: Game): Pr
   const verdict = body && (await verdictOf(body));
   if (!verdict) return null;
   const { cast, full } = protocolIn(protocols, card);
-  const part = replayOf(await full.load());
+  const part = replayFor(await full.load(), { id: verdict.record });
   const opened = body.kind === 'record' && body.text.length <= LONGEST ? await openSession(protocols, body) : null;
   const index = opened?.ok === true && opened.session.kind === 'record' ? opened.session.index : null;
   const header = body.kind === 'own' ? body.log.header : (index?.header as PlayerHeader | undefined);

@@ -93,7 +93,7 @@ export interface Kit<T extends Types = Types> {
   readonly ordersWords?: (record: SessionRecord) => string | null;
   /** Whether the plan has its own idea of what is chosen, so that the referee's would contradict the board. */
   readonly redefinesChosen?: (challenge: T['challenge']) => boolean;
-  /** Whether the referee's verdict on an attack would give the repair away. */
+  /** Whether the replay's board would show numbers or promises that the plan doesn't have yet. */
   readonly hidesReplay?: (challenge: T['challenge']) => boolean;
   /** A screen that follows the right repair. It is given the control that leads on. */
   readonly interludeAfter?: (repair: string) => Component<{ children: Snippet }> | undefined;

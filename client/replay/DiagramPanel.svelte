@@ -10,6 +10,7 @@
   import Soon from '../parts/Soon.svelte';
   import { pageProtocol } from '../protocol.ts';
   import { seatsIn, type FullSession } from './open-session.ts';
+  import { followsPlan } from './plan-game.ts';
   import type { Playhead } from './playhead.svelte.ts';
   import { scaleFor } from './scale.ts';
 
@@ -72,7 +73,7 @@
       onpick={(seq) => head.go(seq)}
     />
     <Soon>
-      {#if Bars !== undefined}<Bars
+      {#if Bars !== undefined && !followsPlan(session.protocol.outline, index.header)}<Bars
           {index}
           scale={scaleFor(width, index.drawing.time, least)}
           place={timeAfter(index.drawing, head.seq, head.moment)}

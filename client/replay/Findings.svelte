@@ -6,6 +6,7 @@
 
   import type { ReplayedGame } from './game.svelte.ts';
   import type { FullSession } from './open-session.ts';
+  import PlanPanel from './PlanPanel.svelte';
   import { showThere, type Playhead } from './playhead.svelte.ts';
   import VerdictPanel from './VerdictPanel.svelte';
 
@@ -30,7 +31,7 @@
       {/each}
     </ol>
   </Fold>
-  <Why {session} {verdict} {head} />
+  {#if game.followsPlan}<PlanPanel {game} {head} />{:else}<Why {session} {verdict} {head} />{/if}
   {#if lines.length > 0}
     <section class="card stack-3 pad-4-5" aria-labelledby="take-heading">
       <h2 id="take-heading" class="heading-5">{m.take_heading()}</h2>

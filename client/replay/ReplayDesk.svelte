@@ -59,6 +59,7 @@
 
   const { log } = $derived(game.track(as));
   const whole = $derived(game.session.kind === 'record' && log === null ? game.session : null);
+  const absent = $derived(game.followsPlan ? cast.offstage(game.setting) : []);
   const follows = $derived(presenter?.follows === true);
 
   let diagramAsked = $state(false);
@@ -82,7 +83,7 @@
       <span class="eyebrow">{m.replay_as()}</span>
       <select class="select" bind:value={as}>
         <option value="all">{m.replay_as_all()}</option>
-        {#each seatsIn(game.session) as seat (seat)}
+        {#each seatsIn(game.session).filter((seat) => !absent.includes(seat)) as seat (seat)}
           <option value={seat}>
             {cast.player(seat) === null ? cast.seat(seat) : cast.titled(seat, cast.label(seat))}
           </option>
@@ -127,7 +128,7 @@
     </div>
     {@render children?.()}
     {#if whole !== null}
-      {#if Facts !== undefined}<Facts index={whole.index} seq={head.seq} />{/if}
+      {#if Facts !== undefined && !game.followsPlan}<Facts index={whole.index} seq={head.seq} />{/if}
       {#if !follows || head.seq === head.last}
         <Findings {game} session={whole} {head} />
       {/if}

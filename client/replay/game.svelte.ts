@@ -1,13 +1,15 @@
 /** A finished game as the player shows it: its account, and its events and turning points from each viewpoint. */
 import type { PlayerHeader, Setting } from '../../shared/game/header.ts';
+import { isProposer } from '../../shared/game/seats.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
 import type { Account } from '../../shared/replay/account.ts';
 import { perspectiveOf, type Perspective } from '../../shared/replay/perspective.ts';
 import { m } from '../i18n/generated/messages.js';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { NamedCast } from '../words/named-cast.ts';
-import { settingOf, type Session } from './open-session.ts';
-import { replayOf, mistakeStop, type ReplayPart, type Stop } from './replay-part.ts';
+import type { Session } from './open-session.ts';
+import { followsPlan, replayFor } from './plan-game.ts';
+import { mistakeStop, type ReplayPart, type Stop } from './replay-part.ts';
 import type { Story } from './story.ts';
 import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
 import { moverOf } from './voice.ts';
@@ -18,6 +20,8 @@ export class ReplayedGame<S extends Session = Session> {
   readonly session: S;
   readonly setting: Setting;
   readonly part: ReplayPart;
+  /** The game comes from a puzzle or the workshop, so the referee's rules don't apply. */
+  readonly followsPlan: boolean;
   /** Null until the worker has judged the record. A player's own log is never judged here. */
   verdict = $state.raw<Verdict | null>(null);
   failed = $state(false);
@@ -28,8 +32,12 @@ export class ReplayedGame<S extends Session = Session> {
   /** `verdict`: the caller has it already. */
   constructor(session: S, verdict?: Verdict) {
     this.session = session;
-    this.setting = settingOf(session);
-    this.part = replayOf(session.protocol);
+    const { header } = session.kind === 'own' ? session.log : session.record;
+    this.followsPlan = followsPlan(session.protocol.outline, header);
+    // A plan's record doesn't name its cast, so the officers are those who send or get a letter.
+    const cast = this.followsPlan && session.kind === 'record' ? { officers: [...session.index.drawing.active].filter(isProposer) } : {};
+    this.setting = { ...header, ...cast };
+    this.part = replayFor(session.protocol, header);
     if (verdict !== undefined) this.verdict = verdict;
     else if (session.kind === 'record') void this.#judge(session.text);
   }
@@ -57,7 +65,12 @@ export class ReplayedGame<S extends Session = Session> {
       ...stop,
       words: (cast) => stop.words(namedCastAt(account, cast, stop.seq)),
     }));
-    return [...stops, { seq: track.seqs.at(-1) ?? 0, words: (cast) => endingWords(this.story(cast)) }];
+    const ending: Stop = {
+      seq: track.seqs.at(-1) ?? 0,
+      words: (cast) => endingWords(this.story(cast)),
+      reason: (cast) => (this.followsPlan ? (this.story(cast)?.cause[0] ?? null) : null),
+    };
+    return [...stops, ending];
   }
 
   /** Null until the game is judged. */

@@ -10,7 +10,8 @@ import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import type { Lazy } from '../browser/lazy.svelte.ts';
 import type { StoredBody } from '../library/stored-session.ts';
-import { replayOf, type ReplayProtocol } from './replay-part.ts';
+import { replayFor } from './plan-game.ts';
+import type { ReplayProtocol } from './replay-part.ts';
 
 export interface FullSession {
   readonly kind: 'record';
@@ -55,7 +56,8 @@ export function sessionFrom(protocols: readonly ReplayProtocol[], text: string):
   if (!read.ok) return read;
   const { record } = read;
   const protocol = protocolIn(protocols, record.header);
-  return { ok: true, session: { kind: 'record', protocol, text, record, index: replayOf(protocol).index(record) } };
+  const index = replayFor(protocol, record.header).index(record);
+  return { ok: true, session: { kind: 'record', protocol, text, record, index } };
 }
 
 export const settingOf = (session: Session): Setting => (session.kind === 'own' ? session.log : session.record).header;

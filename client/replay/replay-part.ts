@@ -13,6 +13,7 @@ import type { NamedCast } from '../words/named-cast.ts';
 import type { Face } from '../words/protocol-words.ts';
 import { diagramOf, type DiagramProtocol } from '../diagram/diagram-part.ts';
 import { m } from '../i18n/generated/messages.js';
+import type { Kit } from '../puzzles/kit.ts';
 import { ruleWords } from '../words/by-id.ts';
 
 /** A turning point of a game. It reveals no later event. */
@@ -43,6 +44,8 @@ export interface ReplayPart {
   story(account: Account, reader: Reader): Story;
   /** The captions that lead through the replay, in order. The story's own ending follows them. */
   stops(index: SessionIndex, account: Account): readonly Stop[];
+  /** Replaces `stops` in a game that follows a plan, if their words assume the protocol's full rules. */
+  planStops?(index: SessionIndex, account: Account): readonly Stop[];
   takeaways(index: SessionIndex, account: Account): readonly string[];
   /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
   standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
@@ -56,6 +59,7 @@ export interface ReplayPart {
 /** What the replay needs of a protocol. It may leave out any member of its part. */
 export interface ReplayProtocol extends Protocol, DiagramProtocol {
   readonly replay?: Partial<ReplayPart>;
+  readonly puzzleKit?: Kit;
 }
 
 /** A protocol's part, with plain defaults for whatever it leaves out. */

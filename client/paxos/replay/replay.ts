@@ -15,6 +15,7 @@ import GaugeBars from './GaugeBars.svelte';
 import TryAgain from './retry/TryAgain.svelte';
 import { standingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
+import { planStops } from './plan-stops.ts';
 import BesideParent from './retry/BesideParent.svelte';
 import { stopReason, stopWords, takeawayWords } from './stop-words.ts';
 import WhyPanel from './why/WhyPanel.svelte';
@@ -36,6 +37,7 @@ const told = (stop: Stop): Replay.Stop => ({
 export default {
   index: sessionIndexOf,
   stops: (index: SessionIndex, account: Account) => tourOf(index, account).map(told),
+  planStops,
   // The takeaways are about Paxos, which a game of announcements doesn't use.
   takeaways: (index: SessionIndex, account: Account) =>
     index.header.letters === 'announcements' ? [] : takeawaysOf(index, account).map(takeawayWords),
