@@ -18,6 +18,8 @@ const NEXT = '.next a.primary';
 const ONWARD = '.actions button.primary';
 /** A general in the grid of numbers. */
 const ASK = 'td button[aria-pressed]';
+/** A general in the picture of two majorities. */
+const PICK = '.picture button[aria-pressed]';
 /** The exam's questions are generated, so the walk always takes the same ones. */
 const EXAM = { seed: 'walk', short: true, answers: [] };
 /** More than any item needs. */
@@ -51,14 +53,12 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
     // A student who makes no mistakes would predict correctly, but every option costs one press.
     await reader.press(page.locator('[data-guess="0"]'));
   }
-  await pressUntil(reader, ONWARD, `${NEXT}, ${ASK}`);
+  await pressUntil(reader, ONWARD, `${NEXT}, ${ASK}, ${PICK}`);
+  for (const general of (await page.locator(PICK).all()).slice(-3).toReversed()) await reader.press(general);
   while ((await page.locator(NEXT).count()) === 0) {
     for (const general of [0, 1]) await reader.press(page.locator(ASK).nth(general));
     if ((await page.locator(NEXT).count()) === 0) await reader.press(page.locator(ONWARD));
   }
-  // The picture of two majorities has its Next link from the start, but asks for a majority of five first.
-  const generals = await page.locator('.picture button[aria-pressed]').all();
-  for (const general of generals.slice(-3).toReversed()) await reader.press(general);
 }
 
 async function takeExam(reader: Reader): Promise<void> {

@@ -19,13 +19,16 @@
 
 <svg
   class:unsafe={severity === 'unsafe'}
-  viewBox="0 0 36 31"
+  class:named={!plain}
+  viewBox="0 0 36 {plain ? 31 : 40}"
   role="img"
   aria-hidden={plain}
   aria-label={plain ? undefined : m.rule_label({ id: rule })}
 >
   <path d="M18 2L34.5 29.5H1.5z" />
-  <text x="18" y="26">{plain ? '!' : rule}</text>
+  <text x="18" y="26">!</text>
+  <!-- A bare "G2" would read as general 2. -->
+  {#if !plain}<text class="name" x="18" y="38.5">{m.rule_label({ id: rule })}</text>{/if}
 </svg>
 
 <style>
@@ -33,6 +36,10 @@
     width: 3rem;
     height: 2.6rem;
     flex: none;
+  }
+  .named {
+    height: 3.35rem;
+    overflow: visible;
   }
   path {
     fill: var(--raised);
@@ -48,7 +55,10 @@
   .unsafe path {
     fill: var(--violation);
   }
-  .unsafe text {
+  .name {
+    font-size: 8px;
+  }
+  .unsafe text:not(.name) {
     fill: var(--raised);
   }
 </style>

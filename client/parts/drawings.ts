@@ -113,9 +113,9 @@ export const EMBLEMS: readonly EmblemDrawing[] = [
     size: 10.5,
   },
   {
-    shape: 'M12 0.5L14.9 8.6L23.5 8.9L16.6 14.2L19.2 22.8L12 17.8L4.8 22.8L7.4 14.2L0.5 8.9L9.1 8.6z',
-    y: 17,
-    size: 9.5,
+    shape: 'M12 0.7L16.3 7L23.7 9.2L19 15.3L19.2 23L12 20.4L4.8 23L5 15.3L0.3 9.2L7.7 7z',
+    y: 17.4,
+    size: 12.5,
   },
 ];
 

@@ -45,6 +45,7 @@
   const plan = $derived(kit.planOf(challenge, positions));
   const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);
   let screen = $state<ReturnType<typeof Screen>>();
+  let text = $state<HTMLElement>();
 
   const search = new Search(untrack(() => kit));
   $effect(() => (unaided === undefined && !isWon ? search.start(challenge, moves) : undefined));
@@ -94,6 +95,10 @@
     void [isWon, undo, moves];
     void tick().then(tick).then(screen?.focus);
   });
+
+  $effect(() => {
+    if (isWon) void tick().then(() => text && screen?.reveal(text));
+  });
 </script>
 
 <Screen
@@ -114,7 +119,7 @@
     : { plan, active: hint?.line === undefined ? kit.linesRun(challenge, position) : [hint.line] }}
 >
   {#snippet status()}<kit.Status {position} />{/snippet}
-  <div class="stack-1" role="status">
+  <div class="stack-1" role="status" bind:this={text}>
     {#if isWon}
       <Note tone="good">{won.words}</Note>
     {:else if undo !== null}

@@ -48,14 +48,19 @@
     cast.offstage(setting).filter((seat) => !lit.includes(seat) && !letters.some(({ from }) => from === seat)),
   );
   const onstage = $derived(letters.filter(({ to }) => !offstage.includes(to)));
+  const sides = $derived(sidesOf(cast.outline, setting.armies, offstage));
+  /** An order stands under the army's officer, if it has one. Its general's notebook may show another time. */
+  const commanderOf = (general: Seat): Seat =>
+    sides.near.find((one) => cast.army(one) === cast.army(general)) ?? general;
+  const orderOf = (seat: Seat) => battle?.orders.find((one) => commanderOf(one.seat) === seat)?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
 </script>
 
 <div class={['game', { filmed }]}>
-  <Board {...sidesOf(cast.outline, setting.armies, offstage)} {down} letters={onstage} apart={LETTER} {sky}>
+  <Board {...sides} {down} letters={onstage} apart={LETTER} {sky}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
-      <SeatStanding standing={standing?.(seat)} order={battle?.orders.find((one) => one.seat === seat)?.words} />
+      <SeatStanding standing={standing?.(seat)} order={orderOf(seat)} />
     {/snippet}
     {#snippet letter({ letter: one, captured }: RoadLetter)}
       {@const { title, detail = '' } = words.face(one)}

@@ -35,7 +35,10 @@ export class ReplayedGame<S extends Session = Session> {
     const { header } = session.kind === 'own' ? session.log : session.record;
     this.followsPlan = followsPlan(session.protocol.outline, header);
     // A plan's record doesn't name its cast, so the officers are those who send or get a letter.
-    const cast = this.followsPlan && session.kind === 'record' ? { officers: [...session.index.drawing.active].filter(isProposer) } : {};
+    const cast =
+      this.followsPlan && session.kind === 'record'
+        ? { officers: [...session.index.drawing.active].filter(isProposer) }
+        : {};
     this.setting = { ...header, ...cast };
     this.part = replayFor(session.protocol, header);
     if (verdict !== undefined) this.verdict = verdict;

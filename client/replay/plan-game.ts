@@ -36,7 +36,11 @@ export function replayFor(protocol: ReplayProtocol, header: Named): ReplayPart {
       return { ...story, headline: { ...story.headline, words: story.outcome }, cause };
     },
     stops: (index, account) =>
-      (part.planStops?.(index, account) ?? part.stops(index, account)).map(({ seq, icon, words }) => ({ seq, icon, words })),
+      (part.planStops?.(index, account) ?? part.stops(index, account)).map(({ seq, icon, words }) => ({
+        seq,
+        icon,
+        words,
+      })),
     takeaways: () => [],
     standings(index) {
       const standings = part.standings(index);

@@ -108,7 +108,7 @@ describe('an officer', () => {
     await settled();
     expect([prompt(), openRow()]).toEqual([m.turn_prove(), 'Prove']);
     await tap(accepted(1), accepted(2), 'Announce 06:00');
-    expect([prompt(), stamps()]).toEqual([m.order_heading(), ['Attack at 06:00', 'Hold']]);
+    expect([prompt(), stamps()]).toEqual([m.order_heading(), ['Attack at 06:00', 'Stay in camp']]);
     await tap('Attack at 06:00');
     await pass(game, 25);
     expect([prompt(), stamps()]).toEqual([m.turn_announce_again(), ['Announce 06:00']]);

@@ -47,7 +47,7 @@ function paxosTaps(move, { received, notebook, header, proposer }): readonly (st
     case 'announce':
       return [header.letters === 'announcements' ? `we attack at ${move.value}` : `Announce ${move.value}`];
     case 'order':
-      return [move.value === null ? 'Hold' : `Attack at ${move.value}`];
+      return [move.value === null ? 'Stay in camp' : `Attack at ${move.value}`];
     default: {
       const { letter } = received.get(move.re);
       if (move.reply.kind === 'reject') return ['Refuse'];

@@ -181,7 +181,7 @@ const PAXOS: readonly Mistake[] = [
     ...GENERAL,
     after: (game) => proposedTo(game).answer('A2'),
     wrong: ['Order', 'Attack at 06:00'],
-    right: ['Order', 'Hold'],
+    right: ['Order', 'Stay in camp'],
     unblocked: true,
   },
 ];

@@ -103,10 +103,10 @@ describe('a general', () => {
       .by('P3', { type: 'announce', to: ['A2'], value: '08:00' })
       .wait()
       .sit();
-    expect(stamps()).toEqual(['Attack at 08:00', 'Hold']);
+    expect(stamps()).toEqual(['Attack at 08:00', 'Stay in camp']);
     await tap('Attack at 08:00');
     expect(page()).toContain(m.order_standing_attack({ value: '08:00' }));
-    await tap('Order', 'Hold');
+    await tap('Order', 'Stay in camp');
     expect([page(), screen.queryByRole('dialog')]).toEqual([expect.stringContaining(m.order_standing_hold()), null]);
     expect(game.moves.map(({ value }) => value)).toEqual(['08:00', null]);
   });
@@ -257,7 +257,7 @@ describe('a move', () => {
     expect([stamps(), canTap(m.help_button())]).toEqual([[], false]);
     expect(page()).toContain(m.letter_prepare_means());
     await tap('Order');
-    expect(canTap('Hold')).toBe(false);
+    expect(canTap('Stay in camp')).toBe(false);
     await tap('Close', 'Write freely');
     expect([await screen.findByRole('form'), canTap(m.free_send())]).toEqual([expect.anything(), false]);
   });
@@ -281,8 +281,8 @@ describe('at dawn', () => {
     expect(screen.getByRole('timer').textContent).toBe('60 s');
     game.by('P2', prepare(2)).wait();
     await settled();
-    expect([prompt(), stamps()]).toEqual([m.order_dawn(), ['Attack at 06:00', 'Hold']]);
-    await tap('Hold');
+    expect([prompt(), stamps()]).toEqual([m.order_dawn(), ['Attack at 06:00', 'Stay in camp']]);
+    await tap('Stay in camp');
     expect([game.moves, canTap('Accept')]).toEqual([[{ type: 'order', value: null }], true]);
   });
 
@@ -290,7 +290,7 @@ describe('at dawn', () => {
     const calls = [];
     await paxos('P1').sit({ ondawn: (done) => calls.push(done) });
     expect(canTap(m.lesson_dawn())).toBe(false);
-    await tap('Order', 'Hold', m.lesson_dawn());
+    await tap('Order', 'Stay in camp', m.lesson_dawn());
     expect(calls).toEqual([true]);
   });
 });

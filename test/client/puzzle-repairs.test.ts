@@ -1,5 +1,5 @@
 /** From a won attack to the summary: the choice of a repair, its trial, and what the browser remembers. */
-import { cleanup, render, screen } from './support/render.ts';
+import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
@@ -275,6 +275,17 @@ test.each([[[1, 2]], [[1, 3]], [[1, 2, 3]]])('asking generals %j never brings 06
   }
   expect(screen.getByRole('link', { name: 'See the full proof' }).getAttribute('href')).toBe('/course/why-highest');
   expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
+});
+
+test('the way on from one-reply appears once the student has picked a majority of five', async () => {
+  progress.finish('one-reply');
+  open('one-reply', 'end  ask_majority');
+  await press('Continue');
+  for (const general of [5, 4, 3]) {
+    expect(document.querySelector('.next')).toBeNull();
+    await fireEvent.click(screen.getByRole('button', { name: new RegExp(`^General ${general}`) }));
+  }
+  expect(document.querySelector('.next a.primary')).not.toBeNull();
 });
 
 test('same-number offers nothing but the retry, and its first hint is a goal', async () => {

@@ -66,8 +66,14 @@ describe('at dawn', () => {
     dawnOf(attempt).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
 
   test.each([WIN, 's10 d11 d12 s20 d21 d22'])('after %s, each officer sends its own army, and dawn says so', (ids) => {
-    expect(ordersOf(after(FIRST, ids))).toEqual(['06:00 repelled', '07:00 repelled', 'holds stays']);
-    expect(dawnOf(after(FIRST, ids)).reason).toBe('Officer 1 ordered 06:00 and officer 2 ordered 07:00.');
+    expect(ordersOf(after(FIRST, ids))).toEqual(['06:00 repelled', '07:00 repelled', 'stays in camp stays']);
+    vi.useFakeTimers();
+    attack(after(FIRST, ids));
+    wait(1000);
+    const labels = [...document.querySelectorAll('.order')].map((one) =>
+      one.textContent.replaceAll(/\s+/g, ' ').trim(),
+    );
+    expect(labels).toEqual(['officer 1 orders 06:00', 'officer 2 orders 07:00', 'stays in camp']);
   });
 
   test.each(allPuzzles(PROTOCOLS))('%s agrees with the judge and the board, in wins and in unfinished games', (id) => {
@@ -94,7 +100,7 @@ describe('at dawn', () => {
       expect([won, verdict.battle.earned]).toEqual([times.length === 1, times.length === 1]);
       expect(verdict.violations.filter(({ rule }) => rule === 'X1' || rule === 'O8')).toEqual([]);
       for (const time of times) expect(words).toContain(time);
-      for (const { hour } of orders) if (hour !== undefined) expect(reason).toContain(hour);
+      for (const { hour } of orders) if (hour !== undefined && times.length === 1) expect(reason).toContain(hour);
     }
   });
 
@@ -120,7 +126,7 @@ describe('at dawn', () => {
 
   test('an army whose general is cut off stays behind', () => {
     const cut = after({ ...FIRST, cast: { ...FIRST.cast, powers: { cut: 1 } } }, 'x03 s10 d11 d12');
-    expect(ordersOf(cut)).toEqual(['06:00 attacks', '06:00 attacks', 'holds stays']);
+    expect(ordersOf(cut)).toEqual(['06:00 attacks', '06:00 attacks', 'stays in camp stays']);
   });
 
   test('a design with its own idea of “chosen” is told only by what the armies did', () => {
@@ -131,7 +137,7 @@ describe('at dawn', () => {
   test('one chosen time is a victory, and a deadlock moves nobody', () => {
     expect(new Set(ordersOf(after(FIRST, 's10 d11 d12')))).toEqual(new Set(['06:00 attacks']));
     const deadlock = after(PUZZLES['first-order-wins'], 's10 d11 s20 d22 s30 d33');
-    expect(new Set(ordersOf(deadlock))).toEqual(new Set(['holds stays']));
+    expect(new Set(ordersOf(deadlock))).toEqual(new Set(['stays in camp stays']));
   });
 
   test('in two-phase commit, one army attacks while another goes home', () => {
@@ -143,7 +149,7 @@ describe('at dawn', () => {
     vi.useFakeTimers();
     attack(after(FIRST, WIN));
     expect(
-      screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 attacks at 07:00 and army 3 holds/),
+      screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 attacks at 07:00 and army 3 stays in camp/),
     ).toBeTruthy();
     const seen = new Set<string>();
     for (let ms = 0; ms < 4200; ms += 50) {
@@ -237,7 +243,7 @@ describe('a film', () => {
     expect(shown.size).toBeGreaterThan(3);
     for (const [text, ms] of shown) expect(ms, text).toBeGreaterThanOrEqual(readingTime(text));
     expect([...shown.values()].reduce((sum, ms) => sum + ms)).toBeLessThan(13_000);
-    expect(screen.getByText(/^At dawn, army 1 holds, army 2 attacks at 07:00/)).toBeTruthy();
+    expect(screen.getByText(/^At dawn, army 1 stays in camp, army 2 attacks at 07:00/)).toBeTruthy();
   });
 
   test('that is narrated leaves its introduction by the third move, and every caption can be read', () => {

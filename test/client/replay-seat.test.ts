@@ -111,7 +111,7 @@ test.each(['P1', 'P3', 'A3'] as const)('a finished game tells %s nothing to do',
   for (const at of [0, 9, 40]) {
     open(crossing, at, seat);
     expect(document.body.textContent).not.toMatch(
-      /Ask the generals for a promise|asks for your promise|your army will hold/,
+      /Ask the generals for a promise|asks for your promise|your army stays in camp/,
     );
     cleanup();
   }

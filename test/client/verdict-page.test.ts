@@ -91,7 +91,7 @@ test('without the record the game ends as the verdict says, in sentences', async
 
 test('without the record the board shows the battle, and no notebook', async () => {
   await over(roomView({ seat: 'P2', phase: 'over' }));
-  await waitFor(() => expect(document.querySelector('[data-seat=A1]')?.textContent).toContain('holds'));
+  await waitFor(() => expect(document.querySelector('[data-seat=P1]')?.textContent).toContain('stays in camp'));
   expect(document.querySelector('.board')?.textContent).not.toMatch(/#\d/);
 });
 

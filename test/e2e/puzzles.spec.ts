@@ -66,7 +66,10 @@ unwatched(
         await page.locator('.choice').nth(choices.indexOf(puzzle.flaw.right)).click();
         await page.locator('[data-guess]').first().click();
       }
-      if (id === 'one-reply') await button(page, 'Continue').click();
+      if (id === 'one-reply') {
+        await button(page, 'Continue').click();
+        for (const general of [3, 4, 5]) await page.getByRole('button', { name: `General ${general}` }).click();
+      }
       if (id === 'first-report') {
         for (const n of [3, 4]) {
           await button(page, 'Continue').click();

@@ -17,7 +17,9 @@ const RETIRED = {
     chosen: /consensus (is |was |wasn’t )?reached|settled? on/i,
     'want a time': /\b(prefer(s|red)?|your wish)\b/i,
     'cross out': /\b(strike|struck) out/i,
-    hold: /stay(s|ed)? in camp|^stays$/i,
+    // A general holds a time, so an army can't also hold by not attacking.
+    'stay in camp':
+      /\barmy (to |will )?holds?\b|\b(ordered to|empty to|otherwise,|but) h[oe]ld\b|^holds$|^hold until|^stays$/i,
     duel: /\bcontest\b/i,
     mistake: /\b(violations?|slips?|wrong moves?)\b/i,
     'time out': /\bpatience\b|time-out/i,

@@ -16,6 +16,8 @@
   const RADIUS = 36;
 
   let asked = $state<readonly number[]>([]);
+  /** The student has picked a majority at least once. */
+  let hasTried = $state(false);
   const shared = $derived(VOTERS.filter((general) => asked.includes(general)));
   const isMajority = $derived(asked.length >= quorumOf(GENERALS.length));
 
@@ -29,6 +31,7 @@
 
   function toggle(general: number): void {
     asked = GENERALS.filter((one) => asked.includes(one) !== (one === general));
+    hasTried ||= isMajority;
   }
 </script>
 
@@ -64,7 +67,10 @@
       <Note>{(shared.length === 0 ? m.puzzle_overlap_missed : m.puzzle_overlap_few)({ count: asked.length })}</Note>
     {/if}
   </div>
-  {#snippet actions()}{@render children()}{/snippet}
+  {#snippet actions()}
+    {#if hasTried}{@render children()}
+    {:else}<button class="button" aria-disabled="true">{m.puzzle_continue()}</button>{/if}
+  {/snippet}
 </Screen>
 
 <style>

@@ -13,7 +13,6 @@ import {
 } from '../../../shared/paxos/puzzles/position.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Prediction } from '../../puzzles/kit.ts';
-import { capitalised } from '../../words/text.ts';
 import { ballotLabel } from '../words/letters.ts';
 import { lateWords, proposalLabel, turnWords } from './words.ts';
 
@@ -97,15 +96,9 @@ export function predictionOf(
   };
 }
 
-/** An army attacks when its officer orders it, whatever its general's card says. So dawn says where the orders came from. */
+/** Explains why an army attacks at a time that its own officer didn't propose. */
 export function ordersWords(record: SessionRecord): string | null {
   const events = record.events.filter(isProtocolEvent);
   const [news] = events.flatMap((one) => (one.type === 'sent' && one.letter.kind === 'announce' ? [one.letter] : []));
-  if (news !== undefined) return m.puzzle_dawn_announced({ officer: armyOf(news.from), value: news.value });
-  const orders = new Map(
-    events.flatMap((one) => (one.type === 'ordered' ? [[one.army, one.value ?? ''] as const] : [])),
-  );
-  if (orders.size === 0) return null;
-  const each = [...orders].map(([officer, value]) => m.puzzle_dawn_ordered({ officer, value }));
-  return m.dawn_sentence({ words: capitalised(each.reduce((first, second) => m.puzzle_dawn_and({ first, second }))) });
+  return news === undefined ? null : m.puzzle_dawn_announced({ officer: armyOf(news.from), value: news.value });
 }

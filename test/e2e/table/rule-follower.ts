@@ -79,7 +79,7 @@ export class RuleFollower {
   async #order(): Promise<void> {
     const prompt = await this.#person.prompt.innerText();
     const time = timeIn(prompt) ?? (await this.#announced()) ?? this.#proven(await this.#replies())?.[1] ?? '';
-    const name = prompt.includes('to hold') ? 'Hold' : `Attack at ${time}`;
+    const name = prompt.includes('to stay in camp') ? 'Stay in camp' : `Attack at ${time}`;
     this.routine.push(name);
     await this.#person.move(this.#person.desk.getByRole('button', { name }).first());
   }
