@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
-  import { armyOf, proposerOf, type Seat } from '../../shared/game/seats.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import Board from '../board/Board.svelte';
   import Card from '../board/Card.svelte';
   import Charge from '../board/Charge.svelte';
@@ -15,6 +15,7 @@
   import { Dawn } from './dawn.svelte.ts';
   import DawnNote from './DawnNote.svelte';
   import type { Ending } from './ending.ts';
+  import OrderLabel from './OrderLabel.svelte';
   import { leastHeight, rowsIn } from './rows.ts';
   import type { Action, Scene, Stop } from './scene.ts';
 
@@ -78,13 +79,6 @@
     return t >= OUTWARD && t < 1 && reply ? [{ ...reply, key: 'back', progress: (t - OUTWARD) / (1 - OUTWARD) }] : [];
   });
 
-  /** An army's order stands under its general's card, which may show another time. So it says where it came from. */
-  function sourceOf(general: Seat): string {
-    const army = armyOf(general);
-    const hasOfficer = scene.officers.includes(proposerOf(army)) && !scene.down?.includes(proposerOf(army));
-    return hasOfficer ? m.puzzle_dawn_ordered({ officer: army }) : m.puzzle_dawn_told();
-  }
-
   const labelOf = ({ id, label }: Action): string => (id === hinted ? m.puzzle_hinted({ move: label }) : label);
 
   /** The pressed control usually disappears. The focus then goes to the same seat's next letter, if there is one. */
@@ -142,11 +136,7 @@
     {/snippet}
     {#snippet gate(seat)}
       {@const order = dawn.ending?.orders.find((one) => one.seat === seat)}
-      {#if order}
-        <p class="order" aria-hidden="true">
-          {#if order.hour !== undefined}<small>{sourceOf(seat)}</small>{/if}
-          <b>{order.hour ?? order.words}</b>
-        </p>
+      {#if order}<OrderLabel {order} {scene} />
       {:else}{@render powers(scene.campOf(seat).powers ?? [], seat)}{/if}
     {/snippet}
     {#snippet ground(layout)}
@@ -219,21 +209,6 @@
   .camp {
     display: flex;
     min-height: calc(var(--room) * var(--line-height) + 2px);
-  }
-  .order {
-    display: grid;
-    justify-self: center;
-    margin-top: calc(-1 * var(--gate-inset));
-    padding: 0 0.4em;
-    border: 1px solid var(--ink);
-    border-radius: var(--r-paper);
-    background: var(--raised);
-    font-size: var(--size);
-    line-height: 1.15;
-    text-align: center;
-  }
-  .order small {
-    font-size: calc(0.92 * var(--size));
   }
   path {
     fill: none;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import FactList from '../judge/FactList.svelte';
+  import FactList from './FactList.svelte';
   import { castHere } from '../parts/cast.ts';
   import { offerGoTo } from '../parts/event-target.ts';
   import type { ReplayedGame } from './game.svelte.ts';
