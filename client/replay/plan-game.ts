@@ -5,8 +5,6 @@
 import { itemWith } from '../../shared/course/course.ts';
 import type { Header } from '../../shared/game/header.ts';
 import type { Outline } from '../../shared/game/outline.ts';
-import { m } from '../i18n/generated/messages.js';
-import type { Kit } from '../puzzles/kit.ts';
 import { replayOf, type ReplayPart, type ReplayProtocol } from './replay-part.ts';
 
 type Named = Pick<Header, 'id'>;
@@ -31,8 +29,7 @@ export function replayFor(protocol: ReplayProtocol, header: Named): ReplayPart {
     account: (verdict, index) => ({ ...part.account(verdict, index), mistakes: [], safeMoves: [], blame: [] }),
     story(account, reader) {
       const story = part.story(account, reader);
-      const { puzzleKit: kit } = protocol;
-      const cause = kit === undefined || puzzle === undefined ? [] : faultWords(kit, puzzle);
+      const cause = puzzle === undefined ? [] : (part.puzzleFault?.(puzzle) ?? []);
       return { ...story, headline: { ...story.headline, words: story.outcome }, cause };
     },
     stops: (index, account) =>
@@ -50,14 +47,4 @@ export function replayFor(protocol: ReplayProtocol, header: Named): ReplayPart {
       };
     },
   };
-}
-
-/** The puzzle's faulty line, and what went wrong. */
-function faultWords(kit: Kit, id: string): readonly string[] {
-  const puzzle = kit.model.puzzle(id);
-  const line = kit
-    .planOf(puzzle)
-    .flatMap(({ lines }) => lines)
-    .find((one) => one.id === puzzle.flaw?.line);
-  return [...(line === undefined ? [] : [m.replay_plan_fault({ line: line.text })]), kit.puzzleWords(id).why];
 }

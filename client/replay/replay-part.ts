@@ -13,7 +13,6 @@ import type { NamedCast } from '../words/named-cast.ts';
 import type { Face } from '../words/protocol-words.ts';
 import { diagramOf, type DiagramProtocol } from '../diagram/diagram-part.ts';
 import { m } from '../i18n/generated/messages.js';
-import type { Kit } from '../puzzles/kit.ts';
 import { ruleWords } from '../words/by-id.ts';
 
 /** A turning point of a game. It reveals no later event. */
@@ -46,6 +45,8 @@ export interface ReplayPart {
   stops(index: SessionIndex, account: Account): readonly Stop[];
   /** Replaces `stops` in a game that follows a plan, if their words assume the protocol's full rules. */
   planStops?(index: SessionIndex, account: Account): readonly Stop[];
+  /** What is wrong with a puzzle's plan, in the puzzle's own words. */
+  puzzleFault?(id: string): readonly string[];
   takeaways(index: SessionIndex, account: Account): readonly string[];
   /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
   standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
@@ -59,7 +60,6 @@ export interface ReplayPart {
 /** What the replay needs of a protocol. It may leave out any member of its part. */
 export interface ReplayProtocol extends Protocol, DiagramProtocol {
   readonly replay?: Partial<ReplayPart>;
-  readonly puzzleKit?: Kit;
 }
 
 /** A protocol's part, with plain defaults for whatever it leaves out. */

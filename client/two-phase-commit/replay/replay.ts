@@ -7,7 +7,9 @@ import type { ProtocolEvent } from '../../../shared/two-phase-commit/events.ts';
 import { accountOf } from '../../../shared/two-phase-commit/account.ts';
 import { isProtocolEvent } from '../../../shared/two-phase-commit/record.ts';
 import { advance, newReferee, type Referee } from '../../../shared/two-phase-commit/referee.ts';
+import { faultWords } from '../../puzzles/fault-words.ts';
 import type { ReplayPart, Standing } from '../../replay/replay-part.ts';
+import kit from '../puzzles/kit.ts';
 import { storyOf } from '../verdict/story.ts';
 import { standingOf } from '../standing.ts';
 import { stops, takeaways } from './stops.ts';
@@ -25,6 +27,7 @@ function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing |
 
 export default {
   stops,
+  puzzleFault: (id) => faultWords(kit, id),
   takeaways,
   standings,
   account: accountOf,
