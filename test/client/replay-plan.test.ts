@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, OFFERED, render, screen } from './support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { library } from '../../client/library/library.ts';
-import { storyOfGame } from '../../client/library/story-of-game.ts';
+import { storyOfGame } from '../../client/past-games/story-of-game.ts';
 import ReplayPage from '../../client/pages/ReplayPage.svelte';
 import kit from '../../client/paxos/puzzles/kit.ts';
 import { Attempt } from '../../client/puzzles/attempt.svelte.ts';
