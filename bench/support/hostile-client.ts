@@ -65,6 +65,16 @@ function forking(kind: string, bytes: number): Trade {
   };
 }
 
+/** Has a scene judged again and again while its closing question waits. */
+const peeking: Trade = async (client, socket) => {
+  const scene = { officers: ['P1'], steps: [{ do: 'ask', topic: 'majorities' }] };
+  const { code, token } = await client.ask(socket, 'open', { name: 'peeker', settings: { ...ROOM_DEFAULTS, scene } });
+  await client.enter(socket, { code, token });
+  for (const command of [{ type: 'sit', seat: 'P1' }, { type: 'fill' }, { type: 'start' }])
+    await client.arrange(socket, command);
+  for (let n = 0; n < 5; n += 1) await client.ask(socket, 'ending', {});
+};
+
 /** Plays its own game, longer each time. Then sends every request about that game. */
 const playing: Trade = async (client, socket, i) => {
   const { code, token } = await client.ask(socket, 'open', { name: 'player' });
@@ -79,7 +89,6 @@ const playing: Trade = async (client, socket, i) => {
   await client.act(socket, { type: 'end' });
   const session = (await client.enter(socket, { code, token })).log?.session;
   await client.ask(socket, 'record', {});
-  await client.ask(socket, 'ending', {});
   await client.ask(socket, 'lead', { cursor: { session, seq: 1, at: 0, eyes: 'A1' } });
   await client.ask(socket, 'follow', { stance: 'follows' });
   await client.ask(socket, 'debrief', {});
@@ -165,6 +174,7 @@ const TRADES: readonly Trade[] = [
     await client.attempt(socket, client.code);
   },
   playing,
+  peeking,
   teaching,
   forking('largest fork', LIMITS.forkBytes),
   forking('usual fork', LIMITS.forkBytes / 8),

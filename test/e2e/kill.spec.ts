@@ -95,7 +95,7 @@ test('a game reaches consensus although its server is killed twice, and no lette
   await expect(officer.cards('accepted #1, 06:00')).toHaveCount(3);
   await announce(officer, '06:00', 'accepted #1, 06:00');
   for (const person of table.people.filter((other) => other !== officer))
-    await expect(person.page.getByRole('log')).toContainText('Letter from Olga: attack at 06:00.');
+    await expect(person.page.getByRole('log')).toContainText('Letter from Olga: announce 06:00.');
   await endGame(table);
   const { text, record, page } = await judgedTwice(table.at('P1'));
   expect(record).toMatchObject({ ok: true, verdict: { outcome: 'consensus', quadrant: 'sound', violations: [] } });

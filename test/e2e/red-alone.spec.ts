@@ -35,7 +35,7 @@ test('a red army that captures only accept letters holds out within its budget, 
   const red = new Person(page, 'Player');
   await page.addInitScript(capture, 'accept #');
   await startLesson(page, 'red-army');
-  await expect(page.getByText('Failures and real systems')).toBeVisible();
+  await expect(page.getByText('Failures and real systems', { exact: true })).toBeVisible();
   await expect(page.getByText('Let no time be chosen for 60 s.')).toBeInViewport();
   await expect(page.getByText(/^Captures left: \d+ of 20$/)).toBeInViewport();
   await expect(red.button('End now')).toBeInViewport();

@@ -68,7 +68,7 @@ test('the desks, from the first letter to a broken agreement', async ({ browser,
     const re = await player.letter('prepare', 'P1', 1);
     await player.do({ type: 'answer', re, entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } });
   }
-  await pick(olga, 'promise #1');
+  await pick(olga, '承诺 #1');
   await lookAround(officer, 'officer-replies');
   await lookAtWritingFreely(olga, 'officer-freely');
   await olga.drawer('信件');
