@@ -27,10 +27,6 @@ import { PLAYING } from './support/plan.ts';
 import { gameOf, sessionOf } from './support/replays.ts';
 import { answerAll, begin, desk, end, open, played, settled, student } from './support/sessions-board.ts';
 
-vi.mock('../../client/judge/judge-in-worker.ts', () => ({
-  judgeInWorker: () => async (text) => judgeText(PROTOCOLS, text),
-}));
-
 const rooms = [];
 beforeEach(begin);
 afterEach(() => {
@@ -120,7 +116,7 @@ describe.each([
 });
 
 test('the list of games is told in the reader’s language', async () => {
-  await language.choose('zh');
+  language.choose('zh');
   const text = await row(finished('break-o3'));
   expect(text).toMatch(/一致性被破坏[^]*1 处错误/);
 });

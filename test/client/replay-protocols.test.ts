@@ -12,7 +12,6 @@ import SideBySide from '../../client/replay/SideBySide.svelte';
 import { seatsIn } from '../../client/replay/open-session.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
-import { perspectiveOf } from '../../shared/replay/perspective.ts';
 import { exampleText } from '../support/example-text.ts';
 import { exampleSession, gameOf, openDesk } from './support/replays.ts';
 import { fakeWays } from './support/stand-ins.ts';
