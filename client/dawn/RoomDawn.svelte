@@ -77,11 +77,15 @@
     if (document.activeElement === document.body) focusContent();
   }
 
-  /** A lesson that is meant to end undecided names nobody as the cause. */
-  const causeIn = ({ won }: Headline): readonly string[] =>
-    won === true && lesson?.headline !== undefined && account.outcome === 'undecided' && cast.isPlain?.(header) !== true
-      ? []
-      : story.cause;
+  function causeIn({ won }: Headline): readonly string[] {
+    if (lesson === null || cast.isPlain?.(header) === true) return story.cause;
+    // A lesson that is meant to end undecided names nobody as the cause.
+    if (won === true) return lesson.headline !== undefined && account.outcome === 'undecided' ? [] : story.cause;
+    // A lesson is missed by the player's own mistakes, even if the armies got away with them.
+    const own = story.charges.filter(({ kind, isOwn }) => kind === 'mistake' && isOwn).slice(0, 2);
+    if (own.length === 0 || account.blame.length > 0) return story.cause;
+    return [...own.map(({ words }) => words), m.dawn_sentence({ words: story.headline.words })];
+  }
 </script>
 
 {#snippet layout(headline: Headline, lead: Snippet, more?: Snippet)}

@@ -49,10 +49,10 @@
   );
   const onstage = $derived(letters.filter(({ to }) => !offstage.includes(to)));
   const sides = $derived(sidesOf(cast.outline, setting.armies, offstage));
-  /** An order stands under the army's officer, if it has one. Its general's notebook may show another time. */
+  /** An order stands under the player who gave it, or else the army's officer. A notebook may show another time. */
   const commanderOf = (general: Seat): Seat =>
     sides.near.find((one) => cast.army(one) === cast.army(general)) ?? general;
-  const orderOf = (seat: Seat) => battle?.orders.find((one) => commanderOf(one.seat) === seat)?.words;
+  const orderOf = (seat: Seat) => battle?.orders.find((one) => (one.by ?? commanderOf(one.seat)) === seat)?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
 </script>
 

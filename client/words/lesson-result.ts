@@ -21,15 +21,17 @@ interface Played {
  */
 export function goalsHeadline({ lesson, goals, acted }: Played, success: string, failure?: string): Headline {
   const missed = goals.filter(({ reached }) => reached === false).map(({ goal }) => goal.kind);
-  if (missed.length > 0) return { words: acted ? (failure ?? failureWords(missed)) : m.headline_idle(), won: false };
+  if (missed.length > 0)
+    return { words: acted ? (failure ?? failureWords(missed) ?? success) : m.headline_idle(), won: false };
   if (goals.some(({ reached }) => reached === null)) return { words: m.lesson_over(), won: null };
   return { ...(lesson.headline === undefined ? { words: success } : saidIn(lesson.headline)), won: true };
 }
 
-function failureWords(missed: readonly Goal['kind'][]): string {
+/** Null if only a closing question was missed, which says nothing about the game. */
+function failureWords(missed: readonly Goal['kind'][]): string | null {
   if (missed.includes('clean')) return m.headline_unsafe();
   if (missed.some((kind) => kind !== 'decide' && kind !== 'answer')) return m.headline_missed();
-  return missed.includes('decide') ? m.headline_decision() : m.headline_question();
+  return missed.includes('decide') ? m.headline_decision() : null;
 }
 
 /** Says what came of a goal. It only names the goal while that isn't known, or if the player made no move to judge. */

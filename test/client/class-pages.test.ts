@@ -285,7 +285,7 @@ describe('while a game is on', () => {
     await flush();
     await tap('Order');
     expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
-    await tap('Hold');
+    await tap('Stay in camp');
     await flush();
     expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
   });
@@ -299,7 +299,7 @@ describe('while a game is on', () => {
     expect(screen.getByText(/You’re helping Bea/)).toBeTruthy();
     expect([button('Refuse').textContent.trim(), stamps()]).toEqual(['Refuse', []]);
     await tap('Order');
-    await press(button('Hold'));
+    await press(button('Stay in camp'));
     expect(line().asked).toEqual([]);
   });
 

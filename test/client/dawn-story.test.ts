@@ -107,7 +107,7 @@ describe('a victory’s headline', () => {
     ['06:00 was chosen, despite a raid', PLAIN, { more: [{ type: 'crashed', seat: 'A3' }] }],
     ['06:00 was chosen, though a letter came twice', PLAIN, { more: [{ ...again, copy: 1 }] }],
     ['06:00 was chosen, thanks to a report from Bo', HALF + round('P2', 2) + finish('P2', 2), {}],
-    ['06:00 was chosen, despite a lost letter', `P1 prepare 1 -> A3\ncapture prepare 1\n${PLAIN}`, {}],
+    ['06:00 was chosen, though not every letter arrived', `P1 prepare 1 -> A3\ncapture prepare 1\n${PLAIN}`, {}],
     [
       '06:00 was chosen over a rival plan',
       PROMISED + round('P2', 2) + outbid('P1', 1) + round('P1', 4) + outbid('P2', 2) + finish('P1', 4),
@@ -414,6 +414,12 @@ describe('chosen, known and attacked', () => {
       { label: 'Attacked', lines: Array(3).fill({ words: 'at 07:00, on a guess' }) },
     ]);
     expect(stars.agreed).toBe(false);
+  });
+
+  test('an army that attacked alone is part of the cause, and its order stands with the player who gave it', () => {
+    const { cause, battle } = tell(scene(`${PROMISED}A2 orders attack 06:00`));
+    expect(cause.at(-1)).toBe('army 2 attacked at 06:00 on a guess.');
+    expect(battle.orders[1]).toMatchObject({ by: 'A2', fate: 'repelled' });
   });
 
   test('and no letter is credited for a defeat', () => {

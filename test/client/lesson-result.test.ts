@@ -21,7 +21,7 @@ test('reaching every goal is a success, told as the game’s outcome', () => {
 
 test.each([
   ['A key decision to revisit', 'decide'],
-  ['A question to revisit', 'answer'],
+  ['06:00 was chosen', 'answer'],
   ['You broke a rule', 'clean'],
   ['Goal missed', 'broken'],
 ] as const)('missing a goal is a failure even after a victory: %s', (words, kind) => {

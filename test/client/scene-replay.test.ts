@@ -99,7 +99,7 @@ describe('rain', () => {
     const story = storyFor(verdict, index, 'A2');
     expect(render(OwnVerdict, { story, seat: 'A2' }).container.textContent).toContain('You followed the rules.');
     const stopped = render(OwnVerdict, { story, seat: 'A2', stopped: 2 }).container.textContent;
-    expect(stopped).toContain('The referee stopped you twice.');
+    expect(stopped).toContain('The referee warned you twice.');
     expect(stopped).not.toContain('followed the rules');
     expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^It wasn’t your fault/);
   });

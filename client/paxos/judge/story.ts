@@ -110,10 +110,10 @@ function causeWords(telling: Telling): readonly string[] {
   const luck = luckWords(account);
   if (ending === 'broken')
     return [...(luck === null ? [] : [luck]), ...telling.blame((one) => whatIfWords(one, telling))];
-  const guesses = ending === 'astray' ? ordersWords(armies.filter(({ basis }) => basis === 'guess')) : [];
-  if (cause.length > 0) return [...cause.map((point) => pointWords(point, telling)), ...guesses];
+  const attacks = account.won ? [] : ordersWords(armies);
+  if (cause.length > 0) return [...cause.map((point) => pointWords(point, telling)), ...attacks];
   // Without the record, only the verdict's facts can explain the result.
-  if (chosen.length === 0) return [m.chosen_none()];
+  if (chosen.length === 0) return [m.chosen_none(), ...attacks];
   return account.stars.together || ending === 'astray' ? ordersWords(armies) : shortfalls(telling).slice(0, 2);
 }
 
@@ -195,8 +195,9 @@ function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): re
 function battleOf({ armies, attacked }: Account, won: boolean): Battle {
   return {
     won,
-    orders: armies.map(({ army, value }) => ({
+    orders: armies.map(({ army, value, by }) => ({
       seat: acceptorOf(army),
+      by,
       words: value === null ? m.army_holds() : m.army_attacks({ value }),
       ...(value === null ? {} : { hour: value }),
       fate: value === null ? 'stays' : value === attacked ? 'attacks' : 'repelled',

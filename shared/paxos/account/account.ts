@@ -37,6 +37,8 @@ export interface Army {
   readonly army: number;
   /** When it attacked. Null if it held. */
   readonly value: string | null;
+  /** The player who gave its last order. Undefined if nobody did, or without the record. */
+  readonly by: Seat | undefined;
   /** `informed`: it had proof or an announcement. `unheard`: it held because it never heard of a time. */
   readonly basis: 'informed' | 'guess' | 'unheard';
 }
@@ -76,6 +78,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const faults = faultsOf(verdict, game);
   const unaware = unawareArmies(verdict);
   const [blamed, ...others] = blame;
+  const orders = index?.events.filter((event) => event.type === 'ordered') ?? [];
   const last = game?.trails.at(-1);
   return {
     ...{ outcome, ending, won, stars, chosen, blame },
@@ -84,6 +87,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     armies: battle.armies.map(({ army, value, justified }) => ({
       army,
       value,
+      by: orders.findLast((order) => order.army === army)?.by,
       basis: justified ? (unaware.includes(army) ? 'unheard' : 'informed') : 'guess',
     })),
     attacked: battle.value,
