@@ -2,8 +2,8 @@
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
 import { campaignSettings, FEWEST_WITH_RED, nightOf, redIn } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
-import { placeAfter } from './seating.ts';
-import { seatOf, type RoomState, type Sight } from './state.ts';
+import { placeAfter, ringOf } from './rotation.ts';
+import { programSeats, seatOf, type RoomState, type Sight } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 
 const USUAL_ARMIES = 3;
@@ -52,7 +52,7 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
   const mission = (settings.mission ?? 1) + (movesOn ? 1 : 0);
   const seated = [...chairs].flatMap(([seat, { member }]) => (member === null ? [] : [[member, seat] as const]));
   const people = [...seated.map(([member]) => member), ...(red === null ? [] : [red])];
-  const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
+  const programs = programSeats(room);
   const keepsRed = red !== null && (!movesOn || people.length === 1 || redIn(room.nights.at(-1)) !== red);
   const draftsRed = !keepsRed && hasRedArmy(outline, room, mission, people.length - programs.length);
   const blue = people.length - (keepsRed || draftsRed ? 1 : 0);
@@ -60,14 +60,10 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
   const least = Math.max(movesOn ? 0 : settings.armies, ...programs.map(armyOf));
   const armies = Math.max(least, armiesSeating(outline, blue));
 
-  const ring = outline
-    .seats(armies)
-    .filter((seat) => !programs.includes(seat))
-    .sort((a, b) => armyOf(a) - armyOf(b));
+  const ring = ringOf(outline, armies, programs);
   const places = new Map<Member, Sight>();
   for (const [member, seat] of seated) {
-    if (programs.includes(seat)) places.set(member, seat);
-    else if (ring.includes(seat)) places.set(member, movesOn ? placeAfter(seat, ring) : seat);
+    if (armyOf(seat) <= armies) places.set(member, movesOn ? placeAfter(seat, ring) : seat);
   }
   const commander = keepsRed ? red : draftsRed ? draft(room, places, ring) : null;
   if (commander !== null) places.set(commander, 'red');

@@ -1,7 +1,7 @@
 /** Free play in a protocol whose outline has a `seating`: the game grows with the company, and seats rotate. */
-import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
 import type { Member, RoomEvent } from './events.ts';
-import { heldBy, type RoomState, type Sight } from './state.ts';
+import { placeAfter, ringOf } from './rotation.ts';
+import { heldBy, programSeats, type RoomState, type Sight } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 
 export interface Seating {
@@ -11,15 +11,11 @@ export interface Seating {
 }
 
 /** Null if the protocol's seats don't depend on the number of people. */
-export function seatingFor({ seating, seats }: Outline, people: number): Seating | null {
-  if (seating === undefined) return null;
-  const { armies, red } = seating(people);
-  return { armies, places: red ? [...seats(armies), 'red'] : seats(armies) };
-}
-
-/** The place that follows this one in the next game. */
-export function placeAfter<Place>(place: Place, places: readonly Place[]): Place {
-  return places[(places.indexOf(place) + 1) % places.length] ?? place;
+export function seatingFor(outline: Outline, people: number): Seating | null {
+  if (outline.seating === undefined) return null;
+  const { armies, red } = outline.seating(people);
+  const ring = ringOf(outline, armies);
+  return { armies, places: red ? [...ring, 'red'] : ring };
 }
 
 /** A class seats its own rooms, and a lesson has its own seats. */
@@ -28,7 +24,7 @@ function seatingIn(outline: Outline, room: RoomState, people: number): Seating |
   return isFree && room.phase !== 'playing' ? seatingFor(outline, people) : null;
 }
 
-/** Each place in order of rotation, with its player. Null for a bot, or for nobody. */
+/** Each place with its player. Null for a bot, or for nobody. */
 function playersIn({ chairs, red }: RoomState): ReadonlyMap<Sight, Member | null> {
   const players = new Map<Sight, Member | null>([...chairs].map(([seat, { member }]) => [seat, member]));
   return red === null ? players : players.set('red', red);
@@ -69,27 +65,16 @@ export function shrink(outline: Outline, room: RoomState): readonly RoomEvent[] 
 
 /** Moves everyone on by one place after a game, unless one person plays alone or the players have changed seats by hand. */
 export function rotate(outline: Outline, room: RoomState): readonly RoomEvent[] {
-  const players = [...playersIn(room)].filter(([place]) => place === 'red' || room.chairs.get(place)?.program !== true);
+  const seats = ringOf(outline, room.settings.armies, programSeats(room));
+  const ring: readonly Sight[] = room.red === null ? seats : [...seats, 'red'];
+  const players = [...playersIn(room)].filter(([place]) => ring.includes(place));
   const played = players.flatMap(([place, member]) => {
     const held = member === null ? null : heldBy(room, member);
     return held === null ? [] : [held === place];
   });
   if (room.phase !== 'over' || played.length < 2 || played.includes(false) || !seatingIn(outline, room, players.length))
     return [];
-  const places = players.map(([place]) => place);
-  const moves = players.flatMap(([place, member]) => placed(member, placeAfter(place, places)));
+  const moves = players.flatMap(([place, member]) => placed(member, placeAfter(place, ring)));
   // The players move first, because a seat that one of them leaves loses its bot.
   return [...moves.filter(({ type }) => type !== 'manned'), ...moves.filter(({ type }) => type === 'manned')];
-}
-
-/**
- * An officer becomes the general of the same army, and a general becomes the officer of the next. A program is written
- * for one role, so it keeps its seat and the others skip it.
- */
-export function rotatedSeat(seat: Seat, armies: number, programs: readonly Seat[] = []): Seat {
-  if (programs.includes(seat)) return seat;
-  let next = seat;
-  do next = isProposer(next) ? acceptorOf(armyOf(next)) : proposerOf((armyOf(next) % armies) + 1);
-  while (programs.includes(next));
-  return next;
 }

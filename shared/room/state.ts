@@ -119,6 +119,10 @@ export function seatOf({ chairs }: RoomState, member: Member): Seat | null {
   return null;
 }
 
+export function programSeats({ chairs }: RoomState): readonly Seat[] {
+  return [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
+}
+
 /** The member's current sight of the game. Null for a watcher. */
 export function sightOf(room: RoomState, member: Member): Sight | null {
   return seatOf(room, member) ?? room.partners.get(member) ?? (room.red === member ? 'red' : null);

@@ -40,6 +40,8 @@ export const RECORDS_SINCE = 4;
 export const ADDED_LINKS_SINCE = 5;
 /** The first version whose students are told that they are absent, and can then ask to attend. */
 export const ABSENCE_SINCE = 5;
+/** The first version whose `go` rotates a class's seats as a room does. */
+export const ONE_ROTATION_SINCE = 5;
 /** The first version whose clients are sent the adjustments of records, and the activities behind a mark. */
 export const MARK_DETAILS_SINCE = 5;
 

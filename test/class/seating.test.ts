@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isProposer, seatsOf, type Seat } from '../../shared/game/seats.ts';
-import { newRooms, nextSeats, spread, type Board } from '../../shared/class/state/seating.ts';
+import { newRooms, spread, type Board } from '../../shared/class/state/seating.ts';
+import { nextSeats } from '../../shared/compat/rounds/rotation.ts';
 import type { Leftovers } from '../../shared/class/model/people.ts';
 
 const students = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
@@ -74,7 +75,7 @@ test('late arrivals fill the emptiest rooms first', () => {
 });
 
 test.each([2, 3, 5, 9])(
-  'with %i armies and no bots everyone goes through every seat, officer and general in turn',
+  'older clients: with %i armies and no bots everyone goes through every seat, officer and general in turn',
   (armies) => {
     const all = seatsOf(armies);
     const turn = nextSeats(all, armies);
@@ -89,7 +90,7 @@ test.each([2, 3, 5, 9])(
   },
 );
 
-test('from 2 to 60 students: in each game people propose where they can, and nobody has the same seat again', () => {
+test('older clients: from 2 to 60 students: in each game people propose where they can, and nobody has the same seat again', () => {
   for (let count = 2; count <= 60; count += 1) {
     for (const { length } of seated(count, 3, 'bots').perRoom) {
       let seats: readonly Seat[] = seatsOf(3).slice(0, length);

@@ -1,8 +1,5 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
 import type { Outline } from '../../game/outline.ts';
-import type { Seat } from '../../game/seats.ts';
-import { placeAfter } from '../../room/seating.ts';
-import type { RoomSettings } from '../../room/settings.ts';
 import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
@@ -12,8 +9,8 @@ import {
   COMPANY,
   isSeatedByCompany,
   newRooms,
-  nextSeats,
   placesIn,
+  rotated,
   seatCompany,
   seatsIn,
   spread,
@@ -173,35 +170,30 @@ function promoted({ students }: ClassState, student: Student, to: SeatPlace | nu
 }
 
 /** A round is the log's name for the games of one step. This begins the next, if the current one has been played. */
-export function newRound(outline: Outline, state: ClassState, rotate: boolean): readonly ClassEvent[] {
+export function newRound(
+  outline: Outline,
+  state: ClassState,
+  rotate: boolean,
+  rotation = rotated,
+): readonly ClassEvent[] {
   const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
-  return isPlayed ? nextRound(outline, state, rotate) : [];
+  return isPlayed ? nextRound(outline, state, rotate, rotation) : [];
 }
 
-export function nextRound(outline: Outline, state: ClassState, rotate: boolean): readonly ClassEvent[] {
+export function nextRound(
+  outline: Outline,
+  state: ClassState,
+  rotate: boolean,
+  rotation: typeof rotated,
+): readonly ClassEvent[] {
   const { room: settings } = state.settings;
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);
     if (isSeatedByCompany(outline, settings)) return [...seatCompany(outline, room, places, rotate)];
-    return rotate ? rotated(outline, settings, places) : [];
+    return rotate ? [...rotation(outline, settings.armies, places)].filter(([, place]) => place.seat !== null) : [];
   });
   return [
     { type: 'round', round: state.round + 1 },
     ...moves.map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
   ];
-}
-
-function rotated(
-  outline: Outline,
-  settings: RoomSettings,
-  places: ReadonlyMap<Student, SeatPlace>,
-): readonly [Student, SeatPlace][] {
-  const { seats, seating } = outline;
-  const taken = [...places.values()].flatMap(({ role, seat }) => (role === 'player' ? (seat ?? []) : []));
-  const swapped = seating === undefined ? nextSeats(taken, settings.armies) : null;
-  const next = (seat: Seat): Seat =>
-    swapped === null ? placeAfter(seat, seats(settings.armies)) : (swapped.get(seat) ?? seat);
-  return [...places].flatMap(([student, place]) =>
-    place.seat === null ? [] : [[student, { ...place, seat: next(place.seat) }]],
-  );
 }

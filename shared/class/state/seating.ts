@@ -1,6 +1,7 @@
 /** How students are spread over rooms, and how they change roles between rounds. */
 import type { Outline } from '../../game/outline.ts';
-import { acceptorOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
+import { armyOf, type Seat } from '../../game/seats.ts';
+import { placeAfter, ringOf } from '../../room/rotation.ts';
 import { seatingFor } from '../../room/seating.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { memo } from '../collections.ts';
@@ -60,25 +61,22 @@ export function spread(
   return places;
 }
 
-/**
- * Maps each player's seat in a room to their seat in the next round. Generals become officers, and officers become the
- * generals of their own armies. Bots should answer rather than propose. So if bots have seats, some officers move to
- * the next army instead.
- */
-export function nextSeats(seats: readonly Seat[], armies: number): ReadonlyMap<Seat, Seat> {
-  const after = (seat: Seat): Proposer => proposerOf((armyOf(seat) % armies) + 1);
-  const generals = seats.filter(isAcceptor);
-  const officers = seats.filter(isProposer);
-  const stay = Math.min(seats.length, armies) - generals.length;
-  const next = new Map<Seat, Seat>(
-    officers.map((seat, i) => [seat, i < stay ? after(seat) : acceptorOf(armyOf(seat))]),
-  );
-  const taken = new Set(next.values());
-  for (const general of generals) {
-    let seat = after(general);
-    while (taken.has(seat)) seat = after(seat);
-    taken.add(seat);
-    next.set(general, seat);
+/** One room's students. */
+export type RoomPlaces = ReadonlyMap<Student, SeatPlace>;
+
+export function holders(places: RoomPlaces, seat: SeatPlace['seat'], role: SeatPlace['role']): readonly Student[] {
+  return [...places].filter(([, place]) => place.seat === seat && place.role === role).map(([student]) => student);
+}
+
+/** Where two share a seat, the partner moves on and the player stays behind as a partner, so all take turns. */
+export function rotated(outline: Outline, armies: number, places: RoomPlaces): RoomPlaces {
+  const ring = ringOf(outline, armies);
+  const next = new Map(places);
+  for (const [player, place] of places) {
+    if (place.role !== 'player' || place.seat === null) continue;
+    const [partner] = holders(places, place.seat, 'partner');
+    next.set(partner ?? player, { ...place, seat: placeAfter(place.seat, ring) });
+    if (partner !== undefined) next.set(player, { ...place, role: 'partner' });
   }
   return next;
 }
@@ -123,19 +121,19 @@ export function seatCompany(
     if (sight === undefined) return { room, seat: seats[(i - sights.length) % seats.length] ?? null, role: 'partner' };
     return sight === 'red' ? { room, seat: null, role: 'red' } : { room, seat: sight, role: 'player' };
   });
-  const holders = slots.map((): Student | null => null);
+  const seated = slots.map((): Student | null => null);
   const unplaced = [...company].filter(([student, place]) => {
     const own = slots.findIndex(
-      ({ seat, role }, i) => holders[i] === null && seat === place?.seat && role === place.role,
+      ({ seat, role }, i) => seated[i] === null && seat === place?.seat && role === place.role,
     );
-    if (own !== -1) holders[own] = student;
+    if (own !== -1) seated[own] = student;
     return own === -1;
   });
-  for (const [student] of unplaced) holders[holders.indexOf(null)] = student;
+  for (const [student] of unplaced) seated[seated.indexOf(null)] = student;
   return new Map(
     slots.flatMap((slot, i) => {
-      const student = holders.at(rotate ? i - 1 : i) ?? null;
-      return student === null ? [] : [[student, slot] as const];
+      const student = seated[i] ?? null;
+      return student === null ? [] : [[student, rotate ? placeAfter(slot, slots) : slot] as const];
     }),
   );
 }

@@ -2,15 +2,22 @@
 import type { Outline } from '../../game/outline.ts';
 import { isProposer, type Seat } from '../../game/seats.ts';
 import { FEWEST_WITH_RED, nightOf } from '../../room/campaign.ts';
-import { placeAfter, rotatedSeat } from '../../room/seating.ts';
-import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
+import { defaultSettings } from '../../room/settings.ts';
 import type { NextMission } from '../model/commands.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import { gamesAt, isPaused, type StepBase } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
-import { COMPANY, isSeatedByCompany, placesIn, seatCompany } from '../state/seating.ts';
+import {
+  COMPANY,
+  holders,
+  isSeatedByCompany,
+  placesIn,
+  rotated,
+  seatCompany,
+  type RoomPlaces,
+} from '../state/seating.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 
 export const missions: StepRules<StepBase<'missions'>> = {
@@ -84,7 +91,7 @@ export function decideNextMission(
 }
 
 /** Somebody without a seat of their own, or else an officer. Undefined if the room is small, or has a commander already. */
-function commanderAmong(places: Places, present: readonly Student[]): Student | undefined {
+function commanderAmong(places: RoomPlaces, present: readonly Student[]): Student | undefined {
   if (places.size < FEWEST_WITH_RED || [...places.values()].some(({ role }) => role === 'red')) return undefined;
   const here = [...places].filter(([student]) => present.includes(student));
   const officers = here.filter(([, { seat }]) => seat !== null && isProposer(seat));
@@ -109,19 +116,17 @@ export function returnOfDrafted(
   return place && { student, place };
 }
 
-type Places = ReadonlyMap<Student, SeatPlace>;
-
 function nextPlaces(
   outline: Outline,
   state: ClassState,
   room: string,
   present: readonly Student[],
   rotate: boolean,
-): Places {
+): RoomPlaces {
   const { room: settings } = state.settings;
   if (!isSeatedByCompany(outline, settings)) {
     const places = withLatecomers(outline, state, room, present);
-    return rotate ? rotated(outline, places, settings) : places;
+    return rotate ? rotated(outline, settings.armies, places) : places;
   }
   const company = new Map<Student, SeatPlace | null>(placesIn(state, room));
   for (const student of waitingIn(state)) {
@@ -131,7 +136,7 @@ function nextPlaces(
 }
 
 /** Gives the free seats to those in the room who have none, and then to waiting students. */
-function withLatecomers(outline: Outline, state: ClassState, room: string, present: readonly Student[]): Places {
+function withLatecomers(outline: Outline, state: ClassState, room: string, present: readonly Student[]): RoomPlaces {
   const places = placesIn(state, room);
   const back = returnOfDrafted(outline, state, room);
   if (back !== null) places.set(back.student, back.place);
@@ -152,36 +157,17 @@ function withLatecomers(outline: Outline, state: ClassState, room: string, prese
   return places;
 }
 
-function freeSeats(outline: Outline, { settings: { room } }: ClassState, places: Places): Seat[] {
+function freeSeats(outline: Outline, { settings: { room } }: ClassState, places: RoomPlaces): Seat[] {
   return outline.seats(room.armies).filter((seat) => holders(places, seat, 'player').length === 0);
 }
 
-/** Where two share a seat, the partner moves on and the player stays behind as a partner, so all take turns. */
-function rotated(outline: Outline, places: Places, settings: RoomSettings): Places {
-  const { seating, seats } = outline;
-  const after = (seat: Seat): Seat =>
-    seating === undefined ? rotatedSeat(seat, settings.armies) : placeAfter(seat, seats(settings.armies));
-  const next = new Map(places);
-  for (const [player, place] of places) {
-    if (place.role !== 'player' || place.seat === null) continue;
-    const [partner] = holders(places, place.seat, 'partner');
-    next.set(partner ?? player, { ...place, seat: after(place.seat) });
-    if (partner !== undefined) next.set(player, { ...place, role: 'partner' });
-  }
-  return next;
-}
-
 /** A place beside the player who has the fewest partners. Null in a room without players. */
-function leastShared(places: Places): SeatPlace | null {
+function leastShared(places: RoomPlaces): SeatPlace | null {
   const partners = ({ seat }: SeatPlace): number => holders(places, seat, 'partner').length;
   const [place] = [...places.values()]
     .filter(({ role }) => role === 'player')
     .sort((a, b) => partners(a) - partners(b));
   return place === undefined ? null : { ...place, role: 'partner' };
-}
-
-function holders(places: Places, seat: SeatPlace['seat'], role: SeatPlace['role']): readonly Student[] {
-  return [...places].filter(([, place]) => place.seat === seat && place.role === role).map(([student]) => student);
 }
 
 function waitingIn({ students }: ClassState): readonly Student[] {

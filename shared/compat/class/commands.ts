@@ -13,7 +13,11 @@ import { OLD_KINDS, WALL_SCENES, type OldStep, type RoundsCommand } from '../rou
 import type { HandIn, Sheet, SheetCommand } from '../sheets/sheets.ts';
 
 /** The server marks the commands of clients before version 4, because some of them did less then. */
-export type AnyClassCommand = (ClassCommand | RoundsCommand | SheetCommand) & { readonly earlier?: true };
+export type AnyClassCommand = (ClassCommand | RoundsCommand | SheetCommand) & {
+  readonly earlier?: true;
+  /** Marks a `go` from a client before version 5. */
+  readonly oldRotation?: true;
+};
 export type AnyStudentCommand = StudentCommand | { readonly type: 'guess'; readonly guess: Guess } | HandIn;
 /** `reveal`: the games of the last poll are over. `upgrade`: today's pages take over a plan of rounds. */
 export type AnyInternalCommand = InternalClassCommand | { readonly type: 'reveal' } | { readonly type: 'upgrade' };

@@ -12,6 +12,7 @@ import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
 import { isOnMissions } from '../../class/steps/missions.ts';
 import type { PolledGames } from '../poll/model.ts';
 import { askThatIsOn, decideGuess, freeze, reveal, show, thaw } from '../poll/poll.ts';
+import { oldPlayChange, oldRotation } from '../rounds/rotation.ts';
 import { oldChangeFor, oldStepEndsGames, takeOldStep } from '../rounds/rounds.ts';
 import { upgrade, upgradedPlan, withoutRounds } from '../rounds/stored-plans.ts';
 import { decideHandIn, decideSheets, NO_SHEETS, sheetKey } from '../sheets/sheets.ts';
@@ -28,6 +29,12 @@ export function decideClass(
   switch (command.type) {
     case 'step':
       return takeOldStep(protocol, state, command, context);
+    case 'go': {
+      const change = command.oldRotation && oldPlayChange(protocol, state, command, context);
+      return change
+        ? done(...plan.takeStep(protocol, state, change, context))
+        : today.decideClass(protocols, state, command, context);
+    }
     case 'plan': {
       if (!(state.plan.at in command.steps)) return refuse('unknown-step');
       const events = [{ type: 'planned', steps: command.steps }] as const;
@@ -35,7 +42,9 @@ export function decideClass(
     }
     case 'next-round':
       if (context.playing.size > 0) return refuse('game-on');
-      return askThatIsOn(state) ? refuse('frozen') : done(...nextRound(protocol.outline, state, command.rotate));
+      return askThatIsOn(state)
+        ? refuse('frozen')
+        : done(...nextRound(protocol.outline, state, command.rotate, oldRotation));
     case 'freeze':
       return freeze(state, command.rooms, context);
     case 'show':
@@ -88,8 +97,10 @@ export function newRoomsFor(
   command: AnyClassCommand,
   context: DecisionContext,
 ): number {
-  if (command.type !== 'step') return isToday(command) ? today.newRoomsFor(protocols, state, command, context) : 0;
   const protocol = meetingProtocol(protocols, state);
+  const change = command.type === 'go' && command.oldRotation && oldPlayChange(protocol, state, command, context);
+  if (change) return plan.roomsForStep(protocol, state, change);
+  if (command.type !== 'step') return isToday(command) ? today.newRoomsFor(protocols, state, command, context) : 0;
   return plan.roomsForStep(protocol, state, oldChangeFor(protocol, state, command, context));
 }
 

@@ -3,8 +3,8 @@ import type { RoomCommand } from '../../room/commands.ts';
 import * as today from '../../room/decide.ts';
 import type { Member, RoomEvent } from '../../room/events.ts';
 import type { Hosting } from '../../room/hosting.ts';
-import { rotatedSeat } from '../../room/seating.ts';
-import type { RoomState } from '../../room/state.ts';
+import { placeAfter, ringOf } from '../../room/rotation.ts';
+import { programSeats, type RoomState } from '../../room/state.ts';
 
 /** Like today's `decideRoom`, except that `start` after a mission of the ladder begins the next one. */
 export function decideRoom(
@@ -21,16 +21,17 @@ export function decideRoom(
   // Bots take the empty seats of a mission.
   const mayStart = command.type === 'start' && (decision.ok || decision.code === 'seats-empty');
   return isOnLadder && mayStart
-    ? { ok: true, events: [...nextMission(hosting, room), { type: 'begun', session }] }
+    ? { ok: true, events: [...nextMission(outline, hosting, room), { type: 'begun', session }] }
     : decision;
 }
 
 /** Harder settings, rotated seats, and bots on the empty ones. */
-function nextMission(hosting: Hosting, { settings, chairs }: RoomState): readonly RoomEvent[] {
+function nextMission(outline: Outline, hosting: Hosting, room: RoomState): readonly RoomEvent[] {
+  const { settings, chairs } = room;
   const { mission = 0, armies } = settings;
-  const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
+  const ring = ringOf(outline, armies, programSeats(room));
   const moves = [...chairs].map(([from, { member, program }]): RoomEvent => {
-    const seat = rotatedSeat(from, armies, programs);
+    const seat = placeAfter(from, ring);
     return member === null
       ? { type: 'manned', seat, bot: true }
       : { type: 'sat', member, seat, ...(program && { program }) };

@@ -15,6 +15,7 @@ import { evolvePolls } from '../poll/evolve.ts';
 import type { ClassWithPolls, PolledGames } from '../poll/model.ts';
 import { askThatIsOn, freeze } from '../poll/poll.ts';
 import type { OldGo } from './model.ts';
+import { prepareOldPlay } from './rotation.ts';
 
 /** Unlike `go`, this starts a step's games whenever the class enters it, and leaves running games alone. */
 export function oldChangeFor(
@@ -60,6 +61,7 @@ export function takeOldStep(
 
 function prepare(protocol: ClassProtocol, state: ClassState, step: StoredStep, at: number): readonly ClassEvent[] {
   if (step.kind === 'missions') return newRound(protocol.outline, state, false);
+  if (step.kind === 'play') return prepareOldPlay(protocol, state, step);
   if (step.kind !== 'sit') return rulesOf(step).games?.prepare(protocol, state, step) ?? [];
   const game = state.plan.steps.slice(at).find((one) => one.kind === 'play');
   return inTurn(

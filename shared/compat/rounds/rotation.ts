@@ -1,0 +1,70 @@
+/** How the commands of clients up to version 4 rotate a class's seats between single games. */
+import { changeFor, effectOf, type StepChange } from '../../class/decide/plan.ts';
+import { newRound } from '../../class/decide/seats.ts';
+import type { Go } from '../../class/model/commands.ts';
+import type { DecisionContext } from '../../class/model/decision.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
+import type { PlayStep } from '../../class/model/plan.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import type { ClassProtocol } from '../../class/protocol.ts';
+import { inTurn } from '../../class/state/evolve.ts';
+import type { RoomPlaces } from '../../class/state/seating.ts';
+import { settleFor, undraft } from '../../class/steps/play.ts';
+import type { Outline } from '../../game/outline.ts';
+import { acceptorOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
+import { placeAfter, ringOf } from '../../room/rotation.ts';
+
+/** Null unless this `go` starts the games of a play step. */
+export function oldPlayChange(
+  protocol: ClassProtocol,
+  state: ClassState,
+  go: Go,
+  context: DecisionContext,
+): StepChange | null {
+  const step = state.plan.steps[go.to];
+  if (step?.kind !== 'play' || effectOf(state.plan, go, context.playing.size > 0) !== 'start') return null;
+  const change = changeFor(protocol, state, go, context);
+  return change && { ...change, prepare: (now) => prepareOldPlay(protocol, now, step) };
+}
+
+export function prepareOldPlay(protocol: ClassProtocol, state: ClassState, step: PlayStep): readonly ClassEvent[] {
+  return inTurn(
+    protocol,
+    state,
+    (now) => undraft(protocol.outline, now),
+    (now) => newRound(protocol.outline, now, true, oldRotation),
+    (now) => settleFor(protocol, now, step),
+  );
+}
+
+/** A pair moves together, and in Paxos people get the officers' seats first. */
+export function oldRotation(outline: Outline, armies: number, places: RoomPlaces): RoomPlaces {
+  const taken = [...places.values()].flatMap(({ role, seat }) => (role === 'player' ? (seat ?? []) : []));
+  const swapped = outline.seating === undefined ? nextSeats(taken, armies) : null;
+  const next = (seat: Seat): Seat =>
+    swapped === null ? placeAfter(seat, ringOf(outline, armies)) : (swapped.get(seat) ?? seat);
+  return new Map([...places].map(([student, place]) => [student, { ...place, seat: place.seat && next(place.seat) }]));
+}
+
+/**
+ * Maps each player's seat in a room to their seat in the next round. Generals become officers, and officers become the
+ * generals of their own armies. Bots should answer rather than propose. So if bots have seats, some officers move to
+ * the next army instead.
+ */
+export function nextSeats(seats: readonly Seat[], armies: number): ReadonlyMap<Seat, Seat> {
+  const after = (seat: Seat): Proposer => proposerOf((armyOf(seat) % armies) + 1);
+  const generals = seats.filter(isAcceptor);
+  const officers = seats.filter(isProposer);
+  const stay = Math.min(seats.length, armies) - generals.length;
+  const next = new Map<Seat, Seat>(
+    officers.map((seat, i) => [seat, i < stay ? after(seat) : acceptorOf(armyOf(seat))]),
+  );
+  const taken = new Set(next.values());
+  for (const general of generals) {
+    let seat = after(general);
+    while (taken.has(seat)) seat = after(seat);
+    taken.add(seat);
+    next.set(general, seat);
+  }
+  return next;
+}
