@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { HTMLButtonAttributes } from 'svelte/elements';
-  import { m } from '../i18n/generated/messages.js';
   import type { Face } from '../words/protocol-words.ts';
 
   /** A move on a desk. All stamps look alike, so that none suggests itself. */
@@ -10,45 +9,25 @@
     /** Set for a stamp that stays down once it is pressed. */
     pressed?: boolean | undefined;
     hinted?: boolean | undefined;
-    /** Seconds until the move is allowed. Until then the stamp counts down, and can't be pressed. It may be infinite. */
-    wait?: number | undefined;
     /** Names the move in the page, as `data-move`. */
     move?: string | undefined;
     onpress: () => void;
   }
-  let {
-    title,
-    detail = '',
-    label,
-    pressed,
-    hinted = false,
-    wait = 0,
-    move,
-    onpress,
-    children,
-    ...rest
-  }: Props = $props();
-
-  const waiting = $derived.by(() => {
-    const named = { move: label ?? title, seconds: wait };
-    if (wait === Infinity) return { label: m.desk_too_late_label(named), detail: m.desk_too_late() };
-    return wait > 0 ? { label: m.desk_allowed_in(named), detail: m.order_left(named) } : null;
-  });
+  let { title, detail = '', label, pressed, hinted = false, move, onpress, children, ...rest }: Props = $props();
 </script>
 
 <button
   {...rest}
-  class={['stamp', { hinted, waiting: wait > 0 }, rest.class]}
+  class={['stamp', { hinted }, rest.class]}
   type="button"
-  disabled={rest.disabled === true || wait > 0}
   data-move={move}
-  aria-label={waiting?.label ?? label}
+  aria-label={label}
   aria-pressed={pressed}
   aria-current={hinted ? 'step' : undefined}
   onclick={onpress}
 >
   {#if title !== ''}<b>{title}</b>{/if}
-  {#if waiting !== null}<small>{waiting.detail}</small>{:else if detail !== ''}<small>{detail}</small>{/if}
+  {#if detail !== ''}<small>{detail}</small>{/if}
   {@render children?.()}
 </button>
 
@@ -82,11 +61,6 @@
     border-color: var(--line);
     color: var(--ink-2);
     cursor: default;
-  }
-  .waiting {
-    border-style: dashed;
-    background: none;
-    font-variant-numeric: tabular-nums;
   }
   [aria-pressed='true'] {
     background: var(--action);

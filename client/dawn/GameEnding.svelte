@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte';
   import type { Setting } from '../../shared/game/header.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
-  import type { CampaignView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
@@ -25,21 +24,19 @@
     cause: readonly string[];
     /** A lesson has goals instead of stars and credits. */
     isScored: boolean;
-    hunches?: CampaignView['hunches'] | undefined;
     /** Gets the headline, for screen readers. */
     onjudge: (words: string) => void;
     /** What to do next. */
     lead: Snippet;
     children?: Snippet | undefined;
   }
-  let { setting, index, story, headline, cause, isScored, hunches = [], onjudge, lead, children }: Props = $props();
+  let { setting, index, story, headline, cause, isScored, onjudge, lead, children }: Props = $props();
 
   const uid = $props.id();
   const cast = castHere();
   const part = replayOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const last = $derived(index?.seqs.at(-1) ?? 0);
-  const right = $derived(hunches.filter((hunch) => hunch.right === true).length);
 
   $effect(() => onjudge(headline.words));
 </script>
@@ -63,9 +60,6 @@
           </li>
         {/each}
       </ul>
-    {/if}
-    {#if hunches.length > 0}
-      <p class="row-2"><Icon name="ask" />{m.dawn_hunches({ right, count: hunches.length })}</p>
     {/if}
     {@render lead()}
   </div>

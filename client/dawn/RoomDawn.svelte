@@ -96,7 +96,6 @@
     {headline}
     cause={causeIn(headline)}
     isScored={lesson === null}
-    hunches={view.campaign?.hunches}
     onjudge={(words) => (judgement = words)}
     {lead}
     children={more}

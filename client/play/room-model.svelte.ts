@@ -164,7 +164,7 @@ export class RoomModel {
     this.#noting(this.#outbox.add({ kind: 'arrange', command }, null));
 
   /** Queued with the moves, so that it reaches the server before the move that it is about, and never in a later game. */
-  readonly report = (command: Aid | Extract<RoomCommand, { type: 'hunch' }>): void =>
+  readonly report = (command: Aid): void =>
     void this.#outbox.add({ kind: 'arrange', command }, this.view?.game?.session ?? null);
 
   /** A command of the host to the referee. */

@@ -30,7 +30,6 @@
   import type { DeskProps } from './desk-props.ts';
   import Drawers, { type Drawer } from './Drawers.svelte';
   import History from './History.svelte';
-  import Hunch from './Hunch.svelte';
   import type { Inbox } from './inbox.svelte.ts';
   import Knowledge from './Knowledge.svelte';
   import LessonStory from './LessonStory.svelte';
@@ -53,17 +52,14 @@
     pins: (from: Seat) => readonly Pin[];
     /** Names the next step. */
     prompt: string;
-    /** Follows the prompt. It changes every second, so screen readers get it from the stamps instead. */
-    countdown?: string | undefined;
     /** Changes whenever the controls take on another meaning. */
     situation: string;
     help: Help | null;
     knowledge: { readonly known: string; readonly unknown: string };
     /** The player has nothing to do. */
     waits: boolean;
-    /** In a campaign: what the seat is for, and the question of a hunch, which is null if the player knows the answer. */
+    /** In a campaign: what the seat is for. */
     job: string;
-    hunch: string | null;
     /** How many sent letters a raid has wiped from the player's memory. */
     forgotten?: number;
     /** The protocol's own notes, and its own drawers. */
@@ -81,13 +77,11 @@
     far,
     pins,
     prompt,
-    countdown,
     situation,
     help,
     knowledge,
     waits,
     job,
-    hunch,
     forgotten = 0,
     notes,
     drawers,
@@ -102,7 +96,7 @@
   const isLive = $derived(past === null && !play.view.ended);
   const isOver = $derived(play.view.ended || (past !== null && past.retried !== true));
 
-  /** Only a night of a campaign has a briefing and hunches, which come and go with time. */
+  /** Only a night of a campaign has a briefing, which goes with time. */
   const night = untrack(() => past === null && play.header.campaign !== undefined)
     ? new Ticking(() => desk.now())
     : null;
@@ -238,10 +232,6 @@
           {/if}
           {#if submission.pending && !desk.connected}<Note>{m.letter_kept()}</Note>{/if}
         </div>
-        {#if night !== null && room?.view?.you.role === 'player'}
-          {@const isIdle = waits && isLive && !isBriefing && !desk.paused && play.view.ends === null}
-          <Hunch {room} question={isIdle ? hunch : null} {arrivals} now={night.now} onguessed={backToDesk} />
-        {/if}
       </div>
     </FogBoard>
   </div>
@@ -249,7 +239,6 @@
     <div class="prompt row-2" class:hidden={past !== null}>
       <h2 class="no-outline capital" id="{uid}-prompt" tabindex="-1" aria-live="polite" bind:this={heading}>
         {past === null ? (play.view.ended ? m.general_over() : prompt) : m.board_desk()}
-        {#if isLive && countdown !== undefined}<span aria-hidden="true">{countdown}</span>{/if}
       </h2>
       {#if isLive && inbox.waiting > 0}<span class="chip">{m.board_waiting({ count: inbox.waiting })}</span>{/if}
       {#if isLive && night === null && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
@@ -333,10 +322,6 @@
     padding-left: var(--s-1);
     font: 700 1rem / 1.2 var(--font-display);
     overflow-wrap: anywhere;
-  }
-  h2 span {
-    font-variant-numeric: lining-nums tabular-nums;
-    white-space: nowrap;
   }
   .prompt .button {
     padding: 0 var(--s-2);

@@ -20,10 +20,7 @@ const LOST = { agreed: false, together: false, clean: true };
 const FRIENDS = { P1: 'Ada', A1: 'Bo', A2: 'Cy' };
 
 function night(number: number, stars: NightView['stars'], places: Readonly<Record<string, Sight>>): NightView {
-  const players = Object.entries(places).map(([name, place]) => ({
-    ...{ member: name, name, place },
-    hunches: { right: 0, of: 0 },
-  }));
+  const players = Object.entries(places).map(([name, place]) => ({ member: name, name, place }));
   return { session: `g${number}`, number, stars, open: true, players };
 }
 
@@ -232,15 +229,6 @@ describe('honours', () => {
     expect((await read(renumbered.map((line) => JSON.stringify(line)).join('\n')))?.seats.get('P1')).toEqual(
       seat({ moved: false }),
     );
-  });
-
-  test('hunches count only if they beat guessing', () => {
-    const titleWith = (right: number) => {
-      const one = night(1, WON, { Ada: 'P1' });
-      return honoursOf([{ ...one, players: one.players.map((p) => ({ ...p, hunches: { right, of: 4 } })) }], [])[0]
-        ?.title;
-    };
-    expect([titleWith(3), titleWith(2)]).toEqual(['Sixth sense', 'Comrade in arms']);
   });
 
   test('leave nobody out of ten, even after a campaign without a star', () => {

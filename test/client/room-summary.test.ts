@@ -204,13 +204,3 @@ describe('players', () => {
     expect([told.phase, told.away]).toEqual(['lobby', ['P1']]);
   });
 });
-
-test('in a campaign, an officer has no task before its turn, and is not late for the wait', () => {
-  const campaign = { ends: 300_000, backOff: { starts: [0, 30_000, 60_000], turn: 45_000, resend: 25_000 } };
-  const game = newWatchedGame(paxos, { ...SETTINGS, campaign });
-  const trace = newTrace();
-  follow(paxos.dashboard.rooms, trace, game);
-  const at = (now: number) => summaryOf(hostedRoom('ROOM01', { people: EVERYONE }), game, trace, now);
-  expect(at(40_000).tasks.map(({ seat }) => seat)).toEqual(['P1', 'P2']);
-  expect(at(STILL_MS + 10_000).idle.map(({ seat }) => seat)).toEqual(['P1']);
-});

@@ -33,7 +33,7 @@ function recordOf(id: string): string {
 }
 
 const player = (member: string, name: string | null, place: string) =>
-  ({ member, name, place, hunches: { right: 0, of: 0 } }) as NightView['players'][number];
+  ({ member, name, place }) as NightView['players'][number];
 
 /** The reader is Ada. */
 function night(number: number, rest: Partial<NightView> = {}): NightView {
@@ -42,7 +42,7 @@ function night(number: number, rest: Partial<NightView> = {}): NightView {
 }
 
 function viewOf(nights: readonly NightView[], rest: Partial<RoomView> = {}, session = 'later'): RoomView {
-  const tonight = { ready: [], reactions: {}, hunches: [], next: null, sinceDawn: null };
+  const tonight = { ready: [], reactions: {}, next: null, sinceDawn: null };
   const campaign = { round: 1, night: nights.length + 1, length: 5, nights, ...tonight };
   return roomView({ session, rest: { campaign, ...rest } });
 }

@@ -102,7 +102,7 @@ describe('the film', () => {
   const night = (sinceDawn: number | null, rest = {}): RoomView => ({
     ...room,
     campaign: {
-      ...{ round: 1, night: 1, length: 5, ready: [], reactions: {}, hunches: [], next: null, sinceDawn },
+      ...{ round: 1, night: 1, length: 5, ready: [], reactions: {}, next: null, sinceDawn },
       nights: [],
       ...rest,
     },
@@ -168,12 +168,10 @@ describe('the film', () => {
     expect(result()).toBeTruthy();
   });
 
-  test('in a campaign, leads to the night’s names and the reader’s hunches, even after a reload', async () => {
-    const players = [{ member: 'm9', name: 'Cy', place: 'P1', hunches: { right: 0, of: 0 } }];
-    const hunches = [true, false, true].map((right) => ({ yes: true, right }));
-    await over(night(null, { hunches, nights: [{ session: 'g1', number: 1, stars: null, open: true, players }] }));
+  test('in a campaign, leads to the night’s names, even after a reload', async () => {
+    const players = [{ member: 'm9', name: 'Cy', place: 'P1' }];
+    await over(night(null, { nights: [{ session: 'g1', number: 1, stars: null, open: true, players }] }));
     expect(document.querySelector('.cause')?.textContent).toMatch(/Cy/);
-    expect(screen.getByText('Your hunches: 2 of 3 right')).toBeTruthy();
   });
 });
 

@@ -1,5 +1,4 @@
 /** Reads a running game of Paxos for its card on the dashboard: what is chosen, who knows it, and whether officers duel. */
-import type { PlayerHeader } from '../../../shared/game/header.ts';
 import { lessons } from '../../../shared/paxos/lessons/lessons.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { samePair, type Letter } from '../../../shared/paxos/letters.ts';
@@ -51,11 +50,10 @@ interface Trace {
 export function newReader(game: WatchedGame, plot: object): GameReader {
   const referee = game.referee as Referee;
   const find = (id: string): Letter | null => letterOf(referee.messages, id);
-  const { campaign } = game.setting as PlayerHeader;
   const trace: Trace = {
     numbers: new Set(),
     bids: [],
-    seats: newSeatViews(referee.settings, plot, campaign),
+    seats: newSeatViews(referee.settings, plot),
   };
   return {
     follow(seen) {

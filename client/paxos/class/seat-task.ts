@@ -1,7 +1,6 @@
 /** Computes a seat's current task from what its own player can see. A seat that should wait has no task. */
 import { unanswered } from '../../../shared/paxos/play/bots/general-bot.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
-import { notBefore } from '../../../shared/paxos/play/back-off.ts';
 import { patienceOf } from '../../../shared/paxos/play/patience.ts';
 import { moveFor } from '../../../shared/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
@@ -27,10 +26,10 @@ export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: numbe
   // An army that has its order is done, unless the lesson wants more of it.
   if (cue === null && view.order !== undefined) return null;
   const act = seats.scripts.nextMove(view, { wish: ANY_TIME, patience: patienceOf(view) }, now);
-  if (act === null || notBefore(view, act) > now) return null;
+  if (act === null) return null;
   const ready = cue?.since ?? readySince(view, act);
   return {
-    ...{ seat, todo: taskKindOf(act, view), since: Math.max(lastAct, ready, notBefore(view, act)) },
+    ...{ seat, todo: taskKindOf(act, view), since: Math.max(lastAct, ready) },
     begins: cue === null && act.type === 'prepare',
   };
 }

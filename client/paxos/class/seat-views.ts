@@ -1,6 +1,6 @@
 /** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
-import { RECORD_FORMAT, type NightRules } from '../../../shared/game/header.ts';
+import { RECORD_FORMAT } from '../../../shared/game/header.ts';
 import { redactForPlayer, type RedactionContext } from '../../../shared/paxos/play/redact.ts';
 import { stepAt } from '../../../shared/game/scene/scene.ts';
 import type { Scene } from '../../../shared/paxos/play/scene/scene.ts';
@@ -28,15 +28,8 @@ export interface SeatViews {
   readonly settings: RuleSettings;
 }
 
-export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot, campaign?: NightRules): SeatViews {
-  const header = {
-    ...settings,
-    format: RECORD_FORMAT,
-    id: '',
-    level: 'coached',
-    wish: null,
-    ...(campaign && { campaign }),
-  } as const;
+export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot): SeatViews {
+  const header = { ...settings, format: RECORD_FORMAT, id: '', level: 'coached', wish: null } as const;
   const seats = seatsOf(settings.armies);
   return {
     views: new Map(seats.map((seat) => [seat, newView(header, seat)])),

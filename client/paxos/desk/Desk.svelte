@@ -29,7 +29,7 @@
   import { rightWords } from '../lessons/decision-words.ts';
   import { lessonIn, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
   import LessonQuestion from '../../compat/lessons/LessonQuestion.svelte';
-  import { againWords, hasLearnt, isOrderDue, nextStepFor, taskWords } from '../lessons/next-step.ts';
+  import { againWords, isOrderDue, nextStepFor, taskWords } from '../lessons/next-step.ts';
   import { Practice } from '../lessons/practice.ts';
   import { newRules } from '../lessons/rule-cards.ts';
   import RuleCard from '../lessons/RuleCard.svelte';
@@ -51,7 +51,6 @@
   const { play, room = null, past = null } = untrack(() => desk);
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
-  const isCampaign = header.campaign !== undefined && past === null;
   const isPaxos = header.letters !== 'announcements';
   /** An officer who has no part in the scene appears only once a letter has come from them. */
   const far: readonly Seat[] = $derived(
@@ -76,7 +75,7 @@
       (actOf(here.part, play.view)?.type ?? 'answer') !== 'answer',
   });
   const submission = new Submission({ props: () => desk, hintsOn, onobjected: practice.missed, onsent });
-  /** Outside a campaign, only an officer who is being advised is told when it is time to retry. */
+  /** Outside a mission, only an officer who is being advised is told when it is time to retry. */
   const clock =
     header.mission !== undefined || (!isGeneral && header.level === 'guided') ? new Ticking(() => desk.now()) : null;
 
@@ -107,13 +106,9 @@
   /** An officer who isn't led may write at any time. */
   const writes = $derived.by(() => {
     if (play.view.down) return false;
-    if (isCampaign) return !hasLearnt(play.view) || step.move?.type === 'claim' || step.move?.type === 'announce';
     if (step.move?.type === 'order') return false;
     return isLed ? asked !== null : !step.waits || play.view.order === undefined;
   });
-  /** A campaign's officer who is done can still repeat the announcement, which may have been caught. */
-  const repeats = $derived(isCampaign && !play.view.down && play.view.sent.some(({ kind }) => kind === 'announce'));
-  const pace = $derived(isCampaign && clock !== null ? { now: clock.now, open: step.move?.type ?? null } : null);
   /** On a simple desk, a scene's step gets only its own stamps, unless choosing the kind of move is the point. */
   const focus = $derived.by(() => {
     if (!simple.isOn || !here.isDirected(play.view)) return null;
@@ -200,8 +195,8 @@
   <p>{standing}</p>
   {@render orderStamps()}
 {/snippet}
-{#snippet orderStamps(open?: boolean)}
-  <Row label={m.order_heading()} bare {open}>
+{#snippet orderStamps()}
+  <Row label={m.order_heading()} bare>
     {#each [...times, null] as value (value)}
       <Stamp
         title={value === null ? m.desk_hold() : m.desk_attack({ value })}
@@ -224,7 +219,7 @@
   {#if step.scripted !== undefined}
     {@render scripted()}
   {:else if orders}
-    {@render orderStamps(pace === null ? undefined : pace.open !== 'claim' && pace.open !== 'announce')}
+    {@render orderStamps()}
   {:else if desk.ondawn && header.officers === undefined && step.isFree}
     <Row label={m.lesson_dawn()} bare>
       <Stamp title={m.lesson_dawn()} onpress={() => desk.ondawn?.(play.view.order !== undefined)} />
@@ -244,7 +239,6 @@
   {far}
   pins={(from: Seat) => pinned.filter((pin) => pin.letter.from === from).map(pinOf)}
   prompt={step.words}
-  countdown={step.countdown}
   {situation}
   help={step.help && {
     steps: step.help,
@@ -253,7 +247,6 @@
   {knowledge}
   waits={step.waits}
   job={isGeneral ? m.class_now_general() : m.class_now_officer()}
-  hunch={hasLearnt(play.view) ? null : m.hunch_chosen()}
   {drawers}
 >
   {#snippet notes()}
@@ -291,7 +284,7 @@
   {:else}
     {#if !writes}<Knowledge {...knowledge} />{/if}
     {@render closing()}
-    {#if writes || repeats}
+    {#if writes}
       <OfficerDesk
         {play}
         {submission}
@@ -299,9 +292,7 @@
         {picked}
         {asked}
         dictated={isBound(here.part)}
-        {pace}
         {focus}
-        done={!writes}
         {shown}
       />
     {/if}

@@ -1,15 +1,13 @@
 <script lang="ts">
   import { acceptorsOf, proposersOf, seatsOf } from '../../../shared/game/seats.ts';
-  import { isRequest, samePair, type Letter, type Pair } from '../../../shared/paxos/letters.ts';
-  import { notBefore } from '../../../shared/paxos/play/back-off.ts';
+  import { isRequest, samePair, type Letter, type Pair, type Request } from '../../../shared/paxos/letters.ts';
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import Stamp from '../../board/Stamp.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import Row from '../../seat/Row.svelte';
-  import { resendTo, secondsUntil, silentOf } from '../lessons/waits.ts';
   import type { PlayerGame, Submission } from '../player-game.ts';
   import { ballotLabel, letterLabel } from '../words/letters.ts';
-  import { isUnpicked, numberOf, numbersFor, pairOf, timesIn, voteIn } from './pins.ts';
+  import { isUnpicked, lettersOf, numberOf, numbersFor, pairOf, timesIn, voteIn } from './pins.ts';
 
   /** An officer's stamps. Rows are added at the top as the round goes on, so no stamp ever moves. */
   interface Props {
@@ -24,14 +22,10 @@
     dictated: boolean;
     /** The move whose taps are pointed at. */
     shown: PlayerCommand | null;
-    /** In a campaign: the game time, and the kind of step that is open. */
-    pace: { readonly now: number; readonly open: PlayerCommand['type'] | null } | null;
-    /** Only the announcement is left on the desk. */
-    done: boolean;
     /** The move whose kind alone gets stamps. An `open` step offers every kind of new move. Null for the full desk. */
     focus: PlayerCommand | 'open' | null;
   }
-  let { play, submission, pinned, picked, asked, dictated, shown, pace, done, focus }: Props = $props();
+  let { play, submission, pinned, picked, asked, dictated, shown, focus }: Props = $props();
 
   const given = $derived(dictated ? asked : shown);
   const numbers = $derived(
@@ -50,17 +44,6 @@
   const generalsFor = (type: 'prepare' | 'accept') =>
     asked?.type === type ? asked.to : acceptorsOf(play.header.armies);
 
-  const isOpen = (...types: readonly PlayerCommand['type'][]): boolean | undefined =>
-    pace === null ? undefined : pace.open !== null && types.includes(pace.open);
-  const waitFor = (move: PlayerCommand): number =>
-    pace === null ? 0 : secondsUntil(play.view, notBefore(play.view, move), pace.now);
-
-  /** Where a campaign's mistakes play out, relying on too few letters is one of them. Picking none is a step left out. */
-  function needsPicks(supports: (letter: Letter) => boolean): boolean {
-    const isOwnMistake = pace !== null && play.header.level === 'exam' && picked.length > 0;
-    return !isOwnMistake && isUnpicked(play.view, picked, supports);
-  }
-
   const asking = (n: number): PlayerCommand => ({ type: 'prepare', to: generalsFor('prepare'), n });
 
   function proposing(value: string): Extract<PlayerCommand, { type: 'accept' }> {
@@ -70,18 +53,23 @@
 
   function propose(value: string): void {
     const move = proposing(value);
-    if (needsPicks((letter) => letter.kind === 'promise' && letter.n === move.n))
+    if (isUnpicked(play.view, picked, (letter) => letter.kind === 'promise' && letter.n === move.n))
       submission.remind(m.desk_pick_promises);
     else submission.submit(move);
   }
 
-  /** The last request again, to the generals who haven't answered it. If all have, it goes to all, except in a campaign. */
-  const resending = $derived.by((): PlayerCommand | null => {
-    if (last === undefined) return null;
-    const all = generalsFor(last.kind);
-    const silent = silentOf(play.view, all);
-    return resendTo(play.view, pace === null && (silent.length === 0 || asked?.type === last.kind) ? all : silent);
-  });
+  /** Sends a request again, to the generals who haven't answered it. If all have, it goes to all. */
+  function resend(request: Request): void {
+    const { kind, n } = request;
+    const asks = play.view.sent.filter((letter) => letter.kind === kind && letter.n === n);
+    const replies = lettersOf(play.view).filter((letter) => 're' in letter && asks.some(({ id }) => id === letter.re));
+    const all = generalsFor(kind);
+    const silent = all.filter((general) => !replies.some(({ from }) => from === general));
+    const to = silent.length === 0 || asked?.type === kind ? all : silent;
+    submission.submit(
+      request.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: request.value },
+    );
+  }
 
   function announcing(value: string): PlayerCommand {
     const others = seatsOf(play.header.armies).filter((seat) => seat !== play.seat);
@@ -92,7 +80,8 @@
     const tell = isQuiet ? [] : [announcing(chosen.value)];
     const isClaimed = play.view.claims.some((claim) => samePair(claim, chosen));
     if (!isQuiet && (isClaimed || (dictated && asked?.type === 'announce'))) submission.submit(...tell);
-    else if (needsPicks((letter) => samePair(voteIn(letter), chosen))) submission.remind(m.desk_pick_proof);
+    else if (isUnpicked(play.view, picked, (letter) => samePair(voteIn(letter), chosen)))
+      submission.remind(m.desk_pick_proof);
     else submission.submit({ type: 'claim', ...chosen, evidence: [...new Set(picked.map(({ id }) => id))] }, ...tell);
   }
 
@@ -121,53 +110,49 @@
     {/each}
   </Row>
 {:else}
-  {@const hasProof = done || play.view.proposer.accepts.size > 0 || pinned.some(voteIn) || given?.type === 'announce'}
+  {@const hasProof = play.view.proposer.accepts.size > 0 || pinned.some(voteIn) || given?.type === 'announce'}
   {#if hasProof && offers('claim', 'announce')}
-    <Row label={m.desk_prove()} open={isOpen('claim', 'announce')}>
+    <Row label={m.desk_prove()}>
       <Stamp
         title={pair === null ? m.desk_announce_any() : (isQuiet ? m.desk_declare : m.desk_announce)(pair)}
-        wait={pair === null ? 0 : waitFor(announcing(pair.value))}
         hinted={shown?.type === 'claim' || shown?.type === 'announce'}
         onpress={() => (pair === null ? submission.remind(m.desk_pick_proof) : announce(pair))}
       />
     </Row>
   {/if}
-  {#if !done && offers('accept') && (last !== undefined || given?.type === 'accept')}
-    <Row label={m.desk_propose()} open={isOpen('accept')}>
+  {#if offers('accept') && (last !== undefined || given?.type === 'accept')}
+    <Row label={m.desk_propose()}>
       {#each times as time (time)}
         <Stamp
           title={time}
           detail={time === play.header.wish ? m.desk_yours() : ''}
           label={m.desk_propose_label({ time })}
-          wait={waitFor(proposing(time))}
           hinted={shown?.type === 'accept' && shown.value === time && !isResent}
           onpress={() => propose(time)}
         />
       {/each}
     </Row>
   {/if}
-  {#if !done && (offers('prepare') || offersResend)}
-    <Row label={m.desk_ask()} open={isOpen('prepare')}>
+  {#if offers('prepare') || offersResend}
+    <Row label={m.desk_ask()}>
       {#each offers('prepare') ? numbers : [] as n (n)}
         <Stamp
           title={ballotLabel(n)}
           detail={play.view.proposer.prepared.has(n) ? m.desk_used() : ''}
           label={m.desk_ask_label({ n })}
-          wait={waitFor(asking(n))}
           hinted={shown?.type === 'prepare' && shown.n === n}
           onpress={() => submission.submit(asking(n))}
         />
       {/each}
-      {#if offersResend && (last === undefined || resending === null)}
+      {#if offersResend && last === undefined}
         <span class="reserved"></span>
-      {:else if offersResend && last !== undefined && resending !== null}
+      {:else if offersResend && last !== undefined}
         <Stamp
           title={m.desk_resend()}
           detail={ballotLabel(last.n)}
           label={m.desk_resend_label({ letter: letterLabel(last) })}
-          wait={waitFor(resending)}
           hinted={isResent}
-          onpress={() => submission.submit(resending)}
+          onpress={() => resend(last)}
         />
       {/if}
     </Row>

@@ -1,17 +1,15 @@
 /** What a player's desk asks of them now. Each call reads the current language, so the calling page updates. */
-import { acceptorsOf, armyOf, isAcceptor, proposerOf, proposersOf, type Seat } from '../../../shared/game/seats.ts';
+import { isAcceptor } from '../../../shared/game/seats.ts';
 import type { LessonForPlayers } from '../../../shared/lessons/for-players.ts';
 import type { Goal } from '../../../shared/lessons/lesson.ts';
 import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
 import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
 import { isRequest, type Request } from '../../../shared/paxos/letters.ts';
 import { firstOwnNumbers } from '../../../shared/paxos/own-numbers.ts';
-import { nextBallotAt, notBefore } from '../../../shared/paxos/play/back-off.ts';
 import { dutifully } from '../../../shared/paxos/play/bots/general-bot.ts';
 import { roundInHand } from '../../../shared/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { adviceForOfficer } from '../../../shared/paxos/play/help.ts';
-import { dueInCampaign } from '../../../shared/paxos/play/night.ts';
 import { isRefused } from '../../../shared/paxos/play/patience.ts';
 import { moveAsked } from '../../../shared/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
@@ -22,7 +20,6 @@ import { adviceWords } from '../words/advice.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 import { decisionWords, helpWords } from './decision-words.ts';
 import type { LessonContext } from './lesson-context.svelte.ts';
-import { resendTo, secondsUntil, silentOf } from './waits.ts';
 
 export interface NextStep {
   readonly words: string;
@@ -35,8 +32,6 @@ export interface NextStep {
   readonly isFree: boolean;
   /** A move that a script dictates, and that the usual stamps may not be able to make. It gets a stamp of its own. */
   readonly scripted?: PlayerCommand;
-  /** Follows the words while the player has to wait for their turn. */
-  readonly countdown?: string;
 }
 
 /** `letter` is the request on a general's desk, and `now` is game time. */
@@ -52,7 +47,6 @@ export function nextStepFor(
   if (letter !== null) return answering(here, view, letter, cast);
   const asked = here.asked(view);
   if (view.ends !== null && view.order === undefined) return ask(m.order_dawn());
-  if (view.header.campaign !== undefined) return inCampaign(view, now, cast);
   if (asked?.type === 'answer') return ask(m.desk_letter_aside());
   if (here.isDirected(view)) return inScene(here, view, asked);
   if (view.header.letters === 'announcements') return announcing(view);
@@ -73,69 +67,10 @@ export function taskWords({ goals }: LessonForPlayers, { part }: LessonContext, 
 export function isOrderDue(isLed: boolean, view: PlayerView, { move }: NextStep): boolean {
   if (view.down || view.order !== undefined) return move?.type === 'order';
   if (move?.type === 'order' || view.ends !== null) return true;
-  if (view.header.campaign !== undefined) return !isAcceptor(view.seat) && hasLearnt(view);
   if (isLed) return false;
   return view.header.letters === 'announcements'
     ? isConfirmed(view)
     : view.claims.length + view.knowledge.told.size > 0;
-}
-
-/** The player can prove which time is chosen, or has been told. */
-export const hasLearnt = ({ knowledge }: PlayerView): boolean => knowledge.known.size + knowledge.told.size > 0;
-
-/** At every level, a campaign says whose turn it is and which kind of step is open, but never the answer. */
-function inCampaign(view: PlayerView, now: number, cast: Cast): NextStep {
-  const move = dueInCampaign(view, now);
-  if (isAcceptor(view.seat)) {
-    const who = cast.label(proposerOf(armyOf(view.seat)));
-    if (move?.type === 'order') return helped(view, ask(m.turn_step_in(), move), []);
-    return waitFor(
-      hasLearnt(view) && view.order === undefined ? m.turn_officer_orders({ who }) : m.lesson_wait_letters(),
-    );
-  }
-  if (move === null) return betweenSteps(view, now, cast);
-  switch (move.type) {
-    case 'prepare':
-      return helped(view, ask(m.turn_ask(), move), prepareHelp(view, false));
-    case 'accept':
-      return helped(view, ask(m.turn_propose(), move), helpWords('accept'));
-    case 'claim':
-      return helped(view, ask(m.turn_prove(), move), helpWords('claim'));
-    case 'announce':
-      return helped(view, ask(m.turn_announce(), move), []);
-    default:
-      return helped(view, ask(m.order_heading(), move), []);
-  }
-}
-
-/** What an officer in a campaign can do while no step is due. Failing that, why they wait, and for how long. */
-function betweenSteps(view: PlayerView, now: number, cast: Cast): NextStep {
-  const isOpen = (move: PlayerCommand | null): boolean => move !== null && notBefore(view, move) <= now;
-  if (hasLearnt(view)) {
-    const last = view.sent.findLast((letter) => letter.kind === 'announce');
-    const canRepeat = last !== undefined && isOpen({ type: 'announce', to: [last.to], value: last.value });
-    return waitFor(canRepeat ? m.turn_announce_again() : m.officer_advice_done());
-  }
-  const seconds = secondsUntil(view, nextBallotAt(view), now);
-  const canResend = isOpen(resendTo(view, silentOf(view, acceptorsOf(view.header.armies))));
-  if (view.sent.length > 0 && !isRefused(view)) {
-    if (canResend) return waitFor(m.turn_resend());
-    return waitFor(seconds > 0 ? m.lesson_under_way() : m.lesson_wait_or_retry());
-  }
-  if (seconds === 0) return waitFor(m.turn_retry());
-  if (canResend) return waitFor(m.turn_outbid_resend());
-  if (seconds === Infinity) return waitFor(m.turn_too_late());
-  if (view.sent.length > 0) return { ...waitFor(m.turn_outbid()), countdown: m.turn_again_in({ seconds }) };
-  const before = officerBefore(view);
-  const words = before === undefined ? m.lesson_turn_later() : m.turn_first({ who: cast.label(before) });
-  return { ...waitFor(words), countdown: m.turn_in({ seconds }) };
-}
-
-/** The last officer to start before this one's first ballot. Some officers sit the night out. */
-function officerBefore(view: PlayerView): Seat | undefined {
-  const starts: readonly (number | null)[] = view.header.campaign?.backOff?.starts ?? [];
-  const earlier = starts.filter((start) => start !== null).filter((start) => start < nextBallotAt(view));
-  return proposersOf(view.header.armies)[starts.indexOf(Math.max(...earlier))];
 }
 
 function answering(here: LessonContext, view: PlayerView, letter: Request, cast: Cast): NextStep {
@@ -216,7 +151,7 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
     const heard = firstKnownAt(knowledge.known) ?? firstKnownAt(knowledge.told);
     if (heard === null) return waitFor(m.lesson_wait_letters(), view.received.size > 0);
     const move = { type: 'order', value: heard.value } as const;
-    return helped(view, ask(isGuided ? adviceWords(move, view) : m.turn_step_in(), move), []);
+    return helped(view, ask(isGuided ? adviceWords(move, view) : m.order_step_in(), move), []);
   }
   const move = adviceForOfficer(view, now, here.company);
   if (move === null) {

@@ -39,17 +39,6 @@ const did =
   ({ conduct }: Turn): boolean =>
     conduct?.deeds.some((type) => types.includes(type)) === true;
 
-const hunches: Merit = (turns) => {
-  const right = sum(turns.map((turn) => turn.hunches.right));
-  const of = sum(turns.map((turn) => turn.hunches.of));
-  // Guessing gets half of them right, and one lucky guess shows nothing.
-  return {
-    score: right < 2 ? 0 : right - (of - right),
-    title: m.honour_hunch(),
-    reason: m.honour_hunch_why({ right, of }),
-  };
-};
-
 /** A night whose record is missing may hide a slip. */
 const neverSlipped: Merit = (turns) => {
   const isClean = turns.every((turn) => isRed(turn) || turn.conduct?.slip === null);
@@ -66,7 +55,6 @@ const MERITS: readonly Merit[] = [
   counting(m.honour_officer, m.honour_officer_why, did('proposed')),
   counting(m.honour_decided, m.honour_decided_why, did('commit', 'abort')),
   counting(m.honour_lucky, m.honour_lucky_why, ({ conduct }) => conduct?.slip === 'lucky'),
-  hunches,
   counting(m.honour_general, m.honour_general_why, did('accepted')),
   counting(m.honour_announced, m.honour_announced_why, did('announced', 'relayed')),
   neverSlipped,

@@ -31,7 +31,7 @@
   import HowToPlay from '../HowToPlay.svelte';
   import words, { glossWords, meansWords, stateWords } from '../words.ts';
   import { addressable, adviceFor, isDue, stampsOf, stampsOfStep, taskOf, usualAddressees } from './turn.ts';
-  import { answerPrompt, entryWords, hunchWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
+  import { answerPrompt, entryWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
   import { ruleWords } from '../../words/by-id.ts';
 
@@ -179,7 +179,6 @@
   {knowledge}
   waits={letter === null && task === null}
   job={isGeneral ? m.tpc_class_now_general() : m.tpc_class_now_officer()}
-  hunch={hunchWords(play.view)}
   forgotten={play.view.sentBeforeRaid ?? 0}
   drawers={[
     { name: m.lesson_rules(), icon: 'rules', content: rules },

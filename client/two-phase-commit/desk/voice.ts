@@ -1,11 +1,6 @@
 /** What the desk says to a player. Each call reads the current language, so callers redraw. */
 import { isAcceptor } from '../../../shared/game/seats.ts';
-import {
-  isDecision,
-  type Letter,
-  type NotebookState,
-  type SentKind,
-} from '../../../shared/two-phase-commit/letters.ts';
+import type { Letter, NotebookState, SentKind } from '../../../shared/two-phase-commit/letters.ts';
 import type { PlayerView } from '../../../shared/two-phase-commit/view.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Cast } from '../../words/protocol-words.ts';
@@ -60,13 +55,6 @@ export function knowledgeWords(
   if (duty.decision !== null) return { known: '', unknown: m.tpc_unknown_told() };
   const unheard = sent.length === 0 ? [] : silent(view);
   return { known: '', unknown: unheard.length === 0 ? '' : m.tpc_unknown_votes({ who: listed(unheard.map(label)) }) };
-}
-
-/** The question of a hunch. Null if the player's own letters answer it. */
-export function hunchWords({ seat, duty, received }: PlayerView): string | null {
-  const kinds = [...received.values()].map(({ letter }) => letter.kind);
-  if (isAcceptor(seat)) return kinds.some(isDecision) || duty.decision === 'commit' ? null : m.hunch_decided();
-  return duty.decision === null && kinds.includes('yes') ? null : m.hunch_in_doubt();
 }
 
 /** What an entry means to the player who writes it. */

@@ -31,7 +31,7 @@ export function friendsView(
     mission: { number: 1, finished: false, nextIn: null },
     campaign: {
       ...{ round: 1, night: 1, length: 5, nights: [], ready: [], reactions: {} },
-      ...{ hunches: [], next: null, sinceDawn: null, ...campaign },
+      ...{ next: null, sinceDawn: null, ...campaign },
     },
     ...rest,
   };
