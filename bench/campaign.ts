@@ -1,15 +1,14 @@
 /**
  * npm run --silent bench -- campaign [CAMPAIGNS]
  *
- * Six impatient friends play campaigns on the real host in simulated time. Prints tables, then one line of JSON.
- * docs/benchmarks.md explains the figures.
+ * Six impatient friends play Paxos's old campaign (shared/compat/campaign) on the real host in simulated time. Prints
+ * tables, then one line of JSON. It stays because a release offered it.
  */
 import { outline } from '../shared/paxos/outline.ts';
-import { campaignSettings } from '../shared/room/campaign.ts';
+import { oldCampaignSettings } from '../shared/compat/campaign/settings.ts';
 import type { RoomSettings } from '../shared/room/settings.ts';
 import { gather, pass, type Habits } from './support/friend.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
-import { paxos } from '../shared/paxos/index.ts';
 import { missionSettings } from '../shared/compat/rounds/ladder.ts';
 
 const CAMPAIGNS = Number(process.argv[2] ?? 50);
@@ -96,7 +95,7 @@ if (!Number.isInteger(CAMPAIGNS) || CAMPAIGNS < 1) {
   process.exit(2);
 }
 
-const settings = campaignSettings(paxos.outline);
+const settings = oldCampaignSettings();
 const nights = await play('campaign', { settings });
 console.table(byNight(nights));
 

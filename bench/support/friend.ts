@@ -1,20 +1,18 @@
-/** A simulated friend in a room of Paxos. It knows only the frames that its page would get. */
-import type { RedEvent } from '../../shared/game/redact.ts';
+/** A simulated friend in Paxos's old campaign. It knows only the frames that its page would get. */
+import type { PlayerEvent, RedEvent } from '../../shared/game/redact.ts';
 import { acceptorsOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '../../shared/game/seats.ts';
 import type { Json } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import { firstKnownAt } from '../../shared/paxos/knowledge.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
-import { notBefore } from '../../shared/paxos/play/back-off.ts';
+import { notBefore } from '../../shared/compat/campaign/back-off.ts';
 import { generalBot } from '../../shared/paxos/play/bots/general-bot.ts';
 import { nextNumber } from '../../shared/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
-import { dueInCampaign } from '../../shared/paxos/play/night.ts';
+import { dueInCampaign } from '../../shared/compat/campaign/due-move.ts';
 import { isRefused } from '../../shared/paxos/play/patience.ts';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
+import { protocol, type NightView } from '../../shared/compat/campaign/protocol.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Member } from '../../shared/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
@@ -37,14 +35,14 @@ export interface Habits {
 const REACTION_MS = 1500;
 
 /** The move that is due or, failing that, any retry that the desk offers. */
-function impatientMove(view: PlayerView, now: number): PlayerCommand | null {
+function impatientMove(view: NightView, now: number): PlayerCommand | null {
   if (isAcceptor(view.seat) && view.header.campaign === undefined) return generalBot(view);
   const due = dueInCampaign(view, now);
   if (due !== null || view.down || isAcceptor(view.seat)) return due;
   return retriesOf(view).find((retry) => notBefore(view, retry) <= now) ?? null;
 }
 
-function retriesOf(view: PlayerView): readonly PlayerCommand[] {
+function retriesOf(view: NightView): readonly PlayerCommand[] {
   const { header, seat, knowledge, sent, received } = view;
   const known = firstKnownAt(knowledge.known);
   const others = seatsOf(header.armies).filter((other) => other !== seat);
@@ -98,7 +96,7 @@ class Lookout {
 export class Friend {
   readonly member: Member;
   view: RoomView | null = null;
-  play: PlayerView | null = null;
+  play: NightView | null = null;
   /** Tonight: the moves made, and the longest time with none to make, in milliseconds. */
   moves = 0;
   longestWait = 0;
@@ -171,7 +169,7 @@ export class Friend {
     const { game, you } = view;
     if (game === null || game.session === this.#session) return;
     [this.#session, this.moves, this.longestWait, this.#waitsSince, this.#movesAt] = [game.session, 0, 0, 0, null];
-    this.play = you.seat === null ? null : newView(game.header as PlayerHeader, you.seat);
+    this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as NightView);
     this.#lookout = new Lookout(view.armies);
     this.#room.presence.follow(this.#subscriber, null, 0, (frame) => {
       if (frame !== null && 'text' in frame) this.#take(frame);
@@ -180,7 +178,7 @@ export class Friend {
 
   readonly #take = (frame: Json): void => {
     for (const event of (JSON.parse(frame.text) as LogFrame).events) {
-      if (this.play !== null) viewEvent(this.play, event as PlayerEvent);
+      if (this.play !== null) protocol.viewEvent(this.play, event as PlayerEvent);
       else if (event.type === 'departed' && this.view?.you.role === 'red') this.#spot(event as Departure);
     }
   };

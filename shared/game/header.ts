@@ -47,17 +47,6 @@ export interface NightRules {
   readonly ends: number;
   /** How many messengers the red army may catch. Set only if a person commands it. */
   readonly catches?: number;
-  readonly backOff?: BackOff;
-}
-
-/** How long officers must wait, so that they don't drown the generals in letters. */
-export interface BackOff {
-  /** When each officer may start its first ballot, army 1 first. Null for a bot that leaves the night to people. */
-  readonly starts: readonly (number | null)[];
-  /** The time that each officer gets for a later ballot before the next one may outbid it. */
-  readonly turn: number;
-  /** Before the same letter may be sent again. */
-  readonly resend: number;
 }
 
 /** The header of a game that is played here, and not only judged. */

@@ -1,4 +1,5 @@
 /** Basic Paxos, with all its parts. */
+import { withTurns } from '../compat/campaign/teaching.ts';
 import { defineFullProtocol } from '../full-protocol.ts';
 import { teaching } from './class/teaching.ts';
 import { hosted } from './hosted.ts';
@@ -7,4 +8,11 @@ import { lessons } from './lessons/lessons.ts';
 import { puzzles } from './puzzles/model.ts';
 import { questions } from './questions/generate.ts';
 
-export const paxos = defineFullProtocol(hosted, { ...hosted, lessons, lessonFiles, teaching, questions, puzzles });
+export const paxos = defineFullProtocol(hosted, {
+  ...hosted,
+  lessons,
+  lessonFiles,
+  teaching: withTurns(teaching),
+  questions,
+  puzzles,
+});

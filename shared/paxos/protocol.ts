@@ -1,6 +1,6 @@
 /** Basic Paxos, as the engine takes it. */
 import { addToLog } from '../game/message-log.ts';
-import { defineProtocol } from '../game/protocol.ts';
+import { defineProtocol, type ProtocolDefinition } from '../game/protocol.ts';
 import { judgeRecord, starsOf } from './judge/judge.ts';
 import { timeline } from './judge/timeline.ts';
 import type { Verdict } from './judge/verdict.ts';
@@ -13,7 +13,7 @@ import type { PlayerCommand } from './play/commands.ts';
 import type { Act, GameEvent } from './play/events.ts';
 import { playerHeader, type GameHeader, type Header, type PlayerHeader } from './play/header.ts';
 import { noteNumbers } from './play/known-numbers.ts';
-import { completesAnnouncement, completesOrders, followMission } from './play/mission.ts';
+import { completesAnnouncement, completesOrders } from './play/mission.ts';
 import { isProtocolEvent, RECORD } from './play/record.ts';
 import { redactionContext, reveal, type PlayerEvent } from './play/redact.ts';
 import { progress } from './play/scene/conditions.ts';
@@ -23,7 +23,7 @@ import type { GameState, SceneState } from './play/state.ts';
 import { newView, viewEvent, type PlayerView } from './play/view.ts';
 import { advance, agreementHolds, newReferee, type Referee } from './referee.ts';
 
-interface Types {
+export interface Types {
   readonly recordHeader: Header;
   readonly header: GameHeader;
   readonly playerHeader: PlayerHeader;
@@ -42,7 +42,7 @@ interface Types {
   readonly turn: Turn;
 }
 
-export const protocol = defineProtocol<Types>({
+export const definition = {
   outline,
   record: RECORD,
   judge: judgeRecord,
@@ -51,16 +51,10 @@ export const protocol = defineProtocol<Types>({
   blankNotebook: EMPTY_NOTEBOOK,
   newReferee,
   watcher,
-  extendState: (state) =>
-    Object.assign(state, {
-      known: new Map(),
-      answered: new Set(),
-      sendings: new Map(),
-      programs: new Set(),
-    }) as GameState,
+  extendState: (state) => Object.assign(state, { known: new Map(), answered: new Set() }) as GameState,
   evolve(state, event) {
     noteNumbers(state, event);
-    if (state.header.mission !== undefined) followMission(state, event);
+    if (state.header.mission !== undefined && event.type === 'answered') state.answered.add(event.re);
     if (isProtocolEvent(event)) advance(state.referee, event);
     else addToLog(state.referee.messages, event);
   },
@@ -76,4 +70,6 @@ export const protocol = defineProtocol<Types>({
   newView,
   viewEvent,
   scenes: { atOnce, owesAnswer, takeTurn, progress, fateOf, isBroken: (referee) => !agreementHolds(referee) },
-});
+} satisfies ProtocolDefinition<Types>;
+
+export const protocol = defineProtocol<Types>(definition);

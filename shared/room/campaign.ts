@@ -12,9 +12,6 @@ export const FIRST_READY_MS = 120_000;
 /** A smaller company stays together on the red army's night, and faces scripted catches. */
 export const FEWEST_WITH_RED = 4;
 
-/** For each player and night. */
-export const MOST_HUNCHES = 3;
-
 /** The room deals the rest of each night when it starts, so that these settings tell the host nothing. */
 export function campaignSettings(outline: Outline, armies?: number, mission = 1): RoomSettings {
   const defaults = defaultSettings(outline);

@@ -30,8 +30,6 @@ export type RoomCommand =
   | { readonly type: 'ready'; readonly on: boolean }
   /** Only after dawn, because during a night it would be a side channel. */
   | { readonly type: 'react'; readonly with: Reaction }
-  /** During a night: a guess about the game, which is scored at dawn. */
-  | { readonly type: 'hunch'; readonly yes: boolean }
   | Aid
   /** In an attempt: an answer to a question of the lesson. */
   | ({ readonly type: 'reply' } & Omit<Reply, 'seq'>);

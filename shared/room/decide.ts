@@ -1,7 +1,6 @@
 /** Turns a command into events of the room's log, or into a refusal. */
 import type { Seat } from '../game/seats.ts';
 import { growCampaign, neededSeat, seatForNight } from './campaign-seating.ts';
-import { MOST_HUNCHES } from './campaign.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
 import { grow, rotate, shrink } from './seating.ts';
@@ -16,8 +15,8 @@ const done = (...events: RoomEvent[]): RoomDecision => ({ ok: true, events });
 const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });
 
 /**
- * `session` is the id of a game that begins. `seq` is the last event of the game that is on. `fact` is what only the
- * running room knows: the true answer to the sender's hunch, or for `take-over` whether the host has gone.
+ * `session` is the id of a game that begins. `seq` is the last event of the game that is on. `isHostGone` allows
+ * `take-over`.
  */
 export function decideRoom(
   outline: Outline,
@@ -26,7 +25,7 @@ export function decideRoom(
   by: Member,
   session: string,
   seq = 0,
-  fact = false,
+  isHostGone = false,
 ): RoomDecision {
   if (!room.members.has(by)) return refuse('unknown-member');
   if (room.class !== null && isSeating(room, command)) return refuse('class-seats');
@@ -41,7 +40,7 @@ export function decideRoom(
       return by === room.host ? refuse('host-stays') : done({ type: 'left', member: by });
     case 'take-over':
       if (by === room.host) return done();
-      return fact ? done({ type: 'took-over', member: by }) : refuse('host-here');
+      return isHostGone ? done({ type: 'took-over', member: by }) : refuse('host-here');
     case 'bot':
       return setBot(room, by, command.seat, command.on);
     case 'stopped':
@@ -49,8 +48,6 @@ export function decideRoom(
       return noteAid(room, command, by, seq);
     case 'reply':
       return reply(room, command, by, seq);
-    case 'hunch':
-      return guess(room, { type: 'guessed', member: by, yes: command.yes, right: command.yes === fact, seq });
     case 'ready':
     case 'react':
       return afterDawn(room, command, by);
@@ -122,14 +119,6 @@ function noteAid(room: RoomState, aid: Aid, member: Member, seq: number): RoomDe
   const plays = room.phase === 'playing' && seatOf(room, member) !== null;
   const isFull = room.aids.filter((one) => one.member === member).length >= MOST_AIDS;
   return plays && !isFull ? done({ type: 'aided', member, aid, seq }) : done();
-}
-
-/** Like an aid, a hunch that comes too late is dropped. */
-function guess(room: RoomState, event: Extract<RoomEvent, { type: 'guessed' }>): RoomDecision {
-  const sight = sightOf(room, event.member);
-  if (!room.settings.campaign || sight === null || sight === 'red') return refuse('no-question');
-  if (room.hunches.filter(({ member }) => member === event.member).length >= MOST_HUNCHES) return refuse('no-question');
-  return room.phase === 'playing' ? done(event) : done();
 }
 
 function afterDawn(

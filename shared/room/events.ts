@@ -32,7 +32,7 @@ export interface Aided {
 export const REACTIONS = ['cheer', 'laugh', 'gasp', 'sorry'] as const;
 export type Reaction = (typeof REACTIONS)[number];
 
-/** A waiting player's guess about the game that is on. */
+/** A waiting player's guess about the game that is on. Only older clients make one. */
 export interface Hunch {
   readonly member: Member;
   readonly yes: boolean;

@@ -40,6 +40,8 @@ export interface NightTable {
 export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<NightRules, 'ends'> {
   /** The game time at which last orders are called. */
   readonly night: number;
+  /** The protocol's own additions to the header's `campaign`, which every player sees. */
+  readonly rules?: object;
 }
 
 export interface HostedGame<T extends Types = ErasedTypes> {
@@ -47,8 +49,6 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly newBot: (view: Narrowed<T>['view'], table: BotTable<Narrowed<T>['view']>) => BotPolicy<Narrowed<T>['move']>;
   /** Whether this seat is holding up a mission at this game time. */
   readonly isMoveDue?: (seat: Seat, now: number) => boolean;
-  /** The true answer, at this moment, to the question that this seat's hunches are about. */
-  readonly hunchAnswer?: (seat: Seat) => boolean;
   /** The seat that the mission raids at this moment, if any. It names each raid only once. */
   readonly takeRaid?: () => Seat | null;
   /** Gets every event, after the engine. */

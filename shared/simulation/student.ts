@@ -12,7 +12,6 @@ import { protocolIn } from '../game/protocol-id.ts';
 import type { PlayerEvent, RedEvent } from '../game/redact.ts';
 import type { PlayerView } from '../game/view.ts';
 import { shortestSolution } from '../puzzles/puzzles.ts';
-import { MOST_HUNCHES } from '../room/campaign.ts';
 import { messengerKey } from '../game/state.ts';
 import { Dice } from '../game/dice.ts';
 import type { StudentView } from '../wire/class-view.ts';
@@ -50,8 +49,6 @@ interface Task {
   readonly run: () => Promise<unknown>;
 }
 
-/** A student who has had nothing to do for this long makes a hunch. In milliseconds. */
-const HUNCH_AFTER_MS = 10_000;
 /** As a campaign's red army, a student makes this many catches. */
 const CATCHES = 3;
 
@@ -75,8 +72,6 @@ export class SimulatedStudent {
   /** The student's time minus the game's. */
   #clockOffset = 0;
   #now = 0;
-  /** When the student last had a move to make, made a hunch, or saw a game's result. */
-  #waitingSince = 0;
   #task: (Pick<Task, 'kind' | 'key'> & { readonly due: number }) | null = null;
   /** The move that the referee stopped, and that the student now corrects. */
   #stopped: string | null = null;
@@ -84,8 +79,6 @@ export class SimulatedStudent {
   readonly #homework = new Map<number, QuizView | null>();
   /** The last game in which the student has raided. */
   #raided: string | null = null;
-  /** The game of each hunch. A hunch brings no new view of the room, so the student counts them. */
-  readonly #hunches: (string | undefined)[] = [];
   #commands = 0;
   #isBusy = false;
 
@@ -201,13 +194,11 @@ export class SimulatedStudent {
         run: () => this.#study({ type: 'solve', puzzle, moves: shortestSolution(this.#protocols, puzzle) }),
       };
     }
-    const move = this.#move() ?? this.#ambush();
-    if (move !== null || this.#room?.phase === 'over') this.#waitingSince = this.#now;
     return (
-      move ??
+      this.#move() ??
+      this.#ambush() ??
       this.#question(quiz, (command) => this.#study(command)) ??
       this.#ready() ??
-      this.#hunch() ??
       this.#homeworkTask()
     );
   }
@@ -250,20 +241,6 @@ export class SimulatedStudent {
     const room = this.#room;
     if (room?.mission?.finished !== true || room.campaign?.ready.includes(room.you.member) !== false) return null;
     return { kind: 'other', key: `ready ${room.game?.session}`, run: () => this.#arrange({ type: 'ready', on: true }) };
-  }
-
-  #hunch(): Task | null {
-    const room = this.#room;
-    if (room?.phase !== 'playing' || room.campaign === null || room.you.seat === null) return null;
-    const session = room.game?.session;
-    const length = this.#hunches.filter((one) => one === session).length;
-    if (length >= MOST_HUNCHES || this.#now - this.#waitingSince < HUNCH_AFTER_MS) return null;
-    const run = (): Promise<unknown> => {
-      this.#waitingSince = this.#now;
-      this.#hunches.push(session);
-      return this.#arrange({ type: 'hunch', yes: this.#dice.pick([true, false]) });
-    };
-    return { kind: 'other', key: `hunch ${session} ${length}`, run };
   }
 
   /** Like the page, reports help and objections. One warning in four is ignored, where the level allows that. */

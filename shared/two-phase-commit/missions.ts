@@ -76,13 +76,12 @@ export function dealNight({ id, armies, people, red }: NightTable): DealtNight &
 }
 
 /** What a room's timers ask of a game that is a mission. */
-export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid' | 'hunchAnswer'> {
+export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
   const { header, referee } = state;
   const { mission, campaign } = header;
   let isRaidPlanned = mission !== undefined && rungOf(campaign ? nightOf(outline, mission).number : mission).raid;
   return {
     isMoveDue: (seat) => isMoveDue(state, seat),
-    hunchAnswer: (seat) => (seat === OFFICER ? inDoubt(referee).length > 0 : seatIn(referee, OFFICER).decided !== null),
     takeRaid() {
       if (!isRaidPlanned || inDoubt(referee).length === 0 || !haveAllVoted(state)) return null;
       isRaidPlanned = false;

@@ -80,7 +80,6 @@ export interface NightPlayer {
   /** Null once the player has left the room. */
   readonly name: string | null;
   readonly place: Sight;
-  readonly hunches: { readonly right: number; readonly of: number };
 }
 
 /** A finished night. */
@@ -103,8 +102,6 @@ export interface CampaignView {
   readonly nights: readonly NightView[];
   readonly ready: readonly Member[];
   readonly reactions: Readonly<Record<Member, Reaction>>;
-  /** This member's own hunches tonight. `right` is null until dawn. */
-  readonly hunches: readonly { readonly yes: boolean; readonly right: boolean | null }[];
   /** This member's place in the next night. Null during a night, for a watcher, and in a class, which seats its rooms. */
   readonly next: Sight | null;
   /** Milliseconds since the night ended when this view was sent. Null during a night, and after a restart. */

@@ -3,6 +3,7 @@
  * compiler checks that they match the types of the core.
  */
 import * as v from 'valibot';
+import { hunchCommand, type AnyRoomCommand } from '../compat/campaign/hunches.ts';
 import {
   oldClassCommands,
   oldSteps,
@@ -15,7 +16,6 @@ import { letterId, milliseconds, number, numberOrNone, seat } from '../game/sche
 import { lessonId, MOST_QUESTIONS } from '../lessons/schema.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
 import { CODE, plainCode } from '../room/typed-text.ts';
-import type { RoomCommand } from '../room/commands.ts';
 import { roomSettings, type SettingsSchema } from '../room/settings-schema.ts';
 import { SPEEDS } from '../room/settings.ts';
 import { planSteps } from '../class/steps/table.ts';
@@ -56,7 +56,7 @@ const gameCommand: v.GenericSchema<unknown, WireCommand> = v.lazy((input) =>
 /** The game commands that players, hosts and the red army may send. The clock, the room and the director do not use the wire. */
 export type WireCommand = Move | v.InferOutput<typeof ENGINE_COMMANDS>;
 
-const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCommand> =>
+const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, AnyRoomCommand> =>
   v.variant('type', [
     v.strictObject({
       type: v.literal('sit'),
@@ -68,7 +68,7 @@ const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCom
     }),
     v.strictObject({ type: v.literal('ready'), on: v.boolean() }),
     v.strictObject({ type: v.literal('react'), with: v.picklist(REACTIONS) }),
-    v.strictObject({ type: v.literal('hunch'), yes: v.boolean() }),
+    hunchCommand,
     v.strictObject({ type: v.literal('bot'), seat, on: v.boolean() }),
     v.strictObject({ type: v.literal('remove'), member }),
     v.strictObject({ type: v.literal('settle'), settings }),

@@ -1,12 +1,11 @@
-/** A campaign as a guest on a phone sees it. */
-import { dueInCampaign } from '../../shared/paxos/play/night.ts';
-import { campaignSettings } from '../../shared/room/campaign.ts';
+/** A campaign as a guest on a phone sees it. The host is an older client, so the nights are those of Paxos's old campaign. */
+import { dueInCampaign } from '../../shared/compat/campaign/due-move.ts';
+import { oldCampaignSettings } from '../../shared/compat/campaign/settings.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { promise } from './table/general.ts';
 import { check, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
-import { paxos } from '../../shared/paxos/index.ts';
 
 test.use({ viewport: PHONE });
 
@@ -42,7 +41,7 @@ test('a guest plays two nights through a reload and a dropout, and replays the f
   page,
   baseURL,
 }) => {
-  const host = await new LivePlayer(baseURL ?? '', 'Ada').open(campaignSettings(paxos.outline));
+  const host = await new LivePlayer(baseURL ?? '', 'Ada').open(oldCampaignSettings());
   await host.sit('P1');
   const guest = new Person(page, 'Bo');
   await guest.join(host.code);

@@ -1,10 +1,9 @@
 /** A guest finds a campaign's nights under Past games, and goes back to their seat. */
-import { campaignSettings } from '../../shared/room/campaign.ts';
+import { oldCampaignSettings } from '../../shared/compat/campaign/settings.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { lookAround, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
-import { paxos } from '../../shared/paxos/index.ts';
 
 test.use({ viewport: PHONE });
 
@@ -12,7 +11,7 @@ test('a night that ended while a guest was away is saved, and its replay leads b
   page,
   baseURL,
 }) => {
-  const host = await new LivePlayer(baseURL ?? '', 'Bartholomew').open(campaignSettings(paxos.outline));
+  const host = await new LivePlayer(baseURL ?? '', 'Bartholomew').open(oldCampaignSettings());
   await host.sit('P1');
   const guest = new Person(page, 'Clementine');
   await guest.join(host.code);

@@ -1,21 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { gather, pass, type Friend, type Habits } from '../../bench/support/friend.ts';
 import { SimulatedHost } from '../../bench/support/simulated-host.ts';
+import { MOST_HUNCHES } from '../../shared/compat/campaign/hunches.ts';
+import { oldCampaignSettings } from '../../shared/compat/campaign/settings.ts';
 import { countStars } from '../../shared/game/verdict.ts';
-import { campaignSettings, mayOpenNight, MOST_HUNCHES, FIRST_READY_MS, READY_MS } from '../../shared/room/campaign.ts';
+import { campaignSettings, mayOpenNight, FIRST_READY_MS, READY_MS } from '../../shared/room/campaign.ts';
 import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
 import { sightOf } from '../../shared/room/state.ts';
-import { paxos } from '../../shared/paxos/index.ts';
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
-import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { isLong } from '../support/seeds.ts';
 
 const HABITS: Habits = { pace: [4000, 12_000], catches: 'majority' };
 
-async function company(count: number, { mission = 1, seed = 'seed', protocol = 'paxos' } = {}) {
+async function company(count: number, { mission = 1, seed = 'seed' } = {}) {
   const world = new SimulatedHost(seed);
-  let room = await world.host.rooms.open(campaignSettings(protocolIn(PROTOCOLS, { protocol }).outline, 3, mission));
+  let room = await world.host.rooms.open(oldCampaignSettings(3, mission));
   const friends = await gather(world, room, count, HABITS);
   const [host] = friends as [Friend];
   const wait = (seconds: number, until?: () => boolean) => pass(world, friends, seconds, until);
@@ -107,7 +106,7 @@ describe('a whole campaign', () => {
       await start();
       const { valley, wishes, raid } = room().game.header;
       plots.add(JSON.stringify([valley.script, wishes, raid]));
-      expect(host.view?.settings).toEqual(campaignSettings(paxos.outline, 3, 4));
+      expect(host.view?.settings).toEqual(oldCampaignSettings(3, 4));
       expect(JSON.stringify(host.view)).not.toContain('"raid"');
     }
     expect(plots.size).toBe(4);
@@ -137,7 +136,7 @@ describe('a whole campaign', () => {
 
 describe('seats', () => {
   it('three friends who take any seat are not all officers, in any room', async () => {
-    for (const settings of [campaignSettings(paxos.outline), ROOM_DEFAULTS]) {
+    for (const settings of [oldCampaignSettings(), ROOM_DEFAULTS]) {
       const world = new SimulatedHost('seats');
       const friends = await gather(world, await world.host.rooms.open(settings), 3, HABITS);
       expect(friends.map(({ view }) => view?.you.seat)).toEqual(['P1', 'A1', 'A2']);
@@ -315,7 +314,7 @@ describe('during a night', () => {
     const clocks = [];
     for (const pace of [HABITS.pace, [10_000, 20_000] as const]) {
       const world = new SimulatedHost('clock');
-      const room = await world.host.rooms.open(campaignSettings(paxos.outline, 3, 4));
+      const room = await world.host.rooms.open(oldCampaignSettings(3, 4));
       const friends = await gather(world, room, 6, { ...HABITS, pace });
       friends[0]?.arrange({ type: 'start' });
       await pass(world, friends, 400, () => Boolean(room.state.nights[0]?.score));

@@ -1,9 +1,8 @@
 /** A room whose host has gone. */
 import { expect, test } from 'vitest';
 import { SimulatedHost } from '../../bench/support/simulated-host.ts';
-import { paxos } from '../../shared/paxos/index.ts';
 import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
-import { campaignSettings } from '../../shared/room/campaign.ts';
+import { oldCampaignSettings } from '../../shared/compat/campaign/settings.ts';
 
 const nothing = (): undefined => undefined;
 const TAKE_OVER = { type: 'take-over' } as const;
@@ -49,8 +48,8 @@ async function friends(settings = ROOM_DEFAULTS) {
 
 test.each([
   ['in the lobby', ROOM_DEFAULTS, [], 'start'],
-  ['in a campaign’s lobby', campaignSettings(paxos.outline), [], 'start'],
-  ['between two nights', campaignSettings(paxos.outline), ['start', 'end'], 'start'],
+  ['in a campaign’s lobby', oldCampaignSettings(), [], 'start'],
+  ['between two nights', oldCampaignSettings(), ['start', 'end'], 'start'],
   ['after a game', ROOM_DEFAULTS, ['start', 'end'], 'release'],
   ['in a paused game', ROOM_DEFAULTS, ['start', 'pause'], 'resume'],
   ['in a game that only the host can end', ROOM_DEFAULTS, ['start'], 'end'],

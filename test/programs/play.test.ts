@@ -12,7 +12,7 @@ import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { campaignSettings } from '../../shared/room/campaign.ts';
+import { oldCampaignSettings } from '../../shared/compat/campaign/settings.ts';
 import { eventually } from '../support/eventually.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
@@ -177,7 +177,7 @@ describe('a game', () => {
   });
 
   test('a program in a campaign need not wait for its turn', async () => {
-    const host = await hostOf(campaignSettings(paxos.outline), 'P1');
+    const host = await hostOf(oldCampaignSettings(), 'P1');
     await seated(host, 'P3');
     const general = await new LivePlayer(server.origin, 'general').join(host.code);
     cleanups.push(() => general.close());
@@ -190,7 +190,7 @@ describe('a game', () => {
 
   test.each([
     ['missions', missionSettings(1)],
-    ['nights', campaignSettings(paxos.outline)],
+    ['nights', oldCampaignSettings()],
   ])('a program keeps its seat between %s, and people rotate past it', async (_, settings) => {
     const host = await hostOf(settings, 'P1');
     const program = await seated(host, 'A1');

@@ -10,7 +10,7 @@ const EDGES: Readonly<Record<string, string>> = {
   'shared/wire/schemas.ts': 'accepts the commands of older clients',
   'shared/wire/wire.ts': 'declares the answer with progress sheets',
   'server/socket/handlers/older-clients.ts': "wraps today's handlers",
-  'shared/host/room/room.ts': "decides a room's commands, with the ladder of missions",
+  'shared/host/room/room.ts': "decides a room's commands, with the ladder of missions and hunches",
   'shared/host/class/teaching.ts': "decides the instructor's commands, with rounds and the poll",
   'shared/host/class/classroom.ts': "decides students' commands, adds old fields to views, and lets polls pause rooms",
   'shared/host/class/attempts.ts': 'opens and scores version-1 homework',
@@ -22,8 +22,9 @@ const EDGES: Readonly<Record<string, string>> = {
   'shared/host/class/term-keeper.ts': 'supplies old grades to the gradebook',
   'shared/host/host.ts': 'stores old grades before retention deletes their games',
 
-  // Paxos plugs version-1 lessons and the ladder in.
-  'shared/paxos/hosted.ts': 'plays scripts, and supplies the ladder',
+  // Paxos plugs version-1 lessons, the ladder and its old campaign in.
+  'shared/paxos/hosted.ts': 'plays scripts and the old campaign, and supplies the ladder',
+  'shared/paxos/index.ts': "marks the old campaign's nights",
   'shared/paxos/lessons/files/check.ts': 'reads version-1 lesson files',
   'shared/paxos/room/settings-schema.ts': "accepts a version-1 lesson in a room's settings",
 

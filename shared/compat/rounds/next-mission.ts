@@ -14,9 +14,9 @@ export function decideRoom(
   by: Member,
   session: string,
   seq?: number,
-  fact?: boolean,
+  isHostGone?: boolean,
 ): today.RoomDecision {
-  const decision = today.decideRoom(outline, room, command, by, session, seq, fact);
+  const decision = today.decideRoom(outline, room, command, by, session, seq, isHostGone);
   const isOnLadder = room.intermission !== null && room.class === null && !room.settings.campaign;
   // Bots take the empty seats of a mission.
   const mayStart = command.type === 'start' && (decision.ok || decision.code === 'seats-empty');

@@ -133,21 +133,17 @@ function lessonOf({ state: { settings, phase }, game }: ViewedRoom): LessonView 
 }
 
 function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, viewer: Member): CampaignView | null {
-  const { settings, phase, ready, reactions, hunches } = state;
+  const { settings, phase, ready, reactions } = state;
   if (!settings.campaign) return null;
   const { outline } = protocolIn(deps.protocols, settings);
   const { round, number, length } = nightOf(outline, settings.mission ?? 1);
   const isPlaying = phase === 'playing';
-  const nights = nightsSoFar(outline, state).map(({ session, mission, score, places, hunches: all }) => ({
+  const nights = nightsSoFar(outline, state).map(({ session, mission, score, places }) => ({
     session,
     number: nightOf(outline, mission).number,
     stars: score?.stars ?? null,
     open: mayOpenNight(state, viewer, session),
-    players: [...places].map(([member, place]) => {
-      const own = all.filter((hunch) => hunch.member === member);
-      const count = { right: own.filter(({ right }) => right).length, of: own.length };
-      return { member, name: names.get(member) ?? null, place, hunches: count };
-    }),
+    players: [...places].map(([member, place]) => ({ member, name: names.get(member) ?? null, place })),
   }));
   return {
     round,
@@ -156,9 +152,6 @@ function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, view
     nights,
     ready,
     reactions: Object.fromEntries(reactions),
-    hunches: hunches
-      .filter(({ member }) => member === viewer)
-      .map(({ yes, right }) => ({ yes, right: isPlaying ? null : right })),
     next: isPlaying || state.class !== null ? null : (nextLineup(outline, state).places.get(viewer) ?? null),
     sinceDawn: isPlaying ? null : missions.sinceDawn,
   };

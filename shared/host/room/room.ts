@@ -1,10 +1,10 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
+import { decideHunch, updatesViews, withHunches, type AnyRoomCommand } from '../../compat/campaign/hunches.ts';
 import { decideRoom } from '../../compat/rounds/next-mission.ts';
 import { isEngineCommand } from '../../game/commands.ts';
-import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';
-import { memberWith, sightOf, type RoomState } from '../../room/state.ts';
+import { memberWith, type RoomState } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { WireCommand } from '../../wire/schemas.ts';
@@ -140,7 +140,7 @@ export class Room implements Running {
   }
 
   /** Handles a member's room command. */
-  arrange(member: Member, id: string, command: RoomCommand, answer: Answer): void {
+  arrange(member: Member, id: string, command: AnyRoomCommand, answer: Answer): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = command.type === 'stopped' ? faultInMove(this.#hosting, command.command, 'arrange') : null;
@@ -148,8 +148,11 @@ export class Room implements Running {
       const session = this.#deps.ids.session();
       const before = this.#pending.state;
       const { game } = this.#pending;
-      const fact = this.#factFor(member, command);
-      const decision = decideRoom(this.#pending.protocol, before, command, member, session, game?.seq, fact);
+      const isHostGone = this.presence.hasGone(before.host);
+      const decision =
+        command.type === 'hunch'
+          ? decideHunch(before, game?.state, member, command.yes)
+          : decideRoom(this.#pending.protocol, before, command, member, session, game?.seq, isHostGone);
       if (!decision.ok) return refused(decision.code);
       this.#pending.add(decision.events, own);
       if (command.type === 'start') this.#pending.begin(session);
@@ -160,13 +163,6 @@ export class Room implements Running {
     // Even if the log is full, a member can leave and the host can release the last record.
     const isFree = command.type === 'leave' || command.type === 'release';
     this.#writer.run(own, isFree ? null : { who: member }, decide, answer);
-  }
-
-  #factFor(member: Member, { type }: RoomCommand): boolean {
-    const { state, game } = this.#pending;
-    if (type === 'take-over') return this.presence.hasGone(state.host);
-    const sight = type === 'hunch' ? sightOf(state, member) : null;
-    return sight !== null && sight !== 'red' && game?.hosted.hunchAnswer?.(sight) === true;
   }
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */
@@ -276,7 +272,7 @@ export class Room implements Running {
     const { names } = this.members;
     const { stalled } = this.#writer;
     const claims = this.members.requestsFor(viewer.member);
-    return viewFor(this.#deps, { state, game, names, presence, missions, claims, stalled }, viewer);
+    return withHunches(viewFor(this.#deps, { state, game, names, presence, missions, claims, stalled }, viewer), state);
   }
 
   /** The member whose token has this hash. */
@@ -316,12 +312,6 @@ export class Room implements Running {
     const score = { stars: game.protocol.stars(frame.verdict), length: game.now() };
     this.#pending.runInternal({ type: 'score', session: game.session, score });
   }
-}
-
-/** A hunch alone updates no views. Even an unchanged view would tell the others that somebody is waiting. */
-function updatesViews(before: RoomState, after: RoomState): boolean {
-  if (before.hunches === after.hunches) return before !== after;
-  return (Object.keys(after) as (keyof RoomState)[]).some((key) => key !== 'hunches' && before[key] !== after[key]);
 }
 
 /**

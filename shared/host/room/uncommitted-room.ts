@@ -213,11 +213,11 @@ function nightHeader(
     .slice(-length)
     .flatMap((night) => (night.score === null ? [] : [{ length: night.score.length, red: redIn(night) !== null }]));
   const table = { id, armies: settings.armies, people, red: red !== null, earlier };
-  const { catches, backOff, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
+  const { catches, rules, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
   // Only the room's very first night is guided. Those who play again know the rules.
   const level = (settings.mission ?? 1) === 1 ? 'guided' : 'exam';
   return {
     ...gameHeader(outline, { ...settings, ...dealt, level, dawn: LAST_ORDERS_MS }, session, seed),
-    campaign: { ends: dealt.night, ...(catches !== undefined && { catches }), ...(backOff && { backOff }) },
+    campaign: { ends: dealt.night, ...(catches !== undefined && { catches }), ...rules },
   };
 }

@@ -1,5 +1,4 @@
 /** What each move of Paxos shows about the student who makes it. */
-import { newSendings, nextBallotAt } from '../play/back-off.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
@@ -119,18 +118,13 @@ function moveIn(event: GameEvent, { seat, sent }: PlayerView): PlayerCommand | n
   }
 }
 
-/**
- * A general has a task once a request arrives. An officer has one unless the lesson makes it only wait at first,
- * or the night is ended before its turn.
- */
+/** A general has a task once a request arrives. An officer has one unless the lesson makes it only wait at first. */
 function hadTask({ header, events }: SessionRecord, seat: Seat): boolean {
   const played = events as readonly GameEvent[];
   if (isProposer(seat)) {
     if (header['scene'] !== undefined) {
       return played.some((event) => event.type === 'cued' && event.seat === seat && event.cue.task !== 'obey');
     }
-    const turn = nextBallotAt({ header, seat, sendings: newSendings() });
-    if ((played.at(-1)?.at ?? 0) < turn) return false;
     const part = (header as GameHeader).stage?.[seat];
     return (
       part?.then !== 'rest' || (part.cues ?? []).some(({ when, do: act }) => when === null && act.type !== 'order')

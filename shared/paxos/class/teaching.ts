@@ -5,8 +5,6 @@ import { isRequest } from '../letters.ts';
 import { generalBot } from '../play/bots/general-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../play/help.ts';
-import { dueInCampaign } from '../play/night.ts';
-import { patienceOf } from '../play/patience.ts';
 import type { PlayerView } from '../play/view.ts';
 import { TIMES, type PosedQuestion } from '../questions/question.ts';
 import { discussing } from './discussing.ts';
@@ -16,7 +14,6 @@ import { letterSentBy, type GameEvent } from '../play/events.ts';
 
 const playing: Playing<PlayerView, PlayerCommand, PosedQuestion> = {
   nextMove(view, now) {
-    if (view.header.campaign !== undefined) return dueInCampaign(view, now, patienceOf(view));
     return isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, now, true);
   },
   variantsOf,

@@ -9,12 +9,10 @@ import type { SentLetter } from '../events.ts';
 import { samePair } from '../letters.ts';
 import { findings, generalIn } from '../referee.ts';
 import { causeOf } from '../rules.ts';
-import { notBefore } from './back-off.ts';
 import { enter, type PlayerCommand } from './commands.ts';
 import type { Act } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { tooHighFor } from './known-numbers.ts';
-import { senderIn } from './mission.ts';
 import { RECORD } from './record.ts';
 import type { GameState } from './state.ts';
 
@@ -24,14 +22,13 @@ export function mayMove({ letters }: GameHeader, seat: Seat, type: string): bool
   return type === 'answer' || type === 'write' ? isAcceptor(seat) : type === 'announce' || type === 'order';
 }
 
-/** A page's clock may run a little ahead, and its stamp must work as soon as it is offered. */
-const CLOCK_SKEW_MS = 1000;
-
 /** A move that only breaks the rules passes, except at the guided level. */
-export function decideMove(state: GameState, command: PlayerCommand, seat: Seat, at: number): readonly Act[] | Refusal {
-  const isPaced = state.header.campaign !== undefined && !state.programs.has(seat);
-  const wait = isPaced ? notBefore(senderIn(state, seat), command) - at : 0;
-  if (wait > CLOCK_SKEW_MS) return { code: 'too-soon', params: { seconds: Math.ceil(wait / 1000) } };
+export function decideMove(
+  state: GameState,
+  command: PlayerCommand,
+  seat: Seat,
+  _at?: number,
+): readonly Act[] | Refusal {
   const acts = actOf(state, command, seat);
   if ('code' in acts) return acts;
   for (const act of acts) {

@@ -12,8 +12,6 @@ export interface GameHeader extends Engine.GameHeader, RuleSettings {
   readonly wishes: Readonly<Record<Proposer, string>>;
   readonly scene?: Scene;
   readonly stage?: Stage;
-  /** The seat that a campaign's night will raid. */
-  readonly raid?: Seat;
 }
 
 export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {

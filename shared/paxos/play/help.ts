@@ -7,7 +7,6 @@ import { hasVotedOther } from '../acceptor-state.ts';
 import { knowsOrWasTold, mayAnnounce } from '../knowledge.ts';
 import { isRequest } from '../letters.ts';
 import { severityOf } from '../rules.ts';
-import { notBefore } from './back-off.ts';
 import { officerBot } from './bots/officer-bot.ts';
 import type { NotebookChange, PlayerCommand } from './commands.ts';
 import type { Hint } from './hint.ts';
@@ -73,6 +72,5 @@ export function adviceForOfficer(view: PlayerView, now: number, company = false)
   const { level, mission } = view.header;
   const isPatient = mission !== undefined || (company && level === 'guided');
   const patience = isPatient ? patienceOf(view) : isRefused(view) ? 0 : PATIENCE;
-  const move = officerBot(view, { wish: view.header.wish ?? ANY_TIME, patience }, now);
-  return move !== null && notBefore(view, move) > now ? null : move;
+  return officerBot(view, { wish: view.header.wish ?? ANY_TIME, patience }, now);
 }

@@ -2,7 +2,6 @@
 import type { Seat } from '../../game/seats.ts';
 import type * as Engine from '../../game/state.ts';
 import type { Referee } from '../referee.ts';
-import type { Sendings } from './back-off.ts';
 import type { GameHeader } from './header.ts';
 import type { Scene, Step } from './scene/scene.ts';
 import type { PlayerView } from './view.ts';
@@ -15,9 +14,6 @@ export interface GameState extends Engine.GameState {
   readonly known: Map<Seat, number>;
   /** In a mission: the ids of the requests that have been answered, with or without a reply. */
   readonly answered: Set<string>;
-  /** In a campaign: what each seat has sent, and the seats of programs, which back off in their own way. */
-  readonly sendings: Map<Seat, Sendings>;
-  readonly programs: Set<Seat>;
 }
 
 export interface SceneState extends Engine.SceneState {

@@ -8,7 +8,6 @@ import { hearOf, learnVote, newKnowledge, type Knowledge } from '../knowledge.ts
 import { highestIn, type Letter, type Pair } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { newProposerState, noteAccept, notePrepare, notePromise, type ProposerState } from '../proposer-state.ts';
-import { newSendings, noteSending, type Sendings } from './back-off.ts';
 import type { PlayerHeader } from './header.ts';
 import type { PlayerEvent } from './redact.ts';
 import type { Cue } from './scene/scene.ts';
@@ -21,8 +20,6 @@ export interface PlayerView extends Engine.PlayerView<Letter, PlayerHeader, Note
   readonly proposer: ProposerState;
   knowledge: Knowledge;
   readonly claims: Pair[];
-  /** Kept only in a campaign. */
-  readonly sendings: Sendings;
   /** The army's last order, or undefined before the first. */
   order: string | null | undefined;
 }
@@ -35,7 +32,6 @@ export function newView(header: PlayerHeader, seat: Seat): PlayerView {
     proposer: newProposerState(),
     knowledge: newKnowledge(),
     claims: [],
-    sendings: newSendings(),
     order: undefined,
   };
 }
@@ -45,7 +41,6 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
   followInView(view, event);
   switch (event.type) {
     case 'sent':
-      if (view.header.campaign !== undefined) noteSending(view.sendings, event.letter, event.at);
       if (event.letter.kind === 'prepare') notePrepare(view.proposer, event.letter.n);
       if (event.letter.kind === 'accept') noteAccept(view.proposer, event.letter.n, event.letter.value);
       break;

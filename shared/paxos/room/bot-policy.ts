@@ -1,18 +1,15 @@
 /** When a Paxos bot in a room starts, and how long it waits. All times are game time. */
-import { armyOf, isAcceptor, isProposer } from '../../game/seats.ts';
+import { armyOf, isAcceptor } from '../../game/seats.ts';
 import type { BotPolicy, BotTable } from '../../room/hosting.ts';
 import { isRequest } from '../letters.ts';
 import type { OfficerTemper } from '../play/bots/officer-bot.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
-import { dueInCampaign } from '../play/night.ts';
 import { patienceOf } from '../play/patience.ts';
 import type { PlayerView } from '../play/view.ts';
 
 /** After this long, a solo player is taken to be ignoring a letter. */
 const IGNORED_MS = 120_000;
-/** In a campaign, a bot leaves the retries to the people who are officers, and only steps in after this long. */
-const RESCUE_MS = 120_000;
 
 /** Replaces a bot's usual timing. */
 interface Habits extends Partial<Pick<OfficerTemper, 'patience' | 'used'>> {
@@ -20,23 +17,10 @@ interface Habits extends Partial<Pick<OfficerTemper, 'patience' | 'used'>> {
 }
 
 export function botPolicy(view: PlayerView, table: BotTable<PlayerView>): BotPolicy<PlayerCommand> {
-  const { seat, header } = view;
   const timing = botTiming(view, table);
-  if (header.campaign === undefined) {
-    return {
-      hasTimeouts: !isAcceptor(seat),
-      next: (now) => (timing.isEarly(now) ? null : honestBot(view, timing.inCompany(), now)),
-    };
-  }
-  const army = armyOf(seat);
-  const wait = (): number => (table.people().some(isProposer) ? RESCUE_MS + 20_000 * army : timing.solo().patience);
-  const sitsOut = header.campaign.backOff?.starts[army - 1] === null;
   return {
-    hasTimeouts: true,
-    next(now) {
-      const move = dueInCampaign(view, now, wait());
-      return sitsOut && move?.type === 'prepare' && now < wait() ? null : move;
-    },
+    hasTimeouts: !isAcceptor(view.seat),
+    next: (now) => (timing.isEarly(now) ? null : honestBot(view, timing.inCompany(), now)),
   };
 }
 

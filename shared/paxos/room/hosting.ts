@@ -5,11 +5,10 @@ import type { HostingDefinition, PartViews } from '../../room/hosting.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
-import { isMoveDue, isRaidDue } from '../play/mission.ts';
+import { isMoveDue } from '../play/mission.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import { botPolicy } from './bot-policy.ts';
-import { dealNight } from './nights.ts';
 import type { Seat } from '../../game/seats.ts';
 import type { SeatOrders } from '../play/stage.ts';
 
@@ -41,17 +40,14 @@ type Types = { move: PlayerCommand; event: GameEvent; view: PlayerView; state: G
 
 export const hosting: HostingDefinition<Types> = {
   move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
-  dealNight,
   forGame(state) {
-    const { raid, stage = {} } = state.header;
+    const { stage = {} } = state.header;
     const parts: PartViews = new Map(
       Object.entries<SeatOrders>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
     );
     return {
       newBot: botPolicy,
-      isMoveDue: (one, now) => isMoveDue(state, one, now),
-      hunchAnswer: () => state.referee.chosen.length > 0,
-      takeRaid: () => (raid !== undefined && isRaidDue(state, raid) ? raid : null),
+      isMoveDue: (one) => isMoveDue(state, one),
       parts: () => parts,
     };
   },

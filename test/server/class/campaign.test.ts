@@ -32,6 +32,9 @@ beforeAll(async () => {
   await live.teach({ type: 'plan', steps: STEPS });
   await live.pass(2);
   await live.teach({ type: 'step', from: 0, to: 1, campaign: true });
+  await passUntil(isOn(2));
+  // Only older pages make hunches. Nothing is chosen as a night begins, so this one is wrong.
+  expect(await send('arrange', { id: 'an-early-hunch', command: { type: 'hunch', yes: true } })).toEqual({ ok: true });
   await passUntil(() => room?.campaign?.nights[4]?.stars);
   nights = [];
   for (const night of room.campaign.nights) {
@@ -60,7 +63,7 @@ test('a student commands the red army on the last night, and makes catches', () 
   expect(nights[4].record.events.some(({ byRed }) => byRed)).toBe(true);
 });
 
-test('moves are recorded on every night, and random hunches cost nothing', async () => {
+test('moves are recorded on every night, and wrong hunches cost nothing', async () => {
   const hunches = nights.flatMap(({ players }) => players.map((player) => player.hunches));
   expect(hunches.some(({ right, of }) => right < of)).toBe(true);
   const { marks } = await live.ask('marks', { scope: { meeting: 1 } });

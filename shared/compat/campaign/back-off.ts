@@ -4,8 +4,20 @@
  */
 import type { NightRules } from '../../game/header.ts';
 import { armyOf, type Seat } from '../../game/seats.ts';
-import type { SentLetter } from '../events.ts';
-import type { PlayerCommand } from './commands.ts';
+import type { SentLetter } from '../../paxos/events.ts';
+import type { PlayerCommand } from '../../paxos/play/commands.ts';
+
+/** How long officers must wait, so that they don't drown the generals in letters. */
+export interface BackOff {
+  /** When each officer may start its first ballot, army 1 first. Null for a bot that leaves the night to people. */
+  readonly starts: readonly (number | null)[];
+  /** The time that each officer gets for a later ballot before the next one may outbid it. */
+  readonly turn: number;
+  /** Before the same letter may be sent again. */
+  readonly resend: number;
+}
+
+export const backOffIn = ({ campaign }: Sender['header']): BackOff | undefined => campaign?.backOff;
 
 /** When one seat sent what, in game time. */
 export interface Sendings {
@@ -26,7 +38,7 @@ export function noteSending({ ballots, letters }: Sendings, letter: SentLetter, 
 }
 
 export interface Sender {
-  readonly header: { readonly armies: number; readonly campaign?: NightRules };
+  readonly header: { readonly armies: number; readonly campaign?: NightRules & { readonly backOff?: BackOff } };
   readonly seat: Seat;
   readonly sendings: Sendings;
 }
@@ -34,7 +46,7 @@ export interface Sender {
 /** The game time from which this move is allowed. Only a new ballot or a repeated letter ever has to wait. */
 export function notBefore(sender: Sender, command: PlayerCommand): number {
   const { header, sendings } = sender;
-  const backOff = header.campaign?.backOff;
+  const backOff = backOffIn(header);
   if (backOff === undefined || !('to' in command)) return 0;
   if (command.type === 'prepare' && !sendings.ballots.has(command.n)) return nextBallotAt(sender);
   const sent = command.to.flatMap((to) => sendings.letters.get(keyOf(command.type, to, command)) ?? []);
@@ -42,8 +54,8 @@ export function notBefore(sender: Sender, command: PlayerCommand): number {
 }
 
 /** The first ballots overlap, which makes the rivalry. If all retry as soon as they may, the later ones take turns. */
-export function nextBallotAt({ header: { campaign }, seat, sendings: { ballots } }: Sender): number {
-  const { starts = [], turn = 0 } = campaign?.backOff ?? {};
+export function nextBallotAt({ header, seat, sendings: { ballots } }: Sender): number {
+  const { starts = [], turn = 0 } = backOffIn(header) ?? {};
   const rivals = starts.filter((start) => start !== null);
   const last = rivals.at(-1) ?? 0;
   // A latecomer who takes over from a bot without a start goes last.

@@ -1,10 +1,10 @@
 /** The five nights of a campaign of Paxos. Times are milliseconds of game time; `bench -- campaign` measures their effect. */
 import type { Dice } from '../../game/dice.ts';
-import type { BackOff } from '../../game/header.ts';
 import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../../game/network.ts';
 import { acceptorsOf, isAcceptor, isProposer, proposersOf, quorumOf, type Seat } from '../../game/seats.ts';
 import type { DealtNight, NightTable } from '../../room/hosting.ts';
-import { outline } from '../outline.ts';
+import { outline } from '../../paxos/outline.ts';
+import type { BackOff } from './back-off.ts';
 
 interface Stage extends NightTable {
   readonly dice: Dice;
@@ -69,7 +69,7 @@ export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot
     },
     pace: isAlone ? [800, 1600] : [5000, 9000],
     night: red ? raceFor(stage) : NIGHT_MS + extraFor(armies),
-    backOff: backOffFor(stage, red ? RED_LEAD_MS : lead),
+    rules: { backOff: backOffFor(stage, red ? RED_LEAD_MS : lead) },
     ...(red && { catches: MAJORITIES_STOPPED * (armies - quorumOf(armies) + 1) }),
     ...(raid && { raid }),
   };

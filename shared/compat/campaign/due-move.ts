@@ -1,16 +1,16 @@
 /** What a night of a campaign asks of a seat, judged by that seat's own view. */
 import { isAcceptor } from '../../game/seats.ts';
 import { notBefore } from './back-off.ts';
-import { dutifully, orderAsTold, unanswered } from './bots/general-bot.ts';
-import { officerBot } from './bots/officer-bot.ts';
-import type { PlayerCommand } from './commands.ts';
-import type { PlayerView } from './view.ts';
+import { dutifully, orderAsTold, unanswered } from '../../paxos/play/bots/general-bot.ts';
+import { officerBot } from '../../paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import type { NightView } from './protocol.ts';
 
 /** The officer gives the army's order. Its announcement may have been caught, so the general steps in after this long. */
 const OFFICER_ORDERS_MS = 20_000;
 
 /** The correct move that is due at this game time. A retry is due only after `patience` without progress. */
-export function dueInCampaign(view: PlayerView, now: number, patience = Infinity): PlayerCommand | null {
+export function dueInCampaign(view: NightView, now: number, patience = Infinity): PlayerCommand | null {
   if (view.ended || view.down) return null;
   if (!isAcceptor(view.seat)) {
     const move = officerBot(view, { wish: view.header.wish ?? '06:00', patience }, now);

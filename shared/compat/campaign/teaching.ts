@@ -1,0 +1,29 @@
+/** A night of Paxos's campaign in a class. */
+import { isProposer } from '../../game/seats.ts';
+import type { teaching as paxosTeaching } from '../../paxos/class/teaching.ts';
+import { patienceOf } from '../../paxos/play/patience.ts';
+import { newSendings, nextBallotAt } from './back-off.ts';
+import { dueInCampaign } from './due-move.ts';
+import type { NightView } from './protocol.ts';
+
+/** An officer had no task in a night that ended before their turn, and a simulated student waits for that turn. */
+export function withTurns(teaching: typeof paxosTeaching): typeof paxosTeaching {
+  const { marking, playing } = teaching;
+  return {
+    ...teaching,
+    marking: {
+      ...marking,
+      hadTask(record, seat) {
+        const turn = isProposer(seat) ? nextBallotAt({ header: record.header, seat, sendings: newSendings() }) : 0;
+        return (record.events.at(-1)?.at ?? 0) >= turn && marking.hadTask(record, seat);
+      },
+    },
+    playing: {
+      ...playing,
+      nextMove: (view, now) =>
+        view.header.campaign === undefined
+          ? playing.nextMove(view, now)
+          : dueInCampaign(view as NightView, now, patienceOf(view)),
+    },
+  };
+}
