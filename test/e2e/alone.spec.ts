@@ -12,9 +12,9 @@ test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 test('one press starts a campaign with bots, which survives a reload and leaves the name empty', async ({ page }) => {
   const player = new Person(page, 'Player');
   await page.goto('/');
+  await page.getByRole('group', { name: 'Protocol' }).getByText('Two-phase commit').click();
   await player.button('Play with bots').click();
-  await player.atTable('P1');
-  await ask(player, 1);
+  await expect(page.getByRole('heading', { name: 'Ask every general whether they’re ready' })).toBeVisible();
   await player.button('Menu').click();
   await player.button('End now').click();
   await player.button('Yes, end it now').click();
@@ -93,8 +93,8 @@ test.describe('by keyboard', () => {
 });
 
 test('a game that is played alone goes on at the server, from where it stands', async ({ page }) => {
-  await page.goto('/');
-  await page.getByRole('button', { name: 'Play with bots' }).click();
+  await page.goto('/lessons/one-officer');
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
   // A room of this browser.
   await page.waitForURL(/\/room\/0/);
   await page.getByRole('button', { name: 'Menu' }).click();

@@ -140,9 +140,12 @@ test('an invalid script is refused line by line, and a valid one is kept', async
   await expect(script).toHaveValue(/"from":"P1"/);
 });
 
-test('one tap plays with bots; the host ends it, reads the verdict and keeps the record', async ({ page }) => {
-  await page.goto('/');
-  await page.getByRole('button', { name: 'Play with bots' }).click();
+test('the host plays with bots, ends the game, reads the verdict and keeps the record', async ({ page }) => {
+  const host = new Person(page, 'Ada');
+  await host.open();
+  await host.sit('P1');
+  await page.getByRole('button', { name: /^Put bots in/ }).click();
+  await host.button('Start game').click();
   await expect(page.getByRole('heading', { name: 'officer 1', level: 1 })).toBeVisible();
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
