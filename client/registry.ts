@@ -5,6 +5,7 @@ import { Lazy } from './browser/lazy.svelte.ts';
 import { cast as paxosCast } from './paxos/words/cast.ts';
 import type { Offered } from './protocol.ts';
 import { cast as twoPhaseCommitCast } from './two-phase-commit/cast.ts';
+import { cast as marchCast } from './paxos/march/cast.ts';
 
 export const OFFERED: readonly Offered[] = [
   {
@@ -18,5 +19,11 @@ export const OFFERED: readonly Offered[] = [
     cast: twoPhaseCommitCast,
     table: new Lazy(() => import('./two-phase-commit/table.ts')),
     full: new Lazy(() => import('./two-phase-commit/index.ts')),
+  },
+  {
+    outline: marchCast.outline,
+    cast: marchCast,
+    table: new Lazy(() => import('./paxos/march/table.ts')),
+    full: new Lazy(() => import('./paxos/march/index.ts')),
   },
 ];

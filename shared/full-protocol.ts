@@ -87,6 +87,10 @@ function defaultSettingsSchema(
       ['mission'],
     ),
     v.check(({ campaign, lesson }) => campaign === undefined || (lesson === undefined && outline.nights !== undefined)),
+    v.forward(
+      v.check(({ campaign }) => campaign !== undefined || outline.campaignOf === undefined),
+      ['campaign'],
+    ),
     v.transform((settings) => withFirstNight(settings)),
   );
 }

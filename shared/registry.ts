@@ -2,5 +2,6 @@
 import type { Protocols } from './full-protocol.ts';
 import { paxos } from './paxos/index.ts';
 import { twoPhaseCommit } from './two-phase-commit/index.ts';
+import { hosted as march } from './paxos/march/hosted.ts';
 
-export const PROTOCOLS: Protocols = [paxos, twoPhaseCommit];
+export const PROTOCOLS: Protocols = [paxos, twoPhaseCommit, march];

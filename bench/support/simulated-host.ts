@@ -42,8 +42,8 @@ export class SimulatedHost {
   }
 
   /** Lets commits and frames go through while the clock stands still. */
-  async settle(): Promise<void> {
-    for (let turns = 0; turns < 8; turns += 1) await turn();
+  async settle(most = 8): Promise<void> {
+    for (let turns = 0; turns < most; turns += 1) await turn();
   }
 
   #newHost(): Host {

@@ -14,11 +14,14 @@
   import Term from '../parts/Term.svelte';
 
   /** A notebook on a desk. A changed entry is struck out, never removed. */
-  let { lines, children }: { lines: readonly Line[]; children?: Snippet } = $props();
+  let { lines, heading, children }: { lines: readonly Line[]; heading?: string | undefined; children?: Snippet } =
+    $props();
 </script>
 
 <section aria-label={m.general_notebook()}>
-  <p class="eyebrow" aria-hidden="true">{m.general_notebook()}<Term of={m.terms_storage()} /></p>
+  <p class="eyebrow" aria-hidden="true">
+    {m.general_notebook()}{#if heading}<b>{` · ${heading}`}</b>{/if}<Term of={m.terms_storage()} />
+  </p>
   <dl>
     {#each lines as { label, entry, struck = '' } (label)}
       <div>

@@ -13,16 +13,23 @@
     words: string;
     /** The textbook's name for the letter. */
     term?: string;
+    /** The writer, if it isn't the seat's player. */
+    sender?: string | undefined;
     children?: Snippet;
   }
-  let { from, kind, words, term, children }: Props = $props();
+  let { from, kind, words, term, sender, children }: Props = $props();
 
   const cast = castHere();
 </script>
 
-<article class="slip a{cast.army(from)}" aria-label={m.board_letter_from({ who: cast.label(from), letter: kind })}>
+<article
+  class="slip a{sender === undefined ? cast.army(from) : 0}"
+  aria-label={m.board_letter_from({ who: sender ?? cast.label(from), letter: kind })}
+>
   <p class="sender" data-cuts>
-    <Badge seat={from} /><b class:capital={cast.player(from) === null}>{cast.label(from)}</b>
+    {#if sender === undefined}<Badge seat={from} />{/if}<b class:capital={cast.player(from) === null}>
+      {sender ?? cast.label(from)}
+    </b>
     {#if term !== undefined}<span class="phase"><Term of={term} below always /></span>{/if}
   </p>
   <p class="words"><b>{kind}:</b> {words}</p>

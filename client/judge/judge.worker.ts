@@ -6,11 +6,13 @@ import { protocol as paxos } from '../../shared/paxos/protocol.ts';
 import { outline as twoPhaseCommit } from '../../shared/two-phase-commit/outline.ts';
 import { readText } from '../browser/read-file.ts';
 import { channelTo } from '../browser/worker-channel.ts';
+import { outline as march } from '../../shared/paxos/march/outline.ts';
 
 /** Most records are of Paxos, so it is part of this file, which saves the worker a second request. */
 const PROTOCOLS = [
   { outline: paxos.outline, load: () => Promise.resolve({ protocol: paxos }) },
   { outline: twoPhaseCommit, load: () => import('../../shared/two-phase-commit/protocol.ts') },
+  { outline: march, load: () => import('../../shared/paxos/march/protocol.ts') },
 ];
 
 async function judgeFile(content: Blob | string): Promise<Judged> {

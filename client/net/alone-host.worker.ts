@@ -13,8 +13,9 @@ import type { WorkerConnect, WorkerUnsaved } from './alone-worker-messages.ts';
 import { AloneSession, type AloneDeps } from './alone-request-handlers.ts';
 import { createRoomHost, type RoomHost } from '../../shared/host/room-host.ts';
 import type { Store } from '../../shared/host/base/store.ts';
+import { hosted as march } from '../../shared/paxos/march/hosted.ts';
 
-const PROTOCOLS = [paxos, twoPhaseCommit];
+const PROTOCOLS = [paxos, twoPhaseCommit, march];
 
 const SWEEP_MS = 60_000;
 /** Delays the deletion of old games, so that the page loads first. */

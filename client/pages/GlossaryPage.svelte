@@ -9,6 +9,7 @@
   import GlossaryTable from '../paxos/lessons/GlossaryTable.svelte';
   import RuleLines from '../lessons/RuleLines.svelte';
   import { offeredProtocols } from '../protocol.ts';
+  import { subjectsAmong } from '../../shared/game/outline.ts';
 
   type Entries = readonly (readonly [name: () => string, means: () => string])[];
 
@@ -48,7 +49,7 @@
 
   onMount(showFragment);
 
-  const protocols = offeredProtocols();
+  const protocols = subjectsAmong(offeredProtocols());
 </script>
 
 {#snippet defined(definitions: readonly Definition[])}

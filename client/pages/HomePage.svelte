@@ -30,6 +30,7 @@
   import { protocolIdOf, protocolIn } from '../../shared/game/protocol-id.ts';
   import { campaignSettings } from '../../shared/room/campaign.ts';
   import TextField from '../parts/TextField.svelte';
+  import { campaignOutline, subjectsAmong } from '../../shared/game/outline.ts';
 
   type Action = 'play' | 'open';
 
@@ -67,14 +68,17 @@
       playWithBots(
         name.trim() || m.home_player(),
         'needed',
-        campaignSettings(protocolIn(offered, { protocol }).outline),
+        campaignSettings(campaignOutline(offered, protocolIn(offered, { protocol }).outline)),
       ),
     );
 
   async function open(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     nameMissing = asksName && name.trim() === '';
-    if (name.trim() !== '') return go('open', () => openRoom(name, campaignSettings(protocolIn(offered, {}).outline)));
+    if (name.trim() !== '')
+      return go('open', () =>
+        openRoom(name, campaignSettings(campaignOutline(offered, protocolIn(offered, {}).outline))),
+      );
     asksName = true;
     await tick();
     document.getElementById('host-name')?.focus();
@@ -115,7 +119,7 @@
           <Choice
             inline
             legend={m.lobby_protocol()}
-            options={offered.map(({ outline, cast }) => [outline.id, cast.title()])}
+            options={subjectsAmong(offered).map(({ outline, cast }) => [outline.id, cast.title()])}
             value={protocol}
             onchange={(id: string) => (protocol = id)}
           />

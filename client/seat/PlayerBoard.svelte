@@ -331,18 +331,6 @@
     display: grid;
     gap: 0.375rem;
   }
-  /* Takes the taps that come just after the desk has changed. They were meant for what was there before. */
-  .settling {
-    position: absolute;
-    inset: 0;
-    visibility: hidden;
-    animation: settle var(--t-settle) step-end;
-  }
-  @keyframes settle {
-    from {
-      visibility: visible;
-    }
-  }
   .bar {
     grid-area: bar;
   }

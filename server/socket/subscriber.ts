@@ -6,6 +6,7 @@ import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LastViews } from '../../shared/wire/view-patches.ts';
 import {
+  MARCH_SINCE,
   PROTOCOLS_SINCE,
   type ClientToServer,
   type LogFrame,
@@ -46,10 +47,14 @@ function forceReconnect({ conn }: Socket): void {
   conn.close();
 }
 
-/** Whether this client would take a room of another protocol for one of Paxos. */
+const KNOWN_SINCE: Readonly<Record<string, number>> = { march: MARCH_SINCE };
+
+/** Whether this client doesn't know the room's protocol, or would take it for Paxos. */
 export function isTooOld({ handshake }: Socket, settings: Named, game: Named = {}): boolean {
-  const isNamed = (named: Named): boolean => protocolField(named).protocol !== undefined;
-  return Number(handshake.auth['version']) < PROTOCOLS_SINCE && (isNamed(settings) || isNamed(game));
+  const version = Number(handshake.auth['version']);
+  return [settings, game]
+    .map(protocolField)
+    .some(({ protocol }) => protocol !== undefined && version < (KNOWN_SINCE[protocol] ?? PROTOCOLS_SINCE));
 }
 
 interface Owner {

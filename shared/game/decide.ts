@@ -60,6 +60,8 @@ function eventsFor(protocol: Protocol, state: GameState, command: EngineCommand,
   if (actor.role === 'red' && state.header.campaign !== undefined) return catchMessenger(state, command, at);
   switch (command.type) {
     case 'arrive': {
+      const happening = protocol.nextHappening(state);
+      if (happening !== null && happening.at <= at) return happening.events;
       const arrived = arrivals(state, at);
       return [...arrived, ...recoveries(state, at), ...nightfall(protocol, state, arrived, at), ...ending(state, at)];
     }

@@ -38,7 +38,8 @@ export function departures(
       if (line && matches(match, letter)) line.met += 1;
     });
     if (isAtOnce(protocol, state, letter)) continue;
-    const messengers = messengersFor(valley, chanceOfNext(state, letter), letter, at, progress);
+    const drawn = messengersFor(valley, chanceOfNext(state, letter), letter, at, progress);
+    const messengers = protocol.dispatch(state, letter, drawn, acts, at);
     for (const { copy, due, fate, until } of directed(protocol, state, letter, messengers, at)) {
       happened.push({ type: 'departed', letter: letter.id, copy, due, fate, until });
     }

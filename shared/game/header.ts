@@ -43,8 +43,8 @@ export interface Parent {
 
 /** What everyone may know about a night of a campaign. All times are milliseconds of game time. */
 export interface NightRules {
-  /** When last orders are called. */
-  readonly ends: number;
+  /** When last orders are called. Left out if the night has no clock. */
+  readonly ends?: number;
   /** How many messengers the red army may catch. Set only if a person commands it. */
   readonly catches?: number;
 }

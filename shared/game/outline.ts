@@ -24,6 +24,10 @@ export interface Outline {
   readonly nights?: readonly string[];
   /** The night on which one of the players is drafted to command the red army. */
   readonly redNight?: string;
+  /** This is played only as the campaign of the protocol with that id, whose rules it shares. Lists of protocols omit it. */
+  readonly campaignOf?: string;
+  /** Nobody can take the red army's seat. */
+  readonly noRedSeat?: true;
   /** For a protocol with questions. */
   readonly syllabus?: Syllabus;
   /** The ids of its puzzles, in the order of the course. No two protocols share one. */
@@ -60,6 +64,15 @@ export interface Syllabus {
 
 /** Protocols, for code that reads only their outlines. */
 export type Outlined = readonly { readonly outline: Outline }[];
+
+/** The protocols that a user chooses between. */
+export const subjectsAmong = <P extends Outlined[number]>(protocols: readonly P[]): readonly P[] =>
+  protocols.filter(({ outline }) => outline.campaignOf === undefined);
+
+/** What a room plays as this protocol's campaign. */
+export function campaignOutline(protocols: Outlined, of: Outline): Outline {
+  return protocols.find(({ outline }) => outline.campaignOf === of.id)?.outline ?? of;
+}
 
 /** Whether breaking this rule is a mistake. For stored data that has only the rule's id. */
 export function isMistakeIn({ rules }: Outline, rule: RuleId): boolean {

@@ -14,8 +14,9 @@ import type { Refusal } from './refusal.ts';
 import type { LetterRule, Step, Turn } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 import type { GameState, Referee, SceneState } from './state.ts';
-import { isClean, type JudgedEvent, type Stars, type Verdict } from './verdict.ts';
+import { isClean, type JudgedEvent, type Progress, type Stars, type Verdict } from './verdict.ts';
 import { blankView, followInView, type PlayerView } from './view.ts';
+import type { Messenger } from './network.ts';
 
 /** A protocol's types as the engine sees them. A protocol names narrower ones, and `defineProtocol` erases them. */
 export interface ErasedTypes {
@@ -61,6 +62,17 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
   /** Whether these arrivals bring dawn forward, in a game that has a `night`. */
   readonly bringsDawn?: (state: T['state'], arrivals: readonly UnstampedEvent[]) => boolean;
 
+  /** Changes the messengers that the network has drawn for a letter of these acts. */
+  readonly dispatch?: (
+    state: T['state'],
+    letter: T['letter'],
+    drawn: readonly Messenger[],
+    acts: readonly T['act'][],
+    at: number,
+  ) => readonly Messenger[];
+  /** What will happen next without anybody's move. Once its events are applied, it must not be returned again. */
+  readonly nextHappening?: (state: T['state']) => Happening<T['act']> | null;
+
   /** A referee follows a running game, so that a wrong move can be blocked or shown at once. */
   readonly newReferee?: (header: T['header']) => T['referee'];
   /** Gets every event, after the engine. It advances the referee, and with it the message log. */
@@ -78,10 +90,18 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
   readonly viewEvent?: (view: T['view'], event: T['seen']) => void;
 
   readonly stars?: (verdict: T['verdict']) => Stars;
+  readonly progress?: (verdict: T['verdict']) => Progress | null;
+  /** For a game of many instances: an ordinary record of each. Its id is the game's, a dot and its number from 1. */
+  readonly instances?: (record: SessionRecord<T['recordHeader']>) => readonly SessionRecord[];
   /** What held after each event, for `judge --timeline`. */
   readonly timeline?: (record: SessionRecord<T['recordHeader']>) => Iterable<object>;
   /** For a protocol with lessons. */
   readonly scenes?: Scenes<T>;
+}
+
+export interface Happening<Event = UnstampedEvent> {
+  readonly at: number;
+  readonly events: readonly Event[];
 }
 
 export type Protocol = Required<ProtocolDefinition>;
@@ -95,6 +115,10 @@ export function defineProtocol<Own extends Partial<Types>>(typed: ProtocolDefini
     endsWith: () => false,
     dawnAfter: () => null,
     bringsDawn: () => false,
+    dispatch: (_state, _letter, drawn) => drawn,
+    nextHappening: () => null,
+    progress: () => null,
+    instances: () => [],
 
     newReferee: ({ armies }) => ({ messages: newMessageLog(armies) }),
     evolve: ({ referee }, event) => addToLog(referee.messages, event),

@@ -31,5 +31,9 @@ export type RefusalCode =
   | 'no-catches'
   /** In a campaign, an officer has to wait `seconds` before sending this. */
   | 'too-soon'
+  /** On the march, the officer has only `home` messengers at hand. */
+  | 'too-few-messengers'
+  /** On the march, the road has only `forts` forts. */
+  | 'unknown-fort'
   /** Acts that SPEC.md calls impossible, and fields of the wrong shape. */
   | RecordErrorCode;

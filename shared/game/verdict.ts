@@ -64,6 +64,14 @@ export interface Stars {
   readonly clean: boolean;
 }
 
+/** How far the army got, in a game of many instances. */
+export interface Progress {
+  readonly taken: number;
+  readonly of: number;
+  /** The seed with which others can play the same game. */
+  readonly road: string;
+}
+
 export function countStars({ agreed, together, clean }: Stars): number {
   return Number(agreed) + Number(together) + Number(clean);
 }

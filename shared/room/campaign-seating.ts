@@ -53,8 +53,10 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
   const seated = [...chairs].flatMap(([seat, { member }]) => (member === null ? [] : [[member, seat] as const]));
   const people = [...seated.map(([member]) => member), ...(red === null ? [] : [red])];
   const programs = programSeats(room);
-  const keepsRed = red !== null && (!movesOn || people.length === 1 || redIn(room.nights.at(-1)) !== red);
-  const draftsRed = !keepsRed && hasRedArmy(outline, room, mission, people.length - programs.length);
+  const keepsRed =
+    !outline.noRedSeat && red !== null && (!movesOn || people.length === 1 || redIn(room.nights.at(-1)) !== red);
+  const draftsRed =
+    !outline.noRedSeat && !keepsRed && hasRedArmy(outline, room, mission, people.length - programs.length);
   const blue = people.length - (keepsRed || draftsRed ? 1 : 0);
   // The first night keeps the size that the host has chosen, and a program keeps its seat.
   const least = Math.max(movesOn ? 0 : settings.armies, ...programs.map(armyOf));

@@ -33,7 +33,7 @@ export function decideRoom(
     case 'sit':
       return sit(outline, room, by, command);
     case 'command':
-      return takeRed(room, by);
+      return outline.noRedSeat ? refuse('unknown-seat') : takeRed(room, by);
     case 'stand':
       return done(...(sightOf(room, by) === null ? [] : [{ type: 'stood', member: by } as const]));
     case 'leave':

@@ -2,7 +2,7 @@
 import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RoomSettings } from './settings.ts';
-import type { Stars } from '../game/verdict.ts';
+import type { Progress, Stars } from '../game/verdict.ts';
 
 /** A pseudonym, `m1`, `m2` … Names are stored separately, so they can be deleted without changing any log. */
 export type Member = string;
@@ -43,6 +43,7 @@ export interface Score {
   readonly stars: Stars;
   /** In milliseconds of game time. */
   readonly length: number;
+  readonly progress?: Progress;
 }
 
 export type RoomEvent =

@@ -30,6 +30,9 @@ export interface NightTable {
   readonly armies: number;
   /** The seats in which people play. */
   readonly people: readonly Seat[];
+  readonly settings: RoomSettings;
+  /** The header of the room's last game. */
+  readonly previous: Header | null;
   /** A person commands the red army. */
   readonly red: boolean;
   /** The room's last few nights: their lengths in game time, and whether a person commanded the red army. */
@@ -38,8 +41,10 @@ export interface NightTable {
 
 /** It replaces the room's settings in the game's header. A protocol may add its own secrets. */
 export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<NightRules, 'ends'> {
-  /** The game time at which last orders are called. */
-  readonly night: number;
+  /** The game time at which last orders are called. Left out for a night without a clock. */
+  readonly night?: number;
+  /** How long last orders take, if not the usual time. */
+  readonly dawn?: number;
   /** The protocol's own additions to the header's `campaign`, which every player sees. */
   readonly rules?: object;
 }
@@ -51,6 +56,8 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly isMoveDue?: (seat: Seat, now: number) => boolean;
   /** The seat that the mission raids at this moment, if any. It names each raid only once. */
   readonly takeRaid?: () => Seat | null;
+  /** How long an idle player and an absent one may leave a move undone, in game time, if not the usual times. */
+  readonly coverAfter?: { readonly idle: number; readonly absent: number };
   /** Gets every event, after the engine. */
   readonly follow?: (event: Narrowed<T>['event']) => void;
   /** Returns the same objects until a part changes, so that its player needs no update. */

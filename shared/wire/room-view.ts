@@ -2,7 +2,7 @@
 import type { Parent, PlayerHeader } from '../game/header.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Stars, RuleId } from '../game/verdict.ts';
+import type { Progress, Stars, RuleId } from '../game/verdict.ts';
 import type { Member, Reaction } from '../room/events.ts';
 import type { PartView } from '../room/hosting.ts';
 import type { RoomSettings } from '../room/settings.ts';
@@ -88,6 +88,8 @@ export interface NightView {
   readonly number: number;
   /** Null for a moment, while the game is judged. */
   readonly stars: Stars | null;
+  /** Present for a night of the march, once it is judged. `length` is in milliseconds of game time. */
+  readonly progress?: Progress & { readonly length: number };
   /** This member may have its record. */
   readonly open: boolean;
   readonly players: readonly NightPlayer[];

@@ -26,7 +26,7 @@ import type { PatchFrame } from './view-patches.ts';
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
  * refuse that request. Pages back to the oldest version are served. All others are refused with `old-version`.
  */
-export const WIRE_VERSION = 6;
+export const WIRE_VERSION = 7;
 export const OLDEST_WIRE_VERSION = 1;
 /** The first version whose clients can answer the questions of a scene. */
 export const SCENES_SINCE = 2;
@@ -44,6 +44,8 @@ export const ABSENCE_SINCE = 5;
 export const ONE_ROTATION_SINCE = 5;
 /** The first version whose clients are sent the adjustments of records, and the activities behind a mark. */
 export const MARK_DETAILS_SINCE = 5;
+/** The first version whose clients know the march. */
+export const MARCH_SINCE = 7;
 
 /** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
 export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;

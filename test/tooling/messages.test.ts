@@ -215,6 +215,8 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'no-messenger': ['copy', 'id'],
   'too-soon': ['seconds'],
   'no-catches': [],
+  'too-few-messengers': ['home'],
+  'unknown-fort': ['forts'],
   'class-seats': [],
   'partner-writes': [],
   'unknown-class': ['code'],

@@ -16,20 +16,37 @@
 
   /** A general's open letter beside the notebook. What is written counts once the answer is stamped. */
   interface Props {
-    play: PlayerGame;
+    play: Pick<PlayerGame, 'view' | 'notebooks'>;
     letter: Request | null;
-    submission: Submission;
+    submission: Pick<Submission, 'pending' | 'submit' | 'remind' | 'dismiss'>;
     drafts: Drafts;
     /** Whether the letter can be left without a reply. */
     offersSilence: boolean;
     /** The move whose taps are pointed at. */
     shown: PlayerCommand | null;
     onaside: (id: string) => void;
+    /** On the march: the letter's writer if it isn't the seat's player, the notebook's page, and how the reply travels. */
+    sender?: string | undefined;
+    heading?: string;
+    post?: Snippet;
     /** Without a letter, these take its place and that of its stamps. */
     instead: Snippet;
     children: Snippet;
   }
-  let { play, letter, submission, drafts, offersSilence, shown, onaside, instead, children }: Props = $props();
+  let {
+    play,
+    letter,
+    submission,
+    drafts,
+    offersSilence,
+    shown,
+    onaside,
+    sender,
+    heading,
+    post,
+    instead,
+    children,
+  }: Props = $props();
 
   /** Each letter has drafts of its own: one for each line of the notebook, and one for what is enclosed. */
   type Part = keyof Page | 'report';
@@ -113,6 +130,7 @@
     {#key letter.id}
       <Slip
         from={letter.from}
+        {sender}
         kind={kindWords(letter.kind)}
         term={letter.kind === 'prepare' ? m.terms_phase_prepare() : m.terms_phase_accept()}
         words={letter.kind === 'prepare' ? m.letter_prepare_means() : m.letter_accept_means()}
@@ -132,6 +150,7 @@
     {/key}
   {/if}
   <Notebook
+    {heading}
     lines={[
       lineOf(m.notebook_promised(), ({ promised }) => (promised === 0 ? '' : ballotLabel(promised))),
       lineOf(m.notebook_accepted(), ({ accepted }) => (accepted === null ? '' : pairSign(accepted))),
@@ -150,6 +169,7 @@
 {:else}
   {@const kind = right === null ? '' : (right.reply?.kind ?? null)}
   <Row label={m.desk_reply()} bare>
+    {@render post?.()}
     <Stamp
       title={letter.kind === 'prepare' ? m.stamp_promise() : m.stamp_accept()}
       hinted={kind === 'promise' || kind === 'accepted'}

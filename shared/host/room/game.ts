@@ -97,11 +97,12 @@ export class Game {
     );
   }
 
-  /** A new session: its header is the first line to append. The players are seated after a scene's prologue. */
+  /** A new session: its header is the first line to append. The players are seated after any prologue. */
   static begin(options: GameOptions, chairs: ReadonlyMap<Seat, Chair>): Game {
     const game = new Game(options, 0);
     game.#stream.begin(options.header);
     playPrologue(game.protocol, game.#state, game.#add);
+    if (game.protocol.nextHappening(game.#state)?.at === 0) game.#decide({ type: 'arrive' }, { role: 'clock' }, 0);
     game.#setTime(game.#state.at);
     for (const [seat, { member, ...playedBy }] of chairs) {
       game.#decide({ type: 'seat', seat, player: member, ...playedBy }, { role: 'room' }, game.now());
@@ -216,8 +217,11 @@ export class Game {
   /** How long until a messenger arrives, in milliseconds of game time; null while nobody is due. */
   untilArrival(): number | null {
     if (this.still) return null;
-    const next = nextDeadline(this.#state);
-    return next === null ? null : next - this.now();
+    const next = Math.min(
+      nextDeadline(this.#state) ?? Infinity,
+      this.protocol.nextHappening(this.#state)?.at ?? Infinity,
+    );
+    return next === Infinity ? null : next - this.now();
   }
 
   /** Executes a command and any arrivals that become due at once. Returns the refusal, or null. */

@@ -14,8 +14,7 @@ import type { RoomPresence } from './room-presence.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
 
 /** Milliseconds of game time until a bot takes over a due move from an idle player, and from an absent one. */
-const IDLE_MS = 60_000;
-const ABSENT_MS = 15_000;
+const COVER_AFTER = { idle: 60_000, absent: 15_000 };
 const CHECK_MS = 5000;
 /** How long a room without a campaign sees its result before the next mission, in milliseconds. */
 export const RESULT_MS = 15_000;
@@ -146,6 +145,7 @@ export class MissionTimers {
   };
 
   #coverIdle(game: Game): void {
+    const { idle, absent } = game.hosted.coverAfter ?? COVER_AFTER;
     for (const [seat, { member, bot }] of this.#pending.state.chairs) {
       if (member === null || bot || game.hosted.isMoveDue?.(seat, game.now()) !== true) {
         this.#dueSince.delete(seat);
@@ -153,7 +153,7 @@ export class MissionTimers {
       }
       const since = this.#dueSince.get(seat) ?? game.now();
       this.#dueSince.set(seat, since);
-      if (game.now() - since >= (this.#presence.tabsOf(member) > 0 ? IDLE_MS : ABSENT_MS)) this.#setBot(seat, true);
+      if (game.now() - since >= (this.#presence.tabsOf(member) > 0 ? idle : absent)) this.#setBot(seat, true);
     }
   }
 

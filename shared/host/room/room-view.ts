@@ -142,6 +142,7 @@ function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, view
     session,
     number: nightOf(outline, mission).number,
     stars: score?.stars ?? null,
+    ...(score?.progress && { progress: { ...score.progress, length: score.length } }),
     open: mayOpenNight(state, viewer, session),
     players: [...places].map(([member, place]) => ({ member, name: names.get(member) ?? null, place })),
   }));

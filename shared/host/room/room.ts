@@ -309,7 +309,8 @@ export class Room implements Running {
   async #score(game: Game): Promise<void> {
     const frame = await this.#deps.verdicts.of(game).catch(() => null);
     if (frame === null || this.gone) return;
-    const score = { stars: game.protocol.stars(frame.verdict), length: game.now() };
+    const progress = game.protocol.progress(frame.verdict);
+    const score = { stars: game.protocol.stars(frame.verdict), length: game.now(), ...(progress && { progress }) };
     this.#pending.runInternal({ type: 'score', session: game.session, score });
   }
 }

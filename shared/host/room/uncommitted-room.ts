@@ -120,7 +120,7 @@ export class UncommittedRoom {
     const { protocol } = this;
     const seed = ids.seed();
     const header = settings.campaign
-      ? nightHeader(protocol, this.state, session, seed)
+      ? nightHeader(protocol, this.state, this.#game?.header ?? null, session, seed)
       : gameHeader(protocol.outline, settings, session, seed);
     const options = { protocol, header, clock, sha256: ids.sha256, keep: limits.tailEvents, speed };
     this.#game = Game.begin({ ...options, red: ofClass !== null || red !== null }, chairs);
@@ -204,6 +204,7 @@ const LAST_ORDERS_MS = 20_000;
 function nightHeader(
   { outline, hosting }: FullProtocol,
   { settings, chairs, red, nights }: RoomState,
+  previous: GameHeader | null,
   session: string,
   seed: string,
 ): GameHeader {
@@ -212,12 +213,16 @@ function nightHeader(
   const earlier = nights
     .slice(-length)
     .flatMap((night) => (night.score === null ? [] : [{ length: night.score.length, red: redIn(night) !== null }]));
-  const table = { id, armies: settings.armies, people, red: red !== null, earlier };
+  const table = { id, armies: settings.armies, people, red: red !== null, earlier, settings, previous };
   const { catches, rules, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
   // Only the room's very first night is guided. Those who play again know the rules.
   const level = (settings.mission ?? 1) === 1 ? 'guided' : 'exam';
   return {
-    ...gameHeader(outline, { ...settings, ...dealt, level, dawn: LAST_ORDERS_MS }, session, seed),
-    campaign: { ends: dealt.night, ...(catches !== undefined && { catches }), ...rules },
+    ...gameHeader(outline, { ...settings, dawn: LAST_ORDERS_MS, ...dealt, level }, session, seed),
+    campaign: {
+      ...(dealt.night !== undefined && { ends: dealt.night }),
+      ...(catches !== undefined && { catches }),
+      ...rules,
+    },
   };
 }

@@ -1,0 +1,16 @@
+/** How the march and its nights are named. */
+import { outline } from '../../../shared/paxos/march/outline.ts';
+import { m } from '../../i18n/generated/messages.js';
+import { defineCast } from '../../words/protocol-words.ts';
+
+export const cast = defineCast({
+  outline,
+  title: m.march_title,
+  nights: {
+    first: [m.march_night_first, m.march_night_first_words],
+    road: [m.march_night_road, m.march_night_road_words],
+    storm: [m.march_night_storm, m.march_night_storm_words],
+    raids: [m.march_night_raids, m.march_night_raids_words],
+    turncoat: [m.march_night_turncoat, m.march_night_turncoat_words],
+  },
+});

@@ -1,0 +1,237 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { acceptorsOf, armyOf, quorumOf, type Acceptor } from '../../../../shared/game/seats.ts';
+  import { samePair, type Pair, type Reply } from '../../../../shared/paxos/letters.ts';
+  import { atFort, REPLACED_MS } from '../../../../shared/paxos/march/header.ts';
+  import { errandsOf, messengersHome, newNumber } from '../../../../shared/paxos/march/view.ts';
+  import Card from '../../../board/Card.svelte';
+  import Stamp from '../../../board/Stamp.svelte';
+  import { m } from '../../../i18n/generated/messages.js';
+  import Badge from '../../../parts/Badge.svelte';
+  import { castHere } from '../../../parts/cast.ts';
+  import Row from '../../../seat/Row.svelte';
+  import { ballotLabel, faceOf, letterLabel } from '../../words/letters.ts';
+  import { fortName } from '../words.ts';
+  import Messengers from './Messengers.svelte';
+  import type { AtDesk } from './Seat.svelte';
+
+  /** An officer's page for one fort: whom to write to, each general's reply, and the three moves. */
+  let { play, submission, fort, now }: AtDesk = $props();
+
+  const cast = castHere();
+  const { armies, march, wishes, level } = $derived(play.header);
+  const generals = $derived(acceptorsOf(armies));
+
+  // The view changes in place, so these are copies.
+  const page = $derived({ ...atFort(play.view.pages, fort) });
+  const ballot = $derived(page.ballot && { ...page.ballot });
+  const replies = $derived([...(ballot?.replies.values() ?? [])]);
+  const n = $derived(newNumber(page));
+
+  /** Each officer begins with another majority, which spreads the work. */
+  const majority = (): readonly Acceptor[] =>
+    generals.filter((one) => (armyOf(one) + armies - armyOf(play.seat)) % armies < quorumOf(armies));
+  let to = $state.raw(untrack(majority));
+  let pickedIds = $state.raw<readonly string[]>([]);
+
+  const picked = $derived(replies.filter(({ id }) => pickedIds.includes(id)));
+  const voteIn = (reply: Reply): Pair | null =>
+    reply.kind === 'promise' ? reply.accepted : reply.kind === 'accepted' ? reply : null;
+  const proof = $derived(picked.flatMap((reply) => voteIn(reply) ?? []).sort((a, b) => b.n - a.n)[0]);
+  const wish = $derived(atFort(wishes, fort));
+  const times = $derived([...new Set([wish, ...replies.flatMap((reply) => voteIn(reply)?.value ?? [])])]);
+  /** Only the guided night insists on a majority. */
+  const least = $derived(level === 'guided' ? quorumOf(armies) : 1);
+
+  function toggled<T>(items: readonly T[], item: T): readonly T[] {
+    submission.dismiss();
+    return items.includes(item) ? items.filter((one) => one !== item) : [...items, item];
+  }
+
+  function send(number: number, value: string | null, recipients = to): void {
+    const home = messengersHome(play.view, now);
+    const request = { fort, n: number, to: recipients };
+    if (recipients.length === 0) submission.remind(to.length === 0 ? m.march_pick_generals : m.march_all_answered);
+    else if (recipients.length > home) submission.remind(() => m.refusal_too_few_messengers({ home }));
+    else {
+      pickedIds = [];
+      submission.submit(value === null ? { type: 'prepare', ...request } : { type: 'accept', ...request, value });
+    }
+  }
+
+  function owesReply(general: Acceptor): boolean {
+    const kind = ballot?.replies.get(general)?.kind;
+    return kind === undefined || (kind === 'promise' && ballot?.value !== null);
+  }
+
+  function propose(value: string): void {
+    if (ballot === null || picked.length < least) submission.remind(m.desk_pick_promises);
+    else send(ballot.n, value);
+  }
+
+  function attack(): void {
+    const evidence = picked.filter((reply) => proof && samePair(voteIn(reply), proof)).map(({ id }) => id);
+    if (proof === undefined || evidence.length < least) submission.remind(m.desk_pick_proof);
+    else submission.submit({ type: 'attack', fort, n: proof.n, value: proof.value, evidence });
+  }
+
+  /** How the last trip to this general went, which is all that an officer learns of floods and long queues. */
+  function lastTrip(general: Acceptor): string {
+    const home = play.view.trips.findLast(({ letter }) => letter.to === general);
+    const lost = play.view.pending.findLast(({ letter, at }) => letter.to === general && now - at >= REPLACED_MS);
+    if (lost !== undefined && lost.at > (home?.at ?? 0)) return m.march_overdue();
+    return home === undefined ? '' : m.march_took({ seconds: Math.round(home.took / 1000) });
+  }
+
+  function awaited(general: Acceptor): string {
+    const isHere = (one: (typeof play.view.pending)[number]): boolean =>
+      one.fort === fort && one.letter.to === general && one.letter.n === ballot?.n;
+    if (errandsOf(play.view, now).some(isHere)) return m.march_awaited();
+    return play.view.pending.some(isHere) ? m.march_no_reply() : '';
+  }
+</script>
+
+<Messengers {play} {now} />
+<div class="title">
+  <h2 class="heading-4">{fortName(march, fort)}</h2>
+  <p class="small muted" data-cuts>
+    {#if page.order !== null}{m.march_tile_fallen({ who: cast.label(page.order.by), value: page.order.value })}
+    {:else if ballot !== null}{ballotLabel(ballot.n)} {ballot.value}{/if}
+  </p>
+  <button
+    class="button plain"
+    type="button"
+    aria-label={m.march_all_label()}
+    aria-pressed={to.length === armies}
+    onclick={() => (to = to.length === armies ? majority() : generals)}
+  >
+    {m.march_all()}
+  </button>
+</div>
+<fieldset class="page" disabled={page.order !== null}>
+  <div class="generals" class:crowded={armies > 3} style:--armies={armies}>
+    {#each generals as general (general)}
+      {@const reply = ballot?.replies.get(general)}
+      {@const who = cast.label(general)}
+      <label class="general framed" class:ticked={to.includes(general)}>
+        <input
+          class="small-tick-box"
+          type="checkbox"
+          aria-label={m.march_write_to({ who })}
+          checked={to.includes(general)}
+          onchange={() => (to = toggled(to, general))}
+        />
+        <Badge seat={general} />
+        <b class="small" data-cuts>{cast.sentence(who)}</b>
+        <small class="muted" data-cuts>{lastTrip(general)}</small>
+      </label>
+      {#if reply === undefined || (awaited(general) !== '' && owesReply(general))}
+        <Card title={awaited(general)} look="blank" />
+      {:else}
+        {#key reply.id}
+          <Card
+            {...faceOf(reply)}
+            label={m.board_letter_from({ who, letter: letterLabel(reply) })}
+            picked={pickedIds.includes(reply.id)}
+            onpress={reply.kind === 'reject' ? undefined : () => (pickedIds = toggled(pickedIds, reply.id))}
+          />
+        {/key}
+      {/if}
+    {/each}
+  </div>
+  <Row label={m.desk_ask()} bare>
+    <Stamp
+      title={m.march_ask({ n })}
+      detail={ballot === null ? '' : m.march_start_over()}
+      move="ask"
+      onpress={() => send(n, null)}
+    />
+    <Stamp
+      title={m.desk_resend()}
+      disabled={ballot === null}
+      move="resend"
+      onpress={() => ballot && send(ballot.n, ballot.value, to.filter(owesReply))}
+    />
+    <Stamp title={m.march_attack()} detail={proof?.value} disabled={ballot === null} move="attack" onpress={attack} />
+  </Row>
+  <Row label={m.desk_propose()}>
+    {#each times as time (time)}
+      <Stamp
+        title={time}
+        detail={time === wish ? m.desk_yours() : m.march_reported()}
+        label={m.desk_propose_label({ time })}
+        disabled={ballot?.value !== null}
+        onpress={() => propose(time)}
+      />
+    {/each}
+  </Row>
+  {#key `${fort} ${submission.made}`}<div class="settling"></div>{/key}
+</fieldset>
+
+<style>
+  .title {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    margin-block: -0.375rem;
+    white-space: nowrap;
+  }
+  .title p {
+    flex: 1;
+  }
+  .title .button {
+    text-decoration: underline;
+  }
+  [data-cuts] {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .page {
+    position: relative;
+    display: grid;
+    gap: 0.375rem;
+    min-width: 0;
+  }
+  .generals {
+    display: grid;
+    grid-auto-flow: column;
+    grid-template: auto minmax(3.5rem, auto) / repeat(var(--armies), minmax(0, 1fr));
+    gap: 0.375rem var(--s-1);
+  }
+  .general {
+    display: grid;
+    grid-template: 'box name' 1fr 'badge trip' 1fr / auto minmax(0, 1fr);
+    align-items: center;
+    column-gap: var(--s-1);
+    min-height: var(--touch);
+    padding: 2px var(--s-1);
+    line-height: 1.15;
+    cursor: pointer;
+  }
+  .general:not(.ticked) {
+    background: none;
+  }
+  .general input {
+    grid-area: box;
+    margin: 0;
+  }
+  .general > :global(.badge) {
+    grid-area: badge;
+    width: 1.25rem;
+    height: 1.25rem;
+  }
+  .general b {
+    grid-area: name;
+  }
+  .general small {
+    grid-area: trip;
+    font-size: var(--text-1);
+  }
+  @media (max-width: 36rem) {
+    .crowded .general {
+      grid-template: 'box badge' auto 'name name' auto 'trip trip' 1rem / auto minmax(0, 1fr);
+      padding-inline: 2px;
+    }
+  }
+</style>

@@ -1,0 +1,137 @@
+/** What a seat's screen says about the night, from that seat's view alone. */
+import { armyOf, isAcceptor, quorumOf } from '../../../../shared/game/seats.ts';
+import { fortOfLetter, isVanguards } from '../../../../shared/paxos/march/events.ts';
+import { ownerOf } from '../../../../shared/paxos/march/header.ts';
+import { ARRESTED, errandsOf, whoSaid, type MarchView, type Page } from '../../../../shared/paxos/march/view.ts';
+import type { Letter } from '../../../../shared/paxos/letters.ts';
+import { m } from '../../../i18n/generated/messages.js';
+import type { Cast } from '../../../words/protocol-words.ts';
+import { ballotLabel, letterLabel } from '../../words/letters.ts';
+import type { Tile } from '../Road.svelte';
+import { fortName, sayWords } from '../words.ts';
+
+/** Where an officer stands at a fort. It counts replies, and leaves reading them to the player. */
+export type Stage = 'ask' | 'wait' | 'silent' | 'refused' | 'propose' | 'attack';
+
+export function stageAt(view: MarchView, page: Page, now: number): Stage {
+  const { ballot, fort } = page;
+  if (ballot === null) return 'ask';
+  const missing = quorumOf(view.header.armies) - whoSaid(page, ballot.value === null ? 'promise' : 'accepted').length;
+  if (missing <= 0) return ballot.value === null ? 'propose' : 'attack';
+  const away = errandsOf(view, now).filter((one) => one.fort === fort && one.letter.n === ballot.n);
+  if (away.length >= missing) return 'wait';
+  return whoSaid(page, 'reject').length > 0 ? 'refused' : 'silent';
+}
+
+/** How long a signal or a sighting stays on the road, in milliseconds. */
+const SPEECH_MS = 20_000;
+const SIGHTING_MS = 6000;
+
+type Face = Pick<Tile, 'note' | 'icon'> & { readonly ready: boolean; readonly label?: string };
+
+function faceOf(view: MarchView, page: Page, now: number): Face {
+  const { seat, header, treason, pending } = view;
+  const { fort, signal } = page;
+  if (treason !== null) {
+    if (treason.ambushes.includes(fort)) return { note: m.march_tile_ambush(), ready: false };
+    const count = treason.sightings.filter((one) => one.fort === fort && now - one.at < SIGHTING_MS).length;
+    if (count === 0) return { note: '', ready: false };
+    return { note: String(count), icon: 'person', label: m.march_tile_traffic({ count }), ready: true };
+  }
+  if (isAcceptor(seat)) {
+    const count = pending.filter((one) => one.fort === fort).length;
+    if (count > 0) return { note: String(count), icon: 'slip', label: m.march_tile_letters({ count }), ready: true };
+    const { promised } = page.view.notebook;
+    return { note: promised === 0 ? '' : ballotLabel(promised), ready: false };
+  }
+  const stage = stageAt(view, page, now);
+  if (stage === 'ask') {
+    const holder = signal?.say === 'mine' ? signal.by : ownerOf(header, fort);
+    return { note: holder === null ? m.march_tile_race() : holder === seat ? m.march_tile_yours() : '', ready: false };
+  }
+  const notes = { wait: m.march_tile_waiting, silent: m.march_tile_silent, refused: m.march_tile_refused };
+  return {
+    note: stage === 'propose' || stage === 'attack' ? m.march_tile_ready() : notes[stage](),
+    ready: stage !== 'wait',
+  };
+}
+
+export function tilesOf(view: MarchView, now: number, { label }: Cast): readonly Tile[] {
+  return view.pages.map((page) => {
+    const { fort, order, signal } = page;
+    const name = fortName(view.header.march, fort);
+    if (order !== null) {
+      const { by, value } = order;
+      return {
+        name,
+        note: value,
+        label: m.march_tile_fallen({ who: label(by), value }),
+        look: 'fallen',
+        army: armyOf(by),
+      };
+    }
+    const face = faceOf(view, page, now);
+    const holder = signal?.say === 'mine' ? signal.by : ownerOf(view.header, fort);
+    const speech = signal !== null && now - signal.at < SPEECH_MS ? sayWords(signal.say) : undefined;
+    const whose = holder !== null && holder !== view.seat && m.march_owner({ who: label(holder) });
+    return {
+      ...{ name, speech, note: face.note, icon: face.icon },
+      label: [face.label ?? face.note, whose, speech].filter(Boolean).join(', '),
+      look: face.ready ? 'ready' : 'standing',
+      army: holder === null ? 0 : armyOf(holder),
+    };
+  });
+}
+
+export const senderOf = ({ id, from }: Letter, { label }: Cast): string =>
+  isVanguards(id) ? m.march_vanguard() : label(from);
+
+export function letterLine({ header }: MarchView, letter: Letter, cast: Cast): string {
+  const fort = fortName(header.march, fortOfLetter(letter.id) ?? 0);
+  return m.march_letter({ fort, letter: letterLabel(letter), who: senderOf(letter, cast) });
+}
+
+export interface News {
+  readonly at: number;
+  readonly words: string;
+  /** The screen shows it elsewhere, so it is only for screen readers. */
+  readonly spoken?: true;
+}
+
+/** Oldest first. */
+export function newsOf(view: MarchView, cast: Cast): readonly News[] {
+  const { header, seat, pages, treason, accusation, raidedAt } = view;
+  const { label } = cast;
+  const news: News[] = [];
+  for (const { fort: number, order, signal, view: own } of pages) {
+    const fort = fortName(header.march, number);
+    for (const { letter, firstAt: at } of own.received.values()) {
+      if (at > 0 && letter.kind !== 'announce') news.push({ at, words: letterLine(view, letter, cast), spoken: true });
+    }
+    if (signal !== null) {
+      news.push({
+        at: signal.at,
+        words: m.march_news_signal({ who: label(signal.by), fort, say: sayWords(signal.say) }),
+      });
+    }
+    if (order === null) continue;
+    const { at, by, value } = order;
+    const heard = own.notebook.accepted?.value === value ? m.march_news_vote : m.march_news_fell;
+    news.push({ at, words: by === seat ? m.march_news_own({ fort, value }) : heard({ fort, value, who: label(by) }) });
+  }
+  for (const { type, at, fort, from, to } of treason?.sightings ?? []) {
+    if (type !== 'caught') continue;
+    news.push({
+      at,
+      words: m.march_news_caught({ fort: fortName(header.march, fort), who: label(from), whom: label(to) }),
+    });
+  }
+  if (raidedAt !== null && !view.down) news.push({ at: raidedAt, words: m.table_recovered() });
+  if (accusation !== null) {
+    const { at, guilty } = accusation;
+    const who = label(accusation.by);
+    const own = guilty ? m.march_news_guilty({ who }) : m.march_news_innocent({ who, count: ARRESTED });
+    news.push({ at, words: guilty === null ? m.march_news_accused({ who, whom: label(accusation.seat) }) : own });
+  }
+  return news.sort((a, b) => a.at - b.at);
+}

@@ -1,0 +1,180 @@
+/** Players who keep the rules and see only their own view. A `Way` sets the choices that the rules leave open. */
+import { acceptorsOf, armyOf, isAcceptor, quorumOf, type Acceptor, type Seat } from '../../game/seats.ts';
+import { paperwork } from '../play/bots/officer-bot.ts';
+import { adviceOn } from '../play/help.ts';
+import { highestReported } from '../safe-values.ts';
+import { isVanguards, type MarchMove } from './events.ts';
+import { atFort, LEEWAY, ownerOf } from './header.ts';
+import {
+  errandsOf,
+  gapIn,
+  messengersHome,
+  newNumber,
+  whoSaid,
+  type Ballot,
+  type MarchView,
+  type Page,
+  type Pending,
+} from './view.ts';
+
+export interface Way {
+  /** Milliseconds until a request is given up for lost. */
+  readonly patience: number;
+  /** How long a friend's fort may hold the army up, in milliseconds, before it is taken over. */
+  readonly takeOver: number;
+  readonly writesToAll: boolean;
+  /** A general answers the nearest fort first, and not the oldest letter. */
+  readonly triage: boolean;
+  readonly horse: boolean;
+  /** The seats in which people play. Officers prefer to write to them. */
+  readonly people: readonly Seat[];
+}
+
+export const USUAL: Way = {
+  patience: 14_000,
+  takeOver: 35_000,
+  writesToAll: false,
+  triage: true,
+  horse: true,
+  people: [],
+};
+
+/** Null while there is nothing worth doing. */
+export function nextMove(view: MarchView, now: number, way: Way = USUAL): MarchMove | null {
+  if (view.ended || view.down) return null;
+  if (isAcceptor(view.seat)) return generalMove(view, now, way);
+  if (view.treason === null) return officerMove(view, now, way);
+  const { readyAt, ambushes, sightings } = view.treason;
+  const isBusy = (fort: number): boolean => sightings.slice(-8).some((one) => one.fort === fort);
+  const target = view.pages.find(({ fort, order }) => order === null && isBusy(fort) && !ambushes.includes(fort));
+  return target !== undefined && readyAt <= now ? { type: 'ambush', fort: target.fort } : null;
+}
+
+/** Whether answering can't bring the fort any nearer: the vanguard no longer waits, so only a vote for it counts. */
+export function isMoot({ pages }: MarchView, { fort, letter }: Pending): boolean {
+  return isVanguards(letter.id) && adviceOn(atFort(pages, fort).view, letter.id).reply?.kind !== 'accepted';
+}
+
+function generalMove(view: MarchView, now: number, { triage, horse }: Way): MarchMove | null {
+  const rank = (one: Pending): number => {
+    const page = atFort(view.pages, one.fort);
+    if (isMoot(view, one)) return 200;
+    if (page.view.received.get(one.letter.id)?.answered) return 100;
+    return page.signal?.say === 'help' ? one.fort - 3 : one.fort;
+  };
+  // Lower numbers go first, because a higher promise would bar them.
+  const [first] = triage ? view.pending.toSorted((a, b) => rank(a) - rank(b) || a.letter.n - b.letter.n) : view.pending;
+  if (first === undefined) return null;
+  const { fort, letter } = first;
+  const answer = {
+    type: 'answer',
+    fort,
+    re: letter.id,
+    ...adviceOn(atFort(view.pages, fort).view, letter.id),
+  } as const;
+  // A promise to the vanguard would only stand in a friend's way.
+  if (isVanguards(letter.id))
+    return triage && letter.kind === 'prepare' ? { ...answer, entry: {}, reply: null } : answer;
+  const isUrgent = now < view.floodEnds || fort <= (gapIn(view)?.fort ?? 0) + 2;
+  return horse && isUrgent && view.horseAt <= now ? { ...answer, horse: true } : answer;
+}
+
+/** The attack that this officer can prove. */
+export function provenAttack({ fort, view }: Page): MarchMove | null {
+  const claim = paperwork(view).find((move) => move.type === 'claim');
+  return claim === undefined ? null : { ...claim, type: 'attack', fort };
+}
+
+function officerMove(view: MarchView, now: number, way: Way): MarchMove | null {
+  const open = view.pages.filter(({ order }) => order === null);
+  const [attack] = open.flatMap((page) => provenAttack(page) ?? []);
+  if (attack !== undefined) return attack;
+  for (const page of open) {
+    if (!isOurs(view, page, now, way)) continue;
+    const { fort, ballot, signal } = page;
+    const isBorrowed = ballot === null && (ownerOf(view.header, fort) ?? view.seat) !== view.seat;
+    if (isBorrowed && signal?.by !== view.seat && view.signalAt <= now) return { type: 'signal', fort, say: 'mine' };
+    const request = ballot === null ? ask(view, page, now, way) : pressOn(view, page, ballot, now, way);
+    // A later fort doesn't get the messengers that this one is waiting for.
+    if (request !== null) return request.to.length <= messengersHome(view, now) ? request : null;
+  }
+  return null;
+}
+
+function isOurs(view: MarchView, page: Page, now: number, { takeOver }: Way): boolean {
+  const { header, seat, pages } = view;
+  const { fort, signal, ballot } = page;
+  const owner = ownerOf(header, fort);
+  const wait = takeOver * LEEWAY[header.march.clock];
+  if (owner === null) return ballot !== null || gapIn(view) === page;
+  if (signal?.say === 'mine' && signal.by === seat) return true;
+  const isClaimed = signal?.say === 'mine' && now - signal.at < wait;
+  if (ballot !== null) return !isClaimed || ballot.value !== null;
+  if (owner === seat || isClaimed) return !isClaimed;
+  // The officers step in one after another, so that they don't duel.
+  const turn = (armyOf(seat) - armyOf(signal?.say === 'take' ? signal.by : owner) + header.armies) % header.armies;
+  if (signal?.say === 'take' && turn === 1) return true;
+  if (header.march.night === 'first') return false;
+  const before = pages[fort - 1 - header.armies];
+  // An officer who was silent at the last fort is probably gone, and the others share what is left.
+  const helper = before?.order?.by ?? (before?.signal?.say === 'mine' ? before.signal.by : owner);
+  if (header.march.night === 'turncoat' && helper !== owner && view.accusation?.seat !== owner && wait < Infinity) {
+    if (turn === (armyOf(helper) === (armyOf(owner) % header.armies) + 1 ? 2 : 1)) return true;
+  }
+  const overtakenAt = Math.min(...pages.slice(fort).map(({ order }) => order?.at ?? Infinity));
+  const reachedAt = Math.max(0, ...pages.slice(0, fort - 1).map(({ order }) => order?.at ?? Infinity));
+  const lateSince = Math.min(Math.max(reachedAt - wait / 2, overtakenAt), reachedAt + wait);
+  return now - lateSince > wait * (signal?.say === 'help' ? turn / 4 : (turn + 1) / 2);
+}
+
+type Request = Extract<MarchMove, { to: unknown }>;
+
+/** The generals who seem to have the least to do come first. */
+function byLoad(view: MarchView, { fort }: Page, now: number, { people }: Way): readonly Acceptor[] {
+  const { armies } = view.header;
+  const load = (general: Acceptor): number =>
+    errandsOf(view, now).filter(({ letter }) => letter.to === general).length +
+    view.pending.filter((one) => one.fort === fort && one.letter.to === general).length * 2 -
+    (people.includes(general) ? 1.5 : 0) +
+    ((armyOf(general) + fort) % armies) / 10;
+  return acceptorsOf(armies).toSorted((a, b) => load(a) - load(b));
+}
+
+const widthOf = ({ header: { armies } }: MarchView, way: Way): number => (way.writesToAll ? armies : quorumOf(armies));
+
+function ask(view: MarchView, page: Page, now: number, way: Way): Request {
+  const to = byLoad(view, page, now, way).slice(0, widthOf(view, way));
+  return { type: 'prepare', fort: page.fort, n: newNumber(page), to };
+}
+
+function pressOn(view: MarchView, page: Page, { n, value, at, tries }: Ballot, now: number, way: Way): Request | null {
+  const { armies, march, wishes } = view.header;
+  const { fort } = page;
+  const leeway = LEEWAY[march.clock] * (march.night === 'first' ? 3 : 1);
+  const refusers = whoSaid(page, 'reject');
+  const willing = byLoad(view, page, now, way).filter((general) => !refusers.includes(general));
+  const granted = whoSaid(page, value === null ? 'promise' : 'accepted');
+  const reports = page.view.proposer.promises.get(n);
+  if (value === null && reports !== undefined && granted.length >= quorumOf(armies)) {
+    const to = willing.slice(0, widthOf(view, way));
+    return { type: 'accept', fort, n, to, value: highestReported(reports)[0] ?? atFort(wishes, fort) };
+  }
+  const kind = value === null ? 'prepare' : 'accept';
+  const asked = view.pending.filter((one) => one.fort === fort && one.letter.n === n && one.letter.kind === kind);
+  if (willing.length < quorumOf(armies) || (refusers.length > 0 && tries === 1 && value === null)) {
+    // A first refusal is usually the vanguard's doing. After that there is a rival, who needs time to finish.
+    const isDuel = tries > 1 || value !== null || march.night === 'first';
+    const backOff = ownerOf(view.header, fort) === view.seat ? 15_000 : 25_000 + 6000 * armyOf(view.seat);
+    return isDuel && now - at < backOff * LEEWAY[march.clock] ? null : ask(view, page, now, way);
+  }
+  // Only people are given longer. A bot's silence always means a lost letter.
+  const isAwaited = (general: Acceptor): boolean => {
+    const patience = way.patience * (way.people.includes(general) ? leeway : 1);
+    return asked.some((one) => one.letter.to === general && now - one.at < patience);
+  };
+  const spare = willing.filter((general) => !granted.includes(general) && !isAwaited(general));
+  const missing = quorumOf(armies) - (willing.length - spare.length);
+  if (missing <= 0) return null;
+  const to = way.writesToAll ? spare : spare.slice(0, missing);
+  return value === null ? { type: 'prepare', fort, n, to } : { type: 'accept', fort, n, to, value };
+}

@@ -1,0 +1,52 @@
+/** What a host needs to run a march. The worker for solo games loads only this much. */
+import * as v from 'valibot';
+import { defineFullProtocol } from '../../full-protocol.ts';
+import { number, seat } from '../../game/schemas.ts';
+import { isAcceptor } from '../../game/seats.ts';
+import { viewAt } from '../../game/state.ts';
+import type { HostingDefinition } from '../../room/hosting.ts';
+import { MOVES } from '../room/hosting.ts';
+import { isMoot, nextMove, USUAL } from './bots.ts';
+import { SIGNALS } from './events.ts';
+import { CLOCKS, LEEWAY } from './header.ts';
+import { dealNight } from './nights.ts';
+import { protocol, type Types } from './protocol.ts';
+
+const [prepare, accept, answer, , claim] = MOVES;
+const fort = number;
+
+const hosting: HostingDefinition<Types> = {
+  move: v.variant('type', [
+    v.strictObject({ ...prepare.entries, fort }),
+    v.strictObject({ ...accept.entries, fort }),
+    v.strictObject({ ...answer.entries, fort, horse: v.exactOptional(v.literal(true)) }),
+    v.strictObject({ ...claim.entries, type: v.literal('attack'), fort }),
+    v.strictObject({ type: v.literal('signal'), fort, say: v.picklist(SIGNALS) }),
+    v.strictObject({ type: v.literal('ambush'), fort }),
+    v.strictObject({ type: v.literal('accuse'), seat }),
+  ]),
+  dealNight,
+  forGame(state) {
+    const { night, clock } = state.header.march;
+    return {
+      newBot: (view, { people }) => ({
+        hasTimeouts: true,
+        next: (now) => nextMove(view, now, { ...USUAL, people: people() }),
+      }),
+      isMoveDue(one, now) {
+        const view = viewAt(state, one);
+        if (isAcceptor(one)) return view.pending.some((letter) => !isMoot(view, letter));
+        return nextMove(view, now) !== null;
+      },
+      coverAfter: { idle: (night === 'first' ? 90_000 : 45_000) * LEEWAY[clock], absent: 5000 },
+    };
+  },
+};
+
+export const hosted = defineFullProtocol(protocol, {
+  hosting,
+  settings: {
+    clock: v.exactOptional(v.picklist(CLOCKS)),
+    road: v.exactOptional(v.pipe(v.string(), v.regex(/^[A-Z0-9]{1,12}$/))),
+  },
+});

@@ -1,0 +1,85 @@
+/** Deals the five nights of a march. `bench -- march` measures the effect of these figures. */
+import { Dice } from '../../game/dice.ts';
+import { CALM_VALLEY, type NetworkSettings } from '../../game/network.ts';
+import { acceptorsOf, proposersOf, type Seat } from '../../game/seats.ts';
+import { FEWEST_WITH_RED } from '../../room/campaign.ts';
+import type { DealtNight, NightTable } from '../../room/hosting.ts';
+import { fortsOf, HERALDS_MS, LEEWAY, MOST_FORTS, type Clock, type MarchRules, type Plot } from './header.ts';
+import type { NightId } from './outline.ts';
+
+const NIGHT_MS = 180_000;
+/** New players have to read as they go. */
+const FIRST_NIGHT_MS = 300_000;
+const RAID_MS = 6000;
+
+export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00', '10:00'];
+const FLOOD_MS = 30_000;
+const STORM: Partial<NetworkSettings> = { capture: 0.04, copy: 0.1, hiding: [6000, 14_000] };
+
+function lengthOf(night: NightId, armies: number): Pick<MarchRules, 'forts' | 'goals'> {
+  switch (night) {
+    case 'first':
+      return { forts: armies + 1, goals: [armies, armies + 1] };
+    case 'road':
+      return { forts: 8, goals: [4, 8] };
+    case 'storm':
+    case 'raids':
+      return { forts: MOST_FORTS, goals: [6, 10] };
+    case 'turncoat':
+      return { forts: MOST_FORTS, goals: [4, 8] };
+  }
+}
+
+/** No two of these look alike, and without vowels they spell no word. */
+const ROAD_LETTERS = [...'BCDFGHJKMNPQRSTVWXZ'];
+
+export const newRoad = (dice: Dice): string => Array.from({ length: 5 }, () => dice.pick(ROAD_LETTERS)).join('');
+
+/** `secret` decides what a known road must not give away. */
+export function dealNight(table: NightTable, secret: Dice): DealtNight & Plot {
+  const { armies, previous } = table;
+  const night = table.id as NightId;
+  const settings = table.settings as { readonly clock?: Clock; readonly road?: string };
+  const continued = night === 'first' ? undefined : (previous as Partial<Plot> | null)?.road;
+  const { clock = 'brisk', road = continued ?? newRoad(secret) } = settings;
+  const march = { night, clock, ...lengthOf(night, armies) };
+  const dice = new Dice(`${road} ${night}`);
+  return {
+    road,
+    march,
+    wishes: fortsOf(march).map(() => {
+      const times = dice.shuffled(TIMES);
+      return Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, times[i] as string]));
+    }),
+    raids: night === 'raids' ? raidsOn(armies, dice) : [],
+    floods: night === 'storm' ? floodsOn(armies, dice) : [],
+    turncoat: night === 'turncoat' ? { seat: secret.pick(suspects(table)), at: 25_000 + secret.below(20_000) } : null,
+    valley: { ...CALM_VALLEY, ownCampAtOnce: false, walk: [1000, 2000], ...(night === 'storm' && STORM) },
+    pace: [3000, 6000],
+    dawn: HERALDS_MS,
+    ...(clock !== 'none' && { night: (night === 'first' ? FIRST_NIGHT_MS : NIGHT_MS) * LEEWAY[clock] }),
+  };
+}
+
+function floodsOn(armies: number, dice: Dice): Plot['floods'] {
+  const generals = dice.shuffled(acceptorsOf(armies));
+  const seats = Array.from({ length: 4 }, () => generals).flat();
+  return seats.map((seat, i) => ({ seat, at: 10_000 + i * FLOOD_MS, until: 10_000 + (i + 1) * FLOOD_MS }));
+}
+
+/** Every camp is raided once, so that nobody misses the night's lesson. */
+function raidsOn(armies: number, dice: Dice): Plot['raids'] {
+  const seats = dice.shuffled<Seat>([...proposersOf(armies), ...acceptorsOf(armies)]);
+  return seats.map((seat, i) => {
+    const at = 20_000 + Math.round((i * 130_000) / seats.length) + dice.below(6000);
+    return { seat, at, until: at + RAID_MS };
+  });
+}
+
+/** A small company stays together, and faces a bot. One person among bots would be no mystery. */
+function suspects({ armies, people }: NightTable): readonly Seat[] {
+  const officers = proposersOf(armies);
+  const isLarge = people.length >= FEWEST_WITH_RED;
+  const fit = officers.filter((officer) => people.includes(officer) === isLarge);
+  return fit.length > (isLarge ? 1 : 0) ? fit : officers;
+}

@@ -1,0 +1,115 @@
+/** The night's referee is only a list of games of Paxos. It hands each event to the game of its fort. */
+import type { GameEvent } from '../../game/events.ts';
+import { addToLog, letterOf, newMessageLog, type MessageLog } from '../../game/message-log.ts';
+import { CALM_VALLEY } from '../../game/network.ts';
+import type { Seat } from '../../game/seats.ts';
+import { isMistake, type JudgedEvent } from '../../game/verdict.ts';
+import { battleOf } from '../judge/battle.ts';
+import type { Battle } from '../judge/verdict.ts';
+import type { Letter, Pair } from '../letters.ts';
+import type * as Paxos from '../play/events.ts';
+import { evolve, newGame } from '../play/game.ts';
+import { isProtocolEvent } from '../play/record.ts';
+import type { GameState } from '../play/state.ts';
+import { findings } from '../referee.ts';
+import { concerned, fortOfLetter, type MarchEvent, type SeenEvent, type SignalLetter } from './events.ts';
+import { fortSetting, fortsOf, type MarchHeader } from './header.ts';
+
+export interface MarchReferee {
+  /** The letters of all forts, and the signals. */
+  readonly messages: MessageLog<Letter | SignalLetter>;
+  readonly forts: readonly GameState[];
+  /** The officer who is working for the red army at the moment. */
+  turncoat: Seat | null;
+}
+
+/** A watcher's header will do. It has no seed, which only new letters need. */
+export function newReferee(header: MarchHeader): MarchReferee {
+  const forts = fortsOf(header.march).map((fort) =>
+    newGame({ ...fortSetting(header, fort), seed: `${header.seed} ${fort}`, valley: CALM_VALLEY, wishes: {} }),
+  );
+  return { messages: newMessageLog(header.armies), forts, turncoat: null };
+}
+
+export function advance(referee: MarchReferee, event: MarchEvent): void {
+  addToLog(referee.messages, event);
+  for (const game of concerned(referee.forts, event)) evolve(game, { ...event, seq: game.seq + 1 } as Paxos.GameEvent);
+  if (event.type === 'turned') referee.turncoat = event.seat;
+  if (event.type === 'accused' && event.seat === referee.turncoat) referee.turncoat = null;
+}
+
+export const watcher =
+  (referee: MarchReferee) =>
+  (event: MarchEvent): JudgedEvent => {
+    const found = concerned(referee.forts, event).flatMap((game) =>
+      isProtocolEvent(event) ? findings(game.referee, event) : [],
+    );
+    advance(referee, event);
+    return { event: event as GameEvent, broken: found.filter(isMistake).map(({ rule }) => rule) };
+  };
+
+/**
+ *  taken   a majority of the armies attacked at the one chosen time
+ *  split   different times were chosen
+ *  routed  an army attacked, but too few did or the time wasn't chosen
+ *  chosen  a time was chosen, and nobody gave the order
+ *  open    no time was chosen
+ */
+export type FortStatus = 'taken' | 'split' | 'routed' | 'chosen' | 'open';
+
+export function statusOf({
+  chosen,
+  battle,
+}: {
+  readonly chosen: readonly Pair[];
+  readonly battle: Battle;
+}): FortStatus {
+  const time = chosen[0]?.value;
+  if (chosen.some(({ value }) => value !== time)) return 'split';
+  if (battle.value === time) return 'taken';
+  if (battle.outcome !== 'stalemate') return 'routed';
+  return time === undefined ? 'open' : 'chosen';
+}
+
+/** How each fort would end if dawn came now. It is a global fact, so it is never on a player's screen. */
+export const statusesIn = ({ forts }: MarchReferee): readonly FortStatus[] =>
+  forts.map(({ referee }) => statusOf({ chosen: referee.chosen, battle: battleOf(referee) }));
+
+/** The army stops at the first fort left standing. */
+export function runOf(statuses: readonly FortStatus[]): number {
+  const gap = statuses.findIndex((status) => status !== 'taken');
+  return gap === -1 ? statuses.length : gap;
+}
+
+/** What a seat sees besides its letters: its own moves and weather, an accusation, and as the turncoat the traffic on the road. */
+export function reveal({ messages, turncoat }: MarchReferee, event: MarchEvent, seat: Seat): SeenEvent | null {
+  const { at } = event;
+  switch (event.type) {
+    case 'claimed': {
+      const { type, by, fort, n, value, evidence } = event;
+      return by === seat ? { at, type, fort, n, value, evidence } : null;
+    }
+    case 'ordered': {
+      const { type, by, fort, value, standing } = event;
+      return by === seat && !standing ? { at, type, fort, by, value } : null;
+    }
+    case 'galloped':
+    case 'ambushed':
+      return event.by === seat ? { at, type: event.type, by: seat, fort: event.fort } : null;
+    case 'flooded':
+      return event.seat === seat ? { at, type: 'flooded', seat, until: event.until } : null;
+    case 'turned':
+      return event.seat === seat ? { at, type: 'turned', seat } : null;
+    case 'accused':
+      return { at, type: 'accused', by: event.by, seat: event.seat };
+    case 'departed':
+    case 'captured': {
+      if (seat !== turncoat || (event.type === 'captured' && !event.byRed)) return null;
+      const [letter, fort] = [letterOf(messages, event.letter), fortOfLetter(event.letter)];
+      if (letter === null || fort === null || letter.kind === 'announce') return null;
+      return { at, type: event.type === 'departed' ? 'spotted' : 'caught', fort, from: letter.from, to: letter.to };
+    }
+    default:
+      return null;
+  }
+}

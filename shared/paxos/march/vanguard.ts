@@ -1,0 +1,126 @@
+/**
+ * What the vanguard left behind. Its officers sat in tonight's seats yesterday and kept every rule, so their ballots are
+ * ordinary events at the start of each fort's record. No acceptance reached them, so nobody knows what is chosen.
+ */
+import { Dice } from '../../game/dice.ts';
+import { acceptorsOf, proposerOf, proposersOf, quorumOf, type Acceptor } from '../../game/seats.ts';
+import { toReply } from '../answer.ts';
+import type { Request } from '../letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
+import { vanguardId, type MarchAct } from './events.ts';
+import { atFort, fortsOf, ownerOf, type MarchHeader } from './header.ts';
+import { TIMES } from './nights.ts';
+
+/** A prepare or, with a `value`, an accept. The letters to `late` generals are still on the road. */
+interface Sending {
+  readonly n: number;
+  readonly value?: string;
+  readonly to: readonly Acceptor[];
+  readonly late?: readonly Acceptor[];
+}
+
+interface Ground {
+  /** In random order. */
+  readonly generals: readonly Acceptor[];
+  readonly quorum: number;
+  /** Numbers below and above the one that the fort's officer will try first. */
+  readonly low: number;
+  readonly high: number;
+  /** Times that no officer wishes for. */
+  readonly one: string;
+  readonly other: string;
+}
+
+const LEFTOVERS = {
+  /** One vote short. A general who takes the late proposal before the new prepare gets the time chosen. */
+  half: ({ generals, quorum, low, one }) => [
+    { n: low, to: generals.slice(0, quorum) },
+    { n: low, value: one, to: generals.slice(0, quorum - 1), late: generals.slice(quorum - 1) },
+  ],
+  /** The right generals' reports prove it, which saves a round. */
+  chosen: ({ generals, quorum, low, one }) => [
+    { n: low, to: generals.slice(0, quorum) },
+    { n: low, value: one, to: generals.slice(0, quorum) },
+  ],
+  /** Three generals hold three different votes. Two of them share a time, which proves nothing. */
+  conflict: ({ generals, quorum, one, other }) => [
+    { n: 1, to: generals.slice(0, quorum) },
+    { n: 1, value: one, to: generals.slice(0, 1), late: generals.slice(1, 2) },
+    { n: 2, to: generals.slice(1, quorum + 1) },
+    { n: 2, value: other, to: generals.slice(1, 2), late: generals.slice(0, 1) },
+    { n: 3, to: generals.toSpliced(1, 1).slice(0, quorum) },
+    { n: 3, value: one, to: generals.slice(2, 3) },
+  ],
+  /** A majority must refuse the officer's first number. A time is chosen already, so a careless answer can split the fort. */
+  outbid: ({ generals, quorum, low, high, one }) => [
+    { n: low, to: generals.slice(0, quorum) },
+    { n: low, value: one, to: generals.slice(0, quorum), late: generals.slice(-1) },
+    { n: high, to: generals.slice(-quorum) },
+  ],
+  /** One general must refuse it. Another who takes the late prepare before the new proposal must refuse that too. */
+  rival: ({ generals, high }) => [{ n: high, to: generals.slice(0, 1), late: generals.slice(1) }],
+} satisfies Record<string, (ground: Ground) => readonly Sending[]>;
+
+type Leftover = keyof typeof LEFTOVERS;
+
+/** Every officer meets conflicting reports at one of their first two forts. */
+function leftoversOn({ armies, march }: MarchHeader, dice: Dice): readonly Leftover[] {
+  const others = [
+    ...dice.shuffled<Leftover>(['half', 'outbid', 'rival']),
+    ...dice.shuffled<Leftover>(['outbid', 'outbid', 'rival', 'rival', 'half', 'chosen']),
+  ];
+  const conflicts = proposersOf(armies).map((_, i) =>
+    dice.pick([i + 1, i + 1 + armies].filter((fort) => fort <= march.forts)),
+  );
+  return fortsOf(march).map((fort) => (conflicts.includes(fort) ? 'conflict' : (others.shift() ?? 'half')));
+}
+
+export function vanguardOf(header: MarchHeader): readonly MarchAct[] {
+  const { armies, road, march, wishes } = header;
+  const dice = new Dice(`${road} ${march.night} vanguard`);
+  return leftoversOn(header, dice).flatMap((leftover, i) => {
+    const fort = i + 1;
+    const wished = Object.values(atFort(wishes, fort));
+    const [one, other] = dice.shuffled(TIMES.filter((time) => !wished.includes(time))) as [string, string];
+    const low = dice.pick([1, 2, 3].filter((n) => proposerOf(n) !== ownerOf(header, fort)));
+    const generals = dice.shuffled(acceptorsOf(armies));
+    const ground = { generals, quorum: quorumOf(armies), low, high: low + 2 * armies, one, other };
+    return play(fort, armies, LEFTOVERS[leftover](ground));
+  });
+}
+
+function play(fort: number, armies: number, sendings: readonly Sending[]): readonly MarchAct[] {
+  const notebooks = new Map<Acceptor, Notebook>();
+  let count = 0;
+  const nextId = (): string => vanguardId(fort, (count += 1));
+
+  function grant(request: Request): readonly MarchAct[] {
+    const { id: re, to: by, n } = request;
+    const isVote = request.kind === 'accept';
+    const accepted = isVote ? { n, value: request.value } : (notebooks.get(by) ?? EMPTY_NOTEBOOK).accepted;
+    const reply = toReply(isVote ? { kind: 'accepted' } : { kind: 'promise', accepted }, request, nextId());
+    const notebook = { promised: n, accepted };
+    notebooks.set(by, notebook);
+    return [
+      { type: 'delivered', letter: re, copy: 1 },
+      { type: 'answered', by, re, notebook, reply },
+      departure(reply.id, 0, isVote ? 'capture' : 'arrive'),
+      { type: isVote ? 'captured' : 'delivered', letter: reply.id, copy: 1 },
+    ];
+  }
+
+  return sendings.flatMap(({ n, value, to: answering, late = [] }) => {
+    const from = proposerOf(((n - 1) % armies) + 1);
+    const content = value === undefined ? ({ kind: 'prepare', n } as const) : ({ kind: 'accept', n, value } as const);
+    const letters = [...answering, ...late].map((to): Request => ({ id: nextId(), from, to, ...content }));
+    return [
+      ...letters.map((letter): MarchAct => ({ type: 'sent', letter })),
+      ...letters.map(({ id, to }) => departure(id, late.includes(to) ? null : 0, 'arrive')),
+      ...letters.slice(0, answering.length).flatMap(grant),
+    ];
+  });
+}
+
+function departure(letter: string, due: number | null, fate: 'arrive' | 'capture'): MarchAct {
+  return { type: 'departed', letter, copy: 1, due, fate, until: null };
+}
