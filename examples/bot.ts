@@ -43,6 +43,13 @@ let busy = false;
 
 async function ask(name: string, request: object): Promise<Answer> {
   const answer = (await socket.emitWithAck(name, request)) as Answer;
+  // The server keeps a client of this version out of the march and of other protocols.
+  if (answer.code === 'old-version') {
+    console.error(
+      'This bot plays one instance of Paxos. Ask the host to choose "Paxos" and "Single game" under Settings.',
+    );
+    process.exit(1);
+  }
   if (!answer.ok) throw new Error(`${name}: ${answer.code} ${JSON.stringify(answer.params)}`);
   if (answer.log) take(answer.log);
   return answer;

@@ -12,6 +12,8 @@ import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
+import { outline as march } from '../../shared/paxos/march/outline.ts';
+import { campaignSettings } from '../../shared/room/campaign.ts';
 import { oldCampaignSettings } from '../../shared/compat/campaign/settings.ts';
 import { eventually } from '../support/eventually.ts';
 import { LiveInstructor } from '../support/live-class.ts';
@@ -289,6 +291,15 @@ test('a program leaves a room that changes to another protocol, and cannot join 
   await host.arrange({ type: 'settle', settings: settingsWith({}, { protocol: 'two-phase-commit' }) });
   expect(await program.ended).toContain('programs play only Paxos');
   expect(await launch(host.code, 'A2').ended).toContain('programs play only Paxos');
+});
+
+test('a program is told to ask for a single game in place of a march, and can then sit', async () => {
+  const host = await hostOf(campaignSettings(march));
+  expect(await launch(host.code, 'A1').ended).toContain('"Single game"');
+  await host.arrange({ type: 'settle', settings: settingsWith() });
+  const program = await seated(host, 'A1');
+  await host.arrange({ type: 'settle', settings: campaignSettings(march) });
+  expect(await program.ended).toContain('"Single game"');
 });
 
 describe('lessons', () => {

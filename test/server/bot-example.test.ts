@@ -1,7 +1,10 @@
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { oneGeneral } from '../../shared/paxos/lessons/ladder/one-general.ts';
+import { outline as march } from '../../shared/paxos/march/outline.ts';
+import { campaignSettings } from '../../shared/room/campaign.ts';
 import { seatsOf } from '../../shared/game/seats.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
 import { LivePlayer } from '../support/live-player.ts';
@@ -45,4 +48,12 @@ test.each([
     bot.kill();
     host.close();
   }
+});
+
+test('the example bot asks for a single game in place of a march', async () => {
+  const host = await new LivePlayer(server.origin, 'host').open(campaignSettings(march));
+  const args = ['tools/run.mjs', 'examples/bot.ts', server.origin, host.code, 'A2'];
+  const run = promisify(execFile)(process.execPath, args, { cwd: ROOT });
+  await expect(run).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('"Single game"') });
+  host.close();
 });
