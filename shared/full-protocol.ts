@@ -6,14 +6,13 @@ import * as v from 'valibot';
 import type { Teaching } from './class/part.ts';
 import { CALM_VALLEY } from './game/network.ts';
 import type { Protocol } from './game/protocol.ts';
-import type { Scene } from './game/scene/scene.ts';
 import { networkSchemas } from './game/schemas.ts';
 import type { LessonFiles, Lessons } from './lessons/part.ts';
 import { lessonId } from './lessons/schema.ts';
 import type { Model } from './puzzles/part.ts';
 import type { Questions } from './questions/part.ts';
 import type { DealtNight, Forking, Hosting, HostingDefinition } from './room/hosting.ts';
-import { COMMON_SETTINGS, withFirstNight } from './room/settings-schema.ts';
+import { settingSchemas, withFirstNight } from './room/settings-schema.ts';
 import type { RoomSettings } from './room/settings.ts';
 
 export interface FullProtocol extends Protocol {
@@ -39,17 +38,15 @@ type OptionalParts = Required<Omit<FullProtocol, keyof Protocol | 'hosting'>>;
 
 type Parts = { readonly [Name in keyof OptionalParts]?: Erasable<OptionalParts[Name]> } & {
   readonly hosting: Erasable<HostingDefinition>;
-  /** Schemas for the protocol's own room settings, which the default `settingsSchema` includes. */
-  readonly settings?: v.ObjectEntries;
 };
 
-export function defineFullProtocol(protocol: Protocol, { settings = {}, ...typed }: Parts): FullProtocol {
+export function defineFullProtocol(protocol: Protocol, typed: Parts): FullProtocol {
   const parts = typed as Partial<OptionalParts> & { readonly hosting: HostingDefinition };
   return {
     ...protocol,
     ...parts,
     hosting: { dealNight: () => CALM_NIGHT, ...parts.hosting },
-    settingsSchema: parts.settingsSchema ?? defaultSettingsSchema(protocol, settings, parts.lessons),
+    settingsSchema: parts.settingsSchema ?? defaultSettingsSchema(protocol, parts.lessons),
   };
 }
 
@@ -58,18 +55,12 @@ const CALM_NIGHT: DealtNight = { valley: CALM_VALLEY, pace: [3000, 7000], night:
 /** Allows a free game, one of the protocol's built-in lessons, or its campaign. */
 function defaultSettingsSchema(
   { outline, record }: Protocol,
-  own: v.ObjectEntries,
   lessons: Lessons | undefined,
 ): FullProtocol['settingsSchema'] {
-  const { least, most } = outline.armies;
+  const plot = { lesson: v.strictObject({ id: lessonId }), scene: v.unknown() };
   const shape = v.strictObject({
     protocol: v.literal(outline.id),
-    armies: v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most)),
-    ...(own as object),
-    ...COMMON_SETTINGS,
-    valley: networkSchemas(record.letterKinds).valley,
-    lesson: v.exactOptional(v.strictObject({ id: lessonId })),
-    scene: v.exactOptional(v.custom<Scene>(() => true)),
+    ...settingSchemas(outline, networkSchemas(record.letterKinds).valley, plot),
   });
 
   function hasBuiltInScene({ lesson, scene, armies }: RoomSettings): boolean {

@@ -1,8 +1,8 @@
-<script lang="ts" generics="Value extends string | number | boolean | null | readonly unknown[]">
+<script lang="ts" generics="const Value">
   /** A group of radio buttons. None is checked if `value` isn't among the options. */
   interface Props {
     legend: string;
-    options: readonly (readonly [value: Value, label: string, hint?: string])[];
+    options: readonly (readonly [value: Value, label: string, hint?: string | undefined])[];
     value: Value;
     onchange: (value: Value) => void;
     /** Shares a row with other elements, so there is no room for the legend. */

@@ -9,8 +9,8 @@ import ending from './judge/LessonDebrief.svelte';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
 import replay from './replay/replay.ts';
-import settingsFields from './SettingsFields.svelte';
 import table from './table.ts';
+import settingsFields from './WishFields.svelte';
 
 export default definePage(paxos, table, {
   diagram,

@@ -1,16 +1,14 @@
 <script lang="ts">
-  import type { HelpLevel } from '../../shared/game/header.ts';
-  import type { Outline } from '../../shared/game/outline.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import ScriptField from './ScriptField.svelte';
   import type { EditableSettings } from './settings-editor.svelte.ts';
+  import TableFields from './TableFields.svelte';
 
   let { draft }: { draft: EditableSettings } = $props();
 
-  const armyCounts = ({ armies: { least, most } }: Outline): readonly number[] =>
-    (most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).filter((n) => n >= least && n <= most);
+  const onchange = (part: object): void => draft.change(part);
 </script>
 
 {#snippet chance(legend: string, of: 'capture' | 'delay' | 'copy')}
@@ -29,22 +27,7 @@
 <WithProtocol of={draft.settings} full>
   {#snippet children(protocol)}{@const { outline, settingsFields: OwnFields } = protocol}
     <div class="settings">
-      <Choice
-        legend={m.lobby_level()}
-        options={[
-          ['guided', m.lobby_level_guided(), m.lobby_level_guided_hint()],
-          ['coached', m.lobby_level_coached(), m.lobby_level_coached_hint()],
-          ['exam', m.lobby_level_exam(), m.lobby_level_exam_hint()],
-        ]}
-        value={draft.settings.level}
-        onchange={(level: HelpLevel) => draft.change({ level })}
-      />
-      <Choice
-        legend={m.lobby_armies()}
-        options={armyCounts(outline).map((armies) => [armies, m.armies_count({ armies })])}
-        value={draft.settings.armies}
-        onchange={(armies: number) => draft.change({ armies })}
-      />
+      <TableFields {outline} settings={draft.settings} {onchange} shows={(row) => !row.advanced} />
       <Choice
         legend={m.lobby_walk()}
         options={[
@@ -58,17 +41,11 @@
       {@render chance(m.lobby_captured(), 'capture')}
       {@render chance(m.lobby_delayed(), 'delay')}
       {@render chance(m.lobby_copied(), 'copy')}
-      {#if OwnFields !== undefined}<OwnFields {draft} advanced={false} />{/if}
-      <Choice
-        legend={m.lobby_dawn()}
-        options={[30, 60, 180].map((seconds) => [seconds * 1000, m.room_seconds({ seconds })])}
-        value={draft.settings.dawn}
-        onchange={(dawn: number) => draft.change({ dawn })}
-      />
+      {#if OwnFields !== undefined}<OwnFields {draft} />{/if}
       <details class="full-row">
         <summary class="heading-3-tight">{m.lobby_advanced()}</summary>
         <div class="settings">
-          {#if OwnFields !== undefined}<OwnFields {draft} advanced />{/if}
+          <TableFields {outline} settings={draft.settings} {onchange} shows={(row) => row.advanced === true} />
           <ScriptField {protocol} {draft} />
         </div>
       </details>

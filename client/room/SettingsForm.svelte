@@ -1,17 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIdOf, protocolIn } from '../../shared/game/protocol-id.ts';
+  import { campaignOutline, subjectsAmong } from '../../shared/game/outline.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { offeredProtocols, type Offered } from '../protocol.ts';
+  import { messageFor } from '../words/by-id.ts';
   import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
   import SettingsFields from './SettingsFields.svelte';
+  import TableFields from './TableFields.svelte';
 
   let { model }: { model: RoomModel } = $props();
-
-  const LEVELS = { guided: m.lobby_level_guided, coached: m.lobby_level_coached, exam: m.lobby_level_exam };
 
   const protocols = offeredProtocols();
 
@@ -20,35 +21,46 @@
 
   /** A class chooses the protocol of its rooms, and when they play a campaign. */
   const isFree = $derived(model.view?.class === null);
-  const offered = $derived(protocolIn(protocols, draft.settings));
-  const summary = $derived(
-    `${offered.cast.title()} · ${draft.isCampaign ? m.lobby_campaign() : LEVELS[draft.settings.level]()}`,
-  );
+  const subject = $derived(protocolIn(protocols, draft.settings));
+  const played = $derived(protocolIn(protocols, draft.campaign ?? draft.settings));
+  const campaign = $derived(protocolIn(protocols, { protocol: campaignOutline(protocols, subject.outline).id }));
+
+  const campaignName = (one: Offered): string => (one === subject ? m.lobby_campaign() : one.cast.title());
+  const mode = $derived(draft.campaign ? campaignName(played) : messageFor(`lobby_level_${draft.settings.level}`));
 </script>
 
-<Fold heading={m.host_settings()} beside={summary} kept>
-  <div class="stack-4">
-    {#if isFree}
-      <Choice
-        legend={m.lobby_protocol()}
-        options={protocols.map(({ outline, cast }) => [outline.id, cast.title()])}
-        value={protocolIdOf(draft.settings)}
-        onchange={(id: string) => draft.switchTo(id)}
-      />
-      {#if offered.outline.nights !== undefined}
+{#if isFree || played === subject}
+  <Fold heading={m.host_settings()} beside="{subject.cast.title()} · {mode}" kept>
+    <div class="stack-4">
+      {#if isFree}
         <Choice
-          legend={m.lobby_mode()}
-          options={[
-            [true, m.lobby_campaign(), m.lobby_campaign_hint()],
-            [false, m.lobby_single(), m.lobby_single_hint()],
-          ]}
-          value={draft.isCampaign}
-          onchange={(isCampaign) => (isCampaign ? draft.playCampaign() : draft.change({}))}
+          legend={m.lobby_protocol()}
+          options={subjectsAmong(protocols).map(({ outline, cast }) => [outline.id, cast.title()])}
+          value={subject.outline.id}
+          onchange={(id: string) => draft.switchTo(id)}
         />
+        {#if campaign.outline.nights !== undefined}
+          <Choice
+            legend={m.lobby_mode()}
+            options={[
+              [campaign.outline.id, campaignName(campaign), m.lobby_campaign_hint()],
+              [null, m.lobby_single(), m.lobby_single_hint()],
+            ]}
+            value={draft.campaign && played.outline.id}
+            onchange={(id: string | null) => draft.switchTo(subject.outline.id, id !== null)}
+          />
+        {/if}
       {/if}
-    {/if}
-    {#if !draft.isCampaign || !isFree}
-      <SettingsFields {draft} />
-    {/if}
-  </div>
-</Fold>
+      {#if draft.campaign && isFree}
+        <TableFields
+          outline={played.outline}
+          settings={draft.campaign}
+          shows={(row) => row.inCampaign === true}
+          onchange={(part: object) => draft.changeCampaign(part)}
+        />
+      {:else}
+        <SettingsFields {draft} />
+      {/if}
+    </div>
+  </Fold>
+{/if}

@@ -43,8 +43,7 @@ export interface EndingProps<V = Verdict> {
   next: Snippet;
 }
 
-/** The fields for a protocol's own settings. They are shown twice: among the usual settings, and the advanced ones. */
+/** For those of a protocol's settings that need a control of their own. The form draws every row that has a label. */
 export interface SettingsProps<Own = object> {
   draft: EditableSettings<RoomSettings & Own>;
-  advanced: boolean;
 }

@@ -1,10 +1,11 @@
 /**
  * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
  */
-import type { Outline, Outlined } from '../../shared/game/outline.ts';
+import { campaignOutline, type Outline, type Outlined } from '../../shared/game/outline.ts';
 import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
+import { pickSettings } from '../../shared/game/setting-table.ts';
 import { campaignSettings } from '../../shared/room/campaign.ts';
-import { defaultSettings, type RoomSettings } from '../../shared/room/settings.ts';
+import { COMMON_SETTINGS, defaultSettings, type RoomSettings } from '../../shared/room/settings.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 
 /** The settings of one room, of several rooms, or of a class. */
@@ -49,40 +50,42 @@ export class SettingsEditor implements EditableSettings {
     return this.#own ?? this.#of.settings() ?? defaultSettings(this.#outline({}));
   }
 
-  /** A night's settings aren't edited. Any change starts from the defaults, and sets up a single game instead. */
+  /** The settings of a single game. In a campaign, these are the defaults of the protocol whose campaign it is. */
   get settings(): RoomSettings {
     const settings = this.#current;
-    return settings.mission === undefined
-      ? settings
-      : { ...defaultSettings(this.#outline(settings)), armies: settings.armies };
+    if (settings.mission === undefined) return settings;
+    const { id, campaignOf = id } = this.#outline(settings);
+    return { ...defaultSettings(this.#outline({ protocol: campaignOf })), armies: settings.armies };
   }
 
-  get isCampaign(): boolean {
-    return this.#current.campaign === true;
+  /** Null unless the room plays a campaign. */
+  get campaign(): RoomSettings | null {
+    return this.#current.campaign ? this.#current : null;
   }
 
-  playCampaign(): void {
-    this.#settle(campaignSettings(this.#outline(this.settings), this.settings.armies));
-  }
-
+  /** Sets up a single game. */
   change(part: Partial<RoomSettings>): void {
     this.#settle({ ...this.settings, ...part });
   }
 
-  /** Keeps the settings that mean the same in every protocol. A script names kinds of letters, so it is dropped. */
-  switchTo(protocol: string): void {
-    const { armies, level, valley, pace, dawn } = this.settings;
-    const outline = this.#outline({ protocol });
-    const { least, most } = outline.armies;
-    const kept = {
-      armies: Math.max(least, Math.min(armies, most)),
-      level,
-      valley: { ...valley, script: [] },
-      pace,
-      dawn,
-    };
-    const staysCampaign = this.isCampaign && outline.nights !== undefined;
-    this.#settle(staysCampaign ? campaignSettings(outline, kept.armies) : { ...defaultSettings(outline), ...kept });
+  /** The campaign stays at its night. */
+  changeCampaign(part: object): void {
+    const now = this.#current;
+    this.#settle(campaignSettings(this.#outline(now), now.armies, now.mission, { ...now, ...part }));
+  }
+
+  /** Keeps the settings that every room has a value for. A script names kinds of letters, so it is dropped. */
+  switchTo(protocol: string, isCampaign = this.campaign !== null): void {
+    const { settings } = this;
+    const single = this.#outline({ protocol });
+    const outline = isCampaign ? campaignOutline(this.#protocols, single) : single;
+    const armies = Math.max(outline.armies.least, Math.min(settings.armies, outline.armies.most));
+    const kept = pickSettings(COMMON_SETTINGS, settings, (row) => 'default' in row || 'fallback' in row);
+    this.#settle(
+      isCampaign && outline.nights !== undefined
+        ? campaignSettings(outline, armies)
+        : { ...defaultSettings(outline), ...kept, armies, valley: { ...settings.valley, script: [] } },
+    );
   }
 
   #outline(named: Named): Outline {

@@ -7,7 +7,6 @@ import diagram from './diagram.ts';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
 import replay from './replay/replay.ts';
-import settingsFields from './SettingsFields.svelte';
 import { standingOf } from './standing.ts';
 import StatePanel from './StatePanel.svelte';
 import ending from './verdict/LessonDebrief.svelte';
@@ -22,5 +21,4 @@ export default definePage(twoPhaseCommit, table, {
   slide,
   state: { StatePanel, standing: standingOf },
   ending,
-  settingsFields,
 });

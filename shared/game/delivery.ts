@@ -2,7 +2,8 @@
 import type { RedCommand } from './commands.ts';
 import { letterSentBy, type UnstampedEvent } from './events.ts';
 import { letterOf, type Letter } from './message-log.ts';
-import { matches, messengersFor, staysInCamp, type Messenger, type ScriptProgress } from './network.ts';
+import { messengersFor } from './fates.ts';
+import { matches, staysInCamp, type Messenger, type ScriptProgress } from './network.ts';
 import type { Fate, Protocol } from './protocol.ts';
 import type { Refusal } from './refusal.ts';
 import type { Step } from './scene/scene.ts';

@@ -1,5 +1,6 @@
 /** The little that rooms, classes and lists need to know of a protocol. Every page loads it, so keep it to data. */
 import type { Seat } from './seats.ts';
+import type { SettingTable } from './setting-table.ts';
 import { isMistake, type RuleId, type Severity } from './verdict.ts';
 
 export interface Outline {
@@ -14,8 +15,8 @@ export interface Outline {
   readonly officerCampsAlone?: true;
   /** A player can retry the mistakes of a past game. */
   readonly canRetry?: true;
-  /** The protocol's own settings in a new room. */
-  readonly defaults?: object;
+  /** The protocol's own room settings. */
+  readonly settings?: SettingTable;
   /** Turns a room's settings into the header's secrets, where a plain copy of them won't do. */
   readonly deal?: (settings: never) => object;
   /** For a protocol whose free games grow with the company and rotate their seats: how this many people play. */

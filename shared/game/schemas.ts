@@ -18,12 +18,9 @@ export const numberOrNone = v.pipe(
   v.safeInteger('whole-number'),
   v.minValue(0, 'whole-number'),
 );
-export const armies = v.pipe(
-  v.number('armies'),
-  v.integer('armies'),
-  v.minValue(MIN_ARMIES, 'armies'),
-  v.maxValue(MAX_ARMIES, 'armies'),
-);
+export const armiesBetween = (least: number, most: number) =>
+  v.pipe(v.number('armies'), v.integer('armies'), v.minValue(least, 'armies'), v.maxValue(most, 'armies'));
+export const armies = armiesBetween(MIN_ARMIES, MAX_ARMIES);
 const chance = v.pipe(v.number('chance'), v.minValue(0, 'chance'), v.maxValue(1, 'chance'));
 export const milliseconds = v.pipe(
   v.number('an-hour'),

@@ -1,16 +1,17 @@
 /** A lesson teaches one idea in 3 to 8 minutes. It is plain data, and its protocol adds settings and turns to this format. */
-import type { HelpLevel, Setting } from '../game/header.ts';
-import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
+import type { Setting } from '../game/header.ts';
+import { CALM_VALLEY } from '../game/network.ts';
 import type { Scene, Text } from '../game/scene/scene.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RuleId } from '../game/verdict.ts';
+import type { CommonSettings, PlotSetting } from '../room/settings.ts';
 
 export type { Text };
 
 export const LESSON_FORMAT = 'three-armies.lesson/2';
 
 /** A lesson has every setting of a room, and adds what people read, do and answer. */
-export interface Lesson extends Setting {
+export interface Lesson extends Setting, Omit<CommonSettings, PlotSetting | 'night'> {
   readonly format: string;
   /** Letters, digits and hyphens. Unique among the built-in lessons, or among one collection of custom lessons. */
   readonly id: string;
@@ -25,10 +26,6 @@ export interface Lesson extends Setting {
   readonly headline?: Text;
   /** Which roles a single player may choose, the best one first. `red` is the commander of the red army. */
   readonly seats: readonly (Seat | 'red')[];
-  readonly level: HelpLevel;
-  readonly valley: NetworkSettings;
-  readonly pace: readonly [number, number];
-  readonly dawn: number;
   /** The game time at which dawn is called automatically, in milliseconds. Null: dawn is only called by hand. */
   readonly night: number | null;
   /** The plot. Only a version-1 lesson has none. */

@@ -2,17 +2,14 @@ import type { Outline } from '../game/outline.ts';
 import { CONCEPTS, MISCONCEPTIONS, OWN_GAME_TOPICS, RULE_CONCEPTS, TOPICS } from './questions/concepts.ts';
 import { MAX_ARMIES, MIN_ARMIES, proposersOf, seatsOf } from '../game/seats.ts';
 import { RULES } from './rules.ts';
+import { SETTINGS } from './settings.ts';
 
 export const outline = {
   id: 'paxos',
   canRetry: true,
   armies: { least: MIN_ARMIES, most: MAX_ARMIES },
   seats: seatsOf,
-  defaults: {
-    acceptRule: 'textbook',
-    tent: 'separate',
-    wishes: ['06:00', '07:00', '08:00', '09:00', '10:00', '11:00', '12:00', '13:00', '14:00'],
-  },
+  settings: SETTINGS,
   deal: ({ armies, wishes }: { readonly armies: number; readonly wishes: readonly string[] }) => ({
     wishes: Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, wishes[i] ?? '06:00'])),
   }),

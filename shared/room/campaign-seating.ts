@@ -1,7 +1,8 @@
 /** Who plays where in a campaign among friends. The game grows with the company, seats rotate, and bots fill the rest. */
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
-import { campaignSettings, FEWEST_WITH_RED, nightOf, redIn } from './campaign.ts';
+import { campaignSettings, FEWEST_WITH_RED, nightOf } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
+import { redIn } from './finished-nights.ts';
 import { placeAfter, ringOf } from './rotation.ts';
 import { programSeats, seatOf, type RoomState, type Sight } from './state.ts';
 import type { Outline } from '../game/outline.ts';
@@ -109,7 +110,7 @@ export function seatForNight(outline: Outline, room: RoomState): readonly RoomEv
   const bots = outline.seats(armies).filter((seat) => ![...places.values()].includes(seat));
   // The players move first, because a seat that one of them leaves loses its bot.
   return [
-    { type: 'settled', settings: campaignSettings(outline, armies, mission) },
+    { type: 'settled', settings: campaignSettings(outline, armies, mission, room.settings) },
     ...moves,
     ...bots.map((seat): RoomEvent => ({ type: 'manned', seat, bot: true })),
   ];

@@ -4,6 +4,7 @@ import { growCampaign, neededSeat, seatForNight } from './campaign-seating.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
 import { grow, rotate, shrink } from './seating.ts';
+import { tableOf, type RoomSettings } from './settings.ts';
 import { heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 
@@ -89,7 +90,7 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
         ? done({ type: 'left', member: command.member, removed: true })
         : refuse('unknown-member');
     case 'settle':
-      return room.phase === 'playing' ? refuse('game-on') : done({ type: 'settled', settings: command.settings });
+      return room.phase === 'playing' ? refuse('game-on') : settle(outline, room, command.settings);
     case 'speed':
       return done(...(room.speed === command.speed ? [] : [{ type: 'paced', speed: command.speed } as const]));
     case 'release':
@@ -109,6 +110,15 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
       return reseated === null ? refuse('seats-empty') : done(...reseated, { type: 'begun', session });
     }
   }
+}
+
+/** A campaign that has settings to choose goes on, if the new ones name the night that has just been played. */
+function settle(outline: Outline, room: RoomState, settings: RoomSettings): RoomDecision {
+  const continues =
+    room.intermission !== null &&
+    Object.values(tableOf(outline)).some((row) => row.inCampaign) &&
+    (['protocol', 'campaign', 'mission'] as const).every((name) => settings[name] === room.settings[name]);
+  return done({ type: 'settled', settings, ...(continues && { continues }) });
 }
 
 /** For each player and game. A room is held in memory. */

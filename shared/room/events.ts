@@ -73,7 +73,8 @@ export type RoomEvent =
   | { readonly type: 'stood'; readonly member: Member }
   /** A bot starts or stops acting for a seat. The seat's player keeps the seat. */
   | { readonly type: 'manned'; readonly seat: Seat; readonly bot: boolean }
-  | { readonly type: 'settled'; readonly settings: RoomSettings }
+  /** `continues`: the campaign goes on with these settings, so the night that is over is not played again. */
+  | { readonly type: 'settled'; readonly settings: RoomSettings; readonly continues?: true }
   /** A campaign makes room for more people. */
   | { readonly type: 'resized'; readonly armies: number }
   /** The game is paused for a question of the class until `thawed`. `still`: it was already paused. */

@@ -1,22 +1,41 @@
-/** Schemas for the settings that every protocol has. Each protocol's `settingsSchema` builds on them. */
+/** Turns a protocol's table of settings into schemas. */
 import * as v from 'valibot';
-import { HELP_LEVELS } from '../game/header.ts';
-import { milliseconds, number, span } from '../game/schemas.ts';
-import { findProtocol } from '../game/protocol-id.ts';
-import type { RoomSettings } from './settings.ts';
 import type { Outline, Outlined } from '../game/outline.ts';
+import { findProtocol } from '../game/protocol-id.ts';
+import { armiesBetween, milliseconds, number, span } from '../game/schemas.ts';
+import { eachSetting, type NamedShapes, type Shape } from '../game/setting-table.ts';
+import { tableOf, type RoomSettings } from './settings.ts';
 
-/** Each protocol validates these in its own way. */
-type ValidatedByProtocol = 'protocol' | 'armies' | 'valley' | 'lesson' | 'scene';
+type Schemas = Record<keyof NamedShapes, v.GenericSchema>;
 
-export const COMMON_SETTINGS = {
-  level: v.picklist(HELP_LEVELS),
-  pace: span,
-  dawn: milliseconds,
-  night: v.exactOptional(milliseconds),
-  mission: v.exactOptional(v.pipe(number, v.maxValue(1_000_000))),
-  campaign: v.exactOptional(v.literal(true)),
-} satisfies Readonly<Record<Exclude<keyof RoomSettings, ValidatedByProtocol>, unknown>>;
+type Entries<Settings> = {
+  readonly [Name in Exclude<keyof Settings, 'protocol'>]: undefined extends Settings[Name]
+    ? v.ExactOptionalSchema<v.GenericSchema<unknown, Exclude<Settings[Name], undefined>>, undefined>
+    : v.GenericSchema<unknown, Settings[Name]>;
+};
+
+/** A schema for each setting. Valleys and plots differ by protocol. Without a `plot`, its rows are left out. */
+export function settingSchemas<Settings = RoomSettings>(
+  outline: Outline,
+  valley: Schemas['valley'],
+  plot?: Pick<Schemas, 'lesson' | 'scene'>,
+): Entries<Settings> {
+  const armies = armiesBetween(outline.armies.least, outline.armies.most);
+  const named = { armies, count: v.pipe(number, v.maxValue(1_000_000)), milliseconds, span, valley, ...plot };
+
+  function schemaOf(shape: Shape): v.GenericSchema {
+    if (typeof shape === 'string') return named[shape] ?? v.never();
+    if (shape instanceof RegExp) return v.pipe(v.string(), v.regex(shape));
+    if ('each' in shape)
+      return v.pipe(v.array(schemaOf(shape.each)), v.minLength(shape.least ?? 0), v.maxLength(shape.most));
+    return v.picklist(shape as readonly string[]);
+  }
+
+  return eachSetting(tableOf(outline), (row) => {
+    if (row.plot && plot === undefined) return undefined;
+    return 'default' in row ? schemaOf(row.is) : v.exactOptional(schemaOf(row.is));
+  }) as Entries<Settings>;
+}
 
 /** A campaign that names no mission starts with its first night. */
 export function withFirstNight<Settings extends Pick<RoomSettings, 'campaign' | 'mission'>>(

@@ -1,55 +1,53 @@
 /** What the host chooses for a room, and the header of the games that are played in it. */
-import {
-  PROTOCOL_RECORD_FORMAT,
-  RECORD_FORMAT,
-  type GameHeader,
-  type HelpLevel,
-  type Setting,
-} from '../game/header.ts';
-import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
-import type { Scene } from '../game/scene/scene.ts';
-import { protocolField } from '../game/protocol-id.ts';
+import { HELP_LEVELS, PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type GameHeader, type Setting } from '../game/header.ts';
+import { CALM_VALLEY } from '../game/network.ts';
 import { defaultArmies, type Outline } from '../game/outline.ts';
+import { protocolField } from '../game/protocol-id.ts';
+import { eachSetting, type SettingsOf, type SettingTable } from '../game/setting-table.ts';
 
-/** The room's lesson: content for the players, which the room itself does not read. */
-export interface LessonNote {
-  readonly id: string;
-  readonly [further: string]: unknown;
-}
-
-/** The settings that every protocol has. A protocol adds its own, which only its code reads. */
-export interface RoomSettings extends Setting {
-  readonly level: HelpLevel;
-  readonly valley: NetworkSettings;
-  /** How long a bot thinks before each act, shortest and longest, in milliseconds of game time. */
-  readonly pace: readonly [number, number];
-  /** From the call for the last orders to the end, in milliseconds of game time. */
-  readonly dawn: number;
-  /** The game time at which dawn is called automatically, in milliseconds. Omitted: dawn is only called by hand. */
-  readonly night?: number;
+/** The settings that every protocol has. Its outline adds its own, which only its code reads. Times are game time. */
+export const COMMON_SETTINGS = {
+  level: { is: HELP_LEVELS, default: 'coached', label: 'lobby_level' },
+  /** How long a bot thinks before each act, shortest and longest. */
+  pace: { is: 'span', default: [3000, 7000] },
+  /** From the call for the last orders to the end. */
+  dawn: { is: 'milliseconds', default: 60_000, label: 'lobby_dawn', offers: [30_000, 60_000, 180_000] },
+  /** When dawn is called automatically. Omitted: dawn is only called by hand. */
+  night: { is: 'milliseconds' },
   /** The number of the mission, from 1. The room then goes on to the next one by itself. */
-  readonly mission?: number;
+  mission: { is: 'count', plot: true },
   /** The missions are the nights of a campaign. Each night then deals its own level, valley, pace and clock. */
-  readonly campaign?: true;
-  readonly lesson?: LessonNote;
-  /** The plot of a lesson. */
-  readonly scene?: Scene;
+  campaign: { is: [true], plot: true },
+  valley: { is: 'valley', default: CALM_VALLEY },
+  lesson: { is: 'lesson', plot: true },
+  scene: { is: 'scene', plot: true },
+} as const satisfies SettingTable;
+
+type Common = typeof COMMON_SETTINGS;
+export type CommonSettings = SettingsOf<Common>;
+export type PlotSetting = { [Name in keyof Common]: Common[Name] extends { plot: true } ? Name : never }[keyof Common];
+export interface RoomSettings extends Setting, CommonSettings {}
+
+/** Every setting of a room that plays this protocol. */
+export function tableOf(outline: Outline): SettingTable {
+  const { least, most } = outline.armies;
+  const offers = (most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).filter((n) => n >= least && n <= most);
+  return {
+    armies: { is: 'armies', default: defaultArmies(outline), label: 'lobby_armies', offers },
+    ...outline.settings,
+    ...COMMON_SETTINGS,
+  };
 }
 
 /** The allowed speeds of game time relative to real time. */
 export const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
-export const COMMON_DEFAULTS = {
-  level: 'coached',
-  pace: [3000, 7000],
-  dawn: 60_000,
-  valley: CALM_VALLEY,
-} as const satisfies Partial<RoomSettings>;
+const defaultsOf = (table: SettingTable): object => eachSetting(table, (row) => row.default);
+export const COMMON_DEFAULTS = defaultsOf(COMMON_SETTINGS) as CommonSettings;
 
 /** The settings of a new room that plays this protocol. */
 export function defaultSettings(outline: Outline): RoomSettings {
-  const { id, defaults } = outline;
-  return { ...protocolField({ protocol: id }), armies: defaultArmies(outline), ...defaults, ...COMMON_DEFAULTS };
+  return { ...protocolField({ protocol: outline.id }), ...defaultsOf(tableOf(outline)) } as RoomSettings;
 }
 
 /** The record keeps every setting, so a game that is forked from it has the same ones. */

@@ -215,8 +215,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return {
         ...room,
         settings: event.settings,
-        intermission: null,
-        ready: [],
+        ...(!event.continues && { intermission: null, ready: [] }),
         chairs,
         partners: new Map([...room.partners].filter(([, seat]) => chairs.has(seat))),
       };

@@ -2,11 +2,10 @@
 import { chanceOf, sha256 } from '../game/chance.ts';
 import * as Engine from '../game/header.ts';
 import { acceptorsOf, armyOf, isAcceptor, type Seat } from '../game/seats.ts';
+import type { SettingsOf } from '../game/setting-table.ts';
+import type { outline } from './outline.ts';
 
-export interface Settings {
-  /** Whether each army is ready, army 1 first. For an army that is left out, this is dealt from the seed. */
-  readonly ready?: readonly boolean[];
-}
+export type Settings = SettingsOf<typeof outline.settings>;
 
 export interface GameHeader extends Engine.GameHeader, Settings {}
 

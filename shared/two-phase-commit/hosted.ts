@@ -50,8 +50,4 @@ const hosting: HostingDefinition<{ move: PlayerCommand; view: PlayerView; state:
   }),
 };
 
-export const hosted = defineFullProtocol(protocol, {
-  hosting,
-  lessons,
-  settings: { ready: v.exactOptional(v.pipe(v.array(v.boolean()), v.maxLength(most))) },
-});
+export const hosted = defineFullProtocol(protocol, { hosting, lessons });

@@ -33,6 +33,15 @@ export const outline = {
   armies: { least: 2, most: 5 },
   seats: (armies: number): readonly Seat[] => [OFFICER, ...acceptorsOf(armies)],
   officerCampsAlone: true,
+  settings: {
+    /** Whether each army is ready, army 1 first. For an army that is left out, this is dealt from the seed. */
+    ready: {
+      is: { each: [true, false], most: 5 },
+      fallback: [],
+      label: 'tpc_ready',
+      offers: { dealt: [], all: [true, true, true, true, true], not_second: [true, false, true, true, true] },
+    },
+  },
   // Three or four people are the officer and the generals. A fifth commands the red army, and the next ones add generals.
   seating: (people: number) => ({ armies: Math.min(5, Math.max(2, people - (people < 5 ? 1 : 2))), red: people >= 5 }),
   nights: ['calm', 'raid', 'lost-decision', 'storm'],

@@ -1,9 +1,10 @@
 /** From the home page into a campaign's lobby, and to a seat. */
 import { cleanup, fireEvent, render, screen, OFFERED } from './support/render.ts';
 import { tick } from 'svelte';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as navigation from '../../client/browser/navigation.ts';
 import { remember } from '../../client/browser/storage.ts';
+import { catalogues } from '../../client/i18n/catalogues.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 import { recallName, rememberName } from '../../client/net/credentials.ts';
 import { stopWantingSeat, wantSeat, wantsSeat } from '../../client/net/wanted-seat.ts';
@@ -12,12 +13,13 @@ import RoomPages from '../../client/pages/RoomPages.svelte';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';
 import { campaignSettings } from '../../shared/room/campaign.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
-import { defaultSettings } from '../../shared/room/settings.ts';
+import { COMMON_SETTINGS, defaultSettings } from '../../shared/room/settings.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { friendsView } from './support/friends.ts';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
 import { paxos } from '../../shared/paxos/index.ts';
+import { outline as march } from '../../shared/paxos/march/outline.ts';
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 
 const lines = fakeLines();
@@ -80,7 +82,7 @@ describe('the home page', () => {
     line.open();
     await settled();
     const { request, answer } = line.take('open');
-    expect(request).toMatchObject({ name: 'Ada', settings: campaignSettings(paxos.outline) });
+    expect(request).toMatchObject({ name: 'Ada', settings: campaignSettings(march) });
     answer({ ok: true, code: CODE, token: TOKEN });
     await line.flush();
     await settled();
@@ -153,12 +155,62 @@ describe('the lobby', () => {
     expect(await screen.findByRole('button', { name: 'Take any seat' })).toBeTruthy();
   });
 
+  test('lets the host choose the march’s pace and road, and keeps its night', async () => {
+    const third = campaignSettings(march, 4, 3);
+    const room = await enter(hosting(third));
+    const settles = async (part) => {
+      await room.show(hosting({ ...third, ...part }));
+      expect(await room.sent()).toStrictEqual([{ type: 'settle', settings: { ...third, ...part } }]);
+    };
+    const road = await screen.findByLabelText(/Road code/);
+    const type = async (value) => {
+      await fireEvent.input(road, { target: { value } });
+      await fireEvent.change(road);
+    };
+    expect(screen.getByLabelText('Brisk').checked).toBe(true);
+    await fireEvent.click(screen.getByLabelText('No clock'));
+    await settles({ clock: 'none' });
+    await type('what?');
+    await room.show(hosting({ ...third, clock: 'none' }));
+    screen.getByText(/up to 12 characters/);
+    expect([road.value, await room.sent()]).toEqual(['what?', []]);
+    await type(' ｋ7-q 4m');
+    await settles({ clock: 'none', road: 'K7Q4M' });
+    expect(screen.queryByText(/up to 12 characters/)).toBeNull();
+    await type('');
+    await settles({ clock: 'none' });
+  });
+
+  test('draws a new setting from its row and its messages, and keeps it in another protocol', async () => {
+    const messages = { lobby_moon: 'Moon', lobby_moon_full: 'Full moon', lobby_moon_new: 'New moon' };
+    COMMON_SETTINGS.moon = { is: ['full', 'new'], fallback: 'full', label: 'lobby_moon' };
+    Object.assign(catalogues.en, messages);
+    onTestFinished(() => {
+      delete COMMON_SETTINGS.moon;
+      for (const key of Object.keys(messages)) Reflect.deleteProperty(catalogues.en, key);
+    });
+    const room = await enter(hosting(defaultSettings(paxos.outline)));
+    expect((await screen.findByLabelText('Full moon')).checked).toBe(true);
+    for (const [option, { outline }] of [
+      ['New moon', paxos],
+      ['Two-phase commit', twoPhaseCommit],
+    ]) {
+      const settings = { ...defaultSettings(outline), moon: 'new' };
+      await fireEvent.click(screen.getByLabelText(option));
+      await room.show(hosting(settings));
+      expect(await room.sent()).toEqual([{ type: 'settle', settings }]);
+    }
+  });
+
   test('lets the host switch to the other protocol’s campaign, to a single game and back', async () => {
     const room = await enter(hosting());
     for (const [option, settings] of [
       ['Two-phase commit', campaignSettings(twoPhaseCommit.outline)],
       ['Single game', defaultSettings(twoPhaseCommit.outline)],
       ['Campaign', campaignSettings(twoPhaseCommit.outline)],
+      ['Paxos', campaignSettings(march)],
+      ['Single game', defaultSettings(paxos.outline)],
+      ['The march', campaignSettings(march)],
     ] as const) {
       await fireEvent.click(await screen.findByLabelText(option));
       await room.show(hosting(settings));

@@ -6,13 +6,12 @@ import { playerHeader, type PlayerHeader } from '../../shared/paxos/play/header.
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../../shared/paxos/room/settings.ts';
-import { gameHeader } from '../../shared/room/settings.ts';
-import { SETTINGS } from '../../shared/paxos/room/settings-schema.ts';
+import { gameHeader, tableOf } from '../../shared/room/settings.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../..', file), 'utf8');
-const names = Object.keys(SETTINGS);
+const names = [...Object.keys(tableOf(paxos.outline)), 'stage'];
 /** No host chooses these one by one: a lesson or a mission sets them, or the whole valley has a form of its own. */
 const WITHOUT_CHOICE = [
   'valley',
@@ -38,8 +37,7 @@ describe.each(names)('the setting %s', (name) => {
 });
 
 test.each(names.filter((name) => !WITHOUT_CHOICE.includes(name)))('the host can choose the setting %s', (name) => {
-  const forms = ['client/room/SettingsFields.svelte', 'client/paxos/SettingsFields.svelte'].map(textOf).join('\n');
-  expect(forms).toContain(`draft.change({ ${name} })`);
+  expect(tableOf(paxos.outline)[name].label).toBeDefined();
 });
 
 test('a lesson passes on every setting that a room has by default', () => {
@@ -71,7 +69,7 @@ test('a player is given every field of PlayerHeader, the optional ones included'
 });
 
 /** How many settings each version of the wire knows. Add a version; never change one. */
-const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12, 2: 13, 3: 14, 4: 15, 5: 15, 6: 15 };
+const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12, 2: 13, 3: 14, 4: 15, 5: 15, 6: 15, 7: 15 };
 
 test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {
   const advice = `Raise WIRE_VERSION, and add the new version to SETTINGS_BY_VERSION with ${names.length}.`;

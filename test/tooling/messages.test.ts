@@ -7,6 +7,7 @@ import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
 import { SENTENCES } from '../../shared/paxos/play/hint.ts';
 import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
+import { tableOf } from '../../shared/room/settings.ts';
 import { RULES as COMMIT_RULES } from '../../shared/two-phase-commit/outline.ts';
 import type { OwnRefusal } from '../../client/net/response.ts';
 import { parametersOf } from '../../tools/messages.ts';
@@ -272,7 +273,17 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
 };
 
 /** Messages that code reaches by an id. */
+/** The messages of each setting's control. Numbers need none. */
+const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(tableOf(outline))).flatMap(
+  ({ label, is, offers = is }) => {
+    if (label === undefined) return [];
+    const options = is instanceof RegExp ? ['hint', 'wrong'] : Array.isArray(offers) ? offers : Object.keys(offers);
+    return [label, ...options.filter((one) => typeof one !== 'number').map((one) => underscored(`${label}_${one}`))];
+  },
+);
+
 const FAMILIES: readonly string[] = [
+  ...SETTING_KEYS,
   ...PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ rules }) => rules)
     .flatMap(({ id }) => ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`)),
@@ -316,6 +327,7 @@ describe('messages', () => {
 
   test('every message is used', () => {
     const used = new Set(sources('client').flatMap((text) => [...text.matchAll(/\bm\.(\w+)/g)].map(([, key]) => key)));
+    for (const key of SETTING_KEYS) used.add(`${key}_hint`);
     const unused = [...en.messages.keys()].filter((key) => !used.has(key) && !FAMILIES.includes(key));
     expect(unused).toEqual([]);
   });

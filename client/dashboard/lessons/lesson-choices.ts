@@ -1,7 +1,7 @@
 /** The lessons that an instructor can choose from, and their titles in the reader's language. */
 import { inCourseOrder } from '../../../shared/course/course.ts';
 import type { Lesson, Text } from '../../../shared/lessons/lesson.ts';
-import type { LessonNote } from '../../../shared/room/settings.ts';
+import type { LessonNote } from '../../../shared/game/setting-table.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassProtocols } from '../../class/class-protocols.ts';
 import { localized } from '../../words/lesson-texts.ts';

@@ -59,7 +59,7 @@ export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot
   const stage = { ...table, dice, isAlone, keeper, rivals, opener: rivals[0] ?? 'P1' };
   const { lead, script, raid } = PLOTS[id]?.(stage) ?? { lead: 0, script: [] };
   return {
-    wishes: dice.shuffled(outline.defaults.wishes.slice(0, Math.max(5, armies))),
+    wishes: dice.shuffled(outline.settings.wishes.default.slice(0, Math.max(5, armies))),
     valley: {
       ...CALM_VALLEY,
       ownCampAtOnce: false,

@@ -1,6 +1,6 @@
 /** Handlers for room requests: entering a room, sending commands, and fetching the record. */
 import { isAtClosingQuestions } from '../../lessons/scene-questions.ts';
-import { mayOpenNight } from '../../room/campaign.ts';
+import { mayOpenNight } from '../../room/finished-nights.ts';
 import { seatOf } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';

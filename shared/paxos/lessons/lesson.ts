@@ -3,7 +3,7 @@ import type * as Common from '../../lessons/lesson.ts';
 import type { Proposer } from '../../game/seats.ts';
 import type { Scene } from '../play/scene/scene.ts';
 import type { RuleId } from '../rules.ts';
-import type { RuleSettings } from '../settings.ts';
+import type { OwnSettings } from '../settings.ts';
 
 /** A lesson whose steps end on conditions. */
 export interface SceneLesson extends Lesson {
@@ -19,9 +19,7 @@ export const ROUTINES = ['by-hand', 'quick'] as const;
 export const SABOTAGE = ['O3', 'O4'] as const;
 
 /** What every version of the format has. */
-export interface Lesson extends Omit<Common.Lesson, 'protocol' | 'scene' | 'questions'>, RuleSettings {
-  /** The time that each officer wishes for, army 1 first. */
-  readonly wishes: readonly string[];
+export interface Lesson extends Omit<Common.Lesson, 'protocol' | 'scene' | 'questions'>, OwnSettings {
   readonly scene?: Scene;
   readonly decisions?: readonly Decision[];
   readonly goals: readonly Goal[];

@@ -1,10 +1,9 @@
 /** The headers of a night of the march, and the figures that every night shares. Times are milliseconds of game time. */
 import * as Engine from '../../game/header.ts';
 import { isProposer, proposerOf, quorumOf, type Proposer, type Seat } from '../../game/seats.ts';
-import type { NightId } from './outline.ts';
+import type { NightId, Settings } from './outline.ts';
 
-export const CLOCKS = ['brisk', 'relaxed', 'none'] as const;
-export type Clock = (typeof CLOCKS)[number];
+export type Clock = NonNullable<Settings['clock']>;
 
 /** How many times longer everyone is given at each pace, before a bot resends, takes a fort over or covers a seat. */
 export const LEEWAY: Readonly<Record<Clock, number>> = { brisk: 1, relaxed: 2, none: 5 };

@@ -8,7 +8,7 @@ import type { HostingDefinition } from '../../room/hosting.ts';
 import { MOVES } from '../room/hosting.ts';
 import { isMoot, nextMove, USUAL } from './bots.ts';
 import { SIGNALS } from './events.ts';
-import { CLOCKS, LEEWAY } from './header.ts';
+import { LEEWAY } from './header.ts';
 import { dealNight } from './nights.ts';
 import { protocol, type Types } from './protocol.ts';
 
@@ -43,10 +43,4 @@ const hosting: HostingDefinition<Types> = {
   },
 };
 
-export const hosted = defineFullProtocol(protocol, {
-  hosting,
-  settings: {
-    clock: v.exactOptional(v.picklist(CLOCKS)),
-    road: v.exactOptional(v.pipe(v.string(), v.regex(/^[A-Z0-9]{1,12}$/))),
-  },
-});
+export const hosted = defineFullProtocol(protocol, { hosting });

@@ -4,8 +4,8 @@ import { CALM_VALLEY, type NetworkSettings } from '../../game/network.ts';
 import { acceptorsOf, proposersOf, type Seat } from '../../game/seats.ts';
 import { FEWEST_WITH_RED } from '../../room/campaign.ts';
 import type { DealtNight, NightTable } from '../../room/hosting.ts';
-import { fortsOf, HERALDS_MS, LEEWAY, MOST_FORTS, type Clock, type MarchRules, type Plot } from './header.ts';
-import type { NightId } from './outline.ts';
+import { fortsOf, HERALDS_MS, LEEWAY, MOST_FORTS, type MarchRules, type Plot } from './header.ts';
+import { outline, type NightId, type Settings } from './outline.ts';
 
 const NIGHT_MS = 180_000;
 /** New players have to read as they go. */
@@ -39,9 +39,9 @@ export const newRoad = (dice: Dice): string => Array.from({ length: 5 }, () => d
 export function dealNight(table: NightTable, secret: Dice): DealtNight & Plot {
   const { armies, previous } = table;
   const night = table.id as NightId;
-  const settings = table.settings as { readonly clock?: Clock; readonly road?: string };
+  const settings = table.settings as Settings;
   const continued = night === 'first' ? undefined : (previous as Partial<Plot> | null)?.road;
-  const { clock = 'brisk', road = continued ?? newRoad(secret) } = settings;
+  const { clock = outline.settings.clock.fallback, road = continued ?? newRoad(secret) } = settings;
   const march = { night, clock, ...lengthOf(night, armies) };
   const dice = new Dice(`${road} ${night}`);
   return {

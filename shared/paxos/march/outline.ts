@@ -1,5 +1,6 @@
 import type { Outline } from '../../game/outline.ts';
 import { seatsOf } from '../../game/seats.ts';
+import type { SettingsOf } from '../../game/setting-table.ts';
 import { RULES } from '../rules.ts';
 
 export const outline = {
@@ -10,6 +11,12 @@ export const outline = {
   rules: RULES,
   nights: ['first', 'road', 'storm', 'raids', 'turncoat'],
   noRedSeat: true,
+  settings: {
+    clock: { is: ['brisk', 'relaxed', 'none'], fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
+    /** The seed that friends pass on. Left out: a new one for each march. */
+    road: { is: /^[A-Z0-9]{1,12}$/, label: 'lobby_road', inCampaign: true },
+  },
 } as const satisfies Outline;
 
+export type Settings = SettingsOf<typeof outline.settings>;
 export type NightId = (typeof outline.nights)[number];

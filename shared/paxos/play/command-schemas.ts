@@ -1,8 +1,9 @@
 /** Strict schemas for the fields of a game of Paxos. */
 import * as v from 'valibot';
 import { networkSchemas, number, numberOrNone } from '../../game/schemas.ts';
+import { TIME } from '../settings.ts';
 
-export const time = v.pipe(v.string('time'), v.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'time'));
+export const time = v.pipe(v.string('time'), v.regex(TIME, 'time'));
 
 const pair = v.strictObject({ n: number, value: time });
 export const reply = v.variant('kind', [

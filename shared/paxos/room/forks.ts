@@ -8,7 +8,7 @@ import { number, numberOrNone, letterId, seat } from '../../game/schemas.ts';
 import { time, until } from '../play/command-schemas.ts';
 import type { Header } from '../play/header.ts';
 import { proposersOf } from '../../game/seats.ts';
-import { SETTINGS } from './settings-schema.ts';
+import { GAME_SETTINGS } from '../lessons/files/schema.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
 
 /** Game time in milliseconds, limited to about thirty years. */
@@ -61,14 +61,11 @@ export function playableEvent(given: unknown): GameEvent | null {
   return parsed.success ? (parsed.output as GameEvent) : null;
 }
 
-/** A lesson's script or a mission ends where its game is forked. */
-const NOT_KEPT: ReadonlySet<string> = new Set(['lesson', 'scene', 'stage', 'mission', 'campaign']);
-
 /** The settings of a room that continues such a game: those of its header where they make sense, else the defaults. */
 export function settingsOf(header: Header): RoomSettings {
-  const kept = Object.entries(SETTINGS).flatMap(([name, schema]) => {
+  const kept = Object.entries(GAME_SETTINGS).flatMap(([name, schema]) => {
     const parsed = v.safeParse(schema, header[name]);
-    return parsed.success && !NOT_KEPT.has(name) ? [[name, parsed.output] as const] : [];
+    return parsed.success ? [[name, parsed.output] as const] : [];
   });
   const wishes = v.parse(v.fallback(v.record(v.string(), v.unknown()), {}), header['wishes']);
   return {

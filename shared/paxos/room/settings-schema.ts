@@ -3,37 +3,23 @@ import * as v from 'valibot';
 import { isSoundStage } from '../../compat/lessons/faults.ts';
 import { SCRIPT_LESSON_IN_ROOM, STAGE } from '../../compat/lessons/schema.ts';
 import type { Stage } from '../../compat/lessons/script.ts';
-import { armies } from '../../game/schemas.ts';
-import { MAX_ARMIES } from '../../game/seats.ts';
 import { isTooBig } from '../lessons/files/check.ts';
 import { sceneFaults } from '../lessons/files/scene-faults.ts';
 import { LESSONS_IN_ROOM, SCENE } from '../lessons/files/schema.ts';
 import { outline } from '../outline.ts';
-import { time, valley } from '../play/command-schemas.ts';
+import { valley } from '../play/command-schemas.ts';
 import type { RoomSettings } from './settings.ts';
-import { COMMON_SETTINGS, withFirstNight } from '../../room/settings-schema.ts';
+import { settingSchemas, withFirstNight } from '../../room/settings-schema.ts';
 
-export const SETTINGS = {
-  armies,
-  acceptRule: v.picklist(['textbook', 'seed']),
-  tent: v.picklist(['separate', 'shared']),
-  letters: v.exactOptional(v.literal('announcements')),
-  wishes: v.pipe(v.array(time), v.minLength(1), v.maxLength(MAX_ARMIES)),
-  ...COMMON_SETTINGS,
-  valley,
-  lesson: v.exactOptional(
-    v.pipe(
-      v.union([...LESSONS_IN_ROOM, SCRIPT_LESSON_IN_ROOM]),
-      v.transform((lesson) => ({ ...lesson })),
-    ),
-  ),
-  scene: v.exactOptional(SCENE),
-  stage: v.exactOptional(STAGE),
-} satisfies Readonly<Record<Exclude<keyof RoomSettings, 'protocol'>, unknown>>;
+const plot = { lesson: v.union([...LESSONS_IN_ROOM, SCRIPT_LESSON_IN_ROOM]), scene: SCENE };
 
 /** A client may name Paxos, but logs never do. */
 const settingsShape: v.GenericSchema<unknown, RoomSettings> = v.pipe(
-  v.strictObject({ ...SETTINGS, protocol: v.exactOptional(v.literal(outline.id)) }),
+  v.strictObject({
+    ...settingSchemas<RoomSettings>(outline, valley, plot),
+    stage: v.exactOptional(STAGE),
+    protocol: v.exactOptional(v.literal(outline.id)),
+  }),
   v.transform(({ protocol: _, ...settings }) => withFirstNight(settings)),
 );
 

@@ -4,11 +4,9 @@ import { defaultSettings } from '../../room/settings.ts';
 import { outline } from '../outline.ts';
 import type { Scene } from '../play/scene/scene.ts';
 import type { Stage } from '../play/stage.ts';
-import type { RuleSettings } from '../settings.ts';
+import type { OwnSettings } from '../settings.ts';
 
-export interface RoomSettings extends Room.RoomSettings, RuleSettings {
-  /** The time that each officer wishes for, army 1 first. */
-  readonly wishes: readonly string[];
+export interface RoomSettings extends Room.RoomSettings, OwnSettings {
   readonly scene?: Scene;
   readonly stage?: Stage;
 }

@@ -1,11 +1,14 @@
 /** The schema of a lesson file. The semantic checks are in sense.ts. */
 import * as v from 'valibot';
-import { HELP_LEVELS } from '../../../game/header.ts';
-import { acceptor, armies, milliseconds, number, some, span, seat } from '../../../game/schemas.ts';
+import { acceptor, armies, milliseconds, number, some, seat } from '../../../game/schemas.ts';
 import { MAX_ARMIES, type Proposer, type Seat } from '../../../game/seats.ts';
 import type { LessonForPlayers } from '../../../lessons/for-players.ts';
 import { DEFINITIONS, LESSON_FORMAT, type Text } from '../../../lessons/lesson.ts';
 import { lessonId, LONGEST_TITLE } from '../../../lessons/schema.ts';
+import { settingSchemas } from '../../../room/settings-schema.ts';
+import type { PlotSetting } from '../../../room/settings.ts';
+import { outline } from '../../outline.ts';
+import type { RoomSettings } from '../../room/settings.ts';
 import { DECISION_ACTS, OUTCOMES, ROUTINES, SABOTAGE, type Goal, type SceneLesson } from '../lesson.ts';
 import { time, match, valley } from '../../play/command-schemas.ts';
 import { TURNS, type Scene, type Step } from '../../play/scene/scene.ts';
@@ -79,6 +82,9 @@ const goal: v.GenericSchema<unknown, Goal> = v.variant('kind', [
 const MINUTES = 'minutes';
 const playable = v.custom<Seat | 'red'>((value) => value === 'red' || v.is(seat, value), 'seat-or-red');
 
+/** The settings that a lesson can set, and that a fork keeps. */
+export const GAME_SETTINGS = settingSchemas<Omit<RoomSettings, PlotSetting | 'stage'>>(outline, valley);
+
 /** The fields that players may read. See for-players.ts. */
 export const PLAYER_FIELDS = {
   id: lessonId,
@@ -89,10 +95,10 @@ export const PLAYER_FIELDS = {
   after: listOf(paragraph, 1, 4),
   headline: v.exactOptional(title),
   armies,
-  acceptRule: v.picklist(['textbook', 'seed']),
-  tent: v.picklist(['separate', 'shared']),
-  letters: v.exactOptional(v.literal('announcements')),
-  level: v.picklist(HELP_LEVELS),
+  acceptRule: GAME_SETTINGS.acceptRule,
+  tent: GAME_SETTINGS.tent,
+  letters: GAME_SETTINGS.letters,
+  level: GAME_SETTINGS.level,
   decisions: v.exactOptional(
     listOf(v.strictObject({ by: seat, act: v.picklist(DECISION_ACTS), n: v.exactOptional(number) }), 0, 10),
   ),
@@ -112,10 +118,10 @@ export const LESSONS_IN_ROOM = [
 export const LESSON_FIELDS = {
   ...PLAYER_FIELDS,
   seats: listOf(playable, 1, 10),
-  valley,
+  // A stored lesson has its valley before the other settings.
+  ...{ valley },
+  ...GAME_SETTINGS,
   wishes: v.array(time),
-  pace: span,
-  dawn: milliseconds,
   night: v.nullable(milliseconds),
   expect: v.strictObject({
     outcome: listOf(v.picklist(OUTCOMES), 1, OUTCOMES.length),

@@ -1,0 +1,50 @@
+<script lang="ts">
+  import type { Outline } from '../../shared/game/outline.ts';
+  import type { SettingRow } from '../../shared/game/setting-table.ts';
+  import { tableOf } from '../../shared/room/settings.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Choice from '../parts/Choice.svelte';
+  import { messageFor } from '../words/by-id.ts';
+  import CodeSetting from './CodeSetting.svelte';
+
+  /** A control for each setting that has a label and passes `shows`. */
+  interface Props {
+    outline: Outline;
+    shows: (row: SettingRow) => boolean;
+    settings: object;
+    /** An undefined value removes the setting. */
+    onchange: (part: object) => void;
+  }
+  let { outline, shows, settings, onchange }: Props = $props();
+
+  function numberWords({ is }: SettingRow, n: number): string {
+    if (is === 'milliseconds') return m.room_seconds({ seconds: n / 1000 });
+    return is === 'armies' ? m.armies_count({ armies: n }) : String(n);
+  }
+
+  function optionsOf(row: SettingRow) {
+    const offers = row.offers ?? row.is;
+    return Object.entries(offers).map(([name, value]: [string, unknown]) => {
+      const key = `${row.label}_${Array.isArray(offers) ? String(value) : name}`;
+      const words = messageFor(key) ?? (typeof value === 'number' ? numberWords(row, value) : key);
+      return [value, words, messageFor(`${key}_hint`)] as const;
+    });
+  }
+</script>
+
+{#each Object.entries(tableOf(outline)) as [name, row] (name)}
+  {#if row.label !== undefined && shows(row)}
+    {@const value: unknown = Reflect.get(settings, name) ?? row.fallback}
+    {@const change = (to: unknown) => onchange({ [name]: to })}
+    {#if row.is instanceof RegExp}
+      <CodeSetting
+        label={row.label}
+        pattern={row.is}
+        value={typeof value === 'string' ? value : ''}
+        onchange={change}
+      />
+    {:else}
+      <Choice legend={messageFor(row.label) ?? name} options={optionsOf(row)} {value} onchange={change} />
+    {/if}
+  {/if}
+{/each}
