@@ -56,8 +56,8 @@ export class RoomModel {
   ownSession = $state.raw<string | null>(null);
   /** The seats as they were while the last game was on, if this page saw it. They can change once it is over. */
   seated = $state.raw<RoomView['seats']>([]);
-  /** The stored game whose replay covers the room's page, and the event at which it opened. */
-  replay = $state.raw<{ readonly id: string; readonly seq: number } | null>(null);
+  /** The stored game whose replay covers the room's page, and the fort and event at which it opened. */
+  replay = $state.raw<{ readonly id: string; readonly seq: number; readonly fort?: number } | null>(null);
   /** The debrief of this room. */
   readonly debrief: DebriefFollow;
   /** Saves this room's games in the library. */

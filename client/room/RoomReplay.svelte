@@ -11,9 +11,10 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { offeredProtocols } from '../protocol.ts';
   import { ReplayedGame } from '../replay/game.svelte.ts';
-  import { stampsOf, openSession } from '../replay/open-session.ts';
+  import { stampsOf, openRecord, openSession } from '../replay/open-session.ts';
   import { Playhead } from '../replay/playhead.svelte.ts';
   import ReplayDesk from '../replay/ReplayDesk.svelte';
+  import { instanceText } from '../../shared/judge/instances.ts';
 
   /** A night's replay inside the room, so that the player stays present. The model closes it when a night begins. */
   let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt'>; id: string; seq: number } = $props();
@@ -24,7 +25,11 @@
 
   async function open() {
     const kept = await library.find(id);
-    const opened = kept && (await openSession(protocols, kept.body));
+    const fort = model.replay?.fort;
+    let opened = kept && (await openSession(protocols, kept.body));
+    if (fort !== undefined && opened?.ok === true && opened.session.kind === 'record') {
+      opened = await openRecord(protocols, instanceText([opened.session.protocol], opened.session.text, fort));
+    }
     if (kept === null || opened?.ok !== true) throw new Error(`${id} can't be replayed`);
     const head = new Playhead(stampsOf(opened.session));
     head.go(seq);

@@ -43,6 +43,19 @@ export async function openNight(
   return null;
 }
 
+/** Opens one fort of a finished night inside the room, at the fort's own event `seq`. Returns an error message, or null. */
+export async function openFort(model: RoomModel, session: string, fort: number, seq = 0): Promise<string | null> {
+  const asked = model.view;
+  if (asked === null) return null;
+  const go: Go = (id) => {
+    if (isSameStage(asked, model.view)) model.replay = { id, seq, fort };
+    return Promise.resolve();
+  };
+  const night = asked.campaign?.nights.find((one) => one.session === session);
+  if (night !== undefined) return openNight(model, night, go);
+  return session === asked.game?.session ? openReplay(model, asked, go) : m.replay_failed();
+}
+
 /** Opens the whole replay of the last game. Returns an error message, or null. */
 export async function openReplay(model: RoomModel, view: RoomView, go: Go): Promise<string | null> {
   const night = view.campaign?.nights.find(({ session }) => session === view.game?.session);

@@ -1,5 +1,4 @@
 /** Replay links: checks share rights, creates links and opens them. */
-import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import type { GameEvent } from '../../shared/game/events.ts';
 import type { GameHeader } from '../../shared/game/header.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
@@ -21,6 +20,8 @@ import { grantIn, linkFor } from './signed-link.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import type { Protocol } from '../../shared/game/protocol.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { storedRecord } from '../../shared/host/room/verdict-cache.ts';
+import { splitId } from '../../shared/judge/instances.ts';
 
 export interface Sharing {
   readonly protocols: readonly Protocol[];
@@ -40,10 +41,11 @@ export async function offerTo(
   sharing: Sharing,
 ): Promise<Offer | Refused> {
   const tokenHash = hashOf(token);
-  const place = await placeOf(code, tokenHash, session, sharing);
+  const { game } = splitId(session);
+  const place = await placeOf(code, tokenHash, game, sharing);
   if (place === null) return refused('bad-token');
-  const room = place.room === null ? null : await roomAsOfGame(sharing, place.room, session);
-  const [head] = (await sharing.store.read(sessionStream(session))).flatMap(({ lines }) => lines);
+  const room = place.room === null ? null : await roomAsOfGame(sharing, place.room, game);
+  const [head] = await linesOf(session, sharing);
   if (room === null || head === undefined) return refused('session-gone');
 
   const header = JSON.parse(head) as GameHeader;
@@ -71,16 +73,13 @@ export async function makeLink(request: ShareRequests['shares'], sharing: Sharin
 }
 
 /** Reads the linked game from the store. Refuses if the game has been deleted since the link was made. */
-export async function openLink(
-  link: string,
-  { protocols, store, wallTime, clock, linkKey }: Sharing,
-): Promise<Shared | Refused> {
+export async function openLink(link: string, sharing: Sharing): Promise<Shared | Refused> {
+  const { protocols, wallTime, clock, linkKey } = sharing;
   const grant = grantIn(link, await linkKey());
   if (grant === null) return refused('bad-link');
   const { session, seat, until } = grant;
   if (until <= wallTime()) return refused('link-expired');
-  const stretches = await store.read(sessionStream(session));
-  const [head, ...lines] = stretches.flatMap((stretch) => stretch.lines);
+  const [head, ...lines] = await linesOf(session, sharing);
   if (head === undefined) return refused('session-gone');
   // Nobody may see another view while the game is running.
   if ((JSON.parse(lines.at(-1) ?? '{}') as Partial<GameEvent>).type !== 'ended') return refused('game-on');
@@ -92,7 +91,7 @@ export async function openLink(
   const header = JSON.parse(head) as GameHeader;
   const protocol = protocolIn(protocols, header);
   const events: PlayerEvent[] = [];
-  const seen = await replayFor(protocol, stretches, { role: 'player', seat }, clock);
+  const seen = await replayFor(protocol, [{ lines: [head, ...lines] }], { role: 'player', seat }, clock);
   await inSteps(seen, clock, (line) => events.push(JSON.parse(line) as PlayerEvent));
   return { until, log: { header: protocol.playerHeader(header, seat), seat, events } };
 }
@@ -116,6 +115,10 @@ async function placeOf(
   const room = await rooms.find(code);
   const member = room?.memberWith(await classes.keyIn(room, tokenHash)) ?? null;
   return room === null || member === null ? null : { room: code, host: member === room.state.host };
+}
+
+async function linesOf(session: string, { protocols, store }: Sharing): Promise<readonly string[]> {
+  return (await storedRecord(protocols, store, session)).split('\n').slice(0, -1);
 }
 
 /** Replaces the player's pseudonym with the seat. Members of the room could map the pseudonym to a name. */

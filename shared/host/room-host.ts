@@ -38,7 +38,7 @@ export function createRoomHost(
       log.error({ error, stream: stream.join(' ') }, 'commit failed; writes that the store rejected will be retried');
     },
   });
-  const verdicts = new VerdictCache(store, deps.judge);
+  const verdicts = new VerdictCache(deps.protocols, store, deps.judge);
   const freeCode = async (): Promise<string> => {
     for (;;) {
       const code = ids.code();

@@ -12,7 +12,9 @@ test('a record that could not be read once is judged when it is asked for again'
   let broken = true;
   const read: typeof inner.read = (...asked) =>
     broken ? Promise.reject(new Error('the disk is gone')) : inner.read(...asked);
-  const verdicts = new VerdictCache({ ...inner, read }, (text) => Promise.resolve(judgeGame(PROTOCOLS, text)));
+  const verdicts = new VerdictCache(PROTOCOLS, { ...inner, read }, (text) =>
+    Promise.resolve(judgeGame(PROTOCOLS, text)),
+  );
   await expect(verdicts.on('story')).rejects.toThrow('the disk is gone');
   broken = false;
   expect((await verdicts.on('story'))?.verdict.outcome).toBe('consensus');

@@ -8,6 +8,7 @@ import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers, Session, ClassPlace } from '../session.ts';
+import { splitId } from '../../../shared/judge/instances.ts';
 
 /** One audience member's access to the debrief. */
 export interface DebriefAccess {
@@ -80,10 +81,11 @@ function accessInRoom({ room, subscriber }: RoomPlace, { verdicts }: SocketDeps)
     subscriber,
     who: member,
     mayNotLead: hosts ? null : refused('not-host'),
-    whyNotShown: (session) => {
+    whyNotShown: async (session) => {
       const { game, state } = room;
-      if (game?.session !== session) return Promise.resolve(refused('unknown-session'));
-      return Promise.resolve(state.phase === 'over' ? null : refused('game-on'));
+      if (game?.session !== splitId(session).game) return refused('unknown-session');
+      if (state.phase !== 'over') return refused('game-on');
+      return (await verdicts.lacksInstance(session)) ? refused('unknown-session') : null;
     },
     readRecord: (session) => verdicts.record(session),
   };
@@ -99,7 +101,8 @@ function accessInClass({ classroom, subscriber }: ClassPlace, { verdicts }: Sock
     who,
     mayNotLead: teaches ? null : refused('not-instructor'),
     whyNotShown: async (session) => {
-      if (findGame(classroom.state, session) === null) return refused('unknown-session');
+      const played = findGame(classroom.state, splitId(session).game);
+      if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
       if (!(await verdicts.isOver(session))) return refused('game-on');
       return isAnswerSecret(classroom.decided) ? refused('answer-hidden') : null;
     },

@@ -7,6 +7,7 @@ import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
+import { splitId } from '../../../shared/judge/instances.ts';
 
 export const INSTRUCTOR_ONLY = {
   teach: asInstructor((classroom, { id, command }) => {
@@ -28,8 +29,8 @@ export const INSTRUCTOR_ONLY = {
   }),
 
   session: asInstructor(async (classroom, { session }, { deps: { verdicts } }) => {
-    const played = findGame(classroom.state, session);
-    if (played === null) return refused('unknown-session');
+    const played = findGame(classroom.state, splitId(session).game);
+    if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
     const over = await verdicts.isOver(session);
     return {
       ok: true,

@@ -11,6 +11,7 @@ import type { Room } from '../room/room.ts';
 import type { Rooms } from '../room/rooms.ts';
 import { carriedOut, type Result } from './result.ts';
 import type { RoomPlace, EnteredRooms } from './entered-rooms.ts';
+import { splitId } from '../../judge/instances.ts';
 
 /** The caller: a socket of the server, or the page itself if the host runs in a browser. */
 export interface RoomSession {
@@ -85,11 +86,13 @@ export const ROOM = {
 
   record: inRoom(async ({ room, subscriber }, { session = room.game?.session }, { deps }) => {
     if (session === undefined) return refused('record-closed');
-    const isLast = session === room.game?.session;
-    const isOpen = isLast ? room.viewFor(subscriber).record : mayOpenNight(room.state, subscriber.member, session);
+    const { game, instance } = splitId(session);
+    const isLast = game === room.game?.session;
+    const isOpen = isLast ? room.viewFor(subscriber).record : mayOpenNight(room.state, subscriber.member, game);
     if (!isOpen) return refused('record-closed');
     const text = await deps.verdicts.record(session);
-    return text === '' ? refused('session-gone') : { ok: true, name: `${room.code}-${session}.jsonl`, text };
+    if (text === '') return refused(instance === null ? 'session-gone' : 'unknown-session');
+    return { ok: true, name: `${room.code}-${session}.jsonl`, text };
   }),
 
   ending: inRoom(async ({ room: { game, state }, subscriber: { member } }, _: Requests['ending'], { deps }) => {

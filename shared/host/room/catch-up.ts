@@ -35,7 +35,7 @@ export async function withLog(
 /** Rebuilds this viewer's whole log of a session from the lines of the session's stream. */
 export async function replayFor(
   protocol: Protocol,
-  stretches: readonly Stretch[],
+  stretches: readonly Pick<Stretch, 'lines'>[],
   viewer: Viewer,
   clock: Pick<HostDeps['clock'], 'soon'>,
 ): Promise<readonly string[]> {

@@ -1,22 +1,29 @@
-/** Caches the verdicts of finished games. Each game is judged once, and the result stays in memory for a while. */
+/**
+ * Caches the verdicts of finished games. Each game is judged once, and the result stays in memory for a while. Every
+ * method also takes the id of one instance of a game.
+ */
 import type { GameEvent } from '../../game/events.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { GameSummary, JudgeGame } from '../base/judge-game.ts';
 import type { Ending, VerdictFrame } from '../../wire/wire.ts';
 import type { Game } from './game.ts';
 import type { Store } from '../base/store.ts';
+import type { Protocol } from '../../game/protocol.ts';
+import { instanceText, splitId } from '../../judge/instances.ts';
 
 /** Cache sizes. More summaries are kept, because they are short and are requested for whole classes. */
 const VERDICTS_KEPT = 200;
 const SUMMARIES_KEPT = 5000;
 
 export class VerdictCache {
+  readonly #protocols: readonly Protocol[];
   readonly #store: Store;
   readonly #judge: JudgeGame;
   readonly #known = new Map<string, Promise<VerdictFrame | null>>();
   readonly #summaries = new Map<string, GameSummary>();
 
-  constructor(store: Store, judgeOne: JudgeGame) {
+  constructor(protocols: readonly Protocol[], store: Store, judgeOne: JudgeGame) {
+    this.#protocols = protocols;
     this.#store = store;
     this.#judge = judgeOne;
   }
@@ -58,21 +65,26 @@ export class VerdictCache {
     return this.#summaries.get(session) ?? null;
   }
 
-  /** The session's record, as the judge on the command line reads it. */
-  async record(session: string): Promise<string> {
-    const stretches = await this.#store.read(sessionStream(session));
-    return stretches.map(({ lines }) => `${lines.join('\n')}\n`).join('');
+  /** The session's record, as the judge on the command line reads it. Empty if there is none. */
+  record(session: string): Promise<string> {
+    return storedRecord(this.#protocols, this.#store, session);
+  }
+
+  /** Whether the id names an instance that its game doesn't have. */
+  async lacksInstance(session: string): Promise<boolean> {
+    return splitId(session).instance !== null && (await this.record(session)) === '';
   }
 
   /** Whether this session has ended. */
   async isOver(session: string): Promise<boolean> {
-    const last = (await this.#store.read(sessionStream(session), -1)).at(-1)?.lines.at(-1);
+    if (await this.lacksInstance(session)) return false;
+    const last = (await this.#store.read(sessionStream(splitId(session).game), -1)).at(-1)?.lines.at(-1);
     return last !== undefined && (JSON.parse(last) as { type?: string }).type === 'ended';
   }
 
   /** When the last event of this session was stored, in milliseconds since 1970. */
   lastAt(session: string): Promise<number | null> {
-    return this.#store.lastAt(sessionStream(session));
+    return this.#store.lastAt(sessionStream(splitId(session).game));
   }
 
   async #judgeSession(session: string): Promise<VerdictFrame | null> {
@@ -86,6 +98,17 @@ export class VerdictCache {
     keepOnly(SUMMARIES_KEPT, this.#summaries);
     return { session, verdict, extent };
   }
+}
+
+/** The record of a game, or of one of its instances. Empty if there is none. */
+export async function storedRecord(
+  protocols: readonly Protocol[],
+  store: Pick<Store, 'read'>,
+  session: string,
+): Promise<string> {
+  const { game, instance } = splitId(session);
+  const stretches = await store.read(sessionStream(game));
+  return instanceText(protocols, stretches.map(({ lines }) => `${lines.join('\n')}\n`).join(''), instance);
 }
 
 function keepOnly(most: number, known: Map<string, unknown>): void {
