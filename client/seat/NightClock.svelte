@@ -11,10 +11,10 @@
   interface Props {
     model: Pick<RoomModel, 'now' | 'ends'>;
     campaign: CampaignView;
-    /** The game time at which last orders are called. */
-    lastOrders: number;
+    /** The game time at which last orders are called. Undefined if the night has no clock. */
+    lastOrders: number | undefined;
   }
-  let { model, campaign, lastOrders }: Props = $props();
+  let { model, campaign, lastOrders = Infinity }: Props = $props();
 
   const URGENT_SECONDS = 30;
 
@@ -31,10 +31,12 @@
   <span>{m.clock_night({ night: campaign.night, length: campaign.length })}</span>
   <b role="img" aria-label={m.clock_stars({ count: stars })}>★ {stars}</b>
 </p>
-<p class="clock" class:urgent={isUrgent} role="timer">
-  {#if isLast}<Icon name="dawn" />{/if}<span class="hidden">{isLast ? m.clock_dawn() : m.clock_last_orders()}</span>
-  {formatGameTime(seconds * 1000)}
-</p>
+{#if seconds < Infinity}
+  <p class="clock" class:urgent={isUrgent} role="timer">
+    {#if isLast}<Icon name="dawn" />{/if}<span class="hidden">{isLast ? m.clock_dawn() : m.clock_last_orders()}</span>
+    {formatGameTime(seconds * 1000)}
+  </p>
+{/if}
 
 <style>
   p {

@@ -41,7 +41,7 @@
     {:else}<Term of={cast.term(play.seat)} below />{/if}
   </div>
 {/if}
-{#if campaign !== null && lastOrders !== undefined}
+{#if campaign !== null}
   <NightClock {model} {campaign} {lastOrders} />
 {:else}
   <div class="aside">

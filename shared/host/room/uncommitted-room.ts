@@ -150,6 +150,8 @@ export class UncommittedRoom {
   #actForBot(game: Game, seat: Seat, command: Move): boolean {
     if (game !== this.#game) return false;
     this.arrive();
+    // A raid may have struck so recently that the bot hasn't been told.
+    if (game.state.referee.messages.down.has(seat)) return false;
     const refusal = game.act(command, { role: 'player', seat }, null);
     if (refusal === null) {
       this.#deps.metrics.commands.add(command.type);

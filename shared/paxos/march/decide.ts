@@ -70,7 +70,7 @@ export function decide(state: MarchState, move: MarchMove, by: Seat, at: number)
   }
   const acts: MarchAct[] = [];
   for (const step of stepsOf(view, move)) {
-    const decided = decideMove(atFort(state.referee.forts, fort), step, by, at);
+    const decided = decideMove(atFort(state.referee.forts, fort), step, by);
     if ('code' in decided) return decided;
     acts.push(...decided.map((act) => placed(act, fort)));
   }

@@ -10,7 +10,7 @@ import { outline, type NightId, type Settings } from './outline.ts';
 const NIGHT_MS = 180_000;
 /** New players have to read as they go. */
 const FIRST_NIGHT_MS = 300_000;
-const RAID_MS = 6000;
+const RAID_MS = 8000;
 
 export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00', '10:00'];
 const FLOOD_MS = 30_000;
@@ -20,11 +20,10 @@ function lengthOf(night: NightId, armies: number): Pick<MarchRules, 'forts' | 'g
   switch (night) {
     case 'first':
       return { forts: armies + 1, goals: [armies, armies + 1] };
-    case 'road':
-      return { forts: 8, goals: [4, 8] };
     case 'storm':
     case 'raids':
       return { forts: MOST_FORTS, goals: [6, 10] };
+    case 'road':
     case 'turncoat':
       return { forts: MOST_FORTS, goals: [4, 8] };
   }

@@ -32,15 +32,18 @@ interface Ground {
 }
 
 const LEFTOVERS = {
-  /** One vote short. A general who takes the late proposal before the new prepare gets the time chosen. */
+  /**
+   * One vote short. A general who takes the late proposal before the new prepare gets the time chosen,
+   * and the reports then prove it, which saves the officer a round.
+   */
   half: ({ generals, quorum, low, one }) => [
     { n: low, to: generals.slice(0, quorum) },
     { n: low, value: one, to: generals.slice(0, quorum - 1), late: generals.slice(quorum - 1) },
   ],
-  /** The right generals' reports prove it, which saves a round. */
-  chosen: ({ generals, quorum, low, one }) => [
-    { n: low, to: generals.slice(0, quorum) },
-    { n: low, value: one, to: generals.slice(0, quorum) },
+  /** Every general must refuse the officer's first number. One has a vote to report. */
+  barred: ({ generals, high, one }) => [
+    { n: high, to: generals },
+    { n: high, value: one, to: generals.slice(0, 1) },
   ],
   /** Three generals hold three different votes. Two of them share a time, which proves nothing. */
   conflict: ({ generals, quorum, one, other }) => [
@@ -67,10 +70,10 @@ type Leftover = keyof typeof LEFTOVERS;
 function leftoversOn({ armies, march }: MarchHeader, dice: Dice): readonly Leftover[] {
   const others = [
     ...dice.shuffled<Leftover>(['half', 'outbid', 'rival']),
-    ...dice.shuffled<Leftover>(['outbid', 'outbid', 'rival', 'rival', 'half', 'chosen']),
+    ...dice.shuffled<Leftover>(['outbid', 'outbid', 'rival', 'barred', 'barred', 'conflict']),
   ];
   const conflicts = proposersOf(armies).map((_, i) =>
-    dice.pick([i + 1, i + 1 + armies].filter((fort) => fort <= march.forts)),
+    dice.pick([i + 1, i + 1 + armies]),
   );
   return fortsOf(march).map((fort) => (conflicts.includes(fort) ? 'conflict' : (others.shift() ?? 'half')));
 }

@@ -55,7 +55,7 @@ export function evolve(state: MarchState, event: MarchEvent): void {
 /** A reply takes this much longer than a request, unless it goes by horse. */
 const ON_FOOT_MS = 2500;
 const BY_HORSE_MS = 500;
-const FLOOD_LOSS = 0.4;
+const FLOOD_LOSS = 0.5;
 
 /** Heralds and horses always get through. The vanguard has moved on, so no reply reaches it. */
 export function dispatch(
@@ -83,17 +83,28 @@ export function dispatch(
 }
 
 export function nextHappening(state: MarchState): Happening<MarchAct> | null {
-  const { header, referee, seq, at, arrived } = state;
+  const { header, seq, at, arrived } = state;
   if (seq === 0 && header.march.night !== 'first') return { at, events: vanguardOf(header) };
   const [reaction = ambush(state)] = arrived.letters.flatMap((id) => reactionTo(state, id) ?? []);
   if (reaction !== null) return { at, events: [reaction] };
-  const raid = header.raids.find(({ seat }) => !referee.messages.sinceRaid.has(seat));
-  if (raid !== undefined) return { at: raid.at, events: [{ type: 'crashed', seat: raid.seat, due: raid.until }] };
-  const flood = header.floods.find(({ seat, until }) => viewAt(state, seat).floodEnds < until);
-  if (flood !== undefined) return { at: flood.at, events: [{ type: 'flooded', seat: flood.seat, until: flood.until }] };
-  const { turncoat } = header;
-  if (turncoat === null || referee.turncoat !== null || viewAt(state, turncoat.seat).accusation?.guilty) return null;
-  return { at: turncoat.at, events: [{ type: 'turned', seat: turncoat.seat }] };
+  return planned(state).sort((a, b) => a.at - b.at)[0] ?? null;
+}
+
+/** The next raid, the next flood and the treason, as far as they are still to come. */
+function planned(state: MarchState): Happening<MarchAct>[] {
+  const {
+    header: { raids, floods, turncoat },
+    referee,
+  } = state;
+  const coming: Happening<MarchAct>[] = [];
+  const raid = raids.find(({ seat }) => !referee.messages.sinceRaid.has(seat));
+  if (raid) coming.push({ at: raid.at, events: [{ type: 'crashed', seat: raid.seat, due: raid.until }] });
+  const flood = floods.find(({ seat, until }) => viewAt(state, seat).floodEnds < until);
+  if (flood) coming.push({ at: flood.at, events: [{ type: 'flooded', seat: flood.seat, until: flood.until }] });
+  if (turncoat && referee.turncoat === null && !viewAt(state, turncoat.seat).accusation?.guilty) {
+    coming.push({ at: turncoat.at, events: [{ type: 'turned', seat: turncoat.seat }] });
+  }
+  return coming;
 }
 
 /**

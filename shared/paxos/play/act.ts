@@ -23,12 +23,7 @@ export function mayMove({ letters }: GameHeader, seat: Seat, type: string): bool
 }
 
 /** A move that only breaks the rules passes, except at the guided level. */
-export function decideMove(
-  state: GameState,
-  command: PlayerCommand,
-  seat: Seat,
-  _at?: number,
-): readonly Act[] | Refusal {
+export function decideMove(state: GameState, command: PlayerCommand, seat: Seat): readonly Act[] | Refusal {
   const acts = actOf(state, command, seat);
   if ('code' in acts) return acts;
   for (const act of acts) {

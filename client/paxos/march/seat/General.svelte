@@ -182,7 +182,7 @@
     gap: 2px;
     color: var(--ink);
   }
-  b > :global(svg) {
+  .inbox button b > :global(svg) {
     width: 1rem;
     height: 1rem;
   }

@@ -1,0 +1,96 @@
+/** Marches on the real host, in simulated time. */
+import { expect, test } from 'vitest';
+import { march, muster } from '../../bench/support/marcher.ts';
+import { SimulatedHost } from '../../bench/support/simulated-host.ts';
+import { nextMove } from '../../shared/paxos/march/bots.ts';
+import { outline } from '../../shared/paxos/march/outline.ts';
+import { campaignSettings } from '../../shared/room/campaign.ts';
+
+async function begin(people, { mission = 1, seed = 'march', think = nextMove, ...settings } = {}) {
+  const world = new SimulatedHost(seed);
+  const room = await world.host.rooms.open({ ...campaignSettings(outline, 3, mission), ...settings });
+  const players = await muster(world, room, people, { pace: [3000, 7000], think });
+  players[0].arrange({ type: 'start' });
+  await world.settle();
+  return { world, room, players };
+}
+
+const scoreIn = (room) => room.state.nights.at(-1).score;
+
+test.each([1, 2, 3, 4, 6, 7, 10])(
+  '%i people march five nights on one road, and each has work every night',
+  async (people) => {
+    const { world, room, players } = await begin(people);
+    for (const night of outline.nights) {
+      if (night !== 'first') for (const player of players) player.arrange({ type: 'ready', on: true });
+      await world.settle();
+      world.clock.advance(0);
+      await march(world, room, players);
+      expect(room.game.header.march.night).toBe(night);
+      expect(scoreIn(room).stars.clean).toBe(true);
+      for (const { seen } of players) {
+        const moves = seen.filter(({ at, type }) => at > 0 && ['sent', 'answered', 'ambushed'].includes(type));
+        expect(new Set(moves.map(({ at }) => at)).size).toBeGreaterThanOrEqual(3);
+      }
+    }
+    expect(new Set(room.state.nights.map(({ score }) => score.progress.road)).size).toBe(1);
+    expect(world.errors).toEqual([]);
+  },
+);
+
+test.each([3, 4, 5])('night %i goes on after a restart, and every player knows what they knew', async (mission) => {
+  const { world, room, players } = await begin(6, { mission });
+  await march(world, room, players, 70);
+  const before = players.map(({ play }) => play);
+  await world.restart();
+  const resumed = await world.host.rooms.find(room.code);
+  for (const player of players) player.enter(resumed);
+  await world.settle();
+  expect(players.map(({ play }) => play)).toEqual(before);
+  await march(world, resumed, players);
+  expect(scoreIn(resumed).stars).toMatchObject({ agreed: true, clean: true });
+});
+
+test('a bot covers for a dropout, who takes the seat back on returning', async () => {
+  const { world, room, players } = await begin(6, { mission: 2 });
+  const [dropout] = players;
+  dropout.leave();
+  await march(world, room, players, 15);
+  expect(room.state.chairs.get('P1').bot).toBe(true);
+  await march(world, room, players, 30);
+  dropout.enter(room);
+  await world.settle();
+  expect(room.state.chairs.get('P1').bot).toBe(false);
+  expect(dropout.play.pages[0].ballot).not.toBeNull();
+  await march(world, room, players);
+  expect(scoreIn(room).stars.agreed).toBe(true);
+});
+
+test('a road deals the same vanguard, wishes and raids in any room', async () => {
+  async function dealt(seed, road) {
+    const { room, players } = await begin(2, { mission: 4, seed, road });
+    return [room.game.header.wishes, room.game.header.raids, players[1].play.pages.map(({ view }) => view.notebook)];
+  }
+  expect(await dealt('here', 'FOX')).toEqual(await dealt('there', 'FOX'));
+  expect(await dealt('here', 'FOX')).not.toEqual(await dealt('here', 'ELM'));
+});
+
+test.each([
+  ['brisk', 183_000],
+  ['relaxed', 363_000],
+  ['none', undefined],
+])('the %s clock ends a night in which nothing is answered after %s ms', async (clock, length) => {
+  const think = () => ({ type: 'signal', fort: 1, say: 'help' });
+  const { world, room, players } = await begin(6, { mission: 2, clock, think });
+  await march(world, room, players, 400);
+  expect(room.state.nights.at(-1)?.score.length).toBe(length);
+});
+
+test('nobody can take the red army’s seat', async () => {
+  const world = new SimulatedHost('red');
+  const room = await world.host.rooms.open(campaignSettings(outline));
+  const [host] = await muster(world, room, 1, {});
+  host.arrange({ type: 'command' });
+  await world.settle();
+  expect(host.refusals).toMatchObject([{ code: 'unknown-seat' }]);
+});
