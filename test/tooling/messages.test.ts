@@ -289,10 +289,10 @@ const FAMILIES: readonly string[] = [
     .flatMap(({ id }) => ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`)),
   ...[...SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
   ...PROTOCOLS.map(({ outline }) => outline)
-    .flatMap(({ syllabus }) => syllabus.concepts)
+    .flatMap(({ syllabus }) => syllabus?.concepts ?? [])
     .map((concept) => `concept_${concept}`),
   ...PROTOCOLS.map(({ outline }) => outline)
-    .flatMap(({ puzzles }) => puzzles)
+    .flatMap(({ puzzles = [] }) => puzzles)
     .map((id) => `puzzle_${underscored(id)}_title`),
   ...STEP_KINDS.map((kind) => `plan_${underscored(kind)}`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
