@@ -21,6 +21,7 @@ import type { ReplayPart } from './replay/replay-part.ts';
 import type { EndingProps, SettingsProps, StatePart } from './room/protocol-parts.ts';
 import type { DeskProps } from './seat/desk-props.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
+import type { RoadPart } from './replay/road-part.ts';
 
 interface TableParts<View extends PlayerView = PlayerView, Command extends Move = Move, Log = PlayerLog> {
   readonly lessons?: Lessons;
@@ -40,6 +41,8 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> {
   /** Without these two, a game gets a plain diagram, replay and ending. */
   readonly diagram?: DiagramPart;
   readonly replay?: Partial<ReplayPart> & ReplayPanels;
+  /** For a protocol with `instances`. */
+  readonly road?: RoadPart;
   readonly state?: StatePart<R>;
   readonly settingsFields?: Component<SettingsProps<Settings>>;
   /** For a protocol with `lessons`. */
@@ -76,7 +79,7 @@ export function defineTable<View extends PlayerView, Command extends Move, Log>(
 export function definePage<V, R, Settings>(
   protocol: FullProtocol,
   table: TableProtocol,
-  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'presenter' | 'puzzleKit' | 'dashboard'>,
+  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard'>,
 ): PageProtocol {
   return { ...protocol, ...table, ...(parts as PageParts) };
 }

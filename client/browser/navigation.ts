@@ -119,9 +119,10 @@ export function searchOf(name: string): string | null {
   return new URLSearchParams(location.search).get(name);
 }
 
-/** At an event, or at the beginning. */
-export function goToReplay(id: string, seq = 0): Promise<unknown> {
-  return router.navigate('/replay/:id', { params: { id }, ...(seq > 0 && { search: { at: seq } }) });
+/** At an event, or at the beginning. With `fort`, `seq` counts that fort's events. */
+export function goToReplay(id: string, seq = 0, fort?: number): Promise<unknown> {
+  const search = { ...(fort !== undefined && { fort }), ...(seq > 0 && { at: seq }) };
+  return router.navigate('/replay/:id', { params: { id }, ...(Object.keys(search).length > 0 && { search }) });
 }
 
 /** Starts the guided tour of a game that has just ended. */

@@ -49,6 +49,7 @@
           <Icon name="play" />
           <span class="night">
             <b>{titleOf(protocols, game)}</b>
+            {#if game.night.progress}<span class="small">{m.fort_progress(game.night.progress)}</span>{/if}
             <span class="small quiet">{placeWords(protocols, game)}</span>
           </span>
           {#if game.night.stars !== null}<NightStars stars={game.night.stars} />{/if}

@@ -10,9 +10,10 @@
   import Icon from '../parts/Icon.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import ShareDialog from './share/ShareDialog.svelte';
+  import { instanceId } from '../../shared/judge/instances.ts';
 
   /** Shown if this browser has a credential for the game's room or class. Set `named` in a list of such buttons. */
-  let { card, named = false }: { card: SessionSummary; named?: boolean } = $props();
+  let { card, fort = null, named = false }: { card: SessionSummary; fort?: number | null; named?: boolean } = $props();
 
   const protocols = offeredProtocols();
   const place = $derived(credentialFor(card.about?.codes ?? []));
@@ -42,6 +43,6 @@
     <Icon name="share" />{m.share_open()}
   </button>
   {#if asked}
-    <ShareDialog asking={{ ...place, session: sessionOf(card) }} onclose={() => (asked = false)} />
+    <ShareDialog asking={{ ...place, session: instanceId(sessionOf(card), fort) }} onclose={() => (asked = false)} />
   {/if}
 {/if}

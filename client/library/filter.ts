@@ -1,6 +1,6 @@
 /** Filters and sorts the stored sessions. */
 import type { Quadrant } from '../../shared/game/verdict.ts';
-import { protocolIdOf } from '../../shared/game/protocol-id.ts';
+import { findProtocol, protocolIdOf } from '../../shared/game/protocol-id.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 import type { Offered } from '../protocol.ts';
 import { hasMistakes, type Game } from './games.ts';
@@ -48,7 +48,7 @@ export function filterSessions(
     (card) =>
       (filter.quadrant === 'any' || card.quadrant === filter.quadrant) &&
       (filter.origin === 'any' || card.origin === filter.origin) &&
-      (filter.protocol === 'any' || protocolIdOf(card) === filter.protocol) &&
+      (filter.protocol === 'any' || subjectOf(protocols, card) === filter.protocol) &&
       (!filter.mistaken || hasMistakes(protocols, card)) &&
       words.every((word) => isFound(card, word, titleOf)),
   );
@@ -62,8 +62,12 @@ export function originsIn(cards: readonly SessionSummary[]): readonly Origin[] {
 
 /** Only the protocols that have at least one session. */
 export function protocolsIn(protocols: readonly Offered[], cards: readonly SessionSummary[]): readonly Offered[] {
-  return protocols.filter(({ outline }) => cards.some((card) => protocolIdOf(card) === outline.id));
+  return protocols.filter(({ outline }) => cards.some((card) => subjectOf(protocols, card) === outline.id));
 }
+
+/** A march is listed under the protocol that it teaches. */
+const subjectOf = (protocols: readonly Offered[], card: SessionSummary): string =>
+  findProtocol(protocols, card)?.outline.campaignOf ?? protocolIdOf(card);
 
 function isFound(card: SessionSummary, word: string, titleOf: (card: SessionSummary) => string): boolean {
   const { codes = [], times = [], rules = [] } = card.about ?? {};

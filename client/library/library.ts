@@ -92,10 +92,14 @@ const idOf = (session: string): string => `library/${session}`;
 /** True if this session exists only in this page. */
 export const isUnsaved = (id: string): boolean => unsaved.has(idOf(id));
 
-export function downloadSession({ card: { name, lesson, seat, night }, body }: StoredSession): void {
-  const stem = night
+export function downloadSession(
+  { card: { name, lesson, seat, night }, body }: StoredSession,
+  fort: number | null = null,
+): void {
+  const game = night
     ? `${name}-${night.round}-${night.id}`
     : fileNameOf(name.replace(/\.(jsonl|json|txt)$/i, ''), lesson);
+  const stem = fort === null ? game : `${game}-fort-${fort}`;
   if (body.kind === 'record') saveFile(`${stem}.jsonl`, body.text, 'application/jsonl');
   else saveFile(`${stem}.${seat ?? ''}.json`, `${JSON.stringify(body)}\n`, 'application/json');
 }

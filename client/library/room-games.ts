@@ -120,12 +120,16 @@ export function among(view: RoomView, players: readonly Player[]): Pick<Company,
   return { players: isAlone(view.code) ? [] : players };
 }
 
-function companyOf(outline: Outline, view: RoomView, { session, number, stars, players }: NightView): Company {
+function companyOf(
+  outline: Outline,
+  view: RoomView,
+  { session, number, stars, progress, players }: NightView,
+): Company {
   const { round = 1, length = number, nights = [] } = view.campaign ?? {};
   const place = players.find(({ member }) => member === view.you.member)?.place;
   const { id } = nightOf(outline, number);
   return {
-    night: { campaign: nights[0]?.session ?? session, round, number, length, id, stars },
+    night: { campaign: nights[0]?.session ?? session, round, number, length, id, stars, ...(progress && { progress }) },
     ...(place !== undefined && { place }),
     ...among(
       view,

@@ -3,6 +3,7 @@ import type { Names } from '../words/named-cast.ts';
 import { library } from './library.ts';
 import { nameFor, sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
+import { splitId } from '../../shared/judge/instances.ts';
 
 export function namesOn({ players = [] }: Pick<SessionSummary, 'players'>): Names {
   return new Map(players.flatMap(({ place, name }) => (place === 'red' || name === null ? [] : [[place, name]])));
@@ -11,5 +12,7 @@ export function namesOn({ players = [] }: Pick<SessionSummary, 'players'>): Name
 /** `session` is the server's id for the game. */
 export async function storedNames(session: string): Promise<Names> {
   const cards = await library.list();
-  return namesOn(cards.find((card) => card.players !== undefined && sessionOf(card) === nameFor(session)) ?? {});
+  return namesOn(
+    cards.find((card) => card.players !== undefined && sessionOf(card) === nameFor(splitId(session).game)) ?? {},
+  );
 }

@@ -1,5 +1,5 @@
 /** A session as this browser keeps it: a whole record, or what one player saw of a game. */
-import type { Quadrant, Stars } from '../../shared/game/verdict.ts';
+import type { Progress, Quadrant, Stars } from '../../shared/game/verdict.ts';
 import type { Text } from '../../shared/lessons/lesson.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
@@ -41,6 +41,8 @@ export interface Night {
   readonly id: string;
   /** Null until it is judged. */
   readonly stars: Stars | null;
+  /** The forts taken, on a march. */
+  readonly progress?: Progress;
 }
 
 /** What the room knew about a game, and its record doesn't say. Imported files and older entries have none of it. */

@@ -1,33 +1,36 @@
 <script lang="ts">
   import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { readText } from '../browser/read-file.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
-  import { openRecord } from '../replay/open-session.ts';
+  import { openRecord, type FullSession } from '../replay/open-session.ts';
   import type { Case } from '../judge/judged-files.svelte.ts';
   import FlawNote from '../judge/FlawNote.svelte';
   import VerdictSheet from '../replay/VerdictSheet.svelte';
 
-  let { one, onclose, onreplay }: { one: Case; onclose: () => void; onreplay: () => void } = $props();
+  let { one, onclose, onreplay }: { one: Case; onclose: () => void; onreplay: (fort?: number) => void } = $props();
 
   const protocols = offeredProtocols();
   const finding = $derived(one.finding);
 
   /** A longer record would freeze the page, so it is told from its verdict alone. */
   const MOST_EVENTS = 2000;
+  /** A night is many short games. */
+  const MOST_NIGHT_EVENTS = 10_000;
 
-  let index = $state.raw<SessionIndex | null>(null);
+  let session = $state.raw<FullSession | null>(null);
   $effect(() => {
-    if (finding.state === 'judged' && finding.extent.events <= MOST_EVENTS) void open(one.content).catch(() => null);
+    if (finding.state !== 'judged') return;
+    const isNight = protocolIn(protocols, finding.verdict).outline.campaignOf !== undefined;
+    if (finding.extent.events <= (isNight ? MOST_NIGHT_EVENTS : MOST_EVENTS)) void open(one.content).catch(() => null);
   });
 
   async function open(content: Case['content']): Promise<void> {
     const file = await readText(content, 'record');
     const opened = file.ok ? await openRecord(protocols, file.text) : null;
-    if (opened?.ok === true) index = opened.session.index;
+    if (opened?.ok === true) session = opened.session;
   }
 </script>
 
@@ -54,12 +57,15 @@
     <p class="eyebrow">{m.judging_short()}</p>
   {:else if finding.state === 'judged'}
     {#if !finding.extent.ended}<p class="quiet">{m.record_unended()}</p>{/if}
-    <WithProtocol of={finding.verdict} full><VerdictSheet verdict={finding.verdict} {index} under={3} /></WithProtocol>
+    <WithProtocol of={finding.verdict} full>
+      {#if session?.protocol.road}<session.protocol.road.Result record={session.record} onopen={onreplay} />
+      {:else}<VerdictSheet verdict={finding.verdict} index={session?.index ?? null} under={3} />{/if}
+    </WithProtocol>
     <p>
       <button
         class="button primary"
         aria-label={m.keep_named({ what: m.library_replay(), game: one.name })}
-        onclick={onreplay}
+        onclick={() => onreplay()}
       >
         <Icon name="play" />{m.library_replay()}
       </button>

@@ -25,6 +25,8 @@
   import { rehearsalOf } from '../dashboard/rehearsal/rehearsal.ts';
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
   import { provideCast } from '../parts/cast.ts';
+  import { splitId } from '../../shared/judge/instances.ts';
+  import { withFortName } from '../replay/forts.ts';
 
   /** The projector view for the class. It shows no controls, but obeys a clicker. */
   let { place }: { place: Credential } = $props();
@@ -103,7 +105,7 @@
           {#snippet children(session)}<WallReplay
               debrief={model.debrief}
               {session}
-              name={nameOf(cursor.session)}
+              name={withFortName(nameOf(splitId(cursor.session).game), session)}
             />{/snippet}
         </OpenDebrief>
       {/key}

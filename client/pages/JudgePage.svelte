@@ -64,8 +64,8 @@
   }
 
   /** Stores the record in the library first, as for every replay. */
-  async function replay(one: Case): Promise<void> {
-    if (one.finding.state === 'judged') await goToReplay(await keeperOf(library)(one, one.finding));
+  async function replay(one: Case, fort?: number): Promise<void> {
+    if (one.finding.state === 'judged') await goToReplay(await keeperOf(library)(one, one.finding), 0, fort);
   }
 
   async function clear(): Promise<void> {
@@ -132,7 +132,7 @@
       <p class="eyebrow">{m.verdicts_none()}</p>
     {/if}
     {#each judgedFiles.cases as one (one.id)}
-      <CaseCard {one} onclose={() => void putAway(one)} onreplay={() => void replay(one)} />
+      <CaseCard {one} onclose={() => void putAway(one)} onreplay={(fort?: number) => void replay(one, fort)} />
     {/each}
   </section>
   <p class="hidden" role="status" aria-live="polite">{status()}</p>

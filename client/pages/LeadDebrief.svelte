@@ -6,6 +6,8 @@
   import { startOf, type DebriefFollow } from '../net/debrief-follow.svelte.ts';
   import LeadReplay from '../replay/debrief/LeadReplay.svelte';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
+  import { instanceId, splitId } from '../../shared/judge/instances.ts';
+  import { withFortName } from '../replay/forts.ts';
 
   /** The presenter's page of a debrief. Leaving the page ends the debrief. Reloading it does not. */
   interface Props {
@@ -20,13 +22,24 @@
 
   /** A reloaded page resumes presenting. If another page has taken over, this page follows it. */
   let resumed = $state(false);
-  const leads = $derived(resumed && debrief.cursor?.session === session);
+  const { game } = $derived(splitId(session));
+  /** The game itself, or one of its forts. */
+  const shown = $derived(debrief.cursor?.session ?? '');
+  const isShown = $derived(splitId(shown).game === game);
+  const leads = $derived(resumed && isShown);
+  /** Differs from `shown` until the server confirms a change of fort. Meanwhile, the last fort must not move the cursor. */
+  let wanted = $derived(shown);
   $effect(() => {
-    if (resumed || debrief.cursor?.session !== session) return;
+    if (resumed || !isShown || debrief.cursor === null) return;
     resumed = true;
     if (!debrief.leading) debrief.begin(debrief.cursor);
   });
   onDestroy(() => debrief.stop());
+
+  function show(fort: number | null): void {
+    wanted = instanceId(game, fort);
+    debrief.begin(startOf(wanted));
+  }
 
   function end(): void {
     debrief.finish();
@@ -43,13 +56,20 @@
     words={debrief.leading ? m.debrief_counts({ follow, wander }) : m.debrief_elsewhere()}
     before={m.debrief_leading()}
   >
-    {#snippet acts()}<button class="button" onclick={end}>{m.debrief_end()}</button>{/snippet}
+    {#snippet acts()}
+      {#if shown !== game}<button class="button" onclick={() => show(null)}>{m.fort_all()}</button>{/if}
+      <button class="button" onclick={end}>{m.debrief_end()}</button>
+    {/snippet}
   </DebriefBar>
   <div>
     <h1 class="hidden">{m.replay_page({ name })}</h1>
-    <OpenDebrief {debrief}>
-      {#snippet children(whole)}<LeadReplay {debrief} session={whole} {name} />{/snippet}
-    </OpenDebrief>
+    {#if wanted === shown || !debrief.leading}
+      {#key shown}
+        <OpenDebrief {debrief} onfort={show}>
+          {#snippet children(whole)}<LeadReplay {debrief} session={whole} name={withFortName(name, whole)} />{/snippet}
+        </OpenDebrief>
+      {/key}
+    {/if}
   </div>
 {:else if debrief.leading}
   <p class="note stack-3 waiting-note" role="status">{m.replay_opening()}</p>

@@ -1,27 +1,17 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
-  import { addressOf } from '../../shared/course/course.ts';
-  import { after } from '../../shared/course/paths.ts';
-  import { isMistake } from '../../shared/game/verdict.ts';
-  import { goBack } from '../browser/navigation.ts';
-  import Icon from '../parts/Icon.svelte';
+  import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { progress } from '../lessons/progress.svelte.ts';
   import Page from '../parts/Page.svelte';
-  import { placeIn } from '../replay/address.ts';
-  import { keepAddress } from '../replay/sync-address.svelte.ts';
-  import { puzzleOf } from '../replay/plan-game.ts';
-  import { Playhead } from '../replay/playhead.svelte.ts';
-  import ReplayDesk from '../replay/ReplayDesk.svelte';
-  import { seatsIn, stampsOf, type Session } from '../replay/open-session.ts';
-  import type { Viewpoint } from '../replay/track.ts';
-  import { ReplayedGame } from '../replay/game.svelte.ts';
   import type { WayBack } from '../library/way-back.ts';
   import { addressOf as addressOfPlace } from '../net/recent-places.ts';
   import type { Names } from '../words/named-cast.ts';
   import { backWords } from '../words/places.ts';
   import Soon from '../parts/Soon.svelte';
-  import { pageProtocol } from '../protocol.ts';
+  import { placeIn, searchWith } from '../replay/address.ts';
+  import ByFort from '../replay/ByFort.svelte';
+  import { fortNames, placeOfEvent, withFortName } from '../replay/forts.ts';
+  import type { Session } from '../replay/open-session.ts';
+  import SessionDesk from './SessionDesk.svelte';
 
   interface Props {
     /** The session's id in the library. Null if it is not stored there. */
@@ -34,85 +24,61 @@
     /** The game was played in a class, which decides what comes next. */
     inClass?: boolean;
     /** Shown among the things to do with the game. */
-    beside?: Snippet;
+    beside?: Snippet<[fort: number | null]>;
   }
-  /** One session on its own page. The URL stores the current position. */
+  /** One session on its own page. The URL stores which of a night's forts is open. */
   let { id, session, name, names = new Map(), back = null, inClass = false, beside }: Props = $props();
 
-  // svelte-ignore state_referenced_locally (another session is another page)
-  const head = new Playhead(stampsOf(session));
-  // svelte-ignore state_referenced_locally
-  const game = new ReplayedGame(session);
-  /** The reader came from the game's ending. */
-  const touring = new URLSearchParams(location.search).has('tour');
-  let as = $state<Viewpoint>('all');
+  let fort = $state<number | null>(null);
+  const fortName = $derived(fort === null ? undefined : fortNames(session)[fort - 1]);
+  const title = $derived(fortName === undefined ? withFortName(name, session) : m.fort_title({ fort: fortName, name }));
 
-  const { outline, replay } = pageProtocol();
-  const { TryAgain, BesideParent } = replay ?? {};
-  const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
-  const next = $derived(
-    typeof lesson === 'string' && !inClass ? after(lesson, (id) => progress.isDone(id)).next : null,
-  );
-
-  const puzzle = $derived(session.kind === 'record' ? puzzleOf(outline, session.record.header) : undefined);
-
-  /** The seat of the program that `three-armies check` has tested in this game. */
-  const program = $derived(
-    seatsIn(session).find((seat) => session.kind === 'record' && session.record.header['program'] === seat),
-  );
-  const shownNames: Names = $derived(
-    program === undefined || names.size > 0 ? names : new Map([[program, m.lab_replay_program()]]),
-  );
+  const addressWith = (search: string): string => `${location.pathname}${search}${location.hash}`;
 
   obey();
-  // A program's game opens at its mistake, unless the reader is already somewhere else.
-  $effect(() => {
-    if (program === undefined || game.verdict === null) return;
-    const mistake = game.verdict.violations.find((one) => one.by === program && isMistake(one));
-    untrack(() => {
-      if (mistake !== undefined && head.seq === 0 && !head.playing) head.go(mistake.seq);
-    });
-  });
-  keepAddress(() => ({ seq: head.seq, as }));
 
+  /** A link to one of a night's events leads to that event's fort. */
   function obey(): void {
-    const place = placeIn(location.search, session);
-    head.go(place.seq);
-    as = place.as;
+    if (session.protocol.road === undefined) return;
+    const asked = new URLSearchParams(location.search).get('fort');
+    const { seq, as } = placeIn(location.search, session);
+    const place = asked === null ? placeOfEvent(session, seq) : null;
+    if (place !== null)
+      history.replaceState(history.state, '', addressWith(searchWith(`?fort=${place.fort}`, { seq: place.seq, as })));
+    fort = asked === null ? (place?.fort ?? null) : Number(asked) || 0;
+  }
+
+  function select(to: number | null): void {
+    history.pushState(history.state, '', addressWith(to === null ? '' : `?fort=${to}`));
+    fort = to;
   }
 </script>
 
 <svelte:window onpopstate={obey} />
 
-<Page title={m.replay_page({ name })} footer={false}>
+{#snippet actions()}{@render beside?.(fort)}{/snippet}
+
+<Page title={m.replay_page({ name: title })} footer={false}>
   {#snippet bar()}
     {#if back !== null}
       <a class="button plain back" href={addressOfPlace(back)} aria-label={backWords(back)}>
         ←<span>{backWords(back)}</span>
       </a>
     {/if}
-    <p class="name" class:quiet={name === ''}><b data-cuts>{name}</b> <span class="quiet">{m.replay_title()}</span></p>
+    <p class="name" class:quiet={name === ''}><b data-cuts>{title}</b> <span class="quiet">{m.replay_title()}</span></p>
   {/snippet}
   <Soon>
-    <h1 class="hidden">{m.replay_page({ name })}</h1>
-    <ReplayDesk {game} {name} {head} bind:as names={shownNames} entire={touring}>
-      {#snippet actions()}
-        {#if touring}
-          <button class="button" onclick={() => void goBack()}><Icon name="back" />{m.tour_to_result()}</button>
-          {#if next !== null}
-            <a class="button" href={addressOf(next)}><Icon name="forward" />{m.course_continue()}</a>
-          {/if}
-        {/if}
-        {#if puzzle !== undefined}
-          <a class="button primary" href="/puzzles/{puzzle}"><Icon name="back" />{m.puzzle_back()}</a>
-        {:else if TryAgain}<TryAgain {session} {id} seq={head.seq} {as} />
-        {/if}
-        {@render beside?.()}
-      {/snippet}
-      {#if session.kind === 'record' && as === 'all' && session.record.header['parent'] !== undefined && BesideParent}
-        <BesideParent {session} />
-      {/if}
-    </ReplayDesk>
+    <h1 class="hidden">{m.replay_page({ name: title })}</h1>
+    <ByFort {session} {fort} {names} {actions} onselect={select}>
+      {#snippet children(game)}<SessionDesk
+          {id}
+          session={game}
+          name={title}
+          {names}
+          {inClass}
+          beside={actions}
+        />{/snippet}
+    </ByFort>
   </Soon>
 </Page>
 

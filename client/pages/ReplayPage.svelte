@@ -6,7 +6,7 @@
   import { titleOf } from '../library/words.ts';
   import { route } from '../browser/navigation.ts';
   import ReplayNote from '../replay/ReplayNote.svelte';
-  import { settingOf, openSession } from '../replay/open-session.ts';
+  import { settingOf, openSession, type Session } from '../replay/open-session.ts';
   import { namesOn } from '../library/stored-names.ts';
   import { wayBackFromReplay } from '../library/way-back.ts';
   import Icon from '../parts/Icon.svelte';
@@ -15,6 +15,8 @@
   import { offeredProtocols } from '../protocol.ts';
   import UnknownSession from '../replay/UnknownSession.svelte';
   import OpenSession from './OpenSession.svelte';
+  import { fortBody } from '../replay/forts.ts';
+  import type { StoredSession } from '../library/stored-session.ts';
 
   const protocols = offeredProtocols();
   const id = $derived(route.params.id ?? '');
@@ -28,6 +30,11 @@
       openSession(protocols, kept.body),
     ]);
     return { card, body: kept.body, opened };
+  }
+
+  function download({ card, body }: StoredSession, session: Session, fort: number | null): void {
+    const part = fort === null ? body : fortBody(session, fort);
+    if (part !== null) downloadSession({ card, body: part }, fort);
   }
 </script>
 
@@ -50,9 +57,9 @@
           back={wayBackFromReplay(result.card)}
           inClass={result.card.origin === 'class'}
         >
-          {#snippet beside()}
-            <ShareButton card={result.card} />
-            <button class="button" onclick={() => downloadSession(result)}>
+          {#snippet beside(fort)}
+            <ShareButton card={result.card} {fort} />
+            <button class="button" onclick={() => download(result, session, fort)}>
               <Icon name="save" />{m.library_save()}
             </button>
           {/snippet}

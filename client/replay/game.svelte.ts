@@ -66,7 +66,7 @@ export class ReplayedGame<S extends Session = Session> {
     if (account === null || session.kind !== 'record') return [];
     const stops = this.part.stops(session.index, account).map((stop): Stop => ({
       ...stop,
-      words: (cast) => stop.words(namedCastAt(account, cast, stop.seq)),
+      words: (cast) => stop.words(namedCastAt(account, cast, stop)),
     }));
     const ending: Stop = {
       seq: track.seqs.at(-1) ?? 0,
@@ -105,8 +105,9 @@ export class ReplayedGame<S extends Session = Session> {
 }
 
 /** Gives each seat the name of the player who had it at that moment. */
-function namedCastAt(account: Account, cast: NamedCast, seq: number): NamedCast {
-  const label: NamedCast['label'] = (by) => moverOf(account, { cast }, by, seq).name;
+function namedCastAt(account: Account, cast: NamedCast, { seq, moves = [] }: Stop): NamedCast {
+  const label: NamedCast['label'] = (by) =>
+    moverOf(account, { cast }, by, moves.find(({ seat }) => seat === by)?.seq ?? seq).name;
   return Object.create(cast, { label: { value: label } }) as NamedCast;
 }
 

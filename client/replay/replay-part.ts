@@ -4,7 +4,7 @@ import type { SessionRecord } from '../../shared/game/record.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Verdict, Violation } from '../../shared/game/verdict.ts';
-import { plainAccount, type Account } from '../../shared/replay/account.ts';
+import { plainAccount, type Account, type Move } from '../../shared/replay/account.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { indexRecord, type SessionIndex } from '../../shared/replay/session-index.ts';
 import type { Reader, Story } from './story.ts';
@@ -14,6 +14,8 @@ import type { Face } from '../words/protocol-words.ts';
 import { diagramOf, type DiagramProtocol } from '../diagram/diagram-part.ts';
 import { m } from '../i18n/generated/messages.js';
 import { ruleWords } from '../words/by-id.ts';
+import type { RoadPart } from './road-part.ts';
+import type { Setting } from '../../shared/game/header.ts';
 
 /** A turning point of a game. It reveals no later event. */
 export interface Stop {
@@ -21,6 +23,8 @@ export interface Stop {
   /** Marks the points that decided the game. */
   readonly icon?: 'diamond' | 'eye' | 'warn' | undefined;
   readonly words: (cast: NamedCast) => string;
+  /** Earlier moves that the words mention. Their seats may have changed hands since. */
+  readonly moves?: readonly Move[];
   /** Why it matters. */
   readonly reason?: (cast: NamedCast) => string | null;
 }
@@ -51,6 +55,8 @@ export interface ReplayPart {
   /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
   standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
 
+  /** The name of the fort at which the game was played, if it was. */
+  fortName?(header: Setting): string | null;
   /** What a player has learned, each with the number of events in its log by then. */
   learned?(log: PlayerLog): Iterable<readonly [value: string, count: number]>;
   /** Describes an event that occurs only in a player's log. Null for any other event. */
@@ -60,6 +66,7 @@ export interface ReplayPart {
 /** What the replay needs of a protocol. It may leave out any member of its part. */
 export interface ReplayProtocol extends Protocol, DiagramProtocol {
   readonly replay?: Partial<ReplayPart>;
+  readonly road?: RoadPart;
 }
 
 /** A protocol's part, with plain defaults for whatever it leaves out. */

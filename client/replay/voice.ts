@@ -18,11 +18,13 @@ const NAMED_MISTAKES = 3;
  * it was the reader.
  */
 export function moverOf(
-  account: Pick<Account, 'seatings'>,
+  account: Pick<Account, 'seatings' | 'vanguard'>,
   { cast, seat: own, people }: Reader,
   by: Violation['by'],
   seq: number,
 ): { readonly name: string; readonly isOwn: boolean } {
+  if (account.vanguard && seq <= account.vanguard)
+    return { name: m.fort_vanguards({ seat: cast.seat(by) }), isOwn: false };
   const seat = by as Seat;
   const { player } = seatingAt(account, { seat, seq }) ?? {};
   // An army's order counts for both of its players, unless the record says who gave it.

@@ -1,16 +1,14 @@
 <script lang="ts">
   import type { Parent } from '../../shared/game/header.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { nameFor } from '../library/session-summary.ts';
-  import { library } from '../library/library.ts';
+  import { findStored } from '../library/find-game.ts';
   import Notice from './Notice.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
   /** Says which game this room's game was forked from. The host gets a button to resume time. */
   let { model, fork }: { model: RoomModel; fork: Parent } = $props();
 
-  const id = $derived(nameFor(fork.session));
-  const kept = $derived(library.find(id));
+  const kept = $derived(findStored(fork.session));
   const waits = $derived(
     model.view?.phase === 'playing' && model.view.you.host && model.view.game?.running === false && !model.view.stalled,
   );
@@ -19,7 +17,10 @@
 <Notice icon="fork">
   {fork.seq === 0 ? m.fork_notice_start() : m.fork_notice({ seq: fork.seq })}
   {#await kept then found}
-    {#if found !== null}<a class="tap-line" href="/replay/{id}?at={fork.seq}">{m.fork_notice_parent()}</a>{/if}
+    {#if found !== null}
+      {@const atFort = found.fort === null ? '' : `&fort=${found.fort}`}
+      <a class="tap-line" href="/replay/{found.card.id}?at={fork.seq}{atFort}">{m.fork_notice_parent()}</a>
+    {/if}
   {/await}
   {#snippet action()}
     {#if waits}

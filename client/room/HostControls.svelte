@@ -11,11 +11,20 @@
   import { refusalWords } from '../words/refusals.ts';
   import PersonName from './PersonName.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { offeredProtocols } from '../protocol.ts';
 
   /** The host's controls during a game. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
   const cast = castHere();
+
+  const protocols = offeredProtocols();
+  const { full } = $derived(protocolIn(protocols, view));
+  const isLocal = $derived(isAlone(view.code) && HAS_SERVER);
+  $effect(() => {
+    if (isLocal) full.load().catch(() => null);
+  });
 
   const uid = $props.id();
 
@@ -67,7 +76,7 @@
   {#if view.frozen}<p class="small quiet">{m.class_frozen_here()}</p>{/if}
   {#if model.ends === null}<p class="small quiet">{m.host_dawn_hint({ seconds: within / 1000 })}</p>{/if}
   <p class="small quiet" id="{uid}-end">{m.host_end_hint()}</p>
-  {#if isAlone(view.code) && HAS_SERVER}
+  {#if isLocal && full.value?.forking !== undefined}
     <div class="stack-1">
       <p>
         <button class="button" aria-disabled={opening} onclick={() => void moveToServer()}>{m.alone_others()}</button>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { focusContent } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
   import { library } from '../library/library.ts';
@@ -11,10 +11,11 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { offeredProtocols } from '../protocol.ts';
   import { ReplayedGame } from '../replay/game.svelte.ts';
-  import { stampsOf, openRecord, openSession } from '../replay/open-session.ts';
+  import { stampsOf, settingOf, openSession, type Session } from '../replay/open-session.ts';
   import { Playhead } from '../replay/playhead.svelte.ts';
   import ReplayDesk from '../replay/ReplayDesk.svelte';
-  import { instanceText } from '../../shared/judge/instances.ts';
+  import ByFort from '../replay/ByFort.svelte';
+  import { placeOfEvent, withFortName } from '../replay/forts.ts';
 
   /** A night's replay inside the room, so that the player stays present. The model closes it when a night begins. */
   let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt'>; id: string; seq: number } = $props();
@@ -23,23 +24,24 @@
   const clock = new Ticking(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
 
+  let place = $state.raw<{ readonly fort: number | null; readonly seq: number }>({ fort: null, seq: 0 });
+
   async function open() {
     const kept = await library.find(id);
-    const fort = model.replay?.fort;
-    let opened = kept && (await openSession(protocols, kept.body));
-    if (fort !== undefined && opened?.ok === true && opened.session.kind === 'record') {
-      opened = await openRecord(protocols, instanceText([opened.session.protocol], opened.session.text, fort));
-    }
+    const opened = kept && (await openSession(protocols, kept.body));
     if (kept === null || opened?.ok !== true) throw new Error(`${id} can't be replayed`);
-    const head = new Playhead(stampsOf(opened.session));
-    head.go(seq);
-    return {
-      game: new ReplayedGame(opened.session),
-      head,
-      name: titleOf(protocols, kept.card),
-      names: namesOn(kept.card),
-    };
+    const { session } = opened;
+    const fort = model.replay?.fort ?? null;
+    place = (fort === null ? placeOfEvent(session, seq) : null) ?? { fort, seq };
+    return { session, name: titleOf(protocols, kept.card), names: namesOn(kept.card) };
   }
+
+  const replayOf = (session: Session) =>
+    untrack(() => {
+      const head = new Playhead(stampsOf(session));
+      head.go(place.seq);
+      return { game: new ReplayedGame(session), head };
+    });
   const opening = open();
 
   let heading: HTMLElement;
@@ -70,8 +72,15 @@
 </div>
 {#await opening}
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
-{:then replay}
-  <WithProtocol of={replay.game.setting} full><ReplayDesk {...replay} entire /></WithProtocol>
+{:then { session, name, names }}
+  <WithProtocol of={settingOf(session)} full>
+    <ByFort {session} {names} fort={place.fort} onselect={(fort: number | null) => (place = { fort, seq: 0 })}>
+      {#snippet children(shown)}
+        {@const { game, head } = replayOf(shown)}
+        <ReplayDesk {game} {head} name={withFortName(name, shown)} {names} entire />
+      {/snippet}
+    </ByFort>
+  </WithProtocol>
 {:catch}
   <p class="fault-text waiting-note" role="alert">{m.replay_failed()}</p>
 {/await}

@@ -18,6 +18,8 @@ export function seatingTime(seen: readonly { readonly event: AnyEvent }[]): numb
 export function eventWords(words: Words, any: AnyEvent, find: Find, seating = 0): string | null {
   const event = any as GameEvent;
   const { cast } = words;
+  const retold = words.retell?.(any, cast, find);
+  if (retold) return retold;
   const ofLetter = (letter: Letter | null, say: OfLetter): string | null =>
     letter && say({ letter: words.letter(letter), from: cast.label(letter.from), to: cast.label(letter.to) });
   switch (event.type) {

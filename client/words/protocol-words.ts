@@ -89,6 +89,12 @@ export interface Words {
   /** Names a kind of letter. */
   readonly kind: (letter: Letter) => string;
   readonly notebook: (notebook: object) => string;
+  /** Describes an event that the usual words would put down to the wrong player. Null for any other. */
+  readonly retell?: (
+    event: { readonly type: string },
+    cast: Cast,
+    find: (id: string) => Letter | null,
+  ) => string | null;
   /** Describes an event of one of the protocol's own types. `eventWords` handles the engine's. */
   readonly move?: (event: { readonly type: string }, cast: Cast) => string | null;
 }

@@ -12,6 +12,7 @@ export type RecordErrorCode =
   | 'reserved-key'
   | 'unknown-format'
   | 'bad-field'
+  | 'unknown-fort'
   | 'seq-gap'
   | 'time-runs-back'
   | ImpossibleCode;
@@ -35,6 +36,11 @@ export type Want =
   | 'generals'
   | 'accept-rule'
   | 'tent'
+  | 'march-armies'
+  | 'night'
+  | 'forts'
+  | 'goals'
+  | 'list'
   | 'general'
   | 'officer'
   | 'event-type';

@@ -33,6 +33,8 @@ export interface RecordDefinition extends Routing {
   readonly defaults?: JsonObject;
   /** Why a well-formed event can't happen, for a protocol that rules out more than the engine's `impossible` does. */
   readonly impossible?: (messages: never, event: never) => Fault | null;
+  /** Why a possible event doesn't fit the record's header. Only the reader asks. */
+  readonly misfit?: (header: never, event: never) => Fault | null;
 }
 
 export interface RecordFormat {
@@ -43,6 +45,7 @@ export interface RecordFormat {
   readonly knows: (event: Typed) => boolean;
   /** Why an event is malformed, or impossible after the events in this log. Null if it can happen. */
   readonly faultInEvent: (messages: MessageLog, event: Typed) => Fault | null;
+  readonly misfit: (header: object, event: Typed) => Fault | null;
 }
 
 export function recordFormat(definition: RecordDefinition): RecordFormat {
@@ -60,6 +63,7 @@ export function recordFormat(definition: RecordDefinition): RecordFormat {
     }),
     letterKinds: [...new Set(Object.entries(replies).flat(2))],
     knows: ({ type }) => shapes.has(type),
+    misfit: (header, event) => definition.misfit?.(header as never, event as never) ?? null,
     faultInEvent(messages, event) {
       const fields = shapes.get(event.type);
       if (fields === undefined) return null;

@@ -55,7 +55,10 @@ export function readRecord(text: string, formatOf: (protocol: string | undefined
     if ('code' in line) return refuse(i + 1, line);
     const event = line.object as RecordEvent & JsonObject;
     const fault =
-      faultIn(event, STAMP, NO_TABLE) ?? outOfOrder(event, events.at(-1)) ?? format.faultInEvent(messages, event);
+      faultIn(event, STAMP, NO_TABLE) ??
+      outOfOrder(event, events.at(-1)) ??
+      format.faultInEvent(messages, event) ??
+      format.misfit(header, event);
     if (fault) return refuse(i + 1, fault);
     if (format.knows(event)) addToLog(messages, event);
     events.push(event);

@@ -45,6 +45,8 @@ export interface Claimed extends Stamp {
 /** An army's order: attack at `value`, or hold (null). The last one counts. */
 export interface Ordered extends Stamp {
   readonly type: 'ordered';
+  /** At a fort, an army obeys a herald by itself, so this is no move of the player's. */
+  readonly standing?: true;
   readonly army: number;
   readonly by: Seat;
   readonly value: string | null;

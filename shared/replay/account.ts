@@ -50,9 +50,11 @@ export interface Account<Rule extends string = string> extends Faults<Rule> {
   /** None unless the armies won. */
   readonly deeds: readonly Deed[];
   readonly seatings: readonly Seating[];
+  /** At a fort, the events up to this one are the vanguard's, who had the same seats yesterday. */
+  readonly vanguard?: number;
   /** The letters that the red army's commander caught. */
   readonly catches: readonly Letter[];
-  /** The record says that a person commanded the red army, so any other loss was the valley's doing. */
+  /** The record says which letters a commander or a turncoat caught, so any other loss was the valley's doing. */
   readonly isCommanded: boolean;
 }
 
@@ -104,7 +106,7 @@ export function partiesIn(
       ),
     ],
     catches: trails.flatMap(({ letter, caught }) => (caught ? [letter] : [])),
-    isCommanded: (header as Partial<GameHeader>).campaign?.catches !== undefined,
+    isCommanded: header['fort'] !== undefined || (header as Partial<GameHeader>).campaign?.catches !== undefined,
   };
 }
 

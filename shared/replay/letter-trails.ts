@@ -44,8 +44,9 @@ export function trailsOf<L extends Letter>({ header, events, down }: Game): read
     if (event.type === 'answered') trail.answered ??= seq;
     else if (event.type === 'delivered') trail[trail.arrived === undefined ? 'arrived' : 'again'] ??= seq;
     else {
-      // Only a campaign marks its commander's catches. Elsewhere, a catch is a capture before the messenger was due.
-      const isCatch = header.campaign ? event.byRed === true : event.at < (dues.get(messengerKey(event)) ?? 0);
+      // Only campaigns and forts mark their catches. Elsewhere, a catch is a capture before the messenger was due.
+      const isCatch =
+        (header.campaign ?? header['fort']) ? event.byRed === true : event.at < (dues.get(messengerKey(event)) ?? 0);
       if (isCatch) trail.caught = true;
       if (isCatch || !valueAt(down, seq).includes(trail.letter.to)) trail.captured ??= seq;
       else trail.raided ??= raids.get(trail.letter.to) ?? seq;

@@ -87,11 +87,11 @@ export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'se
   }
 }
 
-function stallWords(stall: Stall, { who, all, hitch, raided }: Telling): string {
+function stallWords(stall: Stall, { account, who, all, hitch, raided }: Telling): string {
   const { seq } = stall;
   switch (stall.type) {
     case 'unasked':
-      return m.dawn_unasked();
+      return account.fort === null ? m.dawn_unasked() : m.fort_unwritten();
     case 'duel':
       return m.dawn_duel({ who: all(stall.officers.map((seat) => ({ seat, seq }))), rounds: stall.rounds });
     case 'refused':

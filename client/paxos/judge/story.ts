@@ -14,10 +14,12 @@ import type { NamedCast } from '../../words/named-cast.ts';
 import { listed } from '../../words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 import { beatOf, mistakeWords, pointWords, type Telling } from './point-words.ts';
+import { fortPlace } from '../march/words.ts';
 
 export function storyOf(account: Account, reader: Reader): Story {
   const { cast, seat = null, plain = false } = reader;
-  const telling = { ...voiceOf(account, reader, letterLabel), account, cast };
+  const red = reader.red ?? (account.fort?.night === 'turncoat' ? m.fort_turncoat() : null);
+  const telling = { ...voiceOf(account, { ...reader, red }, letterLabel), account, cast };
   const { ending, attacked, stars } = account;
   const isFought = ending !== 'chosen';
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
@@ -209,7 +211,7 @@ function battleOf({ armies, attacked }: Account, won: boolean): Battle {
 const SHOWN = 3;
 
 function factsOf(account: Account): readonly Fact[] {
-  const { chosen, known, told, armies } = account;
+  const { fort, chosen, known, told, armies } = account;
   const since = ({ seat, value, seq }: Account['known'][number]) => ({
     who: seat,
     seq,
@@ -226,6 +228,7 @@ function factsOf(account: Account): readonly Fact[] {
     return value === null ? [] : [{ who: `army ${army}` as const, words: say({ value }) }];
   });
   return [
+    ...(fort === null ? [] : [{ label: m.fort_label(), lines: [{ words: fortPlace(fort) }] }]),
     { label: m.line_chosen(), lines: choices.length > 0 ? choices : [{ words: m.chosen_none() }] },
     { label: m.line_knew(), lines: known.length > 0 ? known.map(since) : [{ words: m.knew_nobody() }] },
     ...(told.length > 0 ? [{ label: m.line_told(), lines: told.map(since) }] : []),

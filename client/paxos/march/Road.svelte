@@ -30,8 +30,10 @@
     run: number;
     selected?: number | null;
     onselect?: (fort: number) => void;
+    /** Selecting a fort leaves the road, so the arrow keys only move the focus. */
+    opens?: boolean;
   }
-  let { label, tiles, run, selected = null, onselect }: Props = $props();
+  let { label, tiles, run, selected = null, onselect, opens = false }: Props = $props();
 
   const columns = $derived(tiles.length <= 6 ? tiles.length : Math.ceil(tiles.length / 2));
   const at = $derived(Math.min(run, tiles.length - 1));
@@ -43,7 +45,7 @@
     if (by === undefined) return;
     event.preventDefault();
     const next = (index + by + tiles.length) % tiles.length;
-    onselect?.(next + 1);
+    if (!opens) onselect?.(next + 1);
     buttons[next]?.focus();
   }
 
@@ -75,7 +77,7 @@
         type="button"
         data-fort={i + 1}
         aria-label={spoken(tile, i)}
-        aria-pressed={selected === i + 1}
+        aria-pressed={opens ? undefined : selected === i + 1}
         tabindex={(selected ?? 1) === i + 1 ? 0 : -1}
         bind:this={buttons[i]}
         onclick={() => onselect(i + 1)}

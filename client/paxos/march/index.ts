@@ -2,5 +2,6 @@
 import { hosted } from '../../../shared/paxos/march/hosted.ts';
 import { definePage } from '../../protocol.ts';
 import table from './table.ts';
+import road from './replay/road.ts';
 
-export default definePage(hosted, table, {});
+export default definePage(hosted, table, { road });

@@ -21,6 +21,10 @@ import { planStops } from './plan-stops.ts';
 import BesideParent from './retry/BesideParent.svelte';
 import { stopReason, stopWords, takeawayWords } from './stop-words.ts';
 import WhyPanel from './why/WhyPanel.svelte';
+import { votesFor } from '../../../shared/paxos/account/ballots.ts';
+import { fortIn } from '../../../shared/paxos/march/fort-game.ts';
+import type { Move } from '../../../shared/replay/account.ts';
+import { noteName } from '../march/words.ts';
 
 const ICONS: Readonly<Partial<Record<Stop['type'], Replay.Stop['icon']>>> = {
   violation: 'warn',
@@ -29,8 +33,14 @@ const ICONS: Readonly<Partial<Record<Stop['type'], Replay.Stop['icon']>>> = {
   chosen: 'diamond',
 };
 
-const told = (stop: Stop): Replay.Stop => ({
+function movesBehind(index: SessionIndex, stop: Stop): readonly Move[] {
+  if (stop.type !== 'chosen') return [];
+  return votesFor({ index, quorum: stop.by.length }, stop).map(({ by, seq }) => ({ seat: by, seq }));
+}
+
+const told = (index: SessionIndex, stop: Stop): Replay.Stop => ({
   seq: stop.seq,
+  moves: movesBehind(index, stop),
   icon: ICONS[stop.type],
   words: (cast) => stopWords(stop, cast),
   reason: (cast) => stopReason(stop, cast),
@@ -38,7 +48,7 @@ const told = (stop: Stop): Replay.Stop => ({
 
 export default {
   index: sessionIndexOf,
-  stops: (index: SessionIndex, account: Account) => tourOf(index, account).map(told),
+  stops: (index: SessionIndex, account: Account) => tourOf(index, account).map((stop) => told(index, stop)),
   planStops,
   puzzleFault: (id: string) => faultWords(kit, id),
   // The takeaways are about Paxos, which a game of announcements doesn't use.
@@ -47,6 +57,10 @@ export default {
   standings: (index: SessionIndex) => (seat: Seat, seq: number) => standingOf(index, seat, seq),
   account: accountOf,
   story: storyOf,
+  fortName(header: object) {
+    const fort = fortIn(header);
+    return fort && noteName(fort);
+  },
   learned: ({ header, seat, events }: PlayerLog) => events.reduce(viewEvent, newView(header, seat)).knowledge.known,
   ownWords: (event: PlayerEvent) => (event.type === 'voted' ? m.replay_event_voted(event.vote) : null),
   Facts,

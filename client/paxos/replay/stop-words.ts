@@ -12,10 +12,12 @@ export function stopWords(stop: Stop, { label }: Cast): string {
   switch (stop.type) {
     case 'start':
       return m.tour_start({ armies: stop.armies, quorum: stop.quorum });
+    case 'vanguard':
+      return m.fort_tour_vanguard();
     case 'proposal':
       return m.tour_proposal({ who: label(stop.seat), n: stop.n });
     case 'captured':
-      return m.tour_captured({ from: label(stop.seat), to: label(stop.to) });
+      return (stop.ambush ? m.fort_tour_ambush : m.tour_captured)({ from: label(stop.seat), to: label(stop.to) });
     case 'free':
       return m.tour_free({ who: label(stop.seat), n: stop.n });
     case 'bound': {
@@ -67,6 +69,8 @@ export function stopReason(stop: Stop, { label }: Cast): string | null {
       return ruleWords(stop.violation.rule, 'why');
     case 'mishap':
       return MISHAPS[stop.what].why();
+    case 'vanguard':
+      return m.fort_tour_vanguard_why();
     case 'forgot':
       return m.tour_forgot_why();
     case 'chosen':

@@ -6,6 +6,7 @@ import { m } from '../../i18n/generated/messages.js';
 import { defineWords, type Cast } from '../../words/protocol-words.ts';
 import { cast } from './cast.ts';
 import { faceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
+import { fortEventWords } from './fort-events.ts';
 
 function moveWords(event: GameEvent, { label }: Cast): string | null {
   if (event.type === 'claimed') return m.watch_claimed({ who: label(event.by), n: event.n, value: event.value });
@@ -20,5 +21,6 @@ export default defineWords({
   face: (letter) => faceOf(letter as Letter),
   kind: (letter) => kindWords((letter as Letter).kind),
   notebook: (notebook) => notebookWords(notebook as Notebook),
+  retell: (event, named, find) => fortEventWords(event as GameEvent, named, (id) => find(id) as Letter | null),
   move: (event, named) => moveWords(event as GameEvent, named),
 });

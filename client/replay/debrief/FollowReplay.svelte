@@ -79,7 +79,7 @@
 <DebriefBar
   icon={wanders ? 'fork' : 'eye'}
   words={wanders ? m.debrief_wandering() : m.debrief_following()}
-  after={wanders ? m.debrief_others({ seq: debrief.cursor?.seq ?? 0 }) : ''}
+  after={wanders ? m.debrief_others({ seq: debrief.cursor?.seq ?? 0 }) : (game.part.fortName?.(game.setting) ?? '')}
 >
   {#snippet acts()}
     {#if wanders}

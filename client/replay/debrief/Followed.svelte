@@ -2,6 +2,10 @@
   import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
   import FollowReplay from './FollowReplay.svelte';
   import OpenDebrief from './OpenDebrief.svelte';
+  import { untrack } from 'svelte';
+  import { m } from '../../i18n/generated/messages.js';
+  import DebriefBar from './DebriefBar.svelte';
+  import { withFortName } from '../forts.ts';
 
   /** A follower's debrief: fetches the game, then follows the presenter. */
   interface Props {
@@ -11,8 +15,26 @@
     onleave: () => void;
   }
   let { debrief, name, onsay, onleave }: Props = $props();
+
+  /** Nobody can wander off on a night's road. */
+  function follow(): () => void {
+    untrack(() => debrief.follow('follows'));
+    return () => debrief.follow('away');
+  }
 </script>
 
 <OpenDebrief {debrief}>
-  {#snippet children(session)}<FollowReplay {debrief} {session} {name} {onsay} {onleave} />{/snippet}
+  {#snippet above()}
+    <DebriefBar icon="eye" words={m.debrief_following()}>
+      {#snippet acts()}<button class="button" onclick={onleave}>{m.debrief_leave()}</button>{/snippet}
+    </DebriefBar>
+    <h1 class="hidden" {@attach follow}>{m.replay_page({ name })}</h1>
+  {/snippet}
+  {#snippet children(session)}<FollowReplay
+      {debrief}
+      {session}
+      name={withFortName(name, session)}
+      {onsay}
+      {onleave}
+    />{/snippet}
 </OpenDebrief>

@@ -9,7 +9,15 @@
   import { offeredProtocols } from '../../protocol.ts';
 
   /** Fetches the presented game. A different game creates a new component. */
-  let { debrief, children: present }: { debrief: DebriefFollow; children: Snippet<[FullSession]> } = $props();
+  interface Props {
+    debrief: DebriefFollow;
+    /** A night shows its road until the presenter picks a fort with this. */
+    onfort?: (fort: number) => void;
+    /** Above a night's road. */
+    above?: Snippet;
+    children: Snippet<[FullSession]>;
+  }
+  let { debrief, onfort, above, children: present }: Props = $props();
 
   const protocols = offeredProtocols();
   let found = $state.raw(open());
@@ -19,6 +27,7 @@
     if (!reply.ok) return { state: 'refused', refusal: reply } as const;
     const opened = await openRecord(protocols, reply.text);
     if (!opened.ok) return { state: 'flawed', flaw: opened.flaw } as const;
+    if (opened.session.protocol.road !== undefined) debrief.halts = { session: reply.session, places: [] };
     return { state: 'open', session: opened.session } as const;
   }
 </script>
@@ -27,7 +36,17 @@
   <p class="note stack-3 waiting-note" role="status">{m.replay_opening()}</p>
 {:then it}
   {#if it.state === 'open'}
-    <WithProtocol of={it.session.record.header} full>{@render present(it.session)}</WithProtocol>
+    {@const {
+      protocol: { road },
+      record,
+    } = it.session}
+    <WithProtocol of={record.header} full>
+      {#if road === undefined}{@render present(it.session)}
+      {:else}
+        {@render above?.()}
+        <div class="night page-body"><road.Result {record} onopen={onfort} /></div>
+      {/if}
+    </WithProtocol>
   {:else}
     <div class="note stack-3 waiting-note" role="alert">
       {#if it.state === 'flawed'}<FlawNote flaw={it.flaw} />
@@ -40,6 +59,11 @@
 {/await}
 
 <style>
+  .night {
+    max-width: 56rem;
+    background: var(--paper);
+    color: var(--ink);
+  }
   .note {
     justify-items: center;
   }

@@ -13,6 +13,7 @@ import { deedsIn, type Deed } from './credits.ts';
 import { insightOf, type Insight } from './insight.ts';
 import { faultsOf, type Mistake } from './mistakes.ts';
 import { momentsIn, type Point } from './points.ts';
+import type { FortNote } from '../march/fort-game.ts';
 
 /**
  * How the game ended. All but the first three have exactly one chosen time.
@@ -46,6 +47,8 @@ export interface Army {
 export interface Account extends AnyAccount<RuleId> {
   readonly outcome: Verdict['outcome'];
   readonly ending: Ending;
+  /** Null unless the record is a fort's. */
+  readonly fort: FortNote | null;
   readonly chosen: readonly ChosenPair[];
   /** Who had proof, the first one first. */
   readonly known: readonly (Since & Move)[];
@@ -82,12 +85,14 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const last = game?.trails.at(-1);
   return {
     ...{ outcome, ending, won, stars, chosen, blame },
+    fort: game?.fort ?? null,
+    vanguard: game?.vanguard ?? 0,
     known: inOrder(knows),
     told: inOrder(told),
     armies: battle.armies.map(({ army, value, justified }) => ({
       army,
       value,
-      by: orders.findLast((order) => order.army === army)?.by,
+      by: orders.findLast((order) => order.army === army && !order.standing)?.by,
       basis: justified ? (unaware.includes(army) ? 'unheard' : 'informed') : 'guess',
     })),
     attacked: battle.value,

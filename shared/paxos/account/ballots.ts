@@ -6,6 +6,7 @@ import { isRequest, samePair, type Letter, type Pair, type PromiseLetter } from 
 import type { GameHeader } from '../play/header.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
 import { acceptedIn } from './insight.ts';
+import { fortIn, vanguardEnd, type FortNote } from '../march/fort-game.ts';
 
 export interface Ballot {
   readonly officer: Proposer;
@@ -30,6 +31,11 @@ export interface Game {
   readonly trails: readonly Trail<Letter>[];
   /** In the order in which they began. */
   readonly ballots: readonly Ballot[];
+  readonly fort: FortNote | null;
+  /** The seq of the vanguard's last event, or 0. */
+  readonly vanguard: number;
+  /** The ballots that aren't the vanguard's. */
+  readonly tonight: readonly Ballot[];
 }
 
 export function gameOf(index: SessionIndex, verdict: Verdict): Game {
@@ -42,11 +48,22 @@ export function gameOf(index: SessionIndex, verdict: Verdict): Game {
     if (isRequest(letter) && !groups.has(key)) groups.set(key, []);
     groups.get(key)?.push(trail);
   }
-  const ballots = [...groups.values()].flatMap((group) => ballotOf(index, group));
-  return { index, verdict, quorum: quorumOf(index.header.armies), trails, ballots };
+  const vanguard = vanguardEnd(index.events);
+  const ballots = [...groups.values()].flatMap((group) => ballotOf(index, group, vanguard));
+  const tonight = ballots.filter(({ seq, proposal }) => (proposal?.seq ?? seq) > vanguard);
+  return {
+    index,
+    verdict,
+    quorum: quorumOf(index.header.armies),
+    trails,
+    ballots,
+    fort: fortIn(index.header),
+    vanguard,
+    tonight,
+  };
 }
 
-function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[]): readonly Ballot[] {
+function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[], vanguard: number): readonly Ballot[] {
   const [first] = trails;
   if (first === undefined || !isRequest(first.letter)) return [];
   const { from: officer, n } = first.letter;
@@ -62,8 +79,8 @@ function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[]): r
     .filter(({ letter: { accepted } }) => accepted !== null && accepted.value === proposal?.value)
     .sort((a, b) => (b.letter.accepted?.n ?? 0) - (a.letter.accepted?.n ?? 0));
   const relied = report === null ? held : [report, ...held.filter((one) => one !== report)];
-  // A record from another program has no wishes.
-  const wish: unknown = (header as Partial<GameHeader>).wishes?.[officer];
+  // A record from another program has no wishes, and the vanguard didn't have tonight's.
+  const wish: unknown = first.sent > vanguard && (header as Partial<GameHeader>).wishes?.[officer];
   const gaveUp = report !== null && typeof wish === 'string' && wish !== proposal?.value ? wish : null;
   const promises = relied.slice(0, quorumOf(header.armies));
   return [{ officer, n, seq: first.sent, trails, promises, proposal, report, gaveUp }];
@@ -74,7 +91,10 @@ export function ballotFor({ ballots }: Game, pair: Pair): Ballot | undefined {
 }
 
 /** The generals who accepted a pair, in order, up to the one who made it chosen. */
-export function votesFor({ index, quorum }: Game, pair: Pair): readonly { by: Acceptor; seq: number }[] {
+export function votesFor(
+  { index, quorum }: Pick<Game, 'index' | 'quorum'>,
+  pair: Pair,
+): readonly { by: Acceptor; seq: number }[] {
   return index.seen
     .flatMap(({ event, vote }) => (event.type === 'answered' && samePair(vote, pair) ? [event] : []))
     .filter(({ by }, i, all) => all.findIndex((one) => one.by === by) === i)

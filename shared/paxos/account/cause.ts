@@ -117,8 +117,8 @@ export interface Outbid {
 }
 
 /** The rounds that chose nothing, and that a general rejected because of another officer's higher number. */
-export function outbidIn({ ballots, verdict }: Game): readonly Outbid[] {
-  return ballots
+export function outbidIn({ ballots, tonight, verdict }: Game): readonly Outbid[] {
+  return tonight
     .filter(({ n }) => !verdict.chosen.some((pair) => pair.n === n))
     .flatMap((ballot) =>
       ballot.trails
@@ -133,9 +133,9 @@ export function outbidIn({ ballots, verdict }: Game): readonly Outbid[] {
 
 /** Why no time was chosen. Only the highest number could still have succeeded, so its fate is what counts. */
 export function whyUndecided(game: Game): readonly Stall[] {
-  const [highest] = game.ballots.toSorted((a, b) => b.n - a.n);
+  const [highest] = game.tonight.toSorted((a, b) => b.n - a.n);
   if (highest === undefined) return [{ type: 'unasked', seq: 0 }];
-  const outbid = outbidIn(game);
+  const outbid = outbidIn(game).filter(({ rival }) => game.tonight.includes(rival));
   const officers = [...new Set(outbid.flatMap(({ ballot, rival }) => [ballot.officer, rival.officer]))];
   const duel = { type: 'duel', seq: outbid.at(-1)?.seq ?? 0, officers, rounds: outbid.length } as const;
   return [...(outbid.length > 1 ? [duel] : []), ...stallsOf(game, highest)].slice(0, 2);
@@ -183,7 +183,10 @@ export function whyUnheard(game: Game): readonly Stall[] {
   if (chosen === undefined || unaware.length === 0) return [];
   const proof = firstProof(game);
   if (proof === null) {
-    const ballot = ballotFor(game, chosen);
+    const choices = game.vanguard > 0 ? verdict.chosen : [chosen];
+    const ballot = choices.map((pair) => ballotFor(game, pair)).find((one) => one && game.tonight.includes(one));
+    // Only a round of tonight's could have brought the vanguard's choice to light.
+    if (ballot === undefined && game.vanguard > 0) return whyUndecided(game);
     const requests = ballot === undefined ? [] : lastRequests(ballot, 'accept');
     return mostTelling(requests.map((request) => hitchInExchange(trails, request))).slice(0, 1);
   }

@@ -18,11 +18,12 @@ export function deedsIn(game: Game): readonly Deed[] {
   const proof = firstProof(game);
   // The proof may come from a later round, which chose the time again.
   const pairs = proof === null || proof.pair.n === first.n ? [first] : [first, proof.pair];
-  const rounds = pairs.flatMap((pair) => deedsOfRound(game, pair));
+  const rounds = pairs.flatMap((pair) => deedsOfRound(game, pair)).filter(({ seq }) => seq > game.vanguard);
   const isVoter = (seat: Seat) => rounds.some((deed) => deed.seat === seat && deed.type === 'accepted');
   const deeds: readonly Deed[] = [
     ...rounds,
     ...game.trails
+      .filter(({ sent }) => sent > game.vanguard)
       .filter(({ letter, sent }) => proof?.letters.includes(letter) && !isVoter(letter.from) && isFair(game, sent))
       .map(({ letter, sent }): Deed => ({ seat: letter.from, seq: sent, type: 'vouched' })),
     ...(proof === null ? [] : [{ seat: proof.officer, seq: proof.seq, type: 'proved' } as const]),

@@ -36,7 +36,7 @@ export function momentsIn(
   mistakes: readonly Mistake[],
   { won, isFought }: { readonly won: boolean; readonly isFought: boolean },
 ): Moments {
-  const { verdict, ballots, index } = game;
+  const { verdict, tonight: ballots, index } = game;
   if (index.header.letters === 'announcements') {
     return { cause: [], points: turningPoints([], crossings(game).toReversed()) };
   }
@@ -47,7 +47,7 @@ export function momentsIn(
   const choices = firstOfEachValue(verdict.chosen).slice(0, 2);
   const chosen = choices.map((pair) => choice(game, pair));
   const proposals = choices.flatMap((pair) => proposal(ballotFor(game, pair)));
-  const raids = raidsIn(index).map((raid): Point => ({ type: 'raid', letters: [], ...raid }));
+  const raids = raidsThatCount(game).map((raid): Point => ({ type: 'raid', letters: [], ...raid }));
   const catches = lastCatch(game.trails).map(stalled);
   if (verdict.outcome === 'broken') {
     const behind = choices.slice(1).flatMap((pair) => lastSlipBehind(game, pair) ?? []);
@@ -89,6 +89,16 @@ export function momentsIn(
   ]);
   if (!won) return { cause: troubles.length > 0 ? troubles : chosen, points };
   return { cause: [...settlement(game), ...chosen, ...troubles].slice(-2), points };
+}
+
+/** Every fort's record has all the night's raids. A raid counts there only if it cost a letter before the attack. */
+function raidsThatCount({ index, fort, trails, vanguard }: Game): readonly Move[] {
+  if (fort === null) return raidsIn(index);
+  const attack = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;
+  const costly = new Set(
+    trails.flatMap(({ sent, raided }) => (sent > vanguard && sent < attack ? (raided ?? []) : [])),
+  );
+  return raidsIn({ events: index.events.filter(({ seq }) => seq < attack && costly.has(seq)) });
 }
 
 /** How a rivalry was settled, if there was one. */
@@ -150,10 +160,10 @@ function stalled(stall: Stall): Extract<Point, { type: 'stall' }> {
 }
 
 /** The letters of these kinds that were captured and never arrived. */
-function lostLetters({ trails }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
+function lostLetters({ trails, vanguard }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
   return trails
     .flatMap((trail) => (isWanted(trail.letter.kind) ? (hitchOnRoad(trail) ?? []) : []))
-    .filter(({ type }) => type === 'captured')
+    .filter(({ type, sent }) => type === 'captured' && sent > vanguard)
     .map(stalled);
 }
 

@@ -50,8 +50,7 @@ export type MarchEvent =
   | Answered
   | (Stamp & { readonly type: 'sent'; readonly letter: SentLetter | SignalLetter })
   | (Claimed & AtFort)
-  /** `standing`: the army obeys a herald by itself, so this is no move of the player's. */
-  | (Ordered & AtFort & { readonly standing?: true })
+  | (Ordered & AtFort)
   | (Stamp & OwnEvent);
 
 export type MarchAct = Unstamped<MarchEvent>;

@@ -20,15 +20,9 @@ import { ROUTING } from '../possible.ts';
 import { fortOf, fortOfLetter, type MarchEvent } from './events.ts';
 import { fortSetting, fortsOf, MOST_FORTS, type MarchHeader } from './header.ts';
 import { outline } from './outline.ts';
+import { fortNote } from './fort-game.ts';
 
 export type NightRecord = SessionRecord<MarchHeader>;
-
-/** In a fort's header, as `fort`. The judge ignores it. */
-export interface FortNote {
-  readonly number: number;
-  readonly of: number;
-  readonly night: MarchHeader['march']['night'];
-}
 
 const routing = { outline, replies: { ...ROUTING.replies, signal: [] }, maySend: () => true };
 
@@ -43,19 +37,35 @@ function impossible(messages: MessageLog, event: MarchEvent): Fault | null {
   return fortOfLetter(id) === fortOf(event) ? null : { code: 'reply-misaddressed', params: { id, want: event.re } };
 }
 
+/** A move that belongs to no fort of the road would be judged by nobody. Only signals travel without one. */
+function misfit({ march }: MarchHeader, event: MarchEvent | { readonly type: 'wrote' }): Fault | null {
+  const fault = { code: 'unknown-fort', params: { forts: march.forts } } as const;
+  if (event.type === 'wrote') return fault;
+  const isSent = event.type === 'sent';
+  const fort =
+    isSent && event.letter.kind === 'signal'
+      ? event.letter.fort
+      : 'fort' in event && !isSent
+        ? event.fort
+        : fortOf(event);
+  if (fort === 'all' || (fort === null && !isSent && event.type !== 'answered')) return null;
+  return isPositive(fort) && fort <= march.forts ? null : fault;
+}
+
 const AT_FORT = shape({ by: anySeat, fort: positive });
 const MESSENGER = shape({ letter: text });
 
 export const RECORD = recordFormat({
   ...routing,
   header: {
+    armies: expect((n) => isPositive(n) && n >= outline.armies.least && n <= outline.armies.most, 'march-armies'),
     road: text,
-    wishes: expect((wishes) => Array.isArray(wishes) && wishes.every(isObject), 'object'),
+    wishes: expect((wishes) => Array.isArray(wishes) && wishes.every(isObject), 'list'),
     march: nested(
       shape({
-        night: expect((night) => outline.nights.some((one) => one === night), 'text'),
-        forts: expect((forts) => isPositive(forts) && forts <= MOST_FORTS, 'positive-integer'),
-        goals: expect((goals) => Array.isArray(goals) && goals.length === 2 && goals.every(isPositive), 'object'),
+        night: expect((night) => outline.nights.some((one) => one === night), 'night'),
+        forts: expect((forts) => isPositive(forts) && forts <= MOST_FORTS, 'forts'),
+        goals: expect((goals) => Array.isArray(goals) && goals.length === 2 && goals.every(isPositive), 'goals'),
       }),
       'object',
     ),
@@ -67,6 +77,7 @@ export const RECORD = recordFormat({
     ...{ claimed: AT_FORT, ordered: AT_FORT, galloped: AT_FORT, ambushed: AT_FORT },
   },
   impossible,
+  misfit,
 });
 
 /** A fort's events, with the night's numbering. */
@@ -78,7 +89,7 @@ export function eventsAt({ events }: NightRecord, fort: number): readonly MarchE
 export function fortRecords(night: NightRecord): readonly Paxos.SessionRecord[] {
   const { seed, valley, wishes, march } = night.header;
   return fortsOf(march).map((number) => {
-    const fort: FortNote = { number, of: march.forts, night: march.night };
+    const fort = fortNote(march, number);
     return {
       header: { ...fortSetting(night.header, number), seed, valley, wishes: wishes[number - 1], fort },
       events: eventsAt(night, number).map((event, i) => ({ ...event, seq: i + 1 })),

@@ -65,7 +65,7 @@ export function reveal(event: GameEvent, seat: Seat, around: RedactionContext): 
     }
     case 'ordered': {
       const { army, by, value } = event;
-      return army === armyOf(seat) ? { at, type: 'ordered', by, value } : null;
+      return army === armyOf(seat) && !event.standing ? { at, type: 'ordered', by, value } : null;
     }
     default:
       return null;

@@ -47,7 +47,8 @@ function factsOf(index: SessionIndex, account: Account): Readonly<Record<Takeawa
     'chosen-before-known': decided !== undefined && known.every(({ seq }) => seq > decided.seq),
     'carried-on': outcome !== 'broken' && stops.some(({ type }) => type === 'bound'),
     minority: [...voted].some((value) => !chosen.some((pair) => pair.value === value)),
-    'lost-letters': outcome === 'consensus' && valueAt(index.captured, last) > 0,
+    'lost-letters':
+      outcome === 'consensus' && valueAt(index.captured, last) > valueAt(index.captured, account.vanguard ?? 0),
     overtaken: stops.some(({ type }) => type === 'overtaken'),
     'quorums-meet': outcome !== 'undecided',
     safety: true,

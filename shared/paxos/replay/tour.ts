@@ -38,9 +38,11 @@ interface Switch {
 
 export type Stop = { readonly seq: number } & (
   | { readonly type: 'start'; readonly armies: number; readonly quorum: number }
+  /** The vanguard has left, and tonight begins. */
+  | { readonly type: 'vanguard' }
   | { readonly type: 'proposal'; readonly seat: Proposer; readonly n: number }
   /** The first messenger that is caught, or one that the account counts as a turning point. */
-  | { readonly type: 'captured'; readonly seat: Seat; readonly to: Seat }
+  | { readonly type: 'captured'; readonly seat: Seat; readonly to: Seat; readonly ambush?: true }
   /** A quorum of promises is in, and no general reported anything: any value will do. */
   | { readonly type: 'free'; readonly seat: Proposer; readonly n: number }
   /** A quorum of promises has arrived, and the reports allow only these values. A report may come from a mistake. */
@@ -78,7 +80,18 @@ type Kind = Stop['type'];
 
 /** The order in which kinds of stops are kept where there are too many of them. */
 const WORTH: readonly Kind[] = [
-  ...(['start', 'broken', 'chosen', 'violation', 'fixed', 'mishap', 'forgot', 'knows', 'unknowing'] as const),
+  ...([
+    'start',
+    'vanguard',
+    'broken',
+    'chosen',
+    'violation',
+    'fixed',
+    'mishap',
+    'forgot',
+    'knows',
+    'unknowing',
+  ] as const),
   ...(['bound', 'overtaken', 'free', 'minority', 'captured', 'proposal', 'again', 'letter'] as const),
 ];
 
@@ -107,7 +120,16 @@ function stopsOf(index: SessionIndex, account: Account): readonly Stop[] {
     ...account.known.slice(0, 2).map((since): Stop => ({ ...since, type: 'knows' })),
     ...unknowing(index, account),
   ];
-  return stops.sort((a, b) => a.seq - b.seq);
+  return forTonight(stops, account).sort((a, b) => a.seq - b.seq);
+}
+
+/** At a fort, one stop sums up the vanguard's rounds, and raids that cost nothing here are left out. */
+function forTonight(stops: readonly Stop[], { vanguard = 0, fort, points }: Account): Stop[] {
+  const kept = stops.filter(({ type, seq }) => {
+    if (type === 'mishap' && fort !== null) return points.some((point) => point.seq === seq);
+    return seq > vanguard || vanguard === 0 || type === 'start' || type === 'chosen';
+  });
+  return vanguard === 0 ? kept : [...kept, { seq: vanguard, type: 'vanguard' }];
 }
 
 /** A lesson is short and makes one point, so its tour skips repetitions and what happens in every game. */
@@ -159,13 +181,15 @@ function letters({ events, drawing }: SessionIndex): readonly Stop[] {
   });
 }
 
-function captures({ events, drawing }: SessionIndex, { points }: Account): readonly Stop[] {
+function captures({ events, drawing }: SessionIndex, { points, fort, vanguard = 0 }: Account): readonly Stop[] {
   return events
-    .flatMap((event) => (event.type === 'captured' ? [event] : []))
+    .flatMap((event) => (event.type === 'captured' && event.seq > vanguard ? [event] : []))
     .filter(({ seq }, i) => i === 0 || points.some((point) => point.seq === seq))
-    .flatMap(({ seq, letter: id }): Stop[] => {
+    .flatMap(({ seq, letter: id, byRed }): Stop[] => {
       const letter = drawing.posted.get(id)?.letter;
-      return letter === undefined ? [] : [{ seq, type: 'captured', seat: letter.from, to: letter.to }];
+      return letter === undefined
+        ? []
+        : [{ seq, type: 'captured', seat: letter.from, to: letter.to, ...(fort && byRed && { ambush: true }) }];
     });
 }
 

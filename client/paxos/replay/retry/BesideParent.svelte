@@ -1,14 +1,16 @@
 <script lang="ts">
   import type { Parent } from '../../../../shared/game/header.ts';
   import { m } from '../../../i18n/generated/messages.js';
-  import { nameFor } from '../../../library/session-summary.ts';
-  import { library } from '../../../library/library.ts';
-  import { sessionFrom, type FullSession } from '../../../replay/open-session.ts';
+  import { findStored } from '../../../library/find-game.ts';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import { fortSession } from '../../../replay/forts.ts';
+  import { openSession, type FullSession } from '../../../replay/open-session.ts';
   import Compare from './Compare.svelte';
 
   /** Shows a forked game beside its parent game, if this browser has stored the parent. */
   let { session }: { session: FullSession } = $props();
 
+  const protocols = offeredProtocols();
   const parent = $derived(parentOf(session));
   const found = $derived(parent === null ? null : find(parent));
 
@@ -21,9 +23,13 @@
   }
 
   async function find({ session: id }: Parent): Promise<FullSession | null> {
-    const kept = await library.find(nameFor(id));
-    const opened = kept?.body.kind === 'record' ? sessionFrom([session.protocol], kept.body.text) : null;
-    return opened?.ok === true && opened.session.record.header.id === id ? opened.session : null;
+    const kept = await findStored(id);
+    const opened = kept && (await openSession(protocols, kept.body));
+    if (kept === null || opened?.ok !== true) return null;
+    const game = kept.fort === null ? opened.session : await fortSession(protocols, opened.session, kept.fort);
+    return game?.kind === 'record' && game.protocol.outline === session.protocol.outline && game.record.header.id === id
+      ? game
+      : null;
   }
 </script>
 

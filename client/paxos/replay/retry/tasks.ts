@@ -5,12 +5,17 @@ import type { StoredBody } from '../../../library/stored-session.ts';
 import { openSession, type ReplayProtocols } from '../../../replay/open-session.ts';
 import { logOf } from '../../replayed-session.ts';
 import type { Task } from './retry-session.svelte.ts';
+import { fortBody, fortNames } from '../../../replay/forts.ts';
+import { instanceId } from '../../../../shared/judge/instances.ts';
 
 export function tasksOf(session: string, log: PlayerLog): readonly Task[] {
   return mistakesIn(log).map((mistake) => ({ session, log, mistake }));
 }
 
-/** Null where the session cannot be read, or names no seat. Another protocol's session has no tasks. */
+/**
+ * Null where the session cannot be read, or names no seat. A night has the tasks of all its forts, and another protocol's
+ * session has none.
+ */
 export async function tasksIn(
   protocols: ReplayProtocols,
   id: string,
@@ -20,6 +25,13 @@ export async function tasksIn(
   const opened = await openSession(protocols, body);
   if (!opened.ok) return null;
   const { session } = opened;
+  if (session.protocol.road !== undefined) {
+    const forts = fortNames(session).map(async (_, i) => {
+      const fort = fortBody(session, i + 1);
+      return fort && tasksIn(protocols, instanceId(id, i + 1), fort, as);
+    });
+    return (await Promise.all(forts)).flatMap((tasks) => tasks ?? []);
+  }
   if (session.protocol.outline.canRetry !== true) return [];
   if (session.kind === 'own') return tasksOf(id, session.log as PlayerLog);
   const seat = seatsOf(session.index.header.armies).find((one) => one === as);

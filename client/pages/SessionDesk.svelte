@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import { addressOf } from '../../shared/course/course.ts';
+  import { after } from '../../shared/course/paths.ts';
+  import { isMistake } from '../../shared/game/verdict.ts';
+  import { goBack } from '../browser/navigation.ts';
+  import Icon from '../parts/Icon.svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import { progress } from '../lessons/progress.svelte.ts';
+  import { placeIn } from '../replay/address.ts';
+  import { keepAddress } from '../replay/sync-address.svelte.ts';
+  import { puzzleOf } from '../replay/plan-game.ts';
+  import { Playhead } from '../replay/playhead.svelte.ts';
+  import ReplayDesk from '../replay/ReplayDesk.svelte';
+  import { seatsIn, stampsOf, type Session } from '../replay/open-session.ts';
+  import type { Viewpoint } from '../replay/track.ts';
+  import { ReplayedGame } from '../replay/game.svelte.ts';
+  import type { Names } from '../words/named-cast.ts';
+  import { pageProtocol } from '../protocol.ts';
+
+  interface Props {
+    /** The library's id for the game, or for its night. Null if it is not stored there. */
+    id: string | null;
+    session: Session;
+    name: string;
+    names: Names;
+    inClass: boolean;
+    beside: Snippet;
+  }
+  /** The replay of one game or fort, and the things to do with it. The URL stores the current position. */
+  let { id, session, name, names, inClass, beside }: Props = $props();
+
+  // svelte-ignore state_referenced_locally (another session is another page)
+  const head = new Playhead(stampsOf(session));
+  // svelte-ignore state_referenced_locally
+  const game = new ReplayedGame(session);
+  /** The reader came from the game's ending. */
+  const touring = new URLSearchParams(location.search).has('tour');
+  let as = $state<Viewpoint>('all');
+
+  const { outline, replay } = pageProtocol();
+  const { TryAgain, BesideParent } = replay ?? {};
+  const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
+  const next = $derived(
+    typeof lesson === 'string' && !inClass ? after(lesson, (id) => progress.isDone(id)).next : null,
+  );
+
+  const puzzle = $derived(session.kind === 'record' ? puzzleOf(outline, session.record.header) : undefined);
+
+  /** The seat of the program that `three-armies check` has tested in this game. */
+  const program = $derived(
+    seatsIn(session).find((seat) => session.kind === 'record' && session.record.header['program'] === seat),
+  );
+  const shownNames: Names = $derived(
+    program === undefined || names.size > 0 ? names : new Map([[program, m.lab_replay_program()]]),
+  );
+
+  obey();
+  // A program's game opens at its mistake, unless the reader is already somewhere else.
+  $effect(() => {
+    if (program === undefined || game.verdict === null) return;
+    const mistake = game.verdict.violations.find((one) => one.by === program && isMistake(one));
+    untrack(() => {
+      if (mistake !== undefined && head.seq === 0 && !head.playing) head.go(mistake.seq);
+    });
+  });
+  keepAddress(() => ({ seq: head.seq, as }));
+
+  function obey(): void {
+    const place = placeIn(location.search, session);
+    head.go(place.seq);
+    as = place.as;
+  }
+</script>
+
+<svelte:window onpopstate={obey} />
+
+<ReplayDesk {game} {name} {head} bind:as names={shownNames} entire={touring}>
+  {#snippet actions()}
+    {#if touring}
+      <button class="button" onclick={() => void goBack()}><Icon name="back" />{m.tour_to_result()}</button>
+      {#if next !== null}
+        <a class="button" href={addressOf(next)}><Icon name="forward" />{m.course_continue()}</a>
+      {/if}
+    {/if}
+    {#if puzzle !== undefined}
+      <a class="button primary" href="/puzzles/{puzzle}"><Icon name="back" />{m.puzzle_back()}</a>
+    {:else if TryAgain}<TryAgain {session} {id} seq={head.seq} {as} />
+    {/if}
+    {@render beside()}
+  {/snippet}
+  {#if session.kind === 'record' && as === 'all' && session.record.header['parent'] !== undefined && BesideParent}
+    <BesideParent {session} />
+  {/if}
+</ReplayDesk>

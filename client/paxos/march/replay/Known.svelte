@@ -1,0 +1,41 @@
+<script lang="ts">
+  import { armyOf, type Seat } from '../../../../shared/game/seats.ts';
+  import type { SeenEvent } from '../../../../shared/paxos/march/events.ts';
+  import type { PlayerHeader } from '../../../../shared/paxos/march/header.ts';
+  import { gapIn, newView, viewEvent, type Page } from '../../../../shared/paxos/march/view.ts';
+  import { m } from '../../../i18n/generated/messages.js';
+  import { castHere } from '../../../parts/cast.ts';
+  import Road, { type Tile } from '../Road.svelte';
+  import { fortName } from '../words.ts';
+
+  /** The road at the end of a night, from one player's log. It shows the orders that the player had heard of. */
+  interface Props {
+    log: { readonly header: PlayerHeader; readonly seat: Seat; readonly events: readonly SeenEvent[] };
+    onopen: (fort: number) => void;
+  }
+  let { log, onopen }: Props = $props();
+
+  const cast = castHere();
+  const view = $derived.by(() => {
+    const folded = newView(log.header, log.seat);
+    for (const event of log.events) viewEvent(folded, event);
+    return folded;
+  });
+  const run = $derived((gapIn(view)?.fort ?? view.pages.length + 1) - 1);
+
+  function tileOf({ fort, order }: Page): Tile {
+    const name = fortName(log.header.march, fort);
+    if (order === null) return { name, note: '', label: m.fort_unheard(), look: 'standing', army: 0 };
+    const { value, by } = order;
+    return {
+      name,
+      note: value,
+      label: m.march_tile_fallen({ who: cast.seat(by), value }),
+      look: 'fallen',
+      army: armyOf(by),
+    };
+  }
+</script>
+
+<p>{m.replay_only_own({ who: cast.label(log.seat) })} {m.fort_pick()}</p>
+<Road label={m.march_road()} tiles={view.pages.map(tileOf)} {run} onselect={onopen} opens />

@@ -1,0 +1,21 @@
+/** The march in replays, and for those who watch it. */
+import { fortOf } from '../../../../shared/paxos/march/events.ts';
+import { fortNote } from '../../../../shared/paxos/march/fort-game.ts';
+import { fortSetting, fortsOf, type PlayerHeader, type Table } from '../../../../shared/paxos/march/header.ts';
+import { fortName } from '../words.ts';
+import Known from './Known.svelte';
+import Live from './Live.svelte';
+import Result from './Result.svelte';
+
+export default {
+  names: ({ march }: Table) => fortsOf(march).map((fort) => fortName(march, fort)),
+  headerOf: (night: PlayerHeader, fort: number) => ({
+    ...fortSetting(night, fort),
+    wish: night.wishes[fort - 1] ?? null,
+    fort: fortNote(night.march, fort),
+  }),
+  fortOf,
+  Result,
+  Known,
+  Live,
+};

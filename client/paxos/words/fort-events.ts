@@ -1,0 +1,47 @@
+/** The events of a fort that are no player's doing, although they happen in the players' seats. */
+import type { Seat } from '../../../shared/game/seats.ts';
+import type { Letter } from '../../../shared/paxos/letters.ts';
+import { fortOfLetter, isVanguards } from '../../../shared/paxos/march/events.ts';
+import { isYesterdays } from '../../../shared/paxos/march/fort-game.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Cast } from '../../words/protocol-words.ts';
+import { cast } from './cast.ts';
+import { letterLabel } from './letters.ts';
+
+const vanguards = (seat: Seat): string => m.fort_vanguards({ seat: cast.label(seat) });
+
+/** Null for an event that the usual words tell truly. */
+export function fortEventWords(event: GameEvent, { label }: Cast, find: (id: string) => Letter | null): string | null {
+  if (event.type === 'ordered')
+    return event.standing && event.value !== null ? m.fort_obeys({ army: event.army, value: event.value }) : null;
+  const letter =
+    event.type === 'sent'
+      ? event.letter
+      : event.type === 'answered'
+        ? find(event.re)
+        : 'letter' in event && typeof event.letter === 'string'
+          ? find(event.letter)
+          : null;
+  if (letter === null) return null;
+  const isOld = isVanguards(letter.id);
+  const about = {
+    letter: letterLabel(letter),
+    from: (isOld ? vanguards : label)(letter.from),
+    to: (isYesterdays(event) ? vanguards : label)(letter.to),
+  };
+  if (event.type === 'captured' && event.byRed && fortOfLetter(letter.id)) return m.fort_ambushed(about);
+  if (!isOld) return null;
+  switch (event.type) {
+    case 'sent':
+      return m.watch_sent({ ...about, who: about.from });
+    case 'answered':
+      return event.reply && m.watch_answered({ ...about, who: about.to, reply: letterLabel(event.reply) });
+    case 'delivered':
+      return m.watch_delivered(about);
+    case 'captured':
+      return m.watch_captured(about);
+    default:
+      return m.fort_on_road(about);
+  }
+}

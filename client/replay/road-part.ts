@@ -1,0 +1,37 @@
+/**
+ * What a game of many instances supplies to the pages that replay or watch it. They show its road, and each fort as an
+ * ordinary game of the protocol that the fort's header names. Forts are numbered from 1.
+ */
+import type { Component } from 'svelte';
+import type { PlayerHeader, Setting } from '../../shared/game/header.ts';
+import type { SessionRecord } from '../../shared/game/record.ts';
+import type { Referee } from '../../shared/game/state.ts';
+import type { PlayerLog } from '../../shared/replay/perspective.ts';
+
+export interface RoadPart {
+  /** In the reader's language. */
+  names(night: Setting): readonly string[];
+  /** A player's or a watcher's header for one fort. */
+  headerOf(night: PlayerHeader, fort: number): PlayerHeader;
+  /** For an event of the record or of a player's log. `all` if every fort's game has it, and null if none has. */
+  fortOf(event: { readonly type: string }): number | 'all' | null;
+  /** How a night ended. */
+  readonly Result: Component<{ record: SessionRecord; onopen?: ((fort: number) => void) | undefined }>;
+  /** The same, as far as one player knew. */
+  readonly Known: Component<{ log: PlayerLog; onopen: (fort: number) => void }>;
+  /** The referee changes in place, so it is read through a reactive function. */
+  readonly Live: Component<{
+    header: PlayerHeader;
+    referee: () => Referee;
+    selected: number;
+    onselect: (fort: number) => void;
+  }>;
+}
+
+export function eventsAt<Event extends { readonly type: string }>(
+  road: RoadPart,
+  events: readonly Event[],
+  fort: number,
+): readonly Event[] {
+  return events.filter((event) => [fort, 'all'].includes(road.fortOf(event) ?? 0));
+}
