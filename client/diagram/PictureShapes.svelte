@@ -87,6 +87,11 @@
   {#if heads}<LaneHeads cast={part.words.cast} {picture} />{/if}
   <!-- Clips earlier content at the edge where the time axis starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
+    {#if picture.vanguard !== undefined && picture.vanguard > picture.edge}
+      {@const [width, height] = turned ? [picture.width, picture.vanguard] : [picture.vanguard, picture.height]}
+      <rect class="vanguard" {width} {height} />
+      <text class="skipped" x={width - 4} y={height - 8} text-anchor="end">{m.march_vanguard()}</text>
+    {/if}
     <Lanes {picture} until={cursor?.place} />
     {#each picture.folds as { place, skipped, room } (place)}
       {@const words = m.diagram_skipped({ time: formatGameTime(skipped) })}

@@ -23,7 +23,7 @@
   const { full } = $derived(protocolIn(protocols, view));
   const isLocal = $derived(isAlone(view.code) && HAS_SERVER);
   $effect(() => {
-    if (isLocal) full.load().catch(() => null);
+    if (isLocal) full.prefetch();
   });
 
   const uid = $props.id();

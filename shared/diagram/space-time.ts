@@ -132,6 +132,8 @@ export interface SpaceTime extends TimeScale {
   readonly armies: number;
   /** The officer who wrote first has the lane above. */
   first: Proposer | null;
+  /** At a fort, the drawn time at which the vanguard's part ends. */
+  vanguard?: number;
   /** The seats that are the sender or addressee of a letter. */
   readonly active: Set<Seat>;
   /** The drawn time at which each general first bound itself. Its lane is dotted until then. */

@@ -5,6 +5,7 @@ import type { Seat } from '../game/seats.ts';
 import type { JudgedEvent } from './judged-event.ts';
 import { isRequest, type Letter, type LetterKind, type Pair } from './letters.ts';
 import type { GameEvent } from './play/events.ts';
+import { isYesterdays } from './march/fort-game.ts';
 
 export interface VoteMark extends MarkAt, Pair {
   readonly type: 'vote';
@@ -77,6 +78,7 @@ function earliest({ folds, reported, replied }: SpaceTime, { event }: JudgedEven
 }
 
 function draw(state: SpaceTime, { event, chosen, vote, learned }: JudgedEvent): void {
+  if (isYesterdays(event)) state.vanguard = state.time;
   const mark = markOf(state, event);
   if (mark !== null) addMark(state, mark);
   if (mark?.type === 'promise') bind(state, mark.seat);
