@@ -37,10 +37,7 @@ function seenAt({ room }: LivePlayer): number {
   return seen.get(room ?? {}) ?? 0;
 }
 
-test('a guest plays two nights through a reload and a dropout, and replays the first @journey', async ({
-  page,
-  baseURL,
-}) => {
+test('a guest plays two nights through a reload and a dropout, and replays the first', async ({ page, baseURL }) => {
   const host = await new LivePlayer(baseURL ?? '', 'Ada').open(oldCampaignSettings());
   await host.sit('P1');
   const guest = new Person(page, 'Bo');

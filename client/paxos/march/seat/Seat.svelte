@@ -110,7 +110,7 @@
   });
 </script>
 
-<div class="march">
+<div class="seat march">
   <div class="field">
     <Road
       label={m.march_road()}
