@@ -10,7 +10,7 @@
   import { homeworkTitle, homeworkWords } from '../words/homework.ts';
   import { recallAttempt, recallName, recallPerson, formatCode } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
-  import { beginAttempt, beginWorksheet } from '../net/join-requests.ts';
+  import { beginAttempt, beginWorksheet } from '../net/student-requests.ts';
   import { classCredentials, isPersonalLink } from '../net/student-credentials.ts';
   import Icon from '../parts/Icon.svelte';
   import { tabMemory } from '../browser/storage.ts';

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import type { AssignmentCard } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { lookAtAssignment } from '../net/join-requests.ts';
+  import { lookAtAssignment } from '../net/student-requests.ts';
   import Notice from '../room/Notice.svelte';
 
   /** Leads from homework to a meeting that is under way. It polls, because entering the class would count as attending. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import { lookAtAssignment } from '../net/join-requests.ts';
+  import { lookAtAssignment } from '../net/student-requests.ts';
   import type { Reply } from '../net/response.ts';
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';

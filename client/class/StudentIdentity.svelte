@@ -17,7 +17,7 @@
   import { onStored } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';
-  import { previewLink, signIn } from '../net/join-requests.ts';
+  import { previewLink, signIn } from '../net/student-requests.ts';
   import { forgetLink, takeLink, type OpenedLink } from '../net/link-secrets.ts';
   import { withRetry, type Refusal } from '../net/retry-when-busy.ts';
   import { classCredentials, isPersonalLink, keepPersonalLink, signOut } from '../net/student-credentials.ts';

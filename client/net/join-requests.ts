@@ -2,21 +2,17 @@
 import type { Introduction } from '../../shared/class/students/identify.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
-import type { Requests } from '../../shared/wire/schemas.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
-import { classCredentials, keepPersonalLink } from './student-credentials.ts';
+import { classCredentials } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
 import { aloneSocket } from './alone-worker-socket.ts';
 import { HERE, rememberHome } from './balancer-key.ts';
 import { openSocket } from './open-socket.ts';
 import { connectSocket } from './socket-interface.ts';
-import { tryTokens } from './link-secrets.ts';
 import { newId } from './new-id.ts';
 import { newToken } from './new-token.ts';
 import {
-  rememberAttempt,
   rememberName,
-  rememberPerson,
   rememberPlace,
   roomCredentials,
   type Credential,
@@ -124,7 +120,7 @@ async function ownPlace(of: 'room' | 'class', code: string, name: string): Promi
   return places.length === 0 ? null : once(find, openSocket(code, true));
 }
 
-async function asking<Answered extends { readonly ok: boolean }>(
+export async function asking<Answered extends { readonly ok: boolean }>(
   code: string,
   name: string,
   ask: (token: string) => Promise<Answered>,
@@ -182,55 +178,6 @@ export async function claimPlace(
   return reply;
 }
 
-/** Finds out whose personal link this is, and its whole token. It changes nothing. */
-export function previewLink(code: string, secret: string): Promise<Reply<'signIn'>> {
-  return once(
-    (connection) =>
-      tryTokens(secret, 'bad-personal-link', (link) => connection.request('signIn', { code, link, preview: true })),
-    openSocket(code, true),
-  );
-}
-
-/** Signs in with the secret of a personal link, and stores the credential. */
-export async function signIn(code: string, link: string): Promise<Reply<'signIn'>> {
-  const reply = await once((connection) => connection.request('signIn', { code, link }), openSocket(code, true));
-  if (reply.ok) keepPersonalLink({ code, token: reply.token });
-  return reply;
-}
-
-/** Fetches the details of an assignment. `as`: a student's token, to get their name and their own deadline. */
-export function lookAtAssignment(code: string, assignment: number, as: string | null): Promise<Reply<'assignment'>> {
-  const request = { code, assignment, ...(as !== null && { as }) };
-  return once((connection) => connection.request('assignment', request), openSocket(code, true));
-}
-
-/** Begins an attempt, and stores the credential for its room. The game there is already running. */
-export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Promise<Reply<'attempt'>> {
-  const { code, assignment, name = '' } = wish;
-  const reply = await asking(`${code}/${assignment}`, name, (token) =>
-    once((connection) => connection.request('attempt', { ...wish, token }), openSocket(code, true)),
-  );
-  if (!reply.ok) return reply;
-  if (wish.as === undefined) keep(reply, withoutNumber(name));
-  else rememberPlace(reply);
-  rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
-  rememberAttempt(code, assignment, reply.code);
-  rememberHome(reply.code, code);
-  return reply;
-}
-
-/** Begins or continues a person's worksheet. The reply's token opens it. */
-export async function beginWorksheet(
-  wish: Omit<Requests['beginWorksheet'], 'token'>,
-): Promise<Reply<'beginWorksheet'>> {
-  const { code, assignment, name = '' } = wish;
-  const reply = await asking(`${code}/${assignment}`, name, (token) =>
-    once((connection) => connection.request('beginWorksheet', { ...wish, token }), openSocket(code, true)),
-  );
-  if (reply.ok) rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
-  return reply;
-}
-
 export async function openRoom(name: string, settings: RoomSettings): Promise<Reply<'open'>> {
   const reply = await once((connection) => connection.request('open', { name, settings }));
   if (!reply.ok) return reply;
@@ -265,7 +212,7 @@ export function playWithBots(
   }, aloneSocket());
 }
 
-function keep({ code, token }: Credential, name: string): void {
+export function keep({ code, token }: Credential, name: string): void {
   rememberPlace({ code, token }, name.trim());
   rememberName(name);
 }
