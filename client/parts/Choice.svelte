@@ -1,4 +1,4 @@
-<script lang="ts" generics="const Value">
+<script lang="ts" generics="Value">
   /** A group of radio buttons. None is checked if `value` isn't among the options. */
   interface Props {
     legend: string;

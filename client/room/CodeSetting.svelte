@@ -39,3 +39,9 @@
   />
   <p class="small quiet" id="{id}-hint">{messageFor(`${label}_hint`)}</p>
 </div>
+
+<style>
+  div {
+    max-width: 28rem;
+  }
+</style>

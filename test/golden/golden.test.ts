@@ -18,7 +18,6 @@ import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../shared/room/state.ts';
-import { SETTINGS } from '../../shared/paxos/room/settings-schema.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { withEvent } from '../support/class-state.ts';
@@ -57,7 +56,7 @@ test('a lesson that somebody wrote before there were newer fields is still sound
   const text = readFileSync(fileOf('lesson.json'), 'utf8');
   const checked = parseLesson(text);
   if (!checked.ok) expect.fail(JSON.stringify(checked.faults));
-  expect(v.safeParse(v.strictObject(SETTINGS), settingsOf(paxos, checked.lesson, true)).issues).toBeUndefined();
+  expect(v.safeParse(paxos.settingsSchema, settingsOf(paxos, checked.lesson, true)).issues).toBeUndefined();
 });
 
 /** The compiler asks for every type of event here, and the tests ask the files for it. */
