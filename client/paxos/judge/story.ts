@@ -88,7 +88,10 @@ function headlineWords(telling: Telling): string {
 }
 
 /** Names the rarest of the turning points, so that victories read differently. */
-function victoryWords(value: string, { account: { points, catches, chosen }, captor, who }: Telling): string {
+function victoryWords(
+  value: string,
+  { account: { points, catches, chosen, vanguard = 0 }, captor, who }: Telling,
+): string {
   const has = (type: Point['type']): boolean => points.some((point) => point.type === type);
   const lost = points.flatMap((point) =>
     point.type === 'stall' && point.stall.type === 'captured' ? [point.stall] : [],
@@ -98,6 +101,7 @@ function victoryWords(value: string, { account: { points, catches, chosen }, cap
   );
   if (points.some((one) => one.type === 'mistake' && one.mistake.severity === 'unsafe'))
     return m.dawn_head_slip({ value });
+  if (chosen.some(({ seq }) => seq <= vanguard)) return m.fort_head_yesterday({ value });
   if (has('raid')) return m.dawn_head_raid({ value });
   if (lost.some(({ caught }) => caught)) return m.dawn_head_catches({ value, red: captor, count: catches.length });
   if (has('copied')) return m.dawn_head_copy({ value });

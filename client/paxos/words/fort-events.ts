@@ -2,7 +2,7 @@
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { Letter } from '../../../shared/paxos/letters.ts';
 import { fortOfLetter, isVanguards } from '../../../shared/paxos/march/events.ts';
-import { isYesterdays } from '../../../shared/paxos/march/fort-game.ts';
+import { isToVanguard, isYesterdays } from '../../../shared/paxos/march/fort-game.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Cast } from '../../words/protocol-words.ts';
@@ -28,10 +28,10 @@ export function fortEventWords(event: GameEvent, { label }: Cast, find: (id: str
   const about = {
     letter: letterLabel(letter),
     from: (isOld ? vanguards : label)(letter.from),
-    to: (isYesterdays(event) ? vanguards : label)(letter.to),
+    to: (isYesterdays(event) || isToVanguard(letter) ? vanguards : label)(letter.to),
   };
   if (event.type === 'captured' && event.byRed && fortOfLetter(letter.id)) return m.fort_ambushed(about);
-  if (!isOld) return null;
+  if (!isOld && !isToVanguard(letter)) return null;
   switch (event.type) {
     case 'sent':
       return m.watch_sent({ ...about, who: about.from });
@@ -40,7 +40,7 @@ export function fortEventWords(event: GameEvent, { label }: Cast, find: (id: str
     case 'delivered':
       return m.watch_delivered(about);
     case 'captured':
-      return m.watch_captured(about);
+      return (isOld ? m.watch_captured : m.fort_too_late)(about);
     default:
       return m.fort_on_road(about);
   }

@@ -9,6 +9,7 @@ import { firstOfEachValue } from '../replay/causes.ts';
 import { ballotFor, firstProof, votesFor, type Ballot, type Game, type Proof } from './ballots.ts';
 import { falseNews, lastSlipBehind, outbidIn, whyUndecided, whyUnheard, type Outbid, type Stall } from './cause.ts';
 import type { Mistake } from './mistakes.ts';
+import { isToVanguard } from '../march/fort-game.ts';
 
 /** `letters` are those that the moment is about. */
 export type Point = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
@@ -96,7 +97,9 @@ function raidsThatCount({ index, fort, trails, vanguard }: Game): readonly Move[
   if (fort === null) return raidsIn(index);
   const attack = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;
   const costly = new Set(
-    trails.flatMap(({ sent, raided }) => (sent > vanguard && sent < attack ? (raided ?? []) : [])),
+    trails.flatMap(({ letter, sent, raided }) =>
+      sent > vanguard && !isToVanguard(letter) && sent < attack ? (raided ?? []) : [],
+    ),
   );
   return raidsIn({ events: index.events.filter(({ seq }) => seq < attack && costly.has(seq)) });
 }
@@ -160,10 +163,10 @@ function stalled(stall: Stall): Extract<Point, { type: 'stall' }> {
 }
 
 /** The letters of these kinds that were captured and never arrived. */
-function lostLetters({ trails, vanguard }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
+function lostLetters({ trails }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
   return trails
     .flatMap((trail) => (isWanted(trail.letter.kind) ? (hitchOnRoad(trail) ?? []) : []))
-    .filter(({ type, sent }) => type === 'captured' && sent > vanguard)
+    .filter(({ type, letter }) => type === 'captured' && !isToVanguard(letter))
     .map(stalled);
 }
 

@@ -4,6 +4,7 @@ import type { GameEvent } from '../play/events.ts';
 import { isVanguards } from './events.ts';
 import { MOST_FORTS, type MarchRules } from './header.ts';
 import { outline } from './outline.ts';
+import type { Letter } from '../letters.ts';
 
 /** In a fort's header, as `fort`. The judge ignores it. */
 export interface FortNote {
@@ -30,6 +31,9 @@ export function isYesterdays(event: GameEvent): boolean {
   const id: unknown = typeof letter === 'string' ? letter : letter?.id;
   return event.at === 0 && event.type !== 'diverted' && typeof id === 'string' && isVanguards(id);
 }
+
+/** The vanguard has left, so tonight's replies to its late letters reach nobody. They are no loss to tonight's officers. */
+export const isToVanguard = (letter: Letter): boolean => 're' in letter && isVanguards(letter.re);
 
 /** The seq of the vanguard's last event, or 0 if it was never here. */
 export const vanguardEnd = (events: readonly GameEvent[]): number => events.findLast(isYesterdays)?.seq ?? 0;

@@ -21,6 +21,7 @@ import {
 } from '../../game/seats.ts';
 import type { SessionIndex } from './session-index.ts';
 import { firstOfEachValue } from './causes.ts';
+import { isToVanguard } from '../march/fort-game.ts';
 
 /** The second officer to use a ballot number violates O6, even if that officer owns the number. */
 interface Reuse {
@@ -181,16 +182,23 @@ function letters({ events, drawing }: SessionIndex): readonly Stop[] {
   });
 }
 
-function captures({ events, drawing }: SessionIndex, { points, fort, vanguard = 0 }: Account): readonly Stop[] {
+function captures({ events, drawing }: SessionIndex, { points, fort }: Account): readonly Stop[] {
   return events
-    .flatMap((event) => (event.type === 'captured' && event.seq > vanguard ? [event] : []))
-    .filter(({ seq }, i) => i === 0 || points.some((point) => point.seq === seq))
-    .flatMap(({ seq, letter: id, byRed }): Stop[] => {
-      const letter = drawing.posted.get(id)?.letter;
-      return letter === undefined
-        ? []
-        : [{ seq, type: 'captured', seat: letter.from, to: letter.to, ...(fort && byRed && { ambush: true }) }];
-    });
+    .flatMap((event): Stop[] => {
+      if (event.type !== 'captured') return [];
+      const letter = drawing.posted.get(event.letter)?.letter;
+      if (letter === undefined || isToVanguard(letter)) return [];
+      return [
+        {
+          seq: event.seq,
+          type: 'captured',
+          seat: letter.from,
+          to: letter.to,
+          ...(fort && event.byRed && { ambush: true }),
+        },
+      ];
+    })
+    .filter(({ seq }, i) => i === 0 || points.some((point) => point.seq === seq));
 }
 
 /** The moment at which an officer has a quorum of promises, once for each of its ballot numbers. */

@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { NO_FILTER, filterSessions, protocolsIn } from '../../client/library/filter.ts';
+import { OFFERED } from '../../client/registry.ts';
+import { fortNames, fortSession, placeOfEvent, withFortName } from '../../client/replay/forts.ts';
+import { ReplayedGame } from '../../client/replay/game.svelte.ts';
+import { openRecord, openSession } from '../../client/replay/open-session.ts';
+import { namedCast } from '../../client/words/named-cast.ts';
+import { playedNight } from '../support/played-night.ts';
+
+const NAMES = { P1: 'Ann', P2: 'Bob', P3: 'Cem', A1: 'Dee', A2: 'Eve', A3: 'Fay' };
+const PERSON = new RegExp(`\\b(${Object.values(NAMES).join('|')}|bot)\\b`);
+const cast = namedCast(OFFERED[0].cast, new Map(Object.entries(NAMES)));
+await Promise.all(OFFERED.map(({ full }) => full.load()));
+
+async function fortsOf({ text }) {
+  const { session } = await openRecord(OFFERED, text);
+  const forts = await Promise.all(fortNames(session).map((_, i) => fortSession(OFFERED, session, i + 1)));
+  return forts.map((fort) => new ReplayedGame(fort, fort.protocol.judge(fort.record)));
+}
+
+test.each(['road', 'storm', 'raids', 'turncoat'])(
+  '%s: the vanguard’s moves and standing orders are no player’s',
+  async (id) => {
+    for (const game of await fortsOf(playedNight(id))) {
+      const { events } = game.session.index;
+      const seated = events.find(({ type }) => type === 'seated').seq;
+      const story = game.story(cast);
+      const early = [
+        ...['all', 'P1', 'A2'].flatMap((as) =>
+          game
+            .track(as)
+            .seqs.filter((seq) => seq < seated)
+            .map((seq) => game.track(as).words(seq, cast)),
+        ),
+        ...game.stops('all').flatMap(({ seq, words }) => (seq < seated ? [words(cast)] : [])),
+        ...story.beats.flatMap(({ seq, words }) => (seq < seated ? [words] : [])),
+        ...events.flatMap(({ seq, standing }) => (standing ? [game.track('all').words(seq, cast)] : [])),
+      ];
+      expect(early.filter((words) => PERSON.test(words))).toEqual([]);
+      for (const { seq } of events.filter(({ type, letter }) => type === 'delivered' && letter.includes('vanguard')))
+        expect(game.track('all').words(seq, cast)).toContain('from the vanguard’s');
+      expect(game.account.deeds.filter(({ seq }) => seq < seated)).toEqual([]);
+      expect(game.account.armies.filter(({ by }) => by?.startsWith('A'))).toEqual([]);
+      expect(game.session.index.drawing.vanguard).toBeGreaterThan(0);
+    }
+  },
+);
+
+test('a fort that nobody wrote about says so, whatever the vanguard left and whoever was raided', async () => {
+  const forts = await fortsOf(playedNight('raids', { idle: ['P1', 'P2', 'P3'] }));
+  expect(new Set(forts.map(({ account }) => account.outcome))).toEqual(new Set(['undecided', 'consensus']));
+  for (const game of forts) expect(game.story(cast).cause).toEqual(['Nobody wrote about this fort tonight.']);
+});
+
+test('the turncoat gets the credit for every ambush, and for no other loss', async () => {
+  const night = playedNight('turncoat');
+  const forts = await fortsOf(night);
+  expect(forts.flatMap(({ account }) => account.catches)).toHaveLength(night.text.match(/"byRed"/g).length);
+  const told = forts.flatMap((game) => game.story(cast).beats.map(({ words }) => words)).join(' ');
+  expect(told).toContain('the turncoat captured');
+  expect(told).not.toContain('red army');
+});
+
+test('a reply to the vanguard is not told as a letter that a player lost', async () => {
+  const forts = await fortsOf(playedNight('road'));
+  const captions = forts.flatMap((game) => game.track('all').seqs.map((seq) => game.track('all').words(seq, cast)));
+  expect(captions.join()).toContain('because the vanguard has left');
+  const lost = forts.flatMap(({ account }) =>
+    account.points.flatMap(({ type, letters }) => (type === 'stall' ? letters : [])),
+  );
+  expect(lost.filter(({ re }) => re?.includes('vanguard'))).toEqual([]);
+});
+
+test('a player’s own log of a fort is what View as shows', async () => {
+  const night = playedNight('storm');
+  const [, , crow] = await fortsOf(night);
+  for (const seat of ['P3', 'A1']) {
+    const log = { header: night.views[seat].header, seat, events: night.logs[seat] };
+    const own = await fortSession(OFFERED, (await openSession(OFFERED, { kind: 'own', log })).session, 3);
+    const letters = ({ events }) => events.filter(({ type }) => ['sent', 'delivered', 'answered'].includes(type));
+    expect(letters(own.log)).toEqual(letters(crow.track(seat).log));
+    expect(withFortName('Storm', own)).toBe('Crow · Storm');
+  }
+});
+
+test('an event of the night is found in its fort', async () => {
+  const { session } = await openRecord(OFFERED, playedNight('road').text);
+  const claim = session.record.events.findLast(({ type }) => type === 'claimed');
+  const { fort, seq } = placeOfEvent(session, claim.seq);
+  expect((await fortSession(OFFERED, session, fort)).record.events[seq - 1]).toEqual({ ...claim, seq });
+  expect(placeOfEvent(session, session.record.events.length)).toBeNull();
+  expect(await fortSession(OFFERED, session, 13)).toBeNull();
+});
+
+test('Past games lists a night under Paxos', () => {
+  const cards = [{ id: 'night', protocol: 'march' }];
+  expect(protocolsIn(OFFERED, cards)).toEqual([OFFERED[0]]);
+  expect(filterSessions(OFFERED, cards, { ...NO_FILTER, protocol: 'paxos' })).toEqual(cards);
+});

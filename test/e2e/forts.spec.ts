@@ -1,0 +1,96 @@
+import { readFileSync } from 'node:fs';
+import { unzipSync } from 'fflate';
+import { playedNight } from '../support/played-night.ts';
+import { expect, test } from './fixtures.ts';
+import { lookAround } from './table/look.ts';
+import { Person } from './table/person.ts';
+
+const fort = (page, number) => page.locator(`[data-fort="${number}"]`).filter({ visible: true });
+
+async function download(page, name) {
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name, exact: true }).click(),
+  ]);
+  return readFileSync(await file.path());
+}
+
+test('a night’s file shows its road, and each fort is an ordinary replay', async ({ page }) => {
+  const reader = new Person(page, 'Ann');
+  await page.goto('/judge');
+  await page.setInputFiles('input[type=file]', {
+    name: 'night.jsonl',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(playedNight('turncoat').text),
+  });
+  await fort(page, 3).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Crow');
+  await page.getByLabel('Fort', { exact: true }).selectOption('Birch');
+  await page.reload();
+  expect(String(await download(page, 'Download'))).toContain('"id":"night.2"');
+  await page.getByLabel('View as').selectOption('A1');
+  await reader.button('All forts').click();
+  await expect(fort(page, 2)).toBeFocused();
+  expect(Object.keys(unzipSync(await download(page, 'Download all forts (zip)')))).toHaveLength(12);
+  await page.goBack();
+  await expect(page.getByLabel('View as')).toBeVisible();
+
+  await page.goto('/replay/night?fort=2&at=40');
+  await reader.button('Try again').click();
+  await reader.button('Create room').click();
+  await page.locator('a[href$="at=40&fort=2"]').click();
+  await expect(page.getByText(/^Event 40 of/)).toBeVisible();
+
+  await page.goto('/replay/night?fort=13');
+  await expect(page.getByText('This night has no such fort.')).toBeVisible();
+  await reader.button('All forts').click();
+  await lookAround(page, 'night-road');
+});
+
+test('a host watches the forts, and then leads a player through them', async ({ browser, page }) => {
+  const host = new Person(page, 'Ms Wu');
+  const code = await host.openCampaign();
+  await host.button(/^Leave seat/).click();
+  const guest = await Person.arrive(browser, 'Ann', {});
+  await guest.join(code);
+  await expect(guest.button(/^Leave seat/)).toBeVisible();
+  await host.button(/^Start the/).click();
+  await fort(page, 2).click();
+  await expect(page.getByText('Watching Birch')).toBeVisible();
+  await expect(page.getByText(/officer 2 sends/).first()).toBeVisible();
+  await host.button('End now').click();
+  await host.button(/^Yes/).click();
+
+  await page.getByRole('heading', { name: 'Game record' }).click();
+  await host.button('Lead the debrief').click();
+  await expect(page.getByText('1 following')).toBeVisible();
+  await fort(page, 2).click();
+  await expect(guest.page.getByRole('region', { name: 'Debrief' })).toContainText('Birch');
+  await host.button('All forts').click();
+  await fort(page, 3).click();
+  await expect(guest.page.getByRole('region', { name: 'Debrief' })).toContainText('Crow');
+  await page.goBack();
+
+  await guest
+    .button(/replay/i)
+    .first()
+    .click();
+  await fort(guest.page, 2).click();
+  await expect(guest.page.getByLabel('View as')).toBeVisible();
+
+  await guest.page.goto('/replay');
+  await guest.page.getByRole('link', { name: /0 of 4 forts/ }).click();
+  await guest.page.waitForURL(/replay\/./);
+  const night = guest.page.url();
+  await fort(guest.page, 2).click();
+  await guest.button('Share').click();
+  await guest.button('Create link').click();
+  await page.goto(await guest.page.getByLabel('Link', { exact: true }).inputValue());
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Birch');
+
+  await guest.page.goto(`${night}.P1`);
+  await expect(fort(guest.page, 1)).toHaveAccessibleName(/no news/);
+  await fort(guest.page, 1).click();
+  await expect(guest.page.getByRole('heading', { level: 1 })).toContainText('Ash');
+  await expect(guest.page.getByText(/^Event 0 of/)).toBeVisible();
+});
