@@ -14,7 +14,7 @@ import type { NamedCast } from '../../words/named-cast.ts';
 import { listed } from '../../words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 import { beatOf, mistakeWords, pointWords, type Telling } from './point-words.ts';
-import { fortPlace } from '../march/words.ts';
+import { fortPlace } from '../words/forts.ts';
 
 export function storyOf(account: Account, reader: Reader): Story {
   const { cast, seat = null, plain = false } = reader;

@@ -6,17 +6,12 @@ import { m } from '../../i18n/generated/messages.js';
 import { defineWords } from '../../words/protocol-words.ts';
 import paxos from '../words/words.ts';
 import { cast } from './cast.ts';
-import type { FortNote } from '../../../shared/paxos/march/fort-game.ts';
+import { noteName } from '../words/forts.ts';
 
 /** Forts have names, because "fort 4" is easily taken for ballot #4. */
 export function fortName({ night, forts }: Pick<MarchRules, 'night' | 'forts'>, fort: number): string {
-  return night === 'first' && fort === forts ? m.march_citadel() : (m.march_fort_names().split(',')[fort - 1] ?? '');
+  return noteName({ night, of: forts, number: fort });
 }
-
-export const noteName = ({ night, of, number }: FortNote): string => fortName({ night, forts: of }, number);
-
-/** "Crow, fort 3 of 12". */
-export const fortPlace = (note: FortNote): string => m.fort_place({ ...note, fort: noteName(note) });
 
 export const sayWords = (say: Say): string =>
   ({ mine: m.march_say_mine, help: m.march_say_help, take: m.march_say_take })[say]();

@@ -24,7 +24,7 @@ import WhyPanel from './why/WhyPanel.svelte';
 import { votesFor } from '../../../shared/paxos/account/ballots.ts';
 import { fortIn } from '../../../shared/paxos/march/fort-game.ts';
 import type { Move } from '../../../shared/replay/account.ts';
-import { noteName } from '../march/words.ts';
+import { noteName } from '../words/forts.ts';
 
 const ICONS: Readonly<Partial<Record<Stop['type'], Replay.Stop['icon']>>> = {
   violation: 'warn',

@@ -6,7 +6,7 @@ import { m } from '../../i18n/generated/messages.js';
 import { defineWords, type Cast } from '../../words/protocol-words.ts';
 import { cast } from './cast.ts';
 import { faceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
-import { fortEventWords } from './fort-events.ts';
+import { fortEventWords } from './forts.ts';
 
 function moveWords(event: GameEvent, { label }: Cast): string | null {
   if (event.type === 'claimed') return m.watch_claimed({ who: label(event.by), n: event.n, value: event.value });

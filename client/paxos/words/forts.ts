@@ -1,28 +1,36 @@
-/** The events of a fort that are no player's doing, although they happen in the players' seats. */
+/** A fort's name, and those of its events that are no player's doing, although they happen in the players' seats. */
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { Letter } from '../../../shared/paxos/letters.ts';
 import { fortOfLetter, isVanguards } from '../../../shared/paxos/march/events.ts';
-import { isToVanguard, isYesterdays } from '../../../shared/paxos/march/fort-game.ts';
+import { isToVanguard, isYesterdays, type FortNote } from '../../../shared/paxos/march/fort-game.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Cast } from '../../words/protocol-words.ts';
 import { cast } from './cast.ts';
 import { letterLabel } from './letters.ts';
 
+export function noteName({ night, of, number }: FortNote): string {
+  return night === 'first' && number === of ? m.march_citadel() : (m.march_fort_names().split(',')[number - 1] ?? '');
+}
+
+/** "Crow, fort 3 of 12". */
+export const fortPlace = (note: FortNote): string => m.fort_place({ ...note, fort: noteName(note) });
+
+type Find = (id: string) => Letter | null;
+
+function letterIn(event: GameEvent, find: Find): Letter | null {
+  if (event.type === 'sent') return event.letter;
+  if (event.type === 'answered') return find(event.re);
+  return 'letter' in event && typeof event.letter === 'string' ? find(event.letter) : null;
+}
+
 const vanguards = (seat: Seat): string => m.fort_vanguards({ seat: cast.label(seat) });
 
 /** Null for an event that the usual words tell truly. */
-export function fortEventWords(event: GameEvent, { label }: Cast, find: (id: string) => Letter | null): string | null {
+export function fortEventWords(event: GameEvent, { label }: Cast, find: Find): string | null {
   if (event.type === 'ordered')
     return event.standing && event.value !== null ? m.fort_obeys({ army: event.army, value: event.value }) : null;
-  const letter =
-    event.type === 'sent'
-      ? event.letter
-      : event.type === 'answered'
-        ? find(event.re)
-        : 'letter' in event && typeof event.letter === 'string'
-          ? find(event.letter)
-          : null;
+  const letter = letterIn(event, find);
   if (letter === null) return null;
   const isOld = isVanguards(letter.id);
   const about = {
