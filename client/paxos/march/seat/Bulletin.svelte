@@ -13,6 +13,7 @@
   import { nightBriefing } from '../../../words/nights.ts';
   import { newsOf } from './reading.ts';
   import type { AtDesk } from './Seat.svelte';
+  import Departures from './Departures.svelte';
 
   /** Under the road: the score as this player knows it, and what matters most at the moment. */
   interface Props extends Omit<AtDesk, 'fort'> {
@@ -46,6 +47,7 @@
 </script>
 
 <div class="bulletin">
+  <Departures {play} />
   <div class="score small">
     <b>{m.march_run({ count: run })}</b>
     {#if goal !== undefined}<span>{m.march_next_star({ goal })}</span>{/if}
