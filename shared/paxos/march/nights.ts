@@ -42,6 +42,8 @@ export function dealNight(table: NightTable, secret: Dice): DealtNight & Plot {
   const continued = night === 'first' ? undefined : (previous as Partial<Plot> | null)?.road;
   const { clock = outline.settings.clock.fallback, road = continued ?? newRoad(secret) } = settings;
   const march = { night, clock, ...lengthOf(night, armies) };
+  // A game with bots starts before its player has had a chance to choose the pace.
+  const isTimed = clock !== 'none' && (night !== 'first' || table.people.length > 1);
   const dice = new Dice(`${road} ${night}`);
   return {
     road,
@@ -56,7 +58,7 @@ export function dealNight(table: NightTable, secret: Dice): DealtNight & Plot {
     valley: { ...CALM_VALLEY, ownCampAtOnce: false, walk: [1000, 2000], ...(night === 'storm' && STORM) },
     pace: [3000, 6000],
     dawn: HERALDS_MS,
-    ...(clock !== 'none' && { night: (night === 'first' ? FIRST_NIGHT_MS : NIGHT_MS) * LEEWAY[clock] }),
+    ...(isTimed && { night: (night === 'first' ? FIRST_NIGHT_MS : NIGHT_MS) * LEEWAY[clock] }),
   };
 }
 

@@ -12,7 +12,7 @@
   import { soundIn } from '../../../seat/sound.svelte.ts';
   import { nightBriefing } from '../../../words/nights.ts';
   import { newsOf } from './reading.ts';
-  import type { AtDesk } from './Seat.svelte';
+  import type { AtDesk } from './at-desk.ts';
   import Departures from './Departures.svelte';
 
   /** Under the road: the score as this player knows it, and what matters most at the moment. */

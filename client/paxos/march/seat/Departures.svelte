@@ -2,7 +2,7 @@
   import { armyOf } from '../../../../shared/game/seats.ts';
   import { HORSE_REST_MS } from '../../../../shared/paxos/march/header.ts';
   import Icon from '../../../parts/Icon.svelte';
-  import type { AtDesk } from './Seat.svelte';
+  import type { AtDesk } from './at-desk.ts';
 
   /** The player's own letters cross the valley and fade into the fog, whatever becomes of them there. */
   let { play }: Pick<AtDesk, 'play'> = $props();

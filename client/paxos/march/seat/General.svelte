@@ -17,7 +17,7 @@
   import { ballotLabel, kindWords } from '../../words/letters.ts';
   import { fortName } from '../words.ts';
   import { letterLine } from './reading.ts';
-  import type { AtDesk } from './Seat.svelte';
+  import type { AtDesk } from './at-desk.ts';
 
   /** A general's whole inbox, above the usual desk with the notebook open at one fort. */
   interface Props extends AtDesk {

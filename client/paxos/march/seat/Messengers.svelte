@@ -6,7 +6,7 @@
   import { castHere } from '../../../parts/cast.ts';
   import Icon from '../../../parts/Icon.svelte';
   import { fortName } from '../words.ts';
-  import type { AtDesk } from './Seat.svelte';
+  import type { AtDesk } from './at-desk.ts';
 
   /** An officer's messengers: those in camp, and each of the others with its fort and the time until it is replaced. */
   let { play, now }: Pick<AtDesk, 'play' | 'now'> = $props();

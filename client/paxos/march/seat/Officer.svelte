@@ -13,7 +13,7 @@
   import { ballotLabel, faceOf, letterLabel } from '../../words/letters.ts';
   import { fortName } from '../words.ts';
   import Messengers from './Messengers.svelte';
-  import type { AtDesk } from './Seat.svelte';
+  import type { AtDesk } from './at-desk.ts';
 
   /** An officer's page for one fort: whom to write to, each general's reply, and the three moves. */
   let { play, submission, fort, now }: AtDesk = $props();

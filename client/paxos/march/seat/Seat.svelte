@@ -1,25 +1,9 @@
-<script lang="ts" module>
-  import type { MarchMove } from '../../../../shared/paxos/march/events.ts';
-  import type { MarchView } from '../../../../shared/paxos/march/view.ts';
-  import type { PlayerGame } from '../../../play/player-game.ts';
-  import { Submission } from '../../../seat/submission.svelte.ts';
-
-  /** What each kind of desk is given. */
-  export interface AtDesk {
-    play: PlayerGame<MarchView, MarchMove>;
-    submission: Submission<MarchView, MarchMove>;
-    /** The open fort. */
-    fort: number;
-    now: number;
-  }
-</script>
-
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { isAcceptor, quorumOf } from '../../../../shared/game/seats.ts';
   import { stepsOf } from '../../../../shared/paxos/march/decide.ts';
   import { atFort, HERALDS_MS, ownerOf } from '../../../../shared/paxos/march/header.ts';
-  import { gapIn, type Pending } from '../../../../shared/paxos/march/view.ts';
+  import { gapIn, type MarchView, type Pending } from '../../../../shared/paxos/march/view.ts';
   import { hintsOn } from '../../../../shared/paxos/play/help.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { castHere } from '../../../parts/cast.ts';
@@ -33,6 +17,8 @@
   import { stageAt, tilesOf } from './reading.ts';
   import Signals from './Signals.svelte';
   import Turncoat from './Turncoat.svelte';
+  import type { MarchMove } from '../../../../shared/paxos/march/events.ts';
+  import { Submission } from '../../../seat/submission.svelte.ts';
 
   /** A seat on the march: the road as this player knows it, the news, and the desk with one fort open. */
   let { play, act, now, paused, connected, room = null }: DeskProps<MarchView, MarchMove> = $props();

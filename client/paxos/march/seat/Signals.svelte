@@ -11,7 +11,7 @@
   import Icon from '../../../parts/Icon.svelte';
   import HowToPlay from '../HowToPlay.svelte';
   import { fortName, sayWords } from '../words.ts';
-  import type { AtDesk } from './Seat.svelte';
+  import type { AtDesk } from './at-desk.ts';
 
   /** The foot of every desk: what a player can say to the others, and the rules. */
   let { play, submission, fort, now }: AtDesk = $props();

@@ -4,7 +4,7 @@
   import Stamp from '../../../board/Stamp.svelte';
   import { m } from '../../../i18n/generated/messages.js';
   import { fortName } from '../words.ts';
-  import type { AtDesk } from './Seat.svelte';
+  import type { AtDesk } from './at-desk.ts';
 
   let { play, submission, fort, now }: AtDesk = $props();
 
