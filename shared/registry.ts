@@ -2,6 +2,6 @@
 import type { Protocols } from './full-protocol.ts';
 import { paxos } from './paxos/index.ts';
 import { twoPhaseCommit } from './two-phase-commit/index.ts';
-import { hosted as march } from './paxos/march/hosted.ts';
+import { march } from './paxos/march/index.ts';
 
 export const PROTOCOLS: Protocols = [paxos, twoPhaseCommit, march];

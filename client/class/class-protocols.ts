@@ -1,5 +1,6 @@
 /** The protocols of an instructor's pages. A class can hold meetings and homework of any, so the router loads them all. */
 import { offeredProtocols, type Offered, type PageProtocol } from '../protocol.ts';
+import { subjectsAmong } from '../../shared/game/outline.ts';
 
 export type ClassProtocol = PageProtocol &
   Required<Pick<PageProtocol, 'teaching' | 'dashboard'>> &
@@ -7,8 +8,11 @@ export type ClassProtocol = PageProtocol &
 
 export type ClassProtocols = readonly ClassProtocol[];
 
-/** Those that can be taught. Call it during component initialisation, on the dashboard or the projector. */
-export function classProtocols(): ClassProtocols {
+/** Those that a meeting or homework can be about. */
+export const classProtocols = (): ClassProtocols => subjectsAmong(playedProtocols());
+
+/** Those that a class's rooms can play. Call it during component initialisation, on the dashboard or the projector. */
+export function playedProtocols(): ClassProtocols {
   return offeredProtocols().flatMap(({ outline, cast, full: { value } }) => {
     if (value === undefined) throw new Error(`${outline.id} hasn't been loaded. Only an instructor's pages load it.`);
     const { teaching, dashboard } = value;

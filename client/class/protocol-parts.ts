@@ -1,4 +1,5 @@
 /** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
+import type { Component } from 'svelte';
 import type { MoveSource } from '../../shared/class/model/evidence.ts';
 import type { Slide } from '../../shared/class/model/plan.ts';
 import type { WatchedGame } from '../../shared/diagram/watched-game.ts';
@@ -119,6 +120,8 @@ export interface Rooms<Own = Reading> {
   readonly lineWords: (reading: Own, armies: number, now: number) => string;
   /** A label and a sentence for each kind of task that has been left undone. */
   readonly undone: Readonly<Record<string, readonly [label: Text, sentence: Text]>>;
+  /** Takes the place of the diagram on a room's card. */
+  readonly picture?: Component<{ reading: Own }>;
   /** Sums up the running games for the projector, without naming a room. */
   readonly tally?: (readings: readonly Own[]) => string;
 }

@@ -6,6 +6,7 @@ import { goToReplay } from '../browser/navigation.ts';
 import { withRetry } from '../net/retry-when-busy.ts';
 import { refusalWords } from '../words/refusals.ts';
 import type { ClassModel } from './class-model.svelte.ts';
+import { splitId } from '../../shared/judge/instances.ts';
 
 /** Opens a game at an event, and resolves to an error message or null. */
 type Open = (seq: number) => Promise<string | null>;
@@ -22,23 +23,27 @@ export function replaysHere(): Replays {
 
 /** The instructor can open every game that the class still stores. */
 export function provideClassReplays(model: ClassModel): void {
-  setContext<Replays>(REPLAYS, (session) => {
+  setContext<Replays>(REPLAYS, (id) => {
+    const { game: session, instance } = splitId(id);
     const { view } = model;
     const game = view?.role === 'instructor' && view.played.find((one) => one.session === session && !one.gone);
-    return view && game ? (seq) => openClassGame(model, view.code, game, seq) : null;
+    return view && game
+      ? (seq) => openClassGame(model, view.code, game, (kept) => goToReplay(kept, seq, instance ?? undefined))
+      : null;
   });
 }
 
 /** A student can open their room's last game, and the nights of its campaign. */
 export function provideRoomReplays(roomOf: () => RoomModel | undefined): void {
-  setContext<Replays>(REPLAYS, (session) => {
+  setContext<Replays>(REPLAYS, (id) => {
+    const { game: session, instance } = splitId(id);
     const room = roomOf();
     const view = room?.view;
     const night = view?.campaign?.nights.find((one) => one.session === session && one.open);
     if (!room || !view || !(night || (view.record && view.game?.session === session))) return null;
     return async (seq) => {
       const { openNight, openReplay } = await import('../room/open-replay.ts');
-      const go = (id: string) => goToReplay(id, seq);
+      const go = (kept: string) => goToReplay(kept, seq, instance ?? undefined);
       return night ? openNight(room, night, go) : openReplay(room, view, go);
     };
   });
@@ -57,7 +62,7 @@ async function openClassGame(
   model: Pick<ClassModel, 'request'>,
   code: string,
   { session, room }: { readonly session: string; readonly room: string },
-  seq: number,
+  go: (id: string) => Promise<unknown>,
 ): Promise<string | null> {
   const [reply, { library }, { keepRecord }] = await Promise.all([
     fetchSession(model.request, session),
@@ -66,6 +71,6 @@ async function openClassGame(
   ]);
   if (!reply.ok) return refusalWords(reply);
   const from = { origin: 'class', name: room, codes: [room, code] } as const;
-  if (reply.verdict !== null) await goToReplay(await keepRecord(library, reply.text, reply.verdict, from), seq);
+  if (reply.verdict !== null) await go(await keepRecord(library, reply.text, reply.verdict, from));
   return null;
 }

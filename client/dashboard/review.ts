@@ -10,6 +10,7 @@ import type { ClassProtocol } from '../class/class-protocols.ts';
 import { replayOf } from '../replay/replay-part.ts';
 import type { Reader, Story } from '../replay/story.ts';
 import { namedCast } from '../words/named-cast.ts';
+import { m } from '../i18n/generated/messages.js';
 
 export interface Review {
   readonly account: Account;
@@ -32,14 +33,18 @@ export function reviewOf(
   const part = replayOf(protocol);
   const account = part.account(verdict, part.index(record));
   const isPlain = protocol.cast.isPlain?.(record.header as Setting as PlayerHeader) === true;
+  const progress = protocol.progress(verdict);
   const story: Review['story'] = ({ people = new Map<string, string>(), red = null } = {}) => {
     const names = account.seatings.flatMap(({ seat, player }) => {
       const name = people.get(player ?? '');
       return name === undefined ? [] : [[seat, name] as const];
     });
-    return part.story(account, { cast: namedCast(protocol.cast, new Map(names)), people, red, plain: isPlain });
+    const told = part.story(account, { cast: namedCast(protocol.cast, new Map(names)), people, red, plain: isPlain });
+    // An instructor compares rooms, so a march leads with its count.
+    return progress === null ? told : { ...told, headline: { ...told.headline, words: m.board_forts(progress) } };
   };
-  const turn = turnOf(account, story());
+  // A march's debrief begins at its road.
+  const turn = progress !== null ? 0 : turnOf(account, story());
   const { seq, at } = record.events.findLast((event) => event.seq < turn) ?? BEGINNING;
   const isGoalMet = isRoomGoalMet(protocol, goals, verdict, clockOf(record.events));
   return { account, isPlain, isGoalMet, from: { seq, at }, story };

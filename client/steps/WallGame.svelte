@@ -1,26 +1,30 @@
 <script lang="ts">
-  import { classProtocols } from '../class/class-protocols.ts';
+  import { playedProtocols } from '../class/class-protocols.ts';
   import { m } from '../i18n/generated/messages.js';
   import { titleIn } from '../dashboard/lessons/lesson-choices.ts';
   import { watchRooms } from '../dashboard/rooms/room-card-model.svelte.ts';
   import { missionProgress } from '../dashboard/rooms/mission-progress.ts';
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
   import type { ProjectorProps } from './step-views.ts';
+  import { protocolIn } from '../../shared/game/protocol-id.ts';
 
   /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */
   let { model, view, protocol, left }: Omit<ProjectorProps<'play'>, 'step'> = $props();
 
+  const protocols = playedProtocols();
+  const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
+  const played = $derived(progress[0] === undefined ? protocol : protocolIn(protocols, progress[0]));
   const { armies, lesson } = $derived(view.settings.room);
   const { games } = $derived(view.agenda);
   const [heading = '', ...lines] = $derived(
     games === 'on'
-      ? protocol.dashboard.lecture.task(armies)
+      ? played.dashboard.lecture.task(armies)
       : [games === 'paused' ? m.wall_games_paused() : m.wall_games_idle()],
   );
   const { tally } = $derived(protocol.dashboard.rooms);
 
   // Reading every game is costly, and only a tally needs it.
-  const cardsNow = watchRooms(classProtocols(), () => ({
+  const cardsNow = watchRooms(protocols, () => ({
     model,
     view: tally === undefined ? { ...view, rooms: [] } : view,
   }));
@@ -43,7 +47,7 @@
     <!-- The tally of a single game would tell its players what their letters don't say. -->
     {#if tally !== undefined}<p class="bold">{running.length > 1 ? tally(running) : '\u00a0'}</p>{/if}
   </header>
-  <WallSeats {view} progress={missionProgress(view, (code) => model.rooms.get(code)?.view ?? null)} />
+  <WallSeats {view} {progress} />
 </div>
 
 <style>

@@ -5,7 +5,8 @@
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { listed } from '../words/text.ts';
   import { backWarning, gamesUnderWay } from './game-warnings.ts';
-  import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import PaceChoice from './PaceChoice.svelte';
   import WallGame from './WallGame.svelte';
 
   export const info: StepInfo<'missions'> = {
@@ -19,7 +20,7 @@
     returnWarning: m.plan_back_ended,
   };
 
-  export { projector };
+  export { editor, projector };
 </script>
 
 <script lang="ts">
@@ -52,3 +53,5 @@
     {protocol}
     {left}
   />{/snippet}
+
+{#snippet editor(props: EditorProps<'missions'>)}<PaceChoice {...props} />{/snippet}

@@ -10,6 +10,7 @@ import type { PlayerView } from '../game/view.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../questions/question.ts';
+import type { Aided } from '../room/events.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
 export interface Test {
@@ -100,10 +101,23 @@ export interface Playing<View = PlayerView, Command = Move, Posed = PosedQuestio
 /** The protocol's own columns in the spreadsheet of moves. */
 export interface Columns<Event = GameEvent> {
   readonly names: readonly string[];
+  /** These come after every other column of the file. */
+  readonly last?: readonly string[];
   readonly cellsOf: (move: Event) => Readonly<Record<string, string | number>>;
 }
 
+/** How a game of many instances falls into ordinary games. They are numbered from 1. */
+export interface Splitting<View = PlayerView, Command = Move, Judged = Verdict> {
+  readonly verdictsIn: (verdict: Judged) => readonly Verdict[];
+  /** The aid that concerns one instance, with that instance's moves and numbering of events. */
+  readonly aidsAt: (record: SessionRecord, aids: readonly Aided[], instance: number) => readonly Aided[];
+  /** A move as its instance sees it. Null for one that is no step of the protocol. */
+  readonly within: (view: View, move: Command) => { readonly view: PlayerView; readonly move: Move } | null;
+}
+
 export interface Teaching {
+  /** With this, `marking` and `discussing` are about the game's instances. */
+  readonly splitting?: Splitting;
   readonly columns: Columns;
   readonly marking: Marking;
   readonly discussing: Discussing;

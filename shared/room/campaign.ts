@@ -2,11 +2,15 @@
 import { defaultSettings, tableOf, type RoomSettings } from './settings.ts';
 import type { Outline } from '../game/outline.ts';
 import { pickSettings } from '../game/setting-table.ts';
+import type { Dice } from '../game/dice.ts';
 
 /** The next night starts this long after half of the players are ready or, in a class, after dawn. In milliseconds. */
 export const READY_MS = 45_000;
 /** Nobody can hold the room for longer than this after the first player is ready. */
 export const FIRST_READY_MS = 120_000;
+
+/** The paces of a march. A room's host or a class's plan chooses one. */
+export const CLOCKS = ['brisk', 'relaxed', 'none'] as const;
 
 /** A smaller company stays together on the red army's night, and faces scripted catches. */
 export const FEWEST_WITH_RED = 4;
@@ -35,3 +39,8 @@ export function nightOf({ nights = [] }: Outline, mission: number): Night {
   const index = (mission - 1) % length;
   return { round: Math.ceil(mission / length), number: index + 1, length, id: nights[index] ?? '' };
 }
+
+/** No two of these look alike, and without vowels they spell no word. */
+const ROAD_LETTERS = [...'BCDFGHJKMNPQRSTVWXZ'];
+
+export const newRoad = (dice: Dice): string => Array.from({ length: 5 }, () => dice.pick(ROAD_LETTERS)).join('');

@@ -4,6 +4,7 @@ import type { Aided, Member, Reply, RoomEvent, Hunch, Reaction, Score } from './
 import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
 import type { Outlined } from '../game/outline.ts';
 import { protocolIn } from '../game/protocol-id.ts';
+import { countStars } from '../game/verdict.ts';
 
 export type Phase = 'lobby' | 'playing' | 'over';
 
@@ -26,6 +27,12 @@ export interface FinishedNight {
   readonly hunches: readonly Hunch[];
   /** Null until the game is judged. */
   readonly score: Score | null;
+}
+
+export interface MarchTotal {
+  readonly taken: number;
+  readonly stars: number;
+  readonly seconds: number;
 }
 
 export interface RoomState {
@@ -76,6 +83,8 @@ export interface RoomState {
   readonly ready: readonly Member[];
   /** Each member's latest reaction to the last night. */
   readonly reactions: ReadonlyMap<Member, Reaction>;
+  /** The sum of all its nights of the march, by which a class ranks its rooms. */
+  readonly total?: MarchTotal;
   /** The class has closed the records of the nights. */
   readonly withheld: boolean;
 }
@@ -262,7 +271,10 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     }
     case 'scored': {
       const { session, score } = event;
-      return { ...room, nights: room.nights.map((night) => (night.session === session ? { ...night, score } : night)) };
+      return {
+        ...withTotal(room, score),
+        nights: room.nights.map((night) => (night.session === session ? { ...night, score } : night)),
+      };
     }
     case 'readied': {
       const others = room.ready.filter((member) => member !== event.member);
@@ -316,4 +328,15 @@ function heldNow({ held, members, phase }: RoomState, member: Member, sight: Sig
 function heldAfter({ held, members, phase, host }: RoomState, member: Member): RoomState['held'] {
   const token = members.get(member);
   return phase === 'playing' && member === host ? new Map([...held].filter(([other]) => other !== token)) : held;
+}
+
+function withTotal(room: RoomState, score: Score): RoomState {
+  if (score.progress === undefined) return room;
+  const { taken = 0, stars = 0, seconds = 0 } = room.total ?? {};
+  const total = {
+    taken: taken + score.progress.taken,
+    stars: stars + countStars(score.stars),
+    seconds: seconds + Math.round(score.length / 1000),
+  };
+  return { ...room, total };
 }

@@ -1,10 +1,11 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
 import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/model/questions.ts';
-import type { ClassProtocol, ClassProtocols } from '../class/protocol.ts';
+import type { ClassProtocols } from '../class/protocol.ts';
 import type { Move } from '../game/commands.ts';
 import type { Dice } from '../game/dice.ts';
 import type { PlayerView } from '../game/view.ts';
 import { protocolOfTopic, conceptOfRule, type Concept } from '../questions/concepts.ts';
+import { protocolIn } from '../game/protocol-id.ts';
 
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for
@@ -50,16 +51,17 @@ function guessAt({ options }: PosedOwn, habit: Habit, dice: Dice): string {
 }
 
 /** The first attempt at a move whose correct form is `right`. */
-export function moveFor(protocol: ClassProtocol, habit: Habit, view: PlayerView, right: Move, dice: Dice): Move {
-  const { marking, playing } = protocol.teaching;
-  const concept = marking.testOf(view, right)?.concept;
+export function moveFor(protocols: ClassProtocols, habit: Habit, view: PlayerView, right: Move, dice: Dice): Move {
+  const { marking, playing, splitting } = protocolIn(protocols, view.header).teaching;
+  const tested = splitting ? splitting.within(view, right) : { view, move: right };
+  const concept = tested === null ? undefined : marking.testOf(tested.view, tested.move)?.concept;
   if (concept === undefined || asksForHelp(habit, view)) return right;
   const wrong = playing.variantsOf(view, right).filter((move) => playing.warningOn(view, move) !== null);
   if (isGuessing(habit) || habit === 'help-only') return dice.pick([right, ...wrong]);
   if (habit === 'slips') return wrong.length > 0 && dice.below(100) < SLIPS.moves ? dice.pick(wrong) : right;
   const typical = wrong.filter((move) => {
     const rule = playing.warningOn(view, move);
-    return rule !== null && conceptOfRule([protocol], rule) === concept;
+    return rule !== null && conceptOfRule(protocols, rule) === concept;
   });
   return typical.length > 0 && errs(habit, concept, dice) ? dice.pick(typical) : right;
 }

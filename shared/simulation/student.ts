@@ -208,13 +208,13 @@ export class SimulatedStudent {
     if (game === null || room?.game?.session !== game.session || room.phase !== 'playing') return null;
     const { view } = game;
     if (view.ended || !room.game.running || this.#class?.place?.role !== 'player') return null;
-    const right = protocolIn(this.#protocols, view.header).teaching.playing.nextMove(
-      view,
-      this.#now - this.#clockOffset,
-    );
+    const { teaching } = protocolIn(this.#protocols, view.header);
+    const right = teaching.playing.nextMove(view, this.#now - this.#clockOffset);
     if (right === null) return null;
     const key = `${game.session} ${right.type} ${answeredBy(right) ?? view.sent.length}`;
-    return { kind: 'move', key, run: () => this.#attempt(view, right, key) };
+    // Among many instances, the most urgent move keeps changing. A student who started afresh each time would never move.
+    const thought = teaching.splitting ? `${game.session} move` : key;
+    return { kind: 'move', key: thought, run: () => this.#attempt(view, right, key) };
   }
 
   /** The red army makes a few catches in a night of a campaign, and raids one seat in any other game. */
@@ -248,8 +248,7 @@ export class SimulatedStudent {
     const { habit } = this.#options;
     const { level } = view.header;
     if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredBy(right) });
-    const command =
-      this.#stopped === key ? right : moveFor(protocolIn(this.#protocols, view.header), habit, view, right, this.#dice);
+    const command = this.#stopped === key ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
     const isWrong =
       command !== right && protocolIn(this.#protocols, view.header).teaching.playing.warningOn(view, command) !== null;
     if (isWrong && level !== 'exam') {

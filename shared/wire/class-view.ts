@@ -193,6 +193,8 @@ export interface DeskView {
   /** Missing for a real class. */
   readonly rehearsal?: RehearsalStatus;
   readonly settings: ClassSettings;
+  /** The rooms are marching, so nobody can be moved to the red army. */
+  readonly noRedSeat?: true;
   readonly students: readonly StudentOfClass[];
   /** Pending requests to rejoin, oldest first. Each student has at most one. */
   readonly claims: readonly ClaimView[];

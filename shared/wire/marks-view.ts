@@ -61,7 +61,7 @@ export function workView(protocols: QuestionSources, state: ClassState, scope: S
   const evidence = work.evidence.map((one) => ({
     concept: one.concept,
     outcome: outcomeOf(one),
-    graded: !isTicketOnly || one.ticket === true,
+    graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
     misconception: one.misconception ?? null,
     source: sourceView(protocols, one, state, scope),
   }));

@@ -6,7 +6,7 @@ import type { Progress, Stars, RuleId } from '../game/verdict.ts';
 import type { Member, Reaction } from '../room/events.ts';
 import type { PartView } from '../room/hosting.ts';
 import type { RoomSettings } from '../room/settings.ts';
-import type { Phase, Sight } from '../room/state.ts';
+import { type MarchTotal, type Phase, type Sight } from '../room/state.ts';
 
 export interface SeatView {
   readonly seat: Seat;
@@ -96,6 +96,8 @@ export interface NightView {
 }
 
 export interface CampaignView {
+  /** The sum of the room's finished nights of the march, including those of its earlier marches. */
+  readonly total?: MarchTotal;
   /** Which of the room's campaigns this is, from 1. */
   readonly round: number;
   /** The night that is on, has just ended, or comes first. From 1 to `length`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { missionAdvice, missionProgress } from '../../client/dashboard/rooms/mission-progress.ts';
+import { ranksOf, missionAdvice, missionProgress } from '../../client/dashboard/rooms/mission-progress.ts';
 import { outline } from '../../shared/paxos/outline.ts';
 
 describe('missionProgress', () => {
@@ -26,4 +26,16 @@ describe('missionAdvice', () => {
     const progress = counts.map((finished, i) => ({ room: i + 1, mission: finished + 1, finished }));
     expect(missionAdvice(outline, progress, left)).toEqual(advice);
   });
+});
+
+test('rooms rank by forts, then stars, then time, and one that has finished no night has no rank', () => {
+  const totals = [
+    [3, 3, 100],
+    [4, 1, 200],
+    [4, 2, 300],
+    [4, 2, 250],
+    [3, 3, 100],
+  ];
+  const rooms = totals.map(([taken, stars, seconds], i) => ({ room: i + 1, total: { taken, stars, seconds } }));
+  expect([...ranksOf([...rooms, { room: 6 }]).values()]).toEqual([4, 3, 2, 1, 4]);
 });

@@ -2,7 +2,7 @@
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, openInstructorLink } from './table/class.ts';
+import { attend, instructorAt, setSpeed, openInstructorLink } from './table/class.ts';
 import { look, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
 
@@ -14,7 +14,7 @@ test('each meeting opens with the first night of its own protocol', async ({ bro
   const instructor = new LiveInstructor(baseURL, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);
   const { page } = await attend(browser, code, 'Ann', { baseURL, viewport: PHONE });
-  const [paxos, commit] = [page.getByText(/Rival plans/), page.getByText(/All or none/)];
+  const [paxos, commit] = [page.getByRole('button', { name: /^Citadel/ }), page.getByText(/All or none/)];
   for (const [i, protocol] of ['paxos', 'two-phase-commit', 'paxos'].entries()) {
     if (i > 0) await instructor.rule({ type: 'next-meeting', from: i });
     await instructor.rule({ type: 'set-steps', steps, protocol });
@@ -30,7 +30,7 @@ test('each meeting opens with the first night of its own protocol', async ({ bro
   await page.context().close();
 });
 
-test('a class sees each room’s night and stars, and a latecomer joins people', async ({
+test('a class sees each room’s road and rank, and a latecomer joins people', async ({
   browser,
   page,
   baseURL: origin,
@@ -43,7 +43,7 @@ test('a class sees each room’s night and stars, and a latecomer joins people',
   for (const [i, other] of others.entries()) await other.attend(code, `Student ${i}`);
   await instructor.rule({ type: 'set-steps', steps });
   await instructor.rule(TO_MISSIONS);
-  await expect(student.page.getByText('Night 1: Rival plans')).toBeVisible();
+  await expect(student.page.getByText('Night 1/5')).toBeVisible();
   await look(student.page, 'mission', 'student');
   const late = await Person.arrive(browser, 'Lee', { viewport: PHONE });
   await late.page.goto('/');
@@ -58,21 +58,71 @@ test('a class sees each room’s night and stars, and a latecomer joins people',
   await instructor.request('act', { id: instructor.newId(), room, command: { type: 'end' } });
   await student.button('Ready').click();
   await late.button('Ready').click();
-  await expect(late.page.getByText('Night 2: The lost proposal')).toBeVisible();
-  await expect(late.page.locator('.desk')).toBeVisible();
+  await expect(late.page.getByText('Night 2/5')).toBeVisible();
+  await expect(late.page.getByRole('toolbar', { name: /^The road/ })).toBeVisible();
 
   await openInstructorLink(page, `/desk/${code}#${instructor.token}`);
   await expect(page.getByText('Let them play.')).toBeVisible();
   const card = page.getByRole('listitem', { name: 'Room 1' });
-  await expect(card).toContainText('Night 2: The lost proposal');
-  await expect(card.getByRole('img', { name: '1 of 3 stars so far' })).toBeVisible();
+  await expect(card).toContainText('Night 2: The long road');
+  await expect(card.getByRole('img', { name: '0 of 3 stars so far' })).toBeVisible();
+  await expect(card.getByRole('group', { name: 'All forts' }).getByRole('img')).toHaveCount(12);
   await look(page, 'mission', 'dashboard');
   await page.goto(`/desk/${code}/wall`);
-  await expect(page.getByRole('listitem').filter({ hasText: /^Room/ })).toHaveText([
-    /^Room 1 ★\s1\/3 ★☆☆ .*Lee/s,
+  await expect(page.getByRole('listitem').filter({ hasText: /Room/ })).toHaveText([
+    /^1\s*Room 1 0 forts ☆☆☆ .*Lee/s,
     /^Room 2\s+Night 1\/5/,
   ]);
   await look(page, 'mission', 'projector');
   for (const one of [instructor, ...others]) one.close();
   for (const one of [student, late]) await one.page.context().close();
+});
+
+test('a rehearsal marches at the chosen pace, and its nights can be discussed, debriefed and replayed', async ({
+  page,
+  context,
+}) => {
+  const instructor = await instructorAt(page);
+  await instructor.button(/^Rehearse$/).click();
+  await expect(page.getByText('Student 11', { exact: true })).toBeVisible();
+  await instructor.button(/^Edit$/).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /Missions/ })
+    .first()
+    .click();
+  await page.getByText('No clock', { exact: true }).click();
+  await look(page, 'march', 'pace');
+  await instructor.button('Save plan').click();
+  await instructor.button('Skip to missions').click();
+  const card = page.getByRole('listitem', { name: 'Room 1' });
+  await expect(card).toContainText('of 4 forts');
+  await setSpeed(page, 8);
+  await expect(card.getByRole('img', { name: /taken/ }).first()).toBeVisible();
+  await look(page, 'march', 'cards');
+  const wall = await context.newPage();
+  await wall.goto(`${new URL(page.url()).pathname}/wall`);
+  await expect(wall.getByRole('heading', { name: /^Take the forts/ })).toBeVisible();
+
+  const next = page.locator('.next').getByRole('button').last();
+  await next.click();
+  await expect(page.getByText(/night 1, fort \d/).first()).toBeVisible();
+  await look(page, 'march', 'shortlist');
+
+  await page.getByRole('tab', { name: 'Marks' }).click();
+  await page.getByText('Games played').click();
+  await expect(page.getByText(/of 4 forts/).first()).toBeVisible();
+  await look(page, 'march', 'games');
+  await instructor
+    .button(/^Lead the debrief/)
+    .first()
+    .click();
+  await page.locator('[data-fort="1"]').click();
+  await expect(wall.getByRole('heading', { name: /· Room \d/ })).toBeVisible();
+  await page.goBack();
+  await instructor
+    .button(/^Replay:/)
+    .first()
+    .click();
+  await expect(page.getByText('Pick a fort to replay it.')).toBeVisible();
 });

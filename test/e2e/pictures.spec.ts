@@ -2,59 +2,30 @@
 import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { PLANS } from '../../shared/class/model/plan.ts';
-import { acceptorsOf, proposersOf, type Seat } from '../../shared/game/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import { nextMove } from '../../shared/paxos/march/bots.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { openInstructorLink } from './table/class.ts';
-import { preparePromise } from './table/general.ts';
-import { pick } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { IPHONE } from './table/table.ts';
 
 const NAMES = `Ann Bo Cem Dara Eli Fay Gus Hana Ivo Jun Kai Lena Mei Nia Omar Pia Quinn Ravi Sam Tara Uma Vik Wen Yara`;
-const GENERALS = acceptorsOf(3);
 const LOOK = { locale: 'en-US', colorScheme: 'light', reducedMotion: 'reduce', deviceScaleFactor: 1.5 } as const;
 
 test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1180, height: 760 }, deviceScaleFactor: 1.5 });
 
-interface Room {
-  readonly at: (seat: Seat) => LiveStudent;
-  /** The officer who may ask at once. */
-  readonly officer: Seat;
-  /** That officer's first proposal number. */
-  readonly n: number;
-}
-
-function roomOf(students: readonly LiveStudent[], code: string): Room {
-  const at = (seat: Seat): LiveStudent => {
-    const student = students.find((one) => one.code === code && one.room?.you.seat === seat);
-    if (!student) throw new Error(`nobody is ${seat} in ${code}`);
-    return student;
+/** These students play by the rules until the condition holds. */
+async function playUntil(students: readonly LiveStudent[], holds: () => boolean | Promise<boolean>): Promise<void> {
+  const step = async () => {
+    for (const student of students) {
+      const move = nextMove(student.view, student.view.at);
+      if (move !== null) await student.act(move);
+    }
+    return holds();
   };
-  const first = at('P1').room?.game?.header.campaign?.backOff?.starts.indexOf(0) ?? 0;
-  return { at, officer: proposersOf(3)[first] ?? 'P1', n: first + 1 };
-}
-
-async function promise(general: LiveStudent, { officer, n }: Room): Promise<void> {
-  const re = await general.letter('prepare', officer);
-  await general.do({ type: 'answer', re, entry: { promised: n }, reply: { kind: 'promise', accepted: null } });
-}
-
-async function gatherPromises(room: Room): Promise<void> {
-  await room.at(room.officer).do({ type: 'prepare', to: GENERALS, n: room.n });
-  for (const general of GENERALS) await promise(room.at(general), room);
-}
-
-async function choose(room: Room, value: string): Promise<void> {
-  const { at, officer, n } = room;
-  await gatherPromises(room);
-  for (const general of GENERALS) await at(officer).letter('promise', general);
-  await at(officer).do({ type: 'accept', to: GENERALS, n, value });
-  for (const general of GENERALS.map(at)) {
-    const re = await general.letter('accept', officer);
-    await general.do({ type: 'answer', re, entry: { accepted: { n, value } }, reply: { kind: 'accepted' } });
-  }
+  await expect.poll(step, { intervals: [100] }).toBe(true);
 }
 
 async function onPhone(student: LiveStudent, code: string, browser: Browser, baseURL: string): Promise<Person> {
@@ -99,19 +70,28 @@ test('an officer, a general and their instructor see the first night of a class'
     await student.enter(true);
   }
 
-  const [first, second, third, fourth] = instructor.desk.rooms.map((room) => roomOf(students, room));
-  if (!first || !second || !third || !fourth) throw new Error('the class has too few rooms');
+  const [first, second, third, fourth] = instructor.desk.rooms.map((room) =>
+    students.filter((one) => one.code === room),
+  );
+  const at = (seat: Seat) => first.find((one) => one.room?.you.seat === seat);
+  const hasOrder =
+    ([one]: readonly LiveStudent[], fort: number) =>
+    () =>
+      one.view.pages[fort - 1].order !== null;
+  const without = (room: readonly LiveStudent[], seat: Seat) => room.filter((one) => one.room?.you.seat !== seat);
   const [officer, general] = await Promise.all([
-    onPhone(first.at(first.officer), code, browser, baseURL),
-    onPhone(first.at('A3'), code, browser, baseURL),
-    choose(second, '07:00'),
-    choose(third, '06:00'),
-    gatherPromises(fourth),
+    onPhone(at('P1'), code, browser, baseURL),
+    onPhone(at('A3'), code, browser, baseURL),
+    playUntil(second, hasOrder(second, 3)),
+    playUntil(without(third, 'P2'), hasOrder(third, 3)),
+    playUntil(without(fourth, 'P3'), hasOrder(fourth, 2)),
   ]);
-  await officer.move(officer.stamp(`Ask with #${first.n}`));
-  for (const other of [first.at('A1'), first.at('A2')]) await promise(other, first);
-  await pick(officer, `promise #${first.n},`);
-  await preparePromise(general, first.n);
+  await officer.press(officer.button('All generals'));
+  await officer.move(officer.button('Ask #4'));
+  const promises = officer.desk.getByRole('button', { name: /^promise/ });
+  await playUntil([at('A1'), at('A2')], async () => (await promises.count()) === 2);
+  for (const card of await promises.all()) await officer.press(card);
+  await general.press(general.button('Write down #4'));
   await expect(page.getByRole('listitem', { name: 'Room 2' })).toContainText('Night 1');
 
   if (process.env['SCREENS'] === '1') {

@@ -8,7 +8,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { goHome, goToDesk } from '../../browser/navigation.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { playedProtocols } from '../../class/class-protocols.ts';
   import RehearsalBadge from '../../class/RehearsalBadge.svelte';
   import { bringBack } from '../../class/unsaved-plan.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -19,7 +19,7 @@
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
-  const protocols = classProtocols();
+  const protocols = playedProtocols();
 
   /** Full rooms, less the seat that is left for the instructor's own phone. A number is the place of a misunderstood concept. */
   const HABITS = ['correct', 4, 'correct', 2, 'guesser', 6, 4, 'correct', 3, 'help-only', 1] as const;

@@ -30,6 +30,7 @@
   const uid = $props.id();
 
   const { number, summary, drawn } = $derived(card);
+  const Picture = $derived(summary === null ? undefined : card.protocol.dashboard.rooms.picture);
   const outcome = $derived(hidden ? null : summary?.outcome?.kind);
   const flagged = $derived(troubled || (summary?.phase !== 'over' && (outcome === 'broken' || outcome === 'stuck')));
 
@@ -62,14 +63,15 @@
   {/if}
   {#if !hidden}
     <RoomStatus {card} />
-    {#if drawn !== null}<Thumbnail
+    {#if Picture !== undefined && summary?.outcome}<Picture reading={summary} />
+    {:else if Picture === undefined && drawn !== null}<Thumbnail
         setting={drawn.setting}
         session={drawn.session}
         seen={drawn.seen}
         now={drawn.now}
       />{/if}
   {/if}
-  {#if card.model.view !== null}<SeatChips view={card.model.view} />{/if}
+  {#if card.model.view !== null}<SeatChips view={card.model.view} slips={hidden ? [] : (summary?.slips ?? [])} />{/if}
   {#if !hidden && summary !== null && summary.slips.length > 0}
     {@const rules = listed([...new Set(summary.slips.map(({ rule }) => rule))])}
     <p class="small fault-text">

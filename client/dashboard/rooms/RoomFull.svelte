@@ -3,7 +3,7 @@
   import { takeIdleFocus } from '../../browser/keep-focus.ts';
   import { keyOf } from '../../browser/keyboard.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { playedProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import WithProtocol from '../../parts/WithProtocol.svelte';
   import RecordButtons from '../../room/RecordButtons.svelte';
@@ -25,7 +25,7 @@
   }
   let { model, view, opened = $bindable(), onlead }: Props = $props();
 
-  const cardsNow = watchRooms(classProtocols(), () => ({ model, view }));
+  const cardsNow = watchRooms(playedProtocols(), () => ({ model, view }));
 
   const card = $derived(cardsNow().find(({ code }) => code === opened));
   $effect(() => {

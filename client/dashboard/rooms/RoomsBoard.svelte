@@ -4,7 +4,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { tabMemory } from '../../browser/storage.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { playedProtocols } from '../../class/class-protocols.ts';
   import PictureKey from '../../diagram/PictureKey.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
@@ -30,7 +30,7 @@
   }
   let { model, view, progress, onroom, children }: Props = $props();
 
-  const cardsNow = watchRooms(classProtocols(), () => ({ model, view }));
+  const cardsNow = watchRooms(playedProtocols(), () => ({ model, view }));
 
   /** For when the class can see this screen. It lasts through an open room and a reload. */
   let hidden = $state(tabMemory.recall('outcomes') === 'hidden');

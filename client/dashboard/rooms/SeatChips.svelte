@@ -1,14 +1,16 @@
 <script lang="ts">
   import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { RoomView, SeatView } from '../../../shared/wire/room-view.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { playedProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
+  import { listed } from '../../words/text.ts';
+  import type { Slip } from './room-summary.ts';
 
-  /** Who sits where, army by army. */
-  let { view }: { view: RoomView } = $props();
+  /** Who sits where, army by army, and who has made mistakes. */
+  let { view, slips = [] }: { view: RoomView; slips?: readonly Slip[] } = $props();
 
-  const protocols = classProtocols();
+  const protocols = playedProtocols();
   const cast = $derived(protocolIn(protocols, view).cast);
   const byArmy = $derived(view.seats.toSorted((a, b) => cast.army(a.seat) - cast.army(b.seat)));
 
@@ -26,15 +28,19 @@
 <ul>
   {#each byArmy as one (one.seat)}
     {@const isAway = one.member !== null && !one.bot && !one.here}
+    {@const rules = listed([...new Set(slips.filter(({ seat }) => seat === one.seat).map(({ rule }) => rule))])}
     <li class="small" class:quiet={one.bot} class:soft-away={isAway}>
-      <span class="seat" aria-hidden="true">
+      <span class="seat" class:fault-text={rules !== ''} aria-hidden="true">
         <b class="a{cast.army(one.seat)}">{cast.sign(one.seat)}</b>
         {#if one.bot}<Icon name="bot" />{:else if isAway}<Icon name="away" />{:else if one.program}<Icon
             name="program"
           />{/if}
         {#if one.member !== null}<bdi class="breaks">{one.name ?? m.room_nameless()}</bdi>{/if}
+        {#if rules !== ''}<Icon name="warn" />{/if}
       </span>
-      <span class="hidden">{words(one)}</span>
+      <span class="hidden">
+        {words(one)}{#if rules !== ''}{m.board_seat_broke({ rules })}{/if}
+      </span>
     </li>
   {/each}
 </ul>

@@ -2,6 +2,7 @@
 import type { Outline } from '../../../shared/game/outline.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
+import type { MarchTotal } from '../../../shared/room/state.ts';
 
 /** After this many missions, a room has seen the main idea, and everyone has changed seats. */
 const ENOUGH = 2;
@@ -16,6 +17,7 @@ export interface RoomProgress {
   readonly finished: number;
   /** The nights of its campaign that have their stars. */
   readonly nights: readonly NightView[];
+  readonly total?: MarchTotal | undefined;
 }
 
 /** Leaves out rooms that haven't begun, such as those without students. */
@@ -31,8 +33,24 @@ export function missionProgress(
     // The games of one step share a round.
     const games = own.filter(({ round, session }) => round === own.at(-1)?.round && session !== running);
     const nights = view.campaign?.nights.filter(({ stars }) => stars !== null) ?? [];
-    return [{ room: i + 1, protocol: view.protocol, mission: view.mission.number, finished: games.length, nights }];
+    return [
+      {
+        room: i + 1,
+        protocol: view.protocol,
+        mission: view.mission.number,
+        finished: games.length,
+        nights,
+        total: view.campaign?.total,
+      },
+    ];
   });
+}
+
+/** The rank of each room that has finished a night of the march, by its number. Forts count first, then stars, then time. */
+export function ranksOf(progress: readonly Pick<RoomProgress, 'room' | 'total'>[]): ReadonlyMap<number, number> {
+  const totals = progress.flatMap(({ room, total }) => (total === undefined ? [] : [{ room, ...total }]));
+  const lead = (a: MarchTotal, b: MarchTotal) => a.taken - b.taken || a.stars - b.stars || b.seconds - a.seconds;
+  return new Map(totals.map((own) => [own.room, 1 + totals.filter((other) => lead(other, own) > 0).length]));
 }
 
 export type MissionAdvice =

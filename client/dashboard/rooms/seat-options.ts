@@ -61,7 +61,9 @@ export function movesFor(cast: Cast, view: DeskView, { student, place: own }: St
         return { seat, role: 'partner', label: m.desk_beside({ who, name: nameWords(player) }) } as const;
       }),
       { seat: null, role: 'watcher', label: m.desk_watch() } as const,
-      ...(holder(null, 'red') === undefined ? [{ seat: null, role: 'red', label: m.desk_red() } as const] : []),
+      ...(!view.noRedSeat && holder(null, 'red') === undefined
+        ? [{ seat: null, role: 'red', label: m.desk_red() } as const]
+        : []),
     ];
     const options = places
       .filter(({ seat, role }) => own?.room !== room || own.seat !== seat || (seat === null && own.role !== role))

@@ -4,7 +4,7 @@
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import type { Players } from '../../../shared/wire/wire.ts';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { playedProtocols } from '../../class/class-protocols.ts';
   import { replaysHere } from '../../class/replays.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SureButton from '../../parts/SureButton.svelte';
@@ -29,7 +29,7 @@
   }
   let { game, view, students, fetch, onlead, ondelete }: Props = $props();
 
-  const protocols = classProtocols();
+  const protocols = playedProtocols();
   const replays = replaysHere();
   let coming = $state.raw(untrack(() => fetch(game)));
   let error = $state<string | null>(null);

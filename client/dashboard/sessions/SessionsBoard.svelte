@@ -6,7 +6,7 @@
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { playedProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import Choice from '../../parts/Choice.svelte';
@@ -28,7 +28,7 @@
   }
   let { model, view, onlead }: Props = $props();
 
-  const protocols = classProtocols();
+  const protocols = playedProtocols();
 
   /** Each listed game is fetched, so earlier ones are listed on demand. */
   const PAGE = 12;

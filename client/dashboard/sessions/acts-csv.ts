@@ -38,17 +38,21 @@ export function csvOf(
   students: Students | null,
 ): string {
   const played = protocols.filter(({ outline }) => games.some(([setting]) => protocolIdOf(setting) === outline.id));
-  const [own = [], ...others] = (games.length === 0 ? [protocolIn(protocols, {})] : played).map(
+  const subjects = protocols.filter(({ outline: { id } }) =>
+    played.some(({ outline }) => (outline.campaignOf ?? outline.id) === id),
+  );
+  const [own = [], ...others] = (games.length === 0 ? [protocolIn(protocols, {})] : subjects).map(
     ({ teaching }) => teaching.columns.names,
   );
   const all = [...COLUMNS, ...own, ...RULE_COLUMNS, ...others.flat()];
+  const last = played.flatMap(({ teaching }) => teaching.columns.last ?? []);
   const columns = all.filter((column) => column !== 'name' || students !== null);
-  const blank = Object.fromEntries(all.map((column) => [column, '']));
+  const blank = Object.fromEntries([...all, ...last].map((column) => [column, '']));
   const data = games.flatMap(([setting, rows]) =>
     rows.map((row): Cells => ({ ...blank, ...cellsOf(protocolIn(protocols, setting), setting, row, students) })),
   );
   return csvText<string>(
-    [...columns, ...identifierColumns([...(students?.values() ?? [])])],
+    [...columns, ...identifierColumns([...(students?.values() ?? [])]), ...last],
     data.map((cells) => ({ ...cells, ...identifierCells(students?.get(String(cells['student']))) })),
   );
 }

@@ -6,7 +6,7 @@
   import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { playedProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -38,7 +38,7 @@
   };
 
   const uid = $props.id();
-  const protocols = classProtocols();
+  const protocols = playedProtocols();
   const records = untrack(() => watchRecords(model));
   const cardsNow = watchRooms(protocols, () => ({ model, view }));
   const clock = new Ticking(() => Math.floor(performance.now() / 1000));

@@ -7,12 +7,12 @@
   import { m } from '../../i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
   import { STARS_A_NIGHT } from '../../room/campaign/score.ts';
-  import type { RoomProgress } from '../rooms/mission-progress.ts';
+  import { ranksOf, type RoomProgress } from '../rooms/mission-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
   import { nameWords, waitingIn } from '../rooms/seat-options.ts';
   import WallName from './WallName.svelte';
 
-  /** A tile for each room, as large as fits: who sits there, and the stars of its finished nights. */
+  /** A tile for each room, as large as fits: who sits there, and its rank and stars by its finished nights. */
   interface Props {
     view: DeskView;
     /** Given during missions. With many rooms, the stars then take the names' place. */
@@ -28,11 +28,21 @@
   let width = $state(0);
   let height = $state(0);
 
+  const ranks = $derived(ranksOf(progress));
+  const tiles = $derived(
+    view.rooms
+      .map((room, i) => ({ room, number: i + 1, rank: ranks.get(i + 1) }))
+      .sort((a, b) => (a.rank ?? ranks.size + 1) - (b.rank ?? ranks.size + 1)),
+  );
   const count = $derived(view.rooms.length);
   const showsNames = $derived(progress.length === 0 || count <= FEW);
   const showsNights = $derived(progress.length > 0 && count <= MANY);
   /** The least that a tile needs, in ems. */
-  const need = $derived({ width: 10.5, heading: showsNights ? 2.55 : 1.75, names: showsNames ? 2.6 : 0 });
+  const need = $derived({
+    width: ranks.size > 0 ? 13 : 10.5,
+    heading: showsNights ? 2.55 : 1.75,
+    names: showsNames ? 2.6 : 0,
+  });
   const { columns, rows, size } = $derived(
     Array.from({ length: Math.max(1, count) }, (_, i) => {
       const [columns, rows] = [i + 1, Math.ceil(count / (i + 1))];
@@ -51,14 +61,22 @@
 
 <div class="wall">
   <ul bind:clientWidth={width} bind:clientHeight={height} style:font-size="{size}px">
-    {#each view.rooms as room, i (room)}
-      {@const own = progress.find((one) => one.room === i + 1)}
+    {#each tiles as { room, number, rank } (room)}
+      {@const own = progress.find((one) => one.room === number)}
       {@const students = view.students.filter(({ place }) => place?.room === room)}
       <li style:width="{Math.floor(tileWidth)}px">
         <div class="tile">
           <p class="spread">
-            <b>{m.board_room({ number: i + 1 })}</b>
-            <span class="stars"><RoomStars nights={own?.nights ?? []} /></span>
+            <b>
+              {#if rank !== undefined}<span class="rank" role="img" aria-label={m.wall_rank({ rank })}>
+                  {rank}
+                </span>{/if}{m.board_room({ number })}
+            </b>
+            <span class="stars">
+              {#if own?.total}<b>{m.wall_forts({ count: own.total.taken })}</b>{:else}<RoomStars
+                  nights={own?.nights ?? []}
+                />{/if}
+            </span>
           </p>
           {#if showsNights && own !== undefined}
             {@const { number: night, length } = nightOf(protocolIn(protocols, own).outline, own.mission)}
@@ -108,6 +126,14 @@
     border: 1px solid var(--valley-line);
     border-radius: var(--r-control);
     background: var(--valley-deep);
+  }
+  .rank {
+    margin-right: 0.35em;
+    padding: 0 0.3em;
+    border-radius: var(--r-control);
+    background: var(--on-valley);
+    color: var(--valley);
+    font-size: 0.8em;
   }
   .stars {
     color: var(--lantern);

@@ -16,6 +16,7 @@
   import { explanationWords, questionWords } from '../../questions/words.ts';
   import { moverWords, optionLetter, originWords } from '../../words/discussion.ts';
   import { refusalWords } from '../../words/refusals.ts';
+  import { splitId } from '../../../shared/judge/instances.ts';
 
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
   let { model, view, protocol }: { model: ClassModel; view: DeskView; protocol: ClassProtocol } = $props();
@@ -46,7 +47,11 @@
     if (game === null) return origin === null ? m.discuss_made_up() : m.discuss_game_deleted();
     const number = view.rooms.indexOf(game.room) + 1;
     const room = number === 0 ? m.discuss_closed_room() : m.desk_room({ number });
-    return game.night === null ? room : m.discuss_night({ room, night: game.night });
+    if (game.night === null) return room;
+    const { instance: fort } = splitId(origin?.session ?? '');
+    return fort === null
+      ? m.discuss_night({ room, night: game.night })
+      : m.discuss_fort({ room, night: game.night, fort });
   }
 
   function reasonWords({ upset, origin, erring }: ShortlistEntry): string {

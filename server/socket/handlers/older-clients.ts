@@ -12,7 +12,13 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { sameName, tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
-import { ONE_ROTATION_SINCE, RECORDS_SINCE, SCENES_SINCE, WIRE_VERSION } from '../../../shared/wire/wire.ts';
+import {
+  MARCH_SINCE,
+  ONE_ROTATION_SINCE,
+  RECORDS_SINCE,
+  SCENES_SINCE,
+  WIRE_VERSION,
+} from '../../../shared/wire/wire.ts';
 import type { Handlers, Session } from '../session.ts';
 import { ASSIGNMENT } from './assignment.ts';
 import { CLASS } from './class.ts';
@@ -24,8 +30,10 @@ import { RECORDS } from './records.ts';
 
 export const OLDER_CLIENTS = {
   teach: (session, { id, command }) => {
-    if (command.type === 'go' && session.version < ONE_ROTATION_SINCE)
-      return INSTRUCTOR_ONLY.teach(session, { id, command: { ...command, oldRotation: true } });
+    if (command.type === 'go' && session.version < MARCH_SINCE) {
+      const rotation = session.version < ONE_ROTATION_SINCE && ({ oldRotation: true } as const);
+      return INSTRUCTOR_ONLY.teach(session, { id, command: { ...command, ...rotation, oldCampaign: true } });
+    }
     if (session.version >= RECORDS_SINCE) return INSTRUCTOR_ONLY.teach(session, { id, command });
     if (command.type === 'remove') return removeStudent(session, { id, student: command.student });
     // A version-1 client assigns the built-in lessons that it knows.

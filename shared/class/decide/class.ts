@@ -1,5 +1,5 @@
 /** Turns a command from the instructor or a student into events of the class's log, or a refusal code. */
-import type { Outlined } from '../../game/outline.ts';
+import { subjectsAmong, type Outlined } from '../../game/outline.ts';
 import { protocolIdOf, findProtocol } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { allClassPuzzles } from '../../puzzles/puzzles.ts';
@@ -25,6 +25,7 @@ import { decideDiscussion, decideVote } from './discussion.ts';
 import { adoptTickets, correctKey, decideMarking, endMeeting } from './marks.ts';
 import { changeFor, leaveStep, repeatedPlan, setSteps, showSlide, takeStep, roomsForStep } from './plan.ts';
 import { deleting, leaving, move, roomsToSeat, seat, swap } from './seats.ts';
+import { outlineInPlay } from '../steps/missions.ts';
 
 /** Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
@@ -37,7 +38,7 @@ export function newRoomsFor(
   context: DecisionContext,
 ): number {
   const protocol = meetingProtocol(protocols, state);
-  if (command.type === 'go') return roomsForStep(protocol, state, changeFor(protocol, state, command, context));
+  if (command.type === 'go') return roomsForStep(protocol, state, changeFor(protocols, state, command, context));
   return command.type === 'seat' ? roomsToSeat(protocol.outline, state, command.all) : 0;
 }
 
@@ -62,7 +63,7 @@ export function decideClass(
     case 'seat':
       return seat(protocol.outline, state, command.all, context);
     case 'move':
-      return move(protocol.outline, state, command.student, command.place);
+      return move(outlineInPlay(protocols, state), state, command.student, command.place);
     case 'swap':
       return swap(state, command.students);
     case 'dismiss':
@@ -113,7 +114,7 @@ export function decideClass(
       return withProtocol(protocols, state, command.protocol, setSteps(protocol, state, command.steps), context);
     case 'go': {
       if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
-      const change = changeFor(protocol, state, command, context);
+      const change = changeFor(protocols, state, command, context);
       return change === null ? done() : done(...takeStep(protocol, state, change, context));
     }
     case 'slide':
@@ -171,7 +172,10 @@ function settle(
   settings: ClassSettings,
   { playing }: DecisionContext,
 ): ClassDecision {
-  if (findProtocol(protocols, settings.room) === undefined) return refuse('not-offered');
+  if (findProtocol(subjectsAmong(protocols), settings.room) === undefined) return refuse('not-offered');
+  const { campaignOf, armies } = outlineInPlay(protocols, { ...state, settings });
+  const fits = armies.least <= settings.room.armies && settings.room.armies <= armies.most;
+  if (campaignOf !== undefined && !fits) return refuse('not-offered');
   if (playing.size > 0) return refuse('game-on');
   const settled: ClassEvent = { type: 'settled', settings };
   if (protocolIdOf(settings.room) === protocolIdOf(state.settings.room)) return done(settled);
@@ -189,7 +193,7 @@ export function withProtocol(
   context: DecisionContext,
 ): ClassDecision {
   if (!planned.ok || protocol === undefined || protocol === protocolIdOf(state.settings.room)) return planned;
-  const next = findProtocol(protocols, { protocol });
+  const next = findProtocol(subjectsAmong(protocols), { protocol });
   if (next === undefined) return refuse('not-offered');
   const settled = settle(protocols, state, { ...state.settings, room: defaultSettings(next.outline) }, context);
   return settled.ok ? done(...settled.events, ...planned.events) : settled;
@@ -238,7 +242,7 @@ function setAssignment(state: ClassState, command: Extract<ClassCommand, { type:
 
 /** A request may name the concepts, puzzles or lesson of a protocol that only rooms can play. */
 function isOffered(protocols: Outlined, homework: Homework): boolean {
-  if ('lesson' in homework) return findProtocol(protocols, homework.lesson) !== undefined;
+  if ('lesson' in homework) return findProtocol(subjectsAmong(protocols), homework.lesson) !== undefined;
   const { task } = homework;
   return task.kind === 'questions'
     ? task.concepts.every((concept) => allConcepts(protocols).includes(concept))

@@ -73,7 +73,7 @@ export function decideClassInternal(
       return done({ type: 'enrolled', room: command.room, members: Object.fromEntries(news) });
     }
     case 'next-mission':
-      return done(...decideNextMission(meetingProtocol(protocols, state).outline, state, command));
+      return done(...decideNextMission(protocols, state, command));
     case 'play':
       if (state.expired.has(command.session)) return done();
       if (state.played.findLast(({ session }) => session === command.session)) return done();

@@ -1,5 +1,5 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
-import type { Outline } from '../../game/outline.ts';
+import { campaignOutline, type Outline } from '../../game/outline.ts';
 import type { Go, ShowSlide, ClassCommand } from '../model/commands.ts';
 import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
@@ -16,7 +16,7 @@ import {
   type StoredStep,
 } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
-import type { ClassProtocol } from '../protocol.ts';
+import { meetingProtocol, type ClassProtocols, type ClassProtocol } from '../protocol.ts';
 import { hasSeenTicket } from '../questions/quiz.ts';
 import { discussionsOfMeeting } from '../state/discussion.ts';
 import { inTurn, afterEvents } from '../state/evolve.ts';
@@ -24,6 +24,7 @@ import { sessionsIn } from '../state/games.ts';
 import { rulesOf } from '../steps/table.ts';
 import { adoptTickets } from './marks.ts';
 import { newRound, seat, roomsToSeat } from './seats.ts';
+import { fitArmies, roadsOf } from '../steps/missions.ts';
 
 /** A change of step, before the waiting students are seated. */
 export interface StepChange {
@@ -59,8 +60,29 @@ export function effectOf(plan: Plan, { from, to }: Go, isPlaying: boolean) {
   return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
 }
 
-/** Null if the move does nothing. */
+/** Null if the move does nothing. Missions are the protocol's campaign, on the same roads in every room. */
 export function changeFor(
+  protocols: ClassProtocols,
+  state: ClassState,
+  go: Go,
+  context: DecisionContext,
+): StepChange | null {
+  const protocol = meetingProtocol(protocols, state);
+  const change = bareChangeFor(protocol, state, go, context);
+  if (change === null) return null;
+  const { outline } = protocol;
+  const startsMissions =
+    state.plan.steps[go.to]?.kind === 'missions' && effectOf(state.plan, go, context.playing.size > 0) === 'start';
+  const fit = (now: ClassState) => (startsMissions ? fitArmies(outline, campaignOutline(protocols, outline), now) : []);
+  return {
+    ...change,
+    prepare: (before) => inTurn(protocol, before, change.prepare, fit),
+    stepped: { ...change.stepped, roads: roadsOf(state) },
+  };
+}
+
+/** The change without what a march needs. */
+export function bareChangeFor(
   protocol: ClassProtocol,
   state: ClassState,
   go: Go,

@@ -112,6 +112,7 @@ function against(
   place: SeatPlace,
 ): ClassRefusal | null {
   if (!rooms.includes(place.room)) return 'not-in-class';
+  if (place.role === 'red' && outline.noRedSeat) return 'no-such-seat';
   if (place.seat === null) return againstSeatless(students, student, place);
   const seats = seatsIn(outline, settings.room, students.values(), place.room);
   if (place.role === 'watcher' || place.role === 'red' || !seats.includes(place.seat)) return 'no-such-seat';

@@ -38,8 +38,8 @@ export function actRows(
     else said.set(seq, [one]);
   }
   const seated = new Map<string, { readonly player: string | null; readonly bot: boolean }>();
-  // Bots play the prologue of a scene, before anybody is seated.
-  const unseated = { player: null, bot: header['scene'] !== undefined };
+  // Bots play the prologue of a scene and a march's vanguard, before anybody is seated.
+  const unseated = { player: null, bot: header['scene'] !== undefined || header['campaign'] !== undefined };
   const rows: ActRow[] = [];
   for (const event of events) {
     if (isSeating(event)) seated.set(event.seat, { player: event.player, bot: event.bot || event.program === true });
@@ -51,12 +51,12 @@ export function actRows(
   return rows;
 }
 
-/** The seat whose move this is. Null for what the valley, the weather, the room or the host does. */
+/** The seat whose move this is. Null for what the valley, the weather, the room or the host does, and for a standing order. */
 export function moverOf(any: RecordEvent): Seat | null {
   const event = any as GameEvent;
   if (event.type === 'sent') return event.letter.from;
   // A protocol's own moves name their seat in the same way.
-  return 'by' in event && !isRain(event) ? event.by : null;
+  return 'by' in event && !isRain(event) && !('standing' in event) ? event.by : null;
 }
 
 interface Seating extends RecordEvent {

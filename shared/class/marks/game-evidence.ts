@@ -13,7 +13,8 @@ import type { Question } from '../../questions/question.ts';
 import type { Aided, Member } from '../../room/events.ts';
 import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
 import type { Decisions, Marking } from '../part.ts';
-import type { ClassProtocol } from '../protocol.ts';
+import { markedAs, type ClassProtocols, type ClassProtocol } from '../protocol.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 export interface PersonInGame {
   readonly evidence: readonly Evidence[];
@@ -24,12 +25,41 @@ export interface PersonInGame {
 /** More letters than this would not fit on a phone's board. A mistake also keeps a few that may have misled the player. */
 const MOST_HELD = { grounds: 10, others: 4 };
 
-/** Bots' moves count for nobody. */
+/** Each person's evidence from a game of a meeting. Many instances are played in a race, so their moves are never graded. */
+export function evidenceInMeeting(
+  protocols: ClassProtocols,
+  record: SessionRecord,
+  aids: readonly Aided[],
+  decisions: Decisions,
+): ReadonlyMap<Member, readonly Evidence[]> {
+  const protocol = markedAs(protocols, record.header);
+  const { splitting } = protocol.teaching;
+  if (splitting === undefined) {
+    return new Map(
+      [...evidenceIn(protocol, record, aids, decisions)].map(([member, { evidence }]) => [member, evidence]),
+    );
+  }
+  const found = new Map<Member, readonly Evidence[]>();
+  const routine = new Set<string>();
+  for (const [i, instance] of protocolIn(protocols, record.header).instances(record).entries()) {
+    const own = splitting.aidsAt(record, aids, i + 1);
+    for (const [member, { evidence }] of evidenceIn(protocol, instance, own, decisions, routine)) {
+      found.set(member, [
+        ...(found.get(member) ?? []),
+        ...evidence.map((one): Evidence => ({ ...one, ungraded: true })),
+      ]);
+    }
+  }
+  return found;
+}
+
+/** Bots' moves count for nobody. The instances of one game share `routine`: the routine moves that have counted. */
 export function evidenceIn(
   protocol: ClassProtocol,
   record: SessionRecord,
   aids: readonly Aided[],
   decisions: Decisions,
+  routine = new Set<string>(),
 ): ReadonlyMap<Member, PersonInGame> {
   const header = record.header as GameHeader;
 
@@ -37,7 +67,7 @@ export function evidenceIn(
   const seenBy = newRedactor(protocol, state.referee);
   const seats = protocol.outline
     .seats(header.armies)
-    .map((seat) => new SeatAttempts(protocol, header, seat, decisions));
+    .map((seat) => new SeatAttempts(protocol, header, seat, decisions, routine));
   for (const event of record.events as readonly GameEvent[]) {
     const reported = aids.filter(({ seq }) => seq === event.seq);
     for (const seat of seats) {
@@ -63,19 +93,20 @@ class SeatAttempts {
   readonly #tried = new Set<string>();
   readonly #helped = new Set<string>();
   /** Each person's routine moves count once for each concept. */
-  readonly #routine = new Set<string>();
+  readonly #routine: Set<string>;
   /** Null while a bot or a program plays. */
   #player: Member | null = null;
   /** The scene's open question. It is generated when it is asked, because its key may depend on the letters so far. */
   #asked: { readonly topic: Topic; readonly question: Question } | null = null;
 
-  constructor(protocol: ClassProtocol, header: GameHeader, seat: Seat, decisions: Decisions) {
+  constructor(protocol: ClassProtocol, header: GameHeader, seat: Seat, decisions: Decisions, routine: Set<string>) {
     const { newView, playerHeader } = protocol;
     this.#protocol = protocol;
     this.#marking = protocol.teaching.marking;
     this.view = newView(playerHeader(header, seat), seat);
     this.#header = header;
     this.#decisions = decisions;
+    this.#routine = routine;
   }
 
   before(event: GameEvent): void {

@@ -55,8 +55,11 @@ function countMarks(protocols: Outlined, { evidence, activities, shelved }: Work
   const counts = allConcepts(protocols)
     .map((concept) => [concept, countOf(evidence, concept)] as const)
     .filter(([, { asked }]) => asked > 0);
+  const graded = evidence.filter(({ ungraded }) => !ungraded);
   // An instructor's questions without a concept weigh as much as one more.
-  const groups = [...counts.map(([, count]) => count), countOf(evidence, null)].filter(({ asked }) => asked > 0);
+  const groups = [...counts.map(([concept]) => concept), null]
+    .map((concept) => countOf(graded, concept))
+    .filter(({ asked }) => asked > 0);
   const points = groups.reduce((sum, { right, wrong, asked }) => sum + (right - PENALTY * wrong) / asked, 0);
   const offered = Object.values(activities);
   const done = offered.filter(Boolean).length;

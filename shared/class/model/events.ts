@@ -151,7 +151,7 @@ export type PlanEvent =
   /** The whole plan. `step`: the current step's new index. */
   | (Pick<Plan, 'steps' | 'idle'> & { readonly type: 'planned'; readonly step?: number; readonly slide?: number })
   /** The class goes to this step. `at`: when, in milliseconds since 1970. */
-  | (Pick<Plan, 'campaign' | 'idle' | 'paused'> & {
+  | (Pick<Plan, 'campaign' | 'roads' | 'idle' | 'paused'> & {
       readonly type: 'stepped';
       readonly step: number;
       readonly at: number;
@@ -171,6 +171,9 @@ export interface MissionSet {
   readonly after: string | null;
   /** The mission is a night of a campaign. */
   readonly campaign?: true;
+  /** These become the room's settings, if its campaign has them. `road` is there whenever the plan has `roads`. */
+  readonly road?: string;
+  readonly clock?: string;
   /** The student who commands the red army for this night only. */
   readonly drafted?: Student;
 }

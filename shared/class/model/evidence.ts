@@ -77,6 +77,8 @@ export interface Evidence {
   readonly misconception?: Misconception;
   /** It belongs to an exit ticket. Missing in older logs. */
   readonly ticket?: true;
+  /** It only informs the diagnosis, even in a meeting where every attempt counts. */
+  readonly ungraded?: true;
   readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
 }
 

@@ -2,6 +2,7 @@
 import type { Outline } from '../../game/outline.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import type { OwnQuestion } from './questions.ts';
+import type { CLOCKS } from '../../room/campaign.ts';
 
 export interface StepBase<Kind extends string> {
   readonly kind: Kind;
@@ -21,6 +22,11 @@ export interface BriefStep extends StepBase<'brief'> {
 export interface SlidesStep extends StepBase<'slides'> {
   /** The Markdown of each slide. */
   readonly slides: readonly string[];
+}
+
+export interface MissionsStep extends StepBase<'missions'> {
+  /** The pace of a march, as the room setting of that name. */
+  readonly clock?: (typeof CLOCKS)[number];
 }
 
 /** With neither field, the rooms keep their settings. */
@@ -45,7 +51,7 @@ export type Step =
   | BriefStep
   | SlidesStep
   | StepBase<'warm-up'>
-  | StepBase<'missions'>
+  | MissionsStep
   | PlayStep
   | StepBase<'discuss'>
   | VoteStep
@@ -90,6 +96,8 @@ export interface Plan {
   readonly held: string | null;
   /** The missions of this step are the nights of a campaign. */
   readonly campaign?: true;
+  /** The secret from which each night's road follows. Without it, Paxos's campaign is the one from before the march. */
+  readonly roads?: string;
   /** The current step has games, but the class has only returned to it, so none is started. */
   readonly idle?: true;
   /** The id of the step from which the class went back. Its games wait until the class returns. */

@@ -1,12 +1,13 @@
 /** The missions: each room plays a campaign at its own pace. This decides which night a room is seated for, and how seats change. */
-import type { Outline } from '../../game/outline.ts';
+import * as v from 'valibot';
+import { campaignOutline, type Outlined, type Outline } from '../../game/outline.ts';
 import { isProposer, type Seat } from '../../game/seats.ts';
-import { FEWEST_WITH_RED, nightOf } from '../../room/campaign.ts';
+import { CLOCKS, newRoad, FEWEST_WITH_RED, nightOf } from '../../room/campaign.ts';
 import { defaultSettings } from '../../room/settings.ts';
 import type { NextMission } from '../model/commands.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { gamesAt, isPaused, type StepBase } from '../model/plan.ts';
+import { gamesAt, isPaused, type MissionsStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import {
@@ -19,12 +20,38 @@ import {
   type RoomPlaces,
 } from '../state/seating.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
+import { Dice } from '../../game/dice.ts';
 
-export const missions: StepRules<StepBase<'missions'>> = {
-  schema: () => stepSchema('missions', {}),
+export const missions: StepRules<MissionsStep> = {
+  schema: () => stepSchema('missions', { clock: v.exactOptional(v.picklist(CLOCKS)) }),
   // Each room rotates its own seats, and takes in latecomers, as its next night starts.
   games: { prepare: withoutLesson, seats: needsRooms },
 };
+
+/** What the rooms play at the moment: the meeting's protocol or, during missions, its campaign. */
+export function outlineInPlay(protocols: Outlined, state: ClassState): Outline {
+  const { outline } = protocolIn(protocols, state.settings.room);
+  return isOnMissions(state) && state.plan.roads !== undefined ? campaignOutline(protocols, outline) : outline;
+}
+
+/** Sets the meeting's protocol up for the nearest number of armies that its campaign allows. */
+export function fitArmies(
+  outline: Outline,
+  { armies: { least, most } }: Outline,
+  { settings }: ClassState,
+): readonly ClassEvent[] {
+  const armies = Math.min(most, Math.max(least, settings.room.armies));
+  return armies === settings.room.armies
+    ? []
+    : [{ type: 'settled', settings: { ...settings, room: { ...defaultSettings(outline), armies } } }];
+}
+
+/** Students never see the hash of the instructor's link. The plan keeps the result, because the link can be replaced. */
+export function roadsOf({ plan, link, meeting }: ClassState): string {
+  const dice = new Dice(`${link} roads ${meeting}`);
+  return plan.roads ?? Array.from({ length: 4 }, () => newRoad(dice)).join('');
+}
 
 /** An earlier step's lesson may have had another number of armies. */
 function withoutLesson({ outline }: ClassProtocol, { settings }: ClassState): readonly ClassEvent[] {
@@ -61,15 +88,18 @@ export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace |
 }
 
 export function decideNextMission(
-  outline: Outline,
+  protocols: Outlined,
   state: ClassState,
   { room, after, present }: NextMission,
 ): readonly ClassEvent[] {
   const last = state.missions.get(room);
   if (!startsNights(state) || !state.rooms.includes(room) || last?.after === after) return [];
-  const { campaign } = state.plan;
-  // A room that changes between the ladder and the campaign starts from the first mission.
-  const number = last !== undefined && last.campaign === campaign ? last.number + 1 : 1;
+  const outline = outlineInPlay(protocols, state);
+  const { campaign, roads, steps, at } = state.plan;
+  const { clock } = steps[at] as MissionsStep;
+  // A room that changes between the ladder, the old campaign and the march starts from the first mission.
+  const isSame = last?.campaign === campaign && (last?.road === undefined) === (roads === undefined);
+  const number = last !== undefined && isSame ? last.number + 1 : 1;
   const next = new Map(nextPlaces(outline, state, room, present, after !== null));
   if (next.size === 0) return [];
   const isRedNight = campaign === true && nightOf(outline, number).id === outline.redNight;
@@ -85,6 +115,9 @@ export function decideNextMission(
       number,
       after,
       ...(campaign && { campaign }),
+      // Dawn tells a night's road, so each night has its own. Otherwise the first would give the others away.
+      ...(roads !== undefined && { road: newRoad(new Dice(`${roads} ${number}`)) }),
+      ...(clock !== undefined && { clock }),
       ...(drafted !== undefined && { drafted }),
     },
   ];
@@ -140,6 +173,9 @@ function withLatecomers(outline: Outline, state: ClassState, room: string, prese
   const places = placesIn(state, room);
   const back = returnOfDrafted(outline, state, room);
   if (back !== null) places.set(back.student, back.place);
+  for (const student of outline.noRedSeat ? holders(places, null, 'red') : []) {
+    places.set(student, leastShared(places) ?? { room, seat: null, role: 'watcher' });
+  }
   const free = freeSeats(outline, state, places);
   const seatless = [...places].filter(([, { role }]) => role === 'partner' || role === 'watcher');
   const waiting = waitingIn(state).filter((student) => present.includes(student));

@@ -1,6 +1,6 @@
 /** Everyone plays one game: a lesson, or a free game with the given settings. */
 import * as v from 'valibot';
-import type { Outline } from '../../game/outline.ts';
+import { subjectsAmong, type Outline } from '../../game/outline.ts';
 import { protocolIdOf } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { lessonId } from '../../lessons/schema.ts';
@@ -21,7 +21,7 @@ export const play: StepRules<PlayStep> = {
   schema: (protocols) =>
     stepSchema('play', {
       lesson: v.exactOptional(v.nullable(lessonId)),
-      settings: v.exactOptional(roomSettings(protocols)),
+      settings: v.exactOptional(roomSettings(subjectsAmong(protocols))),
     }),
   plays: (step) => step,
   games: {

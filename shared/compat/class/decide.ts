@@ -7,7 +7,7 @@ import { nextRound } from '../../class/decide/seats.ts';
 import type { ClassCommand } from '../../class/model/commands.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
 import type { Student } from '../../class/model/people.ts';
-import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
+import { type ClassProtocol, meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
 import { isOnMissions } from '../../class/steps/missions.ts';
 import type { PolledGames } from '../poll/model.ts';
@@ -18,6 +18,7 @@ import { upgrade, upgradedPlan, withoutRounds } from '../rounds/stored-plans.ts'
 import { decideHandIn, decideSheets, NO_SHEETS, sheetKey } from '../sheets/sheets.ts';
 import type { AnyClassCommand, AnyInternalCommand, AnyStudentCommand } from './commands.ts';
 import { done, refuse, type StoredClass, type StoredDecision } from './log.ts';
+import { oldCampaignChange } from '../campaign/missions.ts';
 
 export function decideClass(
   protocols: ClassProtocols,
@@ -30,7 +31,7 @@ export function decideClass(
     case 'step':
       return takeOldStep(protocol, state, command, context);
     case 'go': {
-      const change = command.oldRotation && oldPlayChange(protocol, state, command, context);
+      const change = oldGoChange(protocol, state, command, context);
       return change
         ? done(...plan.takeStep(protocol, state, change, context))
         : today.decideClass(protocols, state, command, context);
@@ -91,6 +92,18 @@ export function decideClass(
   }
 }
 
+/** Null if today's rules apply to this `go`. */
+function oldGoChange(
+  protocol: ClassProtocol,
+  state: StoredClass,
+  go: Extract<AnyClassCommand, { type: 'go' }>,
+  context: DecisionContext,
+): plan.StepChange | null {
+  return (
+    (go.oldRotation && oldPlayChange(protocol, state, go, context)) ?? oldCampaignChange(protocol, state, go, context)
+  );
+}
+
 export function newRoomsFor(
   protocols: ClassProtocols,
   state: StoredClass,
@@ -98,7 +111,7 @@ export function newRoomsFor(
   context: DecisionContext,
 ): number {
   const protocol = meetingProtocol(protocols, state);
-  const change = command.type === 'go' && command.oldRotation && oldPlayChange(protocol, state, command, context);
+  const change = command.type === 'go' && oldGoChange(protocol, state, command, context);
   if (change) return plan.roomsForStep(protocol, state, change);
   if (command.type !== 'step') return isToday(command) ? today.newRoomsFor(protocols, state, command, context) : 0;
   return plan.roomsForStep(protocol, state, oldChangeFor(protocol, state, command, context));

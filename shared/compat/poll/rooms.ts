@@ -16,7 +16,8 @@ export function polledGames(rooms: readonly Room[]): PolledGames {
   const moments: Record<string, Moment> = {};
   for (const { code, classControl } of rooms) {
     const game = classControl.runningGame();
-    if (game === null) continue;
+    // A poll asks about one instance, and a march has many.
+    if (game === null || 'march' in game.state.header) continue;
     // Only a class that plays Paxos asks for the truth.
     const state = game.state as unknown as GameState;
     truths[code] = () => TRUTHS([state, state.seq], () => groundTruthOf(state.referee, state.header));

@@ -1,5 +1,5 @@
 /** How the commands of clients up to version 4 rotate a class's seats between single games. */
-import { changeFor, effectOf, type StepChange } from '../../class/decide/plan.ts';
+import { bareChangeFor, effectOf, type StepChange } from '../../class/decide/plan.ts';
 import { newRound } from '../../class/decide/seats.ts';
 import type { Go } from '../../class/model/commands.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
@@ -23,7 +23,7 @@ export function oldPlayChange(
 ): StepChange | null {
   const step = state.plan.steps[go.to];
   if (step?.kind !== 'play' || effectOf(state.plan, go, context.playing.size > 0) !== 'start') return null;
-  const change = changeFor(protocol, state, go, context);
+  const change = bareChangeFor(protocol, state, go, context);
   return change && { ...change, prepare: (now) => prepareOldPlay(protocol, now, step) };
 }
 

@@ -31,6 +31,8 @@ export function judgeGame(protocols: Protocols, text: string): JudgedGame {
   const protocol = protocolIn(protocols, read.record.header);
   if (!isTeachable(protocol)) return { judged, summary: null };
   const { violations } = judged.verdict;
+  const { discussing, splitting } = protocol.teaching;
+  const split = judged.verdict.outcome === 'broken' ? 'split' : null;
   // A host judges only its own games, whose records have every field.
   const { header, events } = read.record as unknown as Pick<FinishedGame, 'header' | 'events'>;
   return {
@@ -38,7 +40,7 @@ export function judgeGame(protocols: Protocols, text: string): JudgedGame {
     summary: {
       ruleBreaks: ruleBreaksOf(protocol.outline, read.record, violations),
       activity: activityIn(protocol, read.record, violations),
-      upset: protocol.teaching.discussing.upsetIn(header, events, judged.verdict)?.kind ?? null,
+      upset: splitting ? split : (discussing.upsetIn(header, events, judged.verdict)?.kind ?? null),
     },
   };
 }

@@ -4,7 +4,7 @@ import { callsLastOrders } from '../../class/decide/plan.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
-import { decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
+import { outlineInPlay, decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
 import { isPaused } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { Outline } from '../../game/outline.ts';
@@ -18,6 +18,7 @@ import { isSameJson } from '../../wire/json-patch.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { isSeatedByCompany, placesOf, settingsIn } from '../../class/state/seating.ts';
 import type { RoomSettings } from '../../room/settings.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 /** A value that matches no token's hash. */
 const NOBODY = '';
@@ -114,7 +115,8 @@ export class ClassRooms {
     const { outline } = meetingProtocol(this.#deps.protocols, state);
     const settings = settingsFor(outline, state, code);
     const { armies, protocol } = room.state.settings;
-    if (armies !== settings.armies || protocol !== settings.protocol) {
+    const playsCampaign = protocolIn(this.#deps.protocols, room.state.settings).outline.campaignOf === outline.id;
+    if (armies !== settings.armies || (protocol !== settings.protocol && !playsCampaign)) {
       // A company that has grown or shrunk keeps its mission, and whatever else was set for its room.
       const isResized =
         protocol === settings.protocol &&
@@ -198,12 +200,12 @@ export class ClassRooms {
     const after = classControl.session;
     const set = state.missions.get(code);
     if (set?.after === after) {
-      await classControl.beginMission(set);
+      await classControl.beginMission(outlineInPlay(this.#deps.protocols, state), set);
       return;
     }
     const present = [...decided.students.keys()].filter((student) => this.#presence.whereabouts(student).is === 'here');
     const command = { type: 'next-mission', room: code, after, present } as const;
-    if (decideNextMission(outline, decided, command).length > 0) this.#log.runInternal(command);
+    if (decideNextMission(this.#deps.protocols, decided, command).length > 0) this.#log.runInternal(command);
   }
 
   /**

@@ -24,6 +24,7 @@ import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { AdmissionRequests } from '../base/admission-requests.ts';
 import { protocolField } from '../../game/protocol-id.ts';
+import { outlineInPlay } from '../../class/steps/missions.ts';
 
 /** What the views are built from. */
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
@@ -68,6 +69,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     locked: state.locked,
     ...(state.rehearsal && { rehearsal: state.rehearsal }),
     settings: state.settings,
+    ...(outlineInPlay(protocols, state).noRedSeat && { noRedSeat: true }),
     // Every change rebuilds this list, and `assign` is several times faster than a spread.
     students: [...state.students].map(([student, { place }]) =>
       Object.assign(

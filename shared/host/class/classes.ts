@@ -13,6 +13,7 @@ import { readNames } from './class-names.ts';
 import { Classroom, type ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
+import { subjectsAmong } from '../../game/outline.ts';
 
 type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code'>;
 
@@ -41,7 +42,7 @@ export class Classes extends Registry<Classroom> {
     plan?: readonly StoredStep[],
     rehearsal?: boolean,
   ): Promise<Classroom | Refused> {
-    const protocol = findProtocol(this.#deps.protocols, chosen?.room ?? {});
+    const protocol = findProtocol(subjectsAmong(this.#deps.protocols), chosen?.room ?? {});
     if (protocol === undefined) return refused('not-offered');
     const settings = chosen ?? { room: defaultSettings(protocol.outline), leftovers: 'bots' };
     const opened = await this.#opened.once(link, async () =>

@@ -1,5 +1,5 @@
 /** Reads the games of the current meeting, and draws up the shortlist of a discussion. */
-import { meetingProtocol } from '../../class/protocol.ts';
+import { markedAs, type ClassProtocol, meetingProtocol } from '../../class/protocol.ts';
 import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
 import type { Opening, Subject } from '../../class/model/discussion.ts';
 import { workIn } from '../../class/model/evidence.ts';
@@ -21,12 +21,13 @@ import { highlightedIn, type ShortlistEntry } from '../../class/questions/discus
 import type { ClassState, Played } from '../../class/model/state.ts';
 import type { GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
-import { protocolIdOf } from '../../game/protocol-id.ts';
+import { protocolIn, protocolIdOf } from '../../game/protocol-id.ts';
 import { sightsIn } from '../../room/state.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
+import { splitId } from '../../judge/instances.ts';
 
 type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'log' | 'verdicts'>;
 
@@ -46,7 +47,7 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
       const game = await readGame(deps, state, entry.origin?.session);
       return {
         ...(await withPartners(deps, state, entry)),
-        game: game && { room: game.room, night: game.header.mission ?? null, verdict: game.verdict },
+        game: game && { room: game.room, night: game.night, verdict: game.verdict },
       };
     }),
   );
@@ -61,7 +62,7 @@ export async function chosenSubject(deps: Deps, state: ClassState): Promise<Open
   const game = await readGame(deps, state, origin?.session);
   if (origin === null || game === null) return { question, origin };
   const { header, events, verdict } = game;
-  const points = meetingProtocol(deps.protocols, state).teaching.discussing.pointsIn({ header, events }, verdict);
+  const points = game.protocol.teaching.discussing.pointsIn({ header, events }, verdict);
   return { question, origin, film: filmAround(origin, points) };
 }
 
@@ -144,16 +145,18 @@ async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<reado
     let size = 0;
     for (const session of kinds.flatMap((kind) => sessions.filter((one) => upsets.get(one) === kind))) {
       if (size > MAX_EVENTS) break;
-      const game = await readGame(deps, state, session);
-      if (game === null || protocolIdOf(game.header) !== protocolIdOf(settings.room)) continue;
-      const students = members.get(game.room) ?? new Map<string, string>();
-      const stopped = stops.filter(({ source }) => source.session === session);
-      try {
-        candidates.set(session, candidatesIn(meetingProtocol(deps.protocols, state), { ...game, students, stopped }));
-      } catch (error) {
-        logged(deps, state, session)(error);
+      for (const game of await gamesIn(deps, state, session)) {
+        if (protocolIdOf(game.header) !== protocolIdOf(settings.room)) continue;
+        const students = members.get(game.room) ?? new Map<string, string>();
+        const stopped = stops.filter(({ source }) => source.session === game.session);
+        try {
+          const found = candidatesIn(game.protocol, { ...game, students, stopped });
+          candidates.set(session, [...(candidates.get(session) ?? []), ...found]);
+        } catch (error) {
+          logged(deps, state, session)(error);
+        }
+        size += game.events.length;
       }
-      size += game.events.length;
     }
   }
   return sessions.flatMap((session) => candidates.get(session) ?? []);
@@ -167,29 +170,52 @@ function logged({ log }: Deps, { code }: ClassState, session: string) {
   };
 }
 
-type Game = Omit<FinishedGame, 'students' | 'stopped'>;
-
-/** Null for a game that is gone, or that is still running, because its letters are still secret. */
-async function readGame(deps: Deps, state: ClassState, session: string | undefined): Promise<Game | null> {
-  const played = session === undefined ? null : findGame(state, session);
-  return played && finishedGame(deps, played).catch(logged(deps, state, played.session));
+interface Game extends Omit<FinishedGame, 'students' | 'stopped'> {
+  readonly protocol: ClassProtocol;
+  /** Null outside missions. */
+  readonly night: number | null;
 }
 
-async function finishedGame({ store, clock, verdicts }: Deps, { session, room }: Played): Promise<Game | null> {
+/** `id` names a session, or one of its instances. */
+async function readGame(deps: Deps, state: ClassState, id: string | undefined): Promise<Game | null> {
+  const games = id === undefined ? [] : await gamesIn(deps, state, splitId(id).game);
+  return games.find(({ session }) => session === id) ?? null;
+}
+
+/** A session's game, or each of its instances. Empty if it is gone, or still running, because its letters are still secret. */
+async function gamesIn(deps: Deps, state: ClassState, session: string): Promise<readonly Game[]> {
+  const played = findGame(state, session);
+  return (played && (await finishedGames(deps, played).catch(logged(deps, state, session)))) ?? [];
+}
+
+async function finishedGames(
+  { protocols, store, clock, verdicts }: Deps,
+  { session, room }: Played,
+): Promise<readonly Game[]> {
   const [top, ...lines] = (await store.read(sessionStream(session))).flatMap((stretch) => stretch.lines);
   const events: GameEvent[] = [];
   await inSteps(lines, clock, (line) => events.push(JSON.parse(line) as GameEvent));
-  if (top === undefined || events.at(-1)?.type !== 'ended') return null;
+  if (top === undefined || events.at(-1)?.type !== 'ended') return [];
   const verdict = (await verdicts.on(session))?.verdict;
-  return verdict === undefined ? null : { session, room, header: JSON.parse(top) as GameHeader, events, verdict };
+  if (verdict === undefined) return [];
+  const header = JSON.parse(top) as GameHeader;
+  const protocol = markedAs(protocols, header);
+  const whole = { session, room, header, events, verdict, protocol, night: header.mission ?? null };
+  const { splitting } = protocol.teaching;
+  if (splitting === undefined) return [whole];
+  const own = splitting.verdictsIn(verdict);
+  return protocolIn(protocols, header)
+    .instances(whole)
+    .map((record, i) => ({ ...whole, ...record, session: record.header.id, verdict: own[i] }) as Game);
 }
 
 /** A record names one player for each seat, but a partner on that seat made the move too. */
 async function withPartners<S extends Subject>(deps: Deps, { played, members }: ClassState, subject: S): Promise<S> {
   const { origin } = subject;
-  const room = played.find(({ session }) => session === origin?.session)?.room;
+  const { game } = splitId(origin?.session ?? '');
+  const room = played.find(({ session }) => session === game)?.room;
   if (origin === null || room === undefined || origin.students.length === 0) return subject;
-  const during = await roomAsOfGame(deps, room, origin.session).catch(() => null);
+  const during = await roomAsOfGame(deps, room, game).catch(() => null);
   const partners = [...(during === null ? [] : sightsIn(during))].flatMap(([member, sight]) =>
     sight === origin.seat ? (members.get(room)?.get(member) ?? []) : [],
   );

@@ -2,7 +2,7 @@
 import { activityByStudent } from '../../class/marks/activity-by-person.ts';
 import { hasEvidence, workIn, type Scope } from '../../class/model/evidence.ts';
 import type { EvidenceEvent } from '../../class/model/events.ts';
-import { evidenceIn, type PersonInGame } from '../../class/marks/game-evidence.ts';
+import { evidenceIn, evidenceInMeeting, type PersonInGame } from '../../class/marks/game-evidence.ts';
 import { isGradedByTicket } from '../../class/state/meetings.ts';
 import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
 import type { SessionRecord } from '../../game/record.ts';
@@ -78,8 +78,8 @@ export class GameMarker {
     const students = members.get(room.code) ?? new Map<Member, string>();
     const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(this.#deps.protocols, id));
     const decisions = lesson === null ? null : (lesson.decisions ?? []);
-    const protocol = protocolIn(this.#deps.protocols, record.header);
-    const observed = [...evidenceIn(protocol, record, room.aids, decisions)].flatMap(([member, { evidence }]) => {
+    const byMember = evidenceInMeeting(this.#deps.protocols, record, room.aids, decisions);
+    const observed = [...byMember].flatMap(([member, evidence]) => {
       const who = students.get(member);
       return who === undefined || evidence.length === 0 ? [] : [{ type: 'observed', scope, who, evidence } as const];
     });

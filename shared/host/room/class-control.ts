@@ -11,6 +11,8 @@ import type { Refused } from '../../wire/refusal.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
+import type { Outline } from '../../game/outline.ts';
+import { protocolIn } from '../../game/protocol-id.ts';
 
 interface ControlCallbacks {
   readonly isStalled: () => boolean;
@@ -78,11 +80,12 @@ export class ClassControl {
   }
 
   /** Starts a mission with bots on the empty seats. */
-  async beginMission({ number, campaign }: MissionSet): Promise<void> {
-    const { outline, hosting } = this.#pending.protocol;
+  async beginMission(outline: Outline, set: MissionSet): Promise<void> {
+    const { number, campaign } = set;
+    const { hosting } = protocolIn(this.#deps.protocols, { protocol: outline.id });
     const { armies } = this.#pending.state.settings;
     const ladder = campaign ? undefined : hosting.missionSettings?.(number, armies);
-    this.settle(ladder ?? campaignSettings(outline, armies, number));
+    this.settle(ladder ?? campaignSettings(outline, armies, number, set));
     await this.begin(this.#deps.ids.session());
   }
 

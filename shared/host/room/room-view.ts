@@ -152,6 +152,7 @@ function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, view
     night: number,
     length,
     nights,
+    ...(state.total && outline.campaignOf !== undefined && { total: state.total }),
     ready,
     reactions: Object.fromEntries(reactions),
     next: isPlaying || state.class !== null ? null : (nextLineup(outline, state).places.get(viewer) ?? null),

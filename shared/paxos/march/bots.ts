@@ -26,6 +26,8 @@ export interface Way {
   /** A general answers the nearest fort first, and not the oldest letter. */
   readonly triage: boolean;
   readonly horse: boolean;
+  /** An officer goes for the citadel with any messengers to spare, and not only once the army has reached it. */
+  readonly races?: true;
   /** The seats in which people play. Officers prefer to write to them. */
   readonly people: readonly Seat[];
 }
@@ -101,12 +103,12 @@ function officerMove(view: MarchView, now: number, way: Way): MarchMove | null {
   return null;
 }
 
-function isOurs(view: MarchView, page: Page, now: number, { takeOver }: Way): boolean {
+function isOurs(view: MarchView, page: Page, now: number, { takeOver, races }: Way): boolean {
   const { header, seat, pages } = view;
   const { fort, signal, ballot } = page;
   const owner = ownerOf(header, fort);
   const wait = takeOver * LEEWAY[header.march.clock];
-  if (owner === null) return ballot !== null || gapIn(view) === page;
+  if (owner === null) return races === true || ballot !== null || gapIn(view) === page;
   if (signal?.say === 'mine' && signal.by === seat) return true;
   const isClaimed = signal?.say === 'mine' && now - signal.at < wait;
   if (ballot !== null) return !isClaimed || ballot.value !== null;

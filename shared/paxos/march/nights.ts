@@ -2,7 +2,7 @@
 import { Dice } from '../../game/dice.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../../game/network.ts';
 import { acceptorsOf, proposersOf, type Seat } from '../../game/seats.ts';
-import { FEWEST_WITH_RED } from '../../room/campaign.ts';
+import { newRoad, FEWEST_WITH_RED } from '../../room/campaign.ts';
 import type { DealtNight, NightTable } from '../../room/hosting.ts';
 import { fortsOf, HERALDS_MS, LEEWAY, MOST_FORTS, type MarchRules, type Plot } from './header.ts';
 import { outline, type NightId, type Settings } from './outline.ts';
@@ -28,11 +28,6 @@ function lengthOf(night: NightId, armies: number): Pick<MarchRules, 'forts' | 'g
       return { forts: MOST_FORTS, goals: [4, 8] };
   }
 }
-
-/** No two of these look alike, and without vowels they spell no word. */
-const ROAD_LETTERS = [...'BCDFGHJKMNPQRSTVWXZ'];
-
-export const newRoad = (dice: Dice): string => Array.from({ length: 5 }, () => dice.pick(ROAD_LETTERS)).join('');
 
 /** `secret` decides what a known road must not give away. */
 export function dealNight(table: NightTable, secret: Dice): DealtNight & Plot {

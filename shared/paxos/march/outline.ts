@@ -2,6 +2,7 @@ import type { Outline } from '../../game/outline.ts';
 import { seatsOf } from '../../game/seats.ts';
 import type { SettingsOf } from '../../game/setting-table.ts';
 import { RULES } from '../rules.ts';
+import { CLOCKS } from '../../room/campaign.ts';
 
 export const outline = {
   id: 'march',
@@ -12,7 +13,7 @@ export const outline = {
   nights: ['first', 'road', 'storm', 'raids', 'turncoat'],
   noRedSeat: true,
   settings: {
-    clock: { is: ['brisk', 'relaxed', 'none'], fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
+    clock: { is: CLOCKS, fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
     /** The seed that friends pass on. Left out: a new one for each march. */
     road: { is: /^[A-Z0-9]{1,12}$/, label: 'lobby_road', inCampaign: true },
   },

@@ -72,9 +72,7 @@ function leftoversOn({ armies, march }: MarchHeader, dice: Dice): readonly Lefto
     ...dice.shuffled<Leftover>(['half', 'outbid', 'rival']),
     ...dice.shuffled<Leftover>(['outbid', 'outbid', 'rival', 'barred', 'barred', 'conflict']),
   ];
-  const conflicts = proposersOf(armies).map((_, i) =>
-    dice.pick([i + 1, i + 1 + armies]),
-  );
+  const conflicts = proposersOf(armies).map((_, i) => dice.pick([i + 1, i + 1 + armies]));
   return fortsOf(march).map((fort) => (conflicts.includes(fort) ? 'conflict' : (others.shift() ?? 'half')));
 }
 

@@ -1,4 +1,4 @@
-/** A class plays a campaign of Paxos, with simulated students over the wire. */
+/** An older client's class plays Paxos's old campaign, with simulated students over the wire. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSimulatedClass } from '../../../bench/support/simulated-class.ts';
 import { readRecord } from '../../../shared/judge/judge.ts';

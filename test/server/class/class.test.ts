@@ -5,7 +5,7 @@ import { LONGEST_NAME, MOST_NAMES } from '../../../shared/room/names.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
+import { instructorAt, LiveStudent, studentsAt, LiveInstructor } from '../../support/live-class.ts';
 import { listed } from '../../support/listed.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 
@@ -271,4 +271,19 @@ test('the desk sees what rule stops a student again and again, and nobody else d
   expect(await one?.request('stuck', { on: null })).toEqual({ ok: true });
   await instructor.until(() => stuck()[0] === undefined, 'the student to get on');
   expect(await instructor.request('stuck', { on })).toMatchObject({ code: 'not-student' });
+});
+
+test.each([
+  [4, 'paxos'],
+  [6, 'paxos'],
+  [7, 'march'],
+])('the missions that a version-%i client starts play %s', async (version, protocol) => {
+  const older = new LiveInstructor(server.origin, 'older', { version });
+  const [student] = await studentsAt(server, await older.openClass(), 1);
+  await older.rule({ type: 'set-steps', steps: ['arrive', 'missions'].map((kind) => ({ kind, minutes: null })) });
+  await older.rule({ type: 'go', from: 0, to: 1 });
+  await student.enterRoom();
+  await student.until(() => student.room?.phase === 'playing', 'the first night');
+  expect(student.room).toMatchObject({ protocol, campaign: { night: 1 } });
+  older.close();
 });

@@ -1,0 +1,28 @@
+<script lang="ts">
+  import { armyOf } from '../../../../shared/game/seats.ts';
+  import { ownerOf } from '../../../../shared/paxos/march/header.ts';
+  import { runOf } from '../../../../shared/paxos/march/referee.ts';
+  import { m } from '../../../i18n/generated/messages.js';
+  import { tileOf } from '../replay/tiles.ts';
+  import Road from '../Road.svelte';
+  import { fortName } from '../words.ts';
+  import type { Reading } from './room-reader.ts';
+
+  /** A room's road on its card. Each fort has the emblem of the officer who starts with it. */
+  let { reading }: { reading: Reading } = $props();
+
+  const ICONS = { taken: 'check', split: 'warn', routed: 'close', chosen: 'attack', open: undefined } as const;
+
+  const tiles = $derived(
+    reading.statuses.map((status, i) => {
+      const owner = ownerOf(reading, i + 1);
+      return {
+        ...tileOf(fortName(reading.march, i + 1), status, owner === null ? 0 : armyOf(owner)),
+        note: '',
+        icon: ICONS[status],
+      };
+    }),
+  );
+</script>
+
+<Road label={m.fort_all()} {tiles} run={runOf(reading.statuses)} />

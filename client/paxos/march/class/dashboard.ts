@@ -1,0 +1,28 @@
+/** The march on the instructor's dashboard. Its meeting is one on Paxos. */
+import { runOf } from '../../../../shared/paxos/march/referee.ts';
+import type { DashboardPart } from '../../../class/protocol-parts.ts';
+import { m } from '../../../i18n/generated/messages.js';
+import { formatGameTime } from '../../../words/events.ts';
+import paxos from '../../class/dashboard.ts';
+import { fortName } from '../words.ts';
+import picture from './CardRoad.svelte';
+import { newReader, type Reading } from './room-reader.ts';
+
+const dashboard: DashboardPart<Reading> = {
+  ...paxos,
+  lecture: { ...paxos.lecture, task: () => [m.wall_march(), m.wall_march_rule()] },
+  rooms: {
+    newReader,
+    picture,
+    undone: paxos.rooms.undone,
+    outcomeWords: ({ statuses }) => m.board_forts({ taken: runOf(statuses), of: statuses.length }),
+    lineWords({ statuses, march, since }, _, now) {
+      const gap = runOf(statuses) + 1;
+      return gap > march.forts
+        ? ''
+        : m.board_line_gap({ fort: fortName(march, gap), time: formatGameTime(now - since) });
+    },
+  },
+};
+
+export default dashboard;
