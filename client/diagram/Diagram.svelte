@@ -140,7 +140,9 @@
     const seating = seatingTime(seen);
     return seen.slice(Math.max(from, to - LISTED), to).flatMap(({ event }) => {
       const words = eventWords(part.words, event, find, seating);
-      return words === null ? [] : [{ seq: event.seq, words: `${formatGameTime(event.at)} ${words}` }];
+      return words === null
+        ? []
+        : [{ key: `${event.seq} ${event.type}`, words: `${formatGameTime(event.at)} ${words}` }];
     });
   });
 
@@ -326,7 +328,7 @@
   <Soon>
     <section class="hidden" aria-label={m.diagram_events()}>
       <ol>
-        {#each listed as { seq: event, words } (event)}<li>{words}</li>{/each}
+        {#each listed as { key, words } (key)}<li>{words}</li>{/each}
       </ol>
     </section>
   </Soon>

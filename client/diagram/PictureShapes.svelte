@@ -90,7 +90,9 @@
     {#if picture.vanguard !== undefined && picture.vanguard > picture.edge}
       {@const [width, height] = turned ? [picture.width, picture.vanguard] : [picture.vanguard, picture.height]}
       <rect class="vanguard" {width} {height} />
-      <text class="skipped" x={width - 4} y={height - 8} text-anchor="end">{m.march_vanguard()}</text>
+      <text class="skipped" x={width - 4} y={turned ? picture.edge + 14 : height - 8} text-anchor="end">
+        {m.march_vanguard()}
+      </text>
     {/if}
     <Lanes {picture} until={cursor?.place} />
     {#each picture.folds as { place, skipped, room } (place)}

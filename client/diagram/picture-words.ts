@@ -38,6 +38,7 @@ export function mermaidWords(part: DiagramWithWords): MermaidWords {
     who: part.words.cast.label,
     letter: part.words.letter,
     captured: m.diagram_captured(),
+    vanguard: m.fort_tour_vanguard(),
     walking: m.diagram_walking(),
     mark: (mark) => markTitle(part, mark),
   };

@@ -3,7 +3,7 @@ import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import { PROJECTOR_SPACING, PROJECTOR_EDGE, projectorLanes } from './projector.ts';
 import type { Flight, LineStyle, Mark, SpaceTime } from './space-time.ts';
-import { timeOf } from './time-scale.ts';
+import { timeOfSeq, timeOf } from './time-scale.ts';
 import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';
 import { along, closed, lineTo, type Frame, type Point } from './geometry.ts';
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
@@ -183,7 +183,7 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
     ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail, projected },
     bound: since(state.bound),
     knows: since(state.knowing),
-    ...(state.vanguard !== undefined && { vanguard: along(frame, state.vanguard) }),
+    ...(state.vanguard !== undefined && { vanguard: along(frame, timeOfSeq(state, state.vanguard)) }),
     // The wall does not need to show the skipped time between letters.
     folds: projected ? [] : foldsIn(view, to),
     ...contents(view, to, filter, words, across),

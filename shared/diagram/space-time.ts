@@ -132,7 +132,7 @@ export interface SpaceTime extends TimeScale {
   readonly armies: number;
   /** The officer who wrote first has the lane above. */
   first: Proposer | null;
-  /** At a fort, the drawn time at which the vanguard's part ends. */
+  /** At a fort, the seq of the vanguard's last event. */
   vanguard?: number;
   /** The seats that are the sender or addressee of a letter. */
   readonly active: Set<Seat>;

@@ -41,7 +41,9 @@ test.each(['road', 'storm', 'raids', 'turncoat'])(
         expect(game.track('all').words(seq, cast)).toContain('from the vanguard’s');
       expect(game.account.deeds.filter(({ seq }) => seq < seated)).toEqual([]);
       expect(game.account.armies.filter(({ by }) => by?.startsWith('A'))).toEqual([]);
-      expect(game.session.index.drawing.vanguard).toBeGreaterThan(0);
+      expect(game.session.index.drawing.vanguard).toBe(seated - 1);
+      const standing = game.part.standings(game.session.index);
+      for (const seat of ['P1', 'P2', 'P3']) expect(standing(seat, seated).title).toMatch(/^(The vanguard|no number)$/);
     }
   },
 );

@@ -47,6 +47,23 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
   await lookAround(page, 'night-road');
 });
 
+test('a fort that split can be corrected, exported and tried again', async ({ page }) => {
+  const reader = new Person(page, 'Ann');
+  const buffer = Buffer.from(playedNight('road', { forgetful: true }).text);
+  await page.goto('/judge');
+  await page.setInputFiles('input[type=file]', { name: 'night.jsonl', mimeType: 'text/plain', buffer });
+  await reader
+    .button(/: split/)
+    .first()
+    .click();
+  await reader.button('Show the corrected game').click();
+  await expect(page.locator('#mended rect.vanguard')).toHaveCount(2);
+  await reader.button('Export diagram').click();
+  expect(String(await download(page, /Mermaid/))).toContain('how the vanguard left');
+  await page.goto('/replay/night/retry?as=A1');
+  await expect(page.getByRole('region', { name: /^Move 1 of/ })).toBeVisible();
+});
+
 test('a host watches the forts, and then leads a player through them', async ({ browser, page }) => {
   const host = new Person(page, 'Ms Wu');
   const code = await host.openCampaign();

@@ -32,6 +32,14 @@ test('a fort is closed while its night is on', async () => {
   expect((await wishFor(server, askingAs(host, session), null)).body.code).toBe('record-closed');
 });
 
+test('a latecomer is sent nothing about the forts', async () => {
+  const watcher = await new LivePlayer(server.origin, 'Cem').joinLate(host);
+  await Promise.all([watcher.enter(true), host.enter(true)]);
+  expect(host.log.length).toBeGreaterThan(0);
+  expect(watcher.log).toEqual([]);
+  expect(JSON.stringify(watcher.received)).not.toMatch(/"(taken|seed|letter|floods)"/);
+});
+
 test('afterwards it can be fetched, presented and shared, by those who may have the night', async () => {
   await end();
   const session = `${night}.2`;

@@ -55,9 +55,16 @@ function lookOf(pair: Pair, chosen: readonly Pair[]): Standing['look'] {
   return pair.value === chosen[0]?.value ? 'chosen' : 'conflict';
 }
 
-function officerAt({ header, officers }: SessionIndex, seat: Proposer, seq: number): Standing {
+function officerAt({ header, officers, drawing }: SessionIndex, seat: Proposer, seq: number): Standing {
   const { n, value, promises } = at(officers.get(seat), seq, BLANK_OFFICER);
   if (n === 0) return { title: m.replay_no_number(), look: 'blank' };
+  const left = at(officers.get(seat), Math.min(seq, drawing.vanguard ?? 0), BLANK_OFFICER);
+  if (left.n === n && left.value === value)
+    return {
+      title: m.march_vanguard(),
+      detail: value === null ? ballotLabel(n) : pairSign({ n, value }),
+      look: 'blank',
+    };
   if (value !== null) return { title: m.replay_proposes(), detail: pairSign({ n, value }) };
   const quorum = quorumOf(header.armies);
   const detail = m.replay_promises({ count: Math.min(promises.length, quorum), quorum });
