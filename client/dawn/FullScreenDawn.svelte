@@ -1,11 +1,10 @@
 <script lang="ts">
-  import type { ComponentProps } from 'svelte';
+  import type { Snippet } from 'svelte';
   import { keyOf } from '../browser/keyboard.ts';
   import { m } from '../i18n/generated/messages.js';
-  import DawnFilm from './DawnFilm.svelte';
 
   /** The film on a player's own screen. It covers the page until it ends or is skipped. */
-  let film: Omit<ComponentProps<typeof DawnFilm>, 'children'> & { onend: () => void } = $props();
+  let { onend, film }: { onend: () => void; film: Snippet<[skip: Snippet]> } = $props();
 
   let cover: HTMLElement;
   // The film has the focus, and not its button, so that a key meant for the desk doesn't skip it.
@@ -13,16 +12,16 @@
 
   /** A control behind the film must not have the focus unseen. */
   function reveal({ target }: FocusEvent): void {
-    if (target instanceof Node && !cover.contains(target) && !target.contains(cover)) film.onend();
+    if (target instanceof Node && !cover.contains(target) && !target.contains(cover)) onend();
   }
 </script>
 
-<svelte:window onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && film.onend()} onfocusin={reveal} />
+<svelte:window onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && onend()} onfocusin={reveal} />
+
+{#snippet skip()}<button class="button plain" onclick={onend}>{m.puzzle_film_skip()}</button>{/snippet}
 
 <div class="cover no-outline screen-only" tabindex="-1" bind:this={cover}>
-  <DawnFilm {...film}>
-    <button class="button plain" onclick={film.onend}>{m.puzzle_film_skip()}</button>
-  </DawnFilm>
+  {@render film(skip)}
 </div>
 
 <style>

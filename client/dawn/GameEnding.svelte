@@ -3,13 +3,13 @@
   import type { Setting } from '../../shared/game/header.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { pageProtocol } from '../protocol.ts';
   import GameBoard from '../replay/GameBoard.svelte';
   import { replayOf } from '../replay/replay-part.ts';
   import type { Headline } from '../words/protocol-words.ts';
+  import CreditList from './CreditList.svelte';
   import ResultHeader from './ResultHeader.svelte';
   import type { Story } from '../replay/story.ts';
   import TeamStars from './TeamStars.svelte';
@@ -47,19 +47,9 @@
     {#if cause.length > 0}
       <p class="cause breaks">{cause.map(cast.sentence).join(' ')}</p>
     {/if}
-    {#if isScored}<TeamStars stars={story.stars} />{/if}
-    {#if isScored && story.credits.length > 0}
-      <ul class="credits stack-1" aria-label={m.dawn_credits()}>
-        {#each story.credits as { seat, who, words, isOwn }, i (i)}
-          <li class="row-2">
-            <Badge {seat} />
-            <p class="breaks small">
-              {#if isOwn}<b>{m.dawn_credit_own({ words })}</b>
-              {:else}<b>{cast.sentence(who)}</b> {m.dawn_sentence({ words })}{/if}
-            </p>
-          </li>
-        {/each}
-      </ul>
+    {#if isScored}
+      <TeamStars stars={story.stars} />
+      <CreditList credits={story.credits} />
     {/if}
     {@render lead()}
   </div>
@@ -90,13 +80,6 @@
   .cause {
     font-size: var(--text-3);
     line-height: 1.3;
-  }
-  .credits :global(.badge) {
-    width: 1.75rem;
-    height: 1.75rem;
-  }
-  .credits p {
-    line-height: 1.2;
   }
   .screen {
     height: 24rem;

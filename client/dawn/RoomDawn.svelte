@@ -18,8 +18,10 @@
   import type { FullSession } from '../replay/open-session.ts';
   import { replayOf } from '../replay/replay-part.ts';
   import { commanderOf, peopleIn, placeIn } from '../room/players-of.ts';
+  import { openFort } from '../room/open-replay.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../words/protocol-words.ts';
+  import DawnFilm from './DawnFilm.svelte';
   import FullScreenDawn from './FullScreenDawn.svelte';
   import GameEnding from './GameEnding.svelte';
   import { asRed, type Story } from '../replay/story.ts';
@@ -43,7 +45,7 @@
   let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
 
   const protocol = pageProtocol();
-  const { lessons, ending: Debrief } = protocol;
+  const { lessons, road, ending: Debrief } = protocol;
   const cast = castHere();
   const { session, header } = $derived(played);
   const lesson = $derived(lessonPlayed(lessons, view));
@@ -67,7 +69,16 @@
   let filming = $state(untrack(() => since < LONGEST_FILM && !prefersReducedMotion.current && !watched.has(session)));
   let judgement = $state<string | null>(null);
   $effect(() => {
-    if (!filming && judgement !== null) onresult(judgement);
+    const words = road ? story.headline.words : judgement;
+    if (!filming && words !== null) onresult(words);
+  });
+
+  let error = $state<string | null>(null);
+  /** Without the record, a player still has their own view of each fort. */
+  const onopen = $derived.by(() => {
+    if (view.record) return (fort: number) => void openFort(model, session, fort).then((why) => (error = why));
+    const id = model.ownSession;
+    return id === null ? undefined : (fort: number) => (model.replay = { id, seq: 0, fort });
   });
 
   async function showResult(): Promise<void> {
@@ -110,12 +121,21 @@
 {/snippet}
 
 {#if filming}
-  <FullScreenDawn setting={header} {index} story={told} {since} onend={() => void showResult()} />
+  {@const onend = () => void showResult()}
+  <FullScreenDawn {onend}>
+    {#snippet film(skip: Snippet)}
+      {#if road}<road.Film story={told} {since} {onend} children={skip} />
+      {:else}<DawnFilm setting={header} {index} story={told} {since} {onend} children={skip} />{/if}
+    {/snippet}
+  </FullScreenDawn>
 {/if}
 <!-- The result exists during the film, so that a lesson is counted even if the player leaves early. -->
 <div hidden={filming}>
   <div class="stack-4">
-    {#if lesson === null || Debrief === undefined}
+    {#if road}
+      {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
+      <road.Ending {story} {onopen}><div class="stack-3 screen-only">{@render next()}</div></road.Ending>
+    {:else if lesson === null || Debrief === undefined}
       {@render layout(story.headline, lead)}
     {:else}
       <Debrief {model} {view} {lesson} {session} {verdict} {game} {story} {layout} {next} />

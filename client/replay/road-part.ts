@@ -2,11 +2,12 @@
  * What a game of many instances supplies to the pages that replay or watch it. They show its road, and each fort as an
  * ordinary game of the protocol that the fort's header names. Forts are numbered from 1.
  */
-import type { Component } from 'svelte';
+import type { Component, Snippet } from 'svelte';
 import type { PlayerHeader, Setting } from '../../shared/game/header.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Referee } from '../../shared/game/state.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
+import type { Story } from './story.ts';
 
 export interface RoadPart {
   /** In the reader's language. */
@@ -15,6 +16,9 @@ export interface RoadPart {
   headerOf(night: PlayerHeader, fort: number): PlayerHeader;
   /** For an event of the record or of a player's log. `all` if every fort's game has it, and null if none has. */
   fortOf(event: { readonly type: string }): number | 'all' | null;
+  /** Dawn's film and result. They are given the story that the protocol's `replay` tells. */
+  readonly Film: Component<{ story: Story; since: number; onend: () => void; children: Snippet }>;
+  readonly Ending: Component<{ story: Story; onopen?: ((fort: number) => void) | undefined; children?: Snippet }>;
   /** How a night ended. */
   readonly Result: Component<{ record: SessionRecord; onopen?: ((fort: number) => void) | undefined }>;
   /** The same, as far as one player knew. */

@@ -1,8 +1,10 @@
 /** All that the march supplies to the page. */
+import { accountOf } from '../../../shared/paxos/march/account.ts';
 import { march } from '../../../shared/paxos/march/index.ts';
 import { definePage } from '../../protocol.ts';
 import dashboard from './class/dashboard.ts';
+import { storyOf } from './dawn/story.ts';
 import table from './table.ts';
 import road from './replay/road.ts';
 
-export default definePage(march, table, { dashboard, road });
+export default definePage(march, table, { dashboard, road, replay: { account: accountOf, story: storyOf } });

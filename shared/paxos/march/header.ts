@@ -73,7 +73,10 @@ export const fortsOf = ({ forts }: Pick<MarchRules, 'forts'>): readonly number[]
   Array.from({ length: forts }, (_, i) => i + 1);
 
 /** The officer who starts with this fort. Null for the first night's citadel, which they all race for. */
-export function ownerOf({ armies, march }: Table, fort: number): Proposer | null {
+export function ownerOf(
+  { armies, march }: { readonly armies: number; readonly march: Pick<MarchRules, 'night' | 'forts'> },
+  fort: number,
+): Proposer | null {
   return march.night === 'first' && fort === march.forts ? null : proposerOf(((fort - 1) % armies) + 1);
 }
 

@@ -3,6 +3,8 @@ import { fortOf } from '../../../../shared/paxos/march/events.ts';
 import { fortNote } from '../../../../shared/paxos/march/fort-game.ts';
 import { fortSetting, fortsOf, type PlayerHeader, type Table } from '../../../../shared/paxos/march/header.ts';
 import { fortName } from '../words.ts';
+import Ending from '../dawn/Ending.svelte';
+import Film from '../dawn/Film.svelte';
 import Known from './Known.svelte';
 import Live from './Live.svelte';
 import Result from './Result.svelte';
@@ -15,6 +17,8 @@ export default {
     fort: fortNote(night.march, fort),
   }),
   fortOf,
+  Film,
+  Ending,
   Result,
   Known,
   Live,

@@ -1,0 +1,118 @@
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { atFort } from '../../../../shared/paxos/march/header.ts';
+  import CreditList from '../../../dawn/CreditList.svelte';
+  import ResultHeader from '../../../dawn/ResultHeader.svelte';
+  import TeamStars from '../../../dawn/TeamStars.svelte';
+  import { m } from '../../../i18n/generated/messages.js';
+  import Badge from '../../../parts/Badge.svelte';
+  import Road from '../Road.svelte';
+  import Banners from './Banners.svelte';
+  import FortSheet from './FortSheet.svelte';
+  import type { NightStory } from './story.ts';
+
+  /** The result of a night: how far the army got, why it stopped, and who did what. */
+  interface Props {
+    story: NightStory;
+    /** Opens a fort's replay. */
+    onopen?: ((fort: number) => void) | undefined;
+    /** What to do next. */
+    children?: Snippet;
+  }
+  let { story, onopen, children }: Props = $props();
+
+  let selected = $state<number | null>(null);
+  const { treason } = $derived(story);
+  const mistakes = $derived(story.charges.filter(({ kind }) => kind === 'mistake'));
+
+  /** The sheet first gives the focus back to its fort. */
+  async function open(fort: number): Promise<void> {
+    selected = null;
+    await tick();
+    onopen?.(fort);
+  }
+</script>
+
+<div class="ending">
+  <div class="stack-3">
+    <ResultHeader headline={story.headline} />
+    <div>
+      <Road
+        label={m.fort_all()}
+        tiles={story.forts.map(({ tile }) => tile)}
+        run={story.taken}
+        onselect={(fort: number) => (selected = fort)}
+        opens
+      />
+      <p class="muted small screen-only">{m.march_dawn_tap()}</p>
+    </div>
+    <p class="cause breaks"><b>{story.halt}</b> {story.why.join(' ')}</p>
+    {#if story.wasted !== null}<p class="muted small">{story.wasted}</p>{/if}
+    <TeamStars stars={story.stars} />
+    {#if treason}
+      <div class="treason row-2">
+        <Badge seat={treason.seat} />
+        <div class="breaks">
+          <h3 class="heading-4">{treason.title}</h3>
+          <p>{treason.lines.join(' ')} <b>{treason.result}</b></p>
+        </div>
+      </div>
+    {/if}
+    <!-- The third star has named the first of them. -->
+    {#if mistakes.length > 1}
+      <h3 class="heading-3">{m.march_dawn_mistakes()}</h3>
+      <ul class="mistakes stack-1 small">
+        {#each mistakes as { words, isOwn, seqs }, i (i)}
+          <li class="breaks" class:own={isOwn}>
+            {words}
+            {seqs.length > 1 ? m.verdict_repeated({ count: seqs.length }) : ''}
+          </li>
+        {/each}
+      </ul>
+    {/if}
+    {#if story.prizes.length > 0}
+      <h3 class="heading-3 breaks">{story.prizes.join(' ')}</h3>
+      <Banners {story} />
+    {/if}
+    <CreditList credits={story.credits} />
+  </div>
+  {@render children?.()}
+</div>
+{#if selected !== null}
+  {@const fort = selected}
+  <FortSheet
+    fort={atFort(story.forts, fort)}
+    onopen={onopen && (() => void open(fort))}
+    onclose={() => (selected = null)}
+  />
+{/if}
+
+<style>
+  .ending {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    gap: var(--s-4) var(--s-6);
+    align-items: start;
+  }
+  .cause {
+    font-size: var(--text-3);
+    line-height: 1.3;
+  }
+  .treason {
+    padding: var(--s-2) var(--s-3);
+    border-left: 4px solid var(--violation);
+    background: var(--violation-soft);
+  }
+  .mistakes {
+    padding-left: var(--s-3);
+    border-left: 4px solid var(--violation);
+  }
+  .own {
+    font-weight: 700;
+  }
+  @media screen and (min-width: 901px) {
+    .ending {
+      grid-auto-flow: column;
+    }
+  }
+</style>

@@ -1,0 +1,20 @@
+/** The timeline of a night's film. It depends only on the verdict, so every phone shows the same moment. */
+
+/** Milliseconds. A long march quickens its step, so that it takes no longer than `MARCH`. */
+const [FOG, STEP, MARCH, HALT, SUSPENSE, REVEAL] = [1500, 1300, 9600, 4500, 2000, 5000];
+
+interface Frame {
+  readonly scene: 'fog' | 'march' | 'halt' | 'suspense' | 'reveal' | 'over';
+  /** How many forts have fallen so far. */
+  readonly run: number;
+}
+
+export function frameAt(elapsed: number, taken: number, hasTurncoat: boolean): Frame {
+  if (elapsed < FOG) return { scene: 'fog', run: 0 };
+  const step = Math.min(STEP, MARCH / taken);
+  const halted = elapsed - FOG - taken * step;
+  if (halted < 0) return { scene: 'march', run: Math.floor((elapsed - FOG) / step) + 1 };
+  if (halted < HALT) return { scene: 'halt', run: taken };
+  if (!hasTurncoat || halted >= HALT + SUSPENSE + REVEAL) return { scene: 'over', run: taken };
+  return { scene: halted < HALT + SUSPENSE ? 'suspense' : 'reveal', run: taken };
+}
