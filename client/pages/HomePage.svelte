@@ -21,14 +21,16 @@
   import NeedsServer from '../parts/NeedsServer.svelte';
   import Page from '../parts/Page.svelte';
   import Soon from '../parts/Soon.svelte';
-  import { goToRoom, readyRoom } from '../browser/navigation.ts';
+  import { goToRoom, searchOf, readyRoom } from '../browser/navigation.ts';
   import BackLinks from '../home/BackLinks.svelte';
   import OptionCard from '../home/OptionCard.svelte';
   import JoinForm from '../home/JoinForm.svelte';
   import OpenClass from '../home/OpenClass.svelte';
   import Story from '../home/Story.svelte';
-  import { protocolIdOf, protocolIn } from '../../shared/game/protocol-id.ts';
+  import { protocolIdOf, protocolIn, type Named } from '../../shared/game/protocol-id.ts';
   import { campaignSettings } from '../../shared/room/campaign.ts';
+  import type { RoomSettings } from '../../shared/room/settings.ts';
+  import { plainCode } from '../../shared/room/typed-text.ts';
   import TextField from '../parts/TextField.svelte';
   import { campaignOutline, subjectsAmong } from '../../shared/game/outline.ts';
 
@@ -38,6 +40,25 @@
   const wide = new MediaQuery('min-width: 1241px', true);
 
   const offered = offeredProtocols();
+
+  /** The road of a friend's link. Null without one. */
+  const linked = $derived(searchOf('road'));
+  const road = $derived(plainCode(linked ?? ''));
+  const isRoad = $derived(
+    offered.some(({ outline }) => {
+      const pattern = outline.settings?.['road']?.is;
+      return pattern instanceof RegExp && pattern.test(road);
+    }),
+  );
+
+  function settingsFor(named: Named): RoomSettings {
+    return campaignSettings(
+      campaignOutline(offered, protocolIn(offered, named).outline),
+      undefined,
+      1,
+      isRoad ? { road } : {},
+    );
+  }
 
   let name = $state(recallName());
   let code = $state(typed);
@@ -64,21 +85,12 @@
   }
 
   const play = (): Promise<void> =>
-    go('play', () =>
-      playWithBots(
-        name.trim() || m.home_player(),
-        'needed',
-        campaignSettings(campaignOutline(offered, protocolIn(offered, { protocol }).outline)),
-      ),
-    );
+    go('play', () => playWithBots(name.trim() || m.home_player(), 'needed', settingsFor(isRoad ? {} : { protocol })));
 
   async function open(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     nameMissing = asksName && name.trim() === '';
-    if (name.trim() !== '')
-      return go('open', () =>
-        openRoom(name, campaignSettings(campaignOutline(offered, protocolIn(offered, {}).outline))),
-      );
+    if (name.trim() !== '') return go('open', () => openRoom(name, settingsFor({})));
     asksName = true;
     await tick();
     document.getElementById('host-name')?.focus();
@@ -87,12 +99,23 @@
 
 <Page title={m.home_title()}>
   <BackLinks />
+  {#if isRoad}
+    <section class="challenge card stack-2 pad-4" aria-labelledby="road-heading">
+      <h2 class="heading-5" id="road-heading">{m.home_road({ road })}</h2>
+      <p>{m.home_road_words()}</p>
+      <div class="wrap-2">
+        {@render playButton()}{#if HAS_SERVER}{@render roomForm()}{/if}
+      </div>
+    </section>
+  {:else if linked !== null}
+    <p class="challenge card fault-text pad-4" role="alert">{m.home_road_wrong()}</p>
+  {/if}
   <section class="hero" aria-labelledby="pitch">
     {#if wide.current}<Valley />{/if}
     <div class="pitch">
       <h1 id="pitch">{m.home_heading()}</h1>
       <p class="lead">{m.home_lead()}</p>
-      <CourseStart primary={code.trim() === ''}><a href="/lessons">{m.home_chapters()}</a></CourseStart>
+      <CourseStart primary={code.trim() === '' && !isRoad}><a href="/lessons">{m.home_chapters()}</a></CourseStart>
     </div>
   </section>
   {#if HAS_SERVER}
@@ -114,43 +137,28 @@
   </section>
   <ul class="options">
     <Soon>
-      <OptionCard title={m.home_alone()} words={m.home_play_words()} picture="play">
-        <div class="protocol">
-          <Choice
-            inline
-            legend={m.lobby_protocol()}
-            options={subjectsAmong(offered).map(({ outline, cast }) => [outline.id, cast.title()])}
-            value={protocol}
-            onchange={(id: string) => (protocol = id)}
-          />
-        </div>
-        <button class="button" aria-disabled={opening !== null} onclick={() => void play()}>{m.home_play()}</button>
-        {@render status('play')}
-      </OptionCard>
-      {#if HAS_SERVER}
-        <OptionCard title={m.home_open()} words={m.home_open_words()} picture="open">
-          <form class="wrap-2" novalidate aria-label={m.home_open()} onsubmit={(event) => void open(event)}>
-            {#if asksName}
-              <TextField
-                id="host-name"
-                label={m.home_open_name()}
-                bind:value={name}
-                error={nameMissing ? m.join_name_missing() : null}
-                maxlength={100}
-                autocomplete="nickname"
-                dir="auto"
-              />
-            {/if}
-            <button class="button" class:primary={asksName} aria-disabled={opening !== null}>
-              {m.home_open_button()}
-            </button>
-          </form>
-          {@render status('open')}
+      {#if !isRoad}
+        <OptionCard title={m.home_alone()} words={m.home_play_words()} picture="play">
+          <div class="protocol">
+            <Choice
+              inline
+              legend={m.lobby_protocol()}
+              options={subjectsAmong(offered).map(({ outline, cast }) => [outline.id, cast.title()])}
+              value={protocol}
+              onchange={(id: string) => (protocol = id)}
+            />
+          </div>
+          {@render playButton()}
         </OptionCard>
-      {:else}
-        <OptionCard title={m.serverless_title()} words={m.serverless_words()} picture="open">
-          <NeedsServer />
-        </OptionCard>
+        {#if HAS_SERVER}
+          <OptionCard title={m.home_open()} words={m.home_open_words()} picture="open">
+            {@render roomForm()}
+          </OptionCard>
+        {:else}
+          <OptionCard title={m.serverless_title()} words={m.serverless_words()} picture="open">
+            <NeedsServer />
+          </OptionCard>
+        {/if}
       {/if}
       <OptionCard title={m.library_door()} words={m.library_door_words()} picture="judge">
         <a class="button" href="/replay">{m.library_door_link()}</a>
@@ -160,6 +168,33 @@
   </ul>
 </Page>
 
+{#snippet playButton()}
+  <button class="button" class:primary={isRoad} aria-disabled={opening !== null} onclick={() => void play()}>
+    {m.home_play()}
+  </button>
+  {@render status('play')}
+{/snippet}
+
+{#snippet roomForm()}
+  <form class="wrap-2" novalidate aria-label={m.home_open()} onsubmit={(event) => void open(event)}>
+    {#if asksName}
+      <TextField
+        id="host-name"
+        label={m.home_open_name()}
+        bind:value={name}
+        error={nameMissing ? m.join_name_missing() : null}
+        maxlength={100}
+        autocomplete="nickname"
+        dir="auto"
+      />
+    {/if}
+    <button class="button" class:primary={asksName} aria-disabled={opening !== null}>
+      {m.home_open_button()}
+    </button>
+  </form>
+  {@render status('open')}
+{/snippet}
+
 {#snippet status(action: Action)}
   <p class="said no-gap" role="status">
     {#if opening === action}{m.home_opening()}{/if}
@@ -168,6 +203,9 @@
 {/snippet}
 
 <style>
+  .challenge {
+    margin: var(--s-4) max(var(--s-4), 50% - 20rem);
+  }
   .hero > :global(.map) {
     width: 100%;
   }

@@ -3,7 +3,7 @@
   import AddressChoice from '../parts/AddressChoice.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';
-  import { Copying } from '../browser/clipboard.svelte.ts';
+  import { canShare, Copying } from '../browser/clipboard.svelte.ts';
   import Icon from '../parts/Icon.svelte';
   import QrCode from '../parts/QrCode.svelte';
 
@@ -22,15 +22,7 @@
   let host = $derived(chosenHost(hosts));
   const address = $derived(joinLink(host, code, 'room'));
 
-  /** A phone opens its share sheet. Browsers have none on plain http. */
-  const canShare = 'share' in navigator && matchMedia('(pointer: coarse)').matches;
-  const action = $derived(canShare ? m.room_share() : m.room_copy());
-
-  async function send(): Promise<void> {
-    // Closing the sheet rejects the promise.
-    if (canShare) await navigator.share({ url: address }).catch(() => undefined);
-    else await copying.copy(address, () => link);
-  }
+  const action = $derived(canShare() ? m.room_share() : m.room_copy());
 </script>
 
 <div class="plate" class:share>
@@ -41,8 +33,13 @@
     <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
     <div class="link">
       <input bind:this={link} readonly value={address} aria-label={m.room_link()} />
-      <button class="button square" aria-label={action} title={action} onclick={() => void send()}>
-        <Icon name={canShare ? 'share' : 'copy'} />
+      <button
+        class="button square"
+        aria-label={action}
+        title={action}
+        onclick={() => void copying.share(address, () => link)}
+      >
+        <Icon name={canShare() ? 'share' : 'copy'} />
       </button>
     </div>
     {#if hosts.length > 1}<div class="line-1-2 below"><AddressChoice {hosts} bind:host /></div>{/if}

@@ -6,6 +6,7 @@
   import NightTrack from './NightTrack.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { isAlone } from '../net/alone-room-code.ts';
+  import BestMarch from './BestMarch.svelte';
   import CodePlate from './CodePlate.svelte';
   import HostDesk from './HostDesk.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
@@ -43,7 +44,12 @@
     <WatcherList {model} {view} />
   </section>
   <div class="desk stack-3">
-    {#if view.campaign !== null}<NightTrack {model} {view} campaign={view.campaign} />{/if}
+    {#if view.campaign !== null}
+      {@const { road, best } = view.campaign}
+      <NightTrack {model} {view} campaign={view.campaign} />
+      {#if road !== undefined}<p class="small">{m.march_road_next({ road })}</p>{/if}
+      <BestMarch {best} />
+    {/if}
     {#if view.you.host}<HostDesk {model} {view} />{:else if !seated}<WaitingFor {model} {view} />{/if}
   </div>
   <div class="more stack-2">
@@ -55,7 +61,7 @@
               {#if HowToPlay !== undefined}<HowToPlay armies={view.armies} />{/if}
             {/snippet}
           </WithProtocol>
-          {#if view.campaign !== null}<p>{m.lobby_rules_campaign()}</p>{/if}
+          {#if view.campaign !== null}<p>{cast.starRules()}</p>{/if}
         </div>
       </Fold>
     {/if}

@@ -8,7 +8,7 @@
   import { openNight } from './open-replay.ts';
   import { nightName } from '../words/nights.ts';
 
-  /** A campaign's nights in a row. A finished night shows its stars, and opens its replay. */
+  /** A campaign's nights in a row. A finished night shows its stars and forts, and opens its replay. */
   let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
 
   const cast = castHere();
@@ -33,6 +33,9 @@
         {:else}<span class="number">{number}</span>{/if}
       </span>
       <span class="name small">{nightName(cast, number)}</span>
+      {#if night?.progress}
+        <b role="img" aria-label={m.fort_progress(night.progress)}>{night.progress.taken}/{night.progress.of}</b>
+      {/if}
       {#if night?.open}
         <span class="replay" aria-hidden="true"><Icon name="play" /></span>
         <button class="bare-button" aria-label={m.campaign_replay({ number })} onclick={() => void replay(night)}

@@ -23,7 +23,9 @@
   const free = $derived(view.seats.filter(({ member, bot }) => member === null && !bot).length);
   const bots = $derived(view.seats.filter(({ member }) => member === null).length);
   const playing = $derived(view.phase === 'playing');
-  const showsRed = $derived(view.red !== null || (view.class === null && view.lesson === null && !playing));
+  const showsRed = $derived(
+    !cast.outline.noRedSeat && (view.red !== null || (view.class === null && view.lesson === null && !playing)),
+  );
   /** The red camp and its seat are centred together, in pixels from the left. */
   const redCamp = $derived(showsRed ? Math.max(40, layout.width / 2 - 150) : layout.width / 2);
   const yourPlace = $derived.by(() => {

@@ -48,6 +48,10 @@ export interface Cast {
   readonly redGoal: () => string;
   /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. Watchers read it too. */
   readonly nights: Readonly<Record<string, readonly [name: () => string, briefing: () => string]>>;
+  /** What earns a night's three stars. */
+  readonly starRules: () => string;
+  /** How a seat plays, for a player who is about to take it unguided. */
+  readonly job?: (seat: Seat) => string;
   /** How the red army should spend its few catches in a campaign. */
   readonly redTip: (armies: number) => string;
 }
@@ -70,6 +74,7 @@ export function defineCast(own: Pick<Cast, 'outline' | 'title'> & Partial<Cast>)
     offstage: () => [],
     redGoal: m.red_goal,
     nights: {},
+    starRules: m.lobby_rules_campaign,
     redTip: () => m.red_night_job(),
     ...own,
   };

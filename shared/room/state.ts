@@ -1,5 +1,6 @@
 /** The state of a room, computed by folding its event log. */
 import type { Seat } from '../game/seats.ts';
+import { bestMarch, type BestMarch } from './best-march.ts';
 import type { Aided, Member, Reply, RoomEvent, Hunch, Reaction, Score } from './events.ts';
 import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
 import type { Outlined } from '../game/outline.ts';
@@ -77,6 +78,8 @@ export interface RoomState {
   readonly held: ReadonlyMap<string, Sight>;
   /** The last nights of the room's campaigns, oldest first. */
   readonly nights: readonly FinishedNight[];
+  /** It outlasts `nights`. Absent until the room has finished a march. */
+  readonly best?: BestMarch;
   /** The hunches of the current or last night. */
   readonly hunches: readonly Hunch[];
   /** Who is ready for the next night. */
@@ -271,10 +274,9 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     }
     case 'scored': {
       const { session, score } = event;
-      return {
-        ...withTotal(room, score),
-        nights: room.nights.map((night) => (night.session === session ? { ...night, score } : night)),
-      };
+      const nights = room.nights.map((night) => (night.session === session ? { ...night, score } : night));
+      const best = bestMarch(room.best, nights, protocolIn(protocols, room.settings).outline.nights?.length ?? 0);
+      return { ...withTotal(room, score), nights, ...(best && { best }) };
     }
     case 'readied': {
       const others = room.ready.filter((member) => member !== event.member);

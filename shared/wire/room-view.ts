@@ -3,6 +3,7 @@ import type { Parent, PlayerHeader } from '../game/header.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { Seat } from '../game/seats.ts';
 import type { Progress, Stars, RuleId } from '../game/verdict.ts';
+import type { BestMarch } from '../room/best-march.ts';
 import type { Member, Reaction } from '../room/events.ts';
 import type { PartView } from '../room/hosting.ts';
 import type { RoomSettings } from '../room/settings.ts';
@@ -110,6 +111,10 @@ export interface CampaignView {
   readonly next: Sight | null;
   /** Milliseconds since the night ended when this view was sent. Null during a night, and after a restart. */
   readonly sinceDawn: number | null;
+  /** The room's best march. Absent until it has finished one, and in any other campaign. */
+  readonly best?: BestMarch;
+  /** The road that the host has chosen. Absent if each march takes a new one, and in a class. */
+  readonly road?: string;
 }
 
 export interface GameView {

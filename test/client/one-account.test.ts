@@ -13,9 +13,12 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { repairedGame } from '../../shared/paxos/replay/repaired-game.ts';
 import { repair } from '../../shared/two-phase-commit/blame.ts';
 import { isProtocolEvent } from '../../shared/two-phase-commit/record.ts';
+import { readRecord } from '../../shared/judge/judge.ts';
+import { randomNight } from '../support/random-night.ts';
+import { seedsFrom } from '../support/seeds.ts';
 import { sloppyGame } from '../support/sloppy-game.ts';
 import { naiveVerdict } from '../two-phase-commit/naive-referee.ts';
-import { castOf, cleanup, paxos, render, twoPhaseCommit } from './support/render.ts';
+import { castOf, cleanup, march, paxos, render, twoPhaseCommit } from './support/render.ts';
 
 afterEach(cleanup);
 
@@ -194,6 +197,60 @@ describe.each([
       const isRaided = record.events.some(({ type }) => type === 'crashed');
       if (isRaided && account.outcome !== 'broken')
         expect(beats.map(({ words }) => words).join(), seed).toContain('raided');
+    }
+  });
+});
+
+describe.each([false, true])('random nights of the march, with slips: %s', (slips) => {
+  const [replay, single] = [replayOf(march), replayOf(paxos)];
+
+  test.each(seedsFrom(1, 120))('seed %i: every page tells the judge’s score, and the gap’s own story', async (seed) => {
+    const { record } = readRecord([march], randomNight(seed, slips).text);
+    const [verdict, index, cast] = [march.judge(record), replay.index(record), namedCast(castOf(record.header))];
+    const { taken, forts } = verdict;
+    const name = ({ seq, rule }) => `${seq} ${rule}`;
+    const wrong = verdict.violations.filter(({ severity }) => /unsafe|belief/.test(severity));
+    const [dawn, sheet] = [surface(march.road.Ending, march), surface(VerdictSheet, march)];
+    const account = replay.account(verdict, index);
+    const gap = march.instances(record)[taken];
+
+    for (const given of [index, null]) {
+      const told = replay.account(verdict, given);
+      const story = replay.story(told, { cast });
+      expect(
+        told.mistakes
+          .flatMap((one) => [one, ...one.sequels])
+          .map(name)
+          .sort(),
+      ).toEqual(wrong.map(name).sort());
+      const pages = [await dawn({ story }), await sheet({ verdict, index: given, under: 2 })];
+      const own = gap && single.story(single.account(paxos.judge(gap), given && single.index(gap)), { cast });
+      for (const { textContent } of pages) {
+        expect(textContent).toContain(`${taken} of ${forts.length} forts`);
+        expect(textContent).toContain(
+          own ? [`${own.headline.words}.`, ...own.cause].map(cast.sentence).join(' ') : 'Nothing could stop',
+        );
+        expect(textContent.includes('fell for nothing')).toBe(
+          forts.slice(taken).some(({ status }) => status === 'taken'),
+        );
+      }
+      const stars = [...pages[0].querySelector('ul').children];
+      expect(stars.map((star) => star.querySelector('.missed') === null)).toEqual(Object.values(march.stars(verdict)));
+      for (const part of [stars[2], pages[1].querySelector('h3')])
+        expect(countIn(part.textContent)).toBe(account.mistakes.length);
+      expect(pages[0].textContent.includes('The turncoat wins')).toBe(
+        verdict.turncoat !== null && taken < verdict.goals[1],
+      );
+    }
+
+    for (const { seat, seq } of account.deeds) {
+      const event = record.events[seq - 1];
+      expect([event.by ?? event.seat, event.at > 0, event.standing]).toEqual([seat, true, undefined]);
+    }
+    const took = (seat) => account.deeds.filter((deed) => deed.type === 'took' && deed.seat === seat).length;
+    expect(verdict.banners.map((_, i) => took(`P${i + 1}`))).toEqual(verdict.banners);
+    for (const { by: seat } of account.mistakes.slice(-1)) {
+      expect(replay.story(account, { cast, seat }).charges.find(({ kind }) => kind === 'mistake').isOwn).toBe(true);
     }
   });
 });

@@ -35,6 +35,11 @@ test.each([1, 2, 3, 4, 6, 7, 10])(
     }
     expect(new Set(room.state.nights.map(({ score }) => score.progress.road)).size).toBe(1);
     expect(world.errors).toEqual([]);
+
+    const taken = room.state.nights.reduce((sum, { score }) => sum + score.progress.taken, 0);
+    await world.restart();
+    const { best } = (await world.host.rooms.find(room.code)).state;
+    expect(best).toMatchObject({ taken, road: scoreIn(room).progress.road, session: room.state.session });
   },
 );
 

@@ -1,4 +1,5 @@
 /** How the march and its nights are named. */
+import { isAcceptor } from '../../../shared/game/seats.ts';
 import { outline } from '../../../shared/paxos/march/outline.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { defineCast } from '../../words/protocol-words.ts';
@@ -6,6 +7,8 @@ import { defineCast } from '../../words/protocol-words.ts';
 export const cast = defineCast({
   outline,
   title: m.march_title,
+  starRules: m.march_rules_stars,
+  job: (seat) => (isAcceptor(seat) ? m.march_council_general() : m.march_council_officer()),
   nights: {
     first: [m.march_night_first, m.march_night_first_words],
     road: [m.march_night_road, m.march_night_road_words],

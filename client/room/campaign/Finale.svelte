@@ -6,13 +6,19 @@
   import { offeredProtocols } from '../../protocol.ts';
   import PersonName from '../PersonName.svelte';
   import PinnedBar from '../PinnedBar.svelte';
+  import Choice from '../../parts/Choice.svelte';
+  import { formatGameTime } from '../../words/events.ts';
+  import { SettingsEditor, settledRoom } from '../settings-editor.svelte.ts';
+  import BestMarch from '../BestMarch.svelte';
+  import JumpLink from './JumpLink.svelte';
+  import ShareRoad from './ShareRoad.svelte';
   import Company from './Company.svelte';
   import NightTrack from '../NightTrack.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
   import { conductOf, type NightConduct } from './conduct.ts';
   import { honoursOf } from './honours.ts';
-  import { rankOf, STARS_A_NIGHT, totalStars } from './score.ts';
+  import { marchSoFar, rankOf, STARS_A_NIGHT, totalStars } from './score.ts';
 
   /** The end of a campaign: the team's score and rank, and an honour for each player. */
   interface Props {
@@ -30,6 +36,10 @@
   const most = $derived(STARS_A_NIGHT * campaign.length);
   const rank = $derived(rankOf(stars, most));
   const isJudged = $derived(campaign.nights.every((night) => night.stars !== null));
+  const march = $derived(marchSoFar(campaign.nights));
+  const isBest = $derived(campaign.nights.some(({ session }) => session === campaign.best?.session));
+  const editor = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+  let panel = $state<HTMLElement>();
 
   /** Null while the records are read. They are read again if a class releases them. */
   let records = $state.raw<readonly (NightConduct | null)[] | null>(null);
@@ -46,7 +56,7 @@
   });
 </script>
 
-<section class="card" aria-labelledby={uid}>
+<section class="card no-outline" tabindex="-1" bind:this={panel} aria-labelledby={uid}>
   <header>
     <svg class="sunrise" viewBox="-200 -100 400 100" preserveAspectRatio="xMidYMax slice" aria-hidden="true">
       <g class="sun">
@@ -54,14 +64,19 @@
       </g>
       <path d="M-200 0V-22Q-160 -44 -110 -16T0 -6T110 -18T200 -26V0Z" />
     </svg>
-    <h2 id={uid}>{m.campaign_over()}</h2>
+    <h2 id={uid}>{march === null ? m.campaign_over() : m.march_over()}</h2>
     {#if isJudged}
       <p class="total" role="img" aria-label={m.campaign_total({ stars, most })}>★ {stars}<small>/{most}</small></p>
       <p class="rank">{rank.title}</p>
+      {#if march !== null}<p class="heading-4">
+          {m.march_total({ ...march, time: formatGameTime(march.length) })}
+        </p>{/if}
+      {#if isBest}<p class="best">{m.march_best_new()}</p>{/if}
     {:else}<p role="status">{m.judging_short()}</p>{/if}
   </header>
   <div class="body stack-3">
     <NightTrack {model} {view} {campaign} />
+    {#if !isBest}<BestMarch best={campaign.best} />{/if}
     {#if isJudged}
       <ul aria-label={m.campaign_honours()} aria-busy={records === null}>
         {#each honoursOf(campaign.nights, records ?? []) as { member, name, place, title, reason }, i (member)}
@@ -80,7 +95,25 @@
         {rank.next === null ? m.campaign_again_perfect() : m.campaign_again({ count: rank.next - stars })}
       </p>
     {/if}
-    <PinnedBar><ReadyCheck {model} {view} {campaign} {seconds} /></PinnedBar>
+    {#if march !== null && view.class === null}
+      {@const { road } = campaign}
+      <ShareRoad road={march.road} lan={view.lan} />
+      {#if view.you.host}
+        <Choice
+          legend={m.march_road_choice()}
+          options={[
+            [undefined, m.march_road_new()],
+            [march.road, m.march_road_again()],
+          ]}
+          value={road}
+          onchange={(next: string | undefined) => editor.changeCampaign({ road: next })}
+        />
+      {:else}<p role="status">{road === undefined ? m.march_road_next_new() : m.march_road_next({ road })}</p>{/if}
+    {/if}
+    <PinnedBar>
+      {#if march !== null}<JumpLink to={panel} words={m.march_finale_jump()} />{/if}
+      <ReadyCheck {model} {view} {campaign} {seconds} />
+    </PinnedBar>
     <Company {model} {view} {campaign} />
   </div>
 </section>
@@ -137,6 +170,15 @@
   .rank {
     font: 700 var(--text-5) / 1.2 var(--font-display);
     animation: stamp var(--t-mark) var(--ease) var(--t-mark) backwards;
+  }
+  .best {
+    margin-top: var(--s-2);
+    padding: 0 var(--s-3);
+    border: 3px double;
+    color: var(--lantern);
+    font: 700 var(--text-4) / 1.4 var(--font-display);
+    transform: rotate(-4deg);
+    animation: stamp var(--t-mark) var(--ease) calc(2 * var(--t-mark)) backwards;
   }
   @keyframes stamp {
     from {

@@ -66,7 +66,9 @@ export async function conductIn(protocols: ReplayProtocols, body: StoredBody): P
     const isLucky = account.outcome !== 'broken' && own.some(({ severity }) => severity === 'unsafe');
     return {
       deeds: account.deeds.filter((deed) => deed.seat === seat && isByHand(deed)).map(({ type }) => type),
-      moved: index.events.some((event) => moverOf(event) === seat && isByHand({ seat, seq: event.seq })),
+      moved: index.events.some(
+        (event) => moverOf(event) === seat && !('standing' in event) && isByHand({ seat, seq: event.seq }),
+      ),
       slip: isBlamed ? 'broke' : isLucky ? 'lucky' : own.length > 0 ? 'other' : null,
     };
   }

@@ -38,6 +38,11 @@ const did =
   (...types: readonly string[]) =>
   ({ conduct }: Turn): boolean =>
     conduct?.deeds.some((type) => types.includes(type)) === true;
+/** In a march, a deed can be done many times in a night. */
+const times =
+  (...types: readonly string[]) =>
+  ({ conduct }: Turn): number =>
+    conduct?.deeds.filter((type) => types.includes(type)).length ?? 0;
 
 /** A night whose record is missing may hide a slip. */
 const neverSlipped: Merit = (turns) => {
@@ -49,6 +54,17 @@ const neverSlipped: Merit = (turns) => {
 const MERITS: readonly Merit[] = [
   counting(m.honour_red, m.honour_red_why, (turn) => isRed(turn) && turn.stars?.agreed === false),
   counting(m.honour_broke, m.honour_broke_why, ({ conduct }) => conduct?.slip === 'broke'),
+  counting(m.honour_betrayed, m.honour_betrayed_why, did('betrayed')),
+  counting(m.honour_unmasked, m.honour_unmasked_why, did('unmasked')),
+  counting(m.honour_took, m.honour_took_why, times('took')),
+  counting(m.honour_citadel, m.honour_citadel_why, did('citadel')),
+  counting(m.honour_rescued, m.honour_rescued_why, times('rescued')),
+  counting(m.honour_reported, m.honour_saved_why, times('saved')),
+  counting(m.honour_gate, m.honour_gate_why, times('let-through', 'barred')),
+  counting(m.honour_proved, m.honour_shortcut_why, times('shortcut')),
+  counting(m.honour_voted, m.honour_refused_why, times('refused')),
+  counting(m.honour_galloped, m.honour_galloped_why, times('galloped')),
+  counting(m.honour_general, m.honour_votes_why, times('voted')),
   counting(m.honour_proved, m.honour_proved_why, did('proved')),
   counting(m.honour_gave_up, m.honour_gave_up_why, did('gave-up')),
   counting(m.honour_reported, m.honour_reported_why, did('reported')),

@@ -11,6 +11,14 @@ export function totalStars(nights: readonly Pick<NightView, 'stars'>[]): number 
   return sum(nights.map(({ stars }) => (stars === null ? 0 : countStars(stars))));
 }
 
+/** The totals of a march, and its latest road. Null in any other campaign. */
+export function marchSoFar(nights: readonly NightView[]): NonNullable<NightView['progress']> | null {
+  const all = nights.flatMap(({ progress }) => progress ?? []);
+  const total = (field: 'taken' | 'of' | 'length'): number => sum(all.map((one) => one[field]));
+  const road = all.at(-1)?.road;
+  return road === undefined ? null : { taken: total('taken'), of: total('of'), length: total('length'), road };
+}
+
 /** The least share of the stars for each rank. */
 const RANKS = [
   [1, m.campaign_rank_perfect],

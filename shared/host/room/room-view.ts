@@ -138,6 +138,8 @@ function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, view
   if (!settings.campaign) return null;
   const { outline } = protocolIn(deps.protocols, settings);
   const { round, number, length } = nightOf(outline, settings.mission ?? 1);
+  const { road } = settings as { readonly road?: string };
+  const best = outline.settings?.['road'] && state.best;
   const isPlaying = phase === 'playing';
   const nights = nightsSoFar(outline, state).map(({ session, mission, score, places }) => ({
     session,
@@ -157,5 +159,7 @@ function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, view
     reactions: Object.fromEntries(reactions),
     next: isPlaying || state.class !== null ? null : (nextLineup(outline, state).places.get(viewer) ?? null),
     sinceDawn: isPlaying ? null : missions.sinceDawn,
+    ...(best && { best }),
+    ...(road !== undefined && state.class === null && { road }),
   };
 }

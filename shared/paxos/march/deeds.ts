@@ -1,9 +1,9 @@
 /** What tonight's players did at a fort that deserves a mention. The vanguard earns nothing. */
-import type { Proposer } from '../../game/seats.ts';
+import type { Proposer, Seat } from '../../game/seats.ts';
 import type { Move } from '../../replay/account.ts';
 import { arrivedBy } from '../../replay/letter-trails.ts';
 import type { Account } from '../account/account.ts';
-import { firstProof, type Game } from '../account/ballots.ts';
+import type { Game } from '../account/ballots.ts';
 import { isRequest } from '../letters.ts';
 
 /**
@@ -44,13 +44,15 @@ function conquest(game: Game, owner: Proposer | null): readonly Deed[] {
   const order = game.index.events.find((event) => event.type === 'ordered');
   if (order === undefined) return [];
   const { by: seat, seq } = order;
-  const proof = firstProof(game);
+  const hadProof = (one: Seat): boolean => (game.verdict.knows[one]?.seq ?? Infinity) < seq;
   const types: Deed['type'][] = ['took'];
   if (owner === null) types.push('citadel');
-  else if (owner !== seat && (game.verdict.knows[owner]?.seq ?? Infinity) > seq) types.push('rescued');
-  const isReported =
-    proof?.officer === seat && proof.seq < seq && proof.letters.every(({ kind }) => kind === 'promise');
-  if (isReported && !game.tonight.some(({ officer, proposal }) => officer === seat && proposal)) types.push('shortcut');
+  else if (owner !== seat && !hadProof(owner)) types.push('rescued');
+  const isReported = !game.trails.some(
+    (trail) => trail.letter.kind === 'accepted' && trail.letter.to === seat && arrivedBy(trail, seq),
+  );
+  const hasProposed = game.tonight.some(({ officer, proposal }) => officer === seat && proposal !== null);
+  if (hadProof(seat) && isReported && !hasProposed) types.push('shortcut');
   return types.map((type) => ({ type, seat, seq }));
 }
 

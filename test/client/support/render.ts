@@ -9,7 +9,7 @@ export { OFFERED };
 
 await Promise.all(OFFERED.flatMap(({ table, full }) => [table.load(), full.load()]));
 
-export const [paxos, twoPhaseCommit] = OFFERED.map(({ full }) => full.value);
+export const [paxos, twoPhaseCommit, march] = OFFERED.map(({ full }) => full.value);
 
 export const castOf = (named) => protocolIn(OFFERED, named).cast;
 

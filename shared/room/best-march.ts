@@ -1,0 +1,37 @@
+/** A room's best march: the most forts over all its nights, and then the least time. */
+import type { Score } from './events.ts';
+
+export interface BestMarch {
+  readonly taken: number;
+  readonly of: number;
+  /** In milliseconds of game time. */
+  readonly length: number;
+  /** Null if the host changed the road along the way. */
+  readonly road: string | null;
+  /** Its last night. */
+  readonly session: string;
+}
+
+interface Night {
+  readonly session: string;
+  readonly mission: number;
+  readonly score: Score | null;
+}
+
+/** `count` is the number of nights in a march. A tie leaves the record where it is. */
+export function bestMarch(best: BestMarch | undefined, nights: readonly Night[], count: number): BestMarch | undefined {
+  const marches = nights.flatMap((_, i) => wholeMarch(nights.slice(i, i + count), count) ?? []);
+  return [...(best ? [best] : []), ...marches].sort((a, b) => b.taken - a.taken || a.length - b.length)[0];
+}
+
+/** Null unless these are the nights of one march, from its first to its last, and all are judged. */
+function wholeMarch(nights: readonly Night[], count: number): BestMarch | null {
+  const scores = nights.flatMap(({ session, mission, score }, i) =>
+    score?.progress && (mission - 1) % count === i ? [{ ...score.progress, length: score.length, session }] : [],
+  );
+  const last = scores[count - 1];
+  if (last === undefined) return null;
+  const total = (field: 'taken' | 'of' | 'length'): number => scores.reduce((sum, one) => sum + one[field], 0);
+  const road = scores.every((one) => one.road === last.road) ? last.road : null;
+  return { taken: total('taken'), of: total('of'), length: total('length'), road, session: last.session };
+}
