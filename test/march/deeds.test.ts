@@ -16,8 +16,8 @@ function contest(fort, kinds) {
   }
   function answer(kind) {
     for (const seat of to) {
-      const { pending, pages, received } = night.views[seat];
-      const re = pending.find((id) => received.get(id).letter.kind === kind);
+      const { pending, pages } = night.views[seat];
+      const re = pending.find(({ letter }) => letter.kind === kind).letter.id;
       act(seat, { type: 'answer', re, ...adviceOn(pages[fort - 1].view, re) });
     }
   }
