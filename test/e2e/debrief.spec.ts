@@ -109,7 +109,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
   await test.step('nobody is torn out of a game: it is offered, and the seat’s board is kept', async () => {
     await instructor.tab('Teach');
     await instructor.button('Play again').click();
-    await ann.atTable('P2');
+    await ann.atTable('A1');
     const board = await ann.page.locator('.board').elementHandle();
     await instructor.pastGames();
     await instructor.button(/^Lead the debrief: Meeting 1/).click();

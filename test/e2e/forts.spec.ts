@@ -41,6 +41,9 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
   await page.locator('a[href$="at=40&fort=2"]').click();
   await expect(page.getByText(/^Event 40 of/)).toBeVisible();
 
+  await page.goto('/replay');
+  await expect(page.getByText(/of 12 forts taken in a row/)).toHaveCount(1);
+
   await page.goto('/replay/night?fort=13');
   await expect(page.getByText('This night has no such fort.')).toBeVisible();
   await reader.button('All forts').click();
