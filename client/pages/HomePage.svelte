@@ -41,8 +41,8 @@
 
   const offered = offeredProtocols();
 
-  /** The road of a friend's link. Null without one. */
-  const linked = $derived(searchOf('road'));
+  /** The road of a friend's link. Null without one, and while the build prerenders the page. */
+  const linked = $derived('location' in globalThis ? searchOf('road') : null);
   const road = $derived(plainCode(linked ?? ''));
   const isRoad = $derived(
     offered.some(({ outline }) => {

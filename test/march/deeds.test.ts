@@ -12,7 +12,7 @@ function contest(fort, kinds) {
   const to = ['A1', 'A2'];
   function act(seat, move) {
     expect(night.act(seat, { fort, ...move })).toBeNull();
-    night.wait(2500);
+    night.wait(8000);
   }
   function answer(kind) {
     for (const seat of to) {
