@@ -58,7 +58,7 @@
   {:else if finding.state === 'judged'}
     {#if !finding.extent.ended}<p class="quiet">{m.record_unended()}</p>{/if}
     <WithProtocol of={finding.verdict} full>
-      {#if session?.protocol.road}<session.protocol.road.Result record={session.record} onopen={onreplay} />
+      {#if session?.protocol.road}<session.protocol.road.Result night={session} onopen={onreplay} />
       {:else}<VerdictSheet verdict={finding.verdict} index={session?.index ?? null} under={3} />{/if}
     </WithProtocol>
     <p>

@@ -8,7 +8,6 @@ import type { Story } from '../replay/story.ts';
 import { namedCast } from '../words/named-cast.ts';
 import type { Game } from '../library/games.ts';
 import { library } from '../library/library.ts';
-import { m } from '../i18n/generated/messages.js';
 
 /** Judging a record of more characters would hold up the list, so its card shows only the stored outcome. */
 const LONGEST = 1 << 18;
@@ -32,11 +31,6 @@ export async function storyOfGame(protocols: readonly Offered[], card: Game): Pr
   const names = players.flatMap((one) => (one.place === 'red' || !one.name ? [] : [[one.place, one.name] as const]));
   const red = players.find((one) => one.place === 'red')?.name ?? null;
   const reader = { cast: namedCast(cast, new Map(names)), seat: place === 'red' ? null : place, red, plain };
-  const progress = protocol.progress(verdict);
   // Before the protocol is taught, the referee's findings would mean nothing.
-  return () => ({
-    ...part.story(account, reader),
-    ...(plain && { charges: [] }),
-    ...(progress && { headline: { words: m.fort_progress(progress), won: account.won } }),
-  });
+  return () => ({ ...part.story(account, reader), ...(plain && { charges: [] }) });
 }

@@ -53,7 +53,7 @@
 {:else if fort === null}
   <div class="night page-body stack-4" bind:this={root}>
     {#if session.kind === 'own'}<road.Known log={session.log} {onopen} />
-    {:else}<road.Result record={session.record} {onopen} />{/if}
+    {:else}<road.Result night={session} {onopen} />{/if}
     <div class="wrap-2 screen-only">
       {@render actions?.()}
       {#if session.kind === 'record'}

@@ -8,6 +8,7 @@ import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Referee } from '../../shared/game/state.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { Story } from './story.ts';
+import type { SessionIndex } from '../../shared/replay/session-index.ts';
 
 export interface RoadPart {
   /** In the reader's language. */
@@ -20,7 +21,10 @@ export interface RoadPart {
   readonly Film: Component<{ story: Story; since: number; onend: () => void; children: Snippet }>;
   readonly Ending: Component<{ story: Story; onopen?: ((fort: number) => void) | undefined; children?: Snippet }>;
   /** How a night ended. */
-  readonly Result: Component<{ record: SessionRecord; onopen?: ((fort: number) => void) | undefined }>;
+  readonly Result: Component<{
+    night: { readonly record: SessionRecord; readonly index: SessionIndex };
+    onopen?: ((fort: number) => void) | undefined;
+  }>;
   /** The same, as far as one player knew. */
   readonly Known: Component<{ log: PlayerLog; onopen: (fort: number) => void }>;
   /** The referee changes in place, so it is read through a reactive function. */

@@ -7,6 +7,13 @@ import { Person } from './table/person.ts';
 
 const fort = (page, number) => page.locator(`[data-fort="${number}"]`).filter({ visible: true });
 
+const replayButton = (page) => page.getByRole('dialog').getByRole('button', { name: /^Replay/ });
+
+async function replay(page, number) {
+  await fort(page, number).click();
+  await replayButton(page).click();
+}
+
 async function download(page, name) {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
@@ -23,7 +30,7 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
     mimeType: 'text/plain',
     buffer: Buffer.from(playedNight('turncoat').text),
   });
-  await fort(page, 3).click();
+  await replay(page, 3);
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Crow');
   await page.getByLabel('Fort', { exact: true }).selectOption('Birch');
   await page.reload();
@@ -42,7 +49,7 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
   await expect(page.getByText(/^Event 40 of/)).toBeVisible();
 
   await page.goto('/replay');
-  await expect(page.getByText(/of 12 forts taken in a row/)).toHaveCount(1);
+  await expect(page.getByRole('heading', { name: 'night.jsonl' })).toHaveCount(1);
 
   await page.goto('/replay/night?fort=13');
   await expect(page.getByText('This night has no such fort.')).toBeVisible();
@@ -59,6 +66,7 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
     .button(/: split/)
     .first()
     .click();
+  await replayButton(page).click();
   await reader.button('Show the corrected game').click();
   await expect(page.locator('#mended rect.vanguard')).toHaveCount(2);
   await reader.button('Export diagram').click();
@@ -84,10 +92,10 @@ test('a host watches the forts, and then leads a player through them', async ({ 
   await page.getByRole('heading', { name: 'Game record' }).click();
   await host.button('Lead the debrief').click();
   await expect(page.getByText('1 following')).toBeVisible();
-  await fort(page, 2).click();
+  await replay(page, 2);
   await expect(guest.page.getByRole('region', { name: 'Debrief' })).toContainText('Birch');
   await host.button('All forts').click();
-  await fort(page, 3).click();
+  await replay(page, 3);
   await expect(guest.page.getByRole('region', { name: 'Debrief' })).toContainText('Crow');
   await page.goBack();
 
@@ -95,14 +103,14 @@ test('a host watches the forts, and then leads a player through them', async ({ 
     .button(/replay/i)
     .first()
     .click();
-  await fort(guest.page, 2).click();
+  await replay(guest.page, 2);
   await expect(guest.page.getByLabel('View as')).toBeVisible();
 
   await guest.page.goto('/replay');
   await guest.page.getByRole('link', { name: /0 of 4 forts/ }).click();
   await guest.page.waitForURL(/replay\/./);
   const night = guest.page.url();
-  await fort(guest.page, 2).click();
+  await replay(guest.page, 2);
   await guest.button('Share').click();
   await guest.button('Create link').click();
   await page.goto(await guest.page.getByLabel('Link', { exact: true }).inputValue());

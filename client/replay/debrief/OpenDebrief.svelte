@@ -44,7 +44,7 @@
       {#if road === undefined}{@render present(it.session)}
       {:else}
         {@render above?.()}
-        <div class="night page-body"><road.Result {record} onopen={onfort} /></div>
+        <div class="night page-body"><road.Result night={it.session} onopen={onfort} /></div>
       {/if}
     </WithProtocol>
   {:else}

@@ -16,10 +16,12 @@
     story: NightStory;
     /** Opens a fort's replay. */
     onopen?: ((fort: number) => void) | undefined;
+    /** True if embedded in a page that has its own heading. */
+    within?: boolean;
     /** What to do next. */
     children?: Snippet;
   }
-  let { story, onopen, children }: Props = $props();
+  let { story, onopen, within = false, children }: Props = $props();
 
   let selected = $state<number | null>(null);
   const { treason } = $derived(story);
@@ -35,7 +37,8 @@
 
 <div class="ending">
   <div class="stack-3">
-    <ResultHeader headline={story.headline} />
+    {#if within}<h2 class="heading-5 breaks">{story.headline.words}</h2>
+    {:else}<ResultHeader headline={story.headline} />{/if}
     <div>
       <Road
         label={m.fort_all()}
