@@ -21,7 +21,7 @@
   import NeedsServer from '../parts/NeedsServer.svelte';
   import Page from '../parts/Page.svelte';
   import Soon from '../parts/Soon.svelte';
-  import { goToRoom, searchOf, readyRoom } from '../browser/navigation.ts';
+  import { goToRoom, readyRoom } from '../browser/navigation.ts';
   import BackLinks from '../home/BackLinks.svelte';
   import OptionCard from '../home/OptionCard.svelte';
   import JoinForm from '../home/JoinForm.svelte';
@@ -41,9 +41,9 @@
 
   const offered = offeredProtocols();
 
-  /** The road of a friend's link. Null without one, and while the build prerenders the page. */
-  const linked = $derived('location' in globalThis ? searchOf('road') : null);
-  const road = $derived(plainCode(linked ?? ''));
+  /** The road of a friend's link. Null without one. The page is prerendered without a router. */
+  const linked = new URLSearchParams(location.search).get('road');
+  const road = plainCode(linked ?? '');
   const isRoad = $derived(
     offered.some(({ outline }) => {
       const pattern = outline.settings?.['road']?.is;
