@@ -193,8 +193,8 @@ export interface DeskView {
   /** Missing for a real class. */
   readonly rehearsal?: RehearsalStatus;
   readonly settings: ClassSettings;
-  /** The rooms are marching, so nobody can be moved to the red army. */
-  readonly noRedSeat?: true;
+  /** The rooms are on the march, which limits the armies and has no seat for the red army. */
+  readonly marching?: true;
   readonly students: readonly StudentOfClass[];
   /** Pending requests to rejoin, oldest first. Each student has at most one. */
   readonly claims: readonly ClaimView[];

@@ -65,14 +65,14 @@ test('a new instructor’s link doesn’t change the road', () => {
   expect(nextNight('R2').road).toBe(road);
 });
 
-test('the march takes at most five armies', () => {
-  const room = { ...CLASS_DEFAULTS.room, armies: 7 };
+test('the march takes at least three armies', () => {
+  const room = { ...CLASS_DEFAULTS.room, armies: 2 };
   settle(room);
   teach({ type: 'seat', all: true });
   go(1);
   nextNight('R1');
-  expect(state.settings.room.armies).toBe(5);
-  for (const { place } of state.students.values()) if (place !== null) expect(march.seats(5)).toContain(place.seat);
+  expect(state.settings.room.armies).toBe(3);
+  for (const { place } of state.students.values()) expect(march.seats(3)).toContain(place.seat);
   expect(settle(room)).toBe('not-offered');
 });
 

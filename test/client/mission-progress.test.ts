@@ -28,7 +28,7 @@ describe('missionAdvice', () => {
   });
 });
 
-test('rooms rank by forts, then stars, then time, and one that has finished no night has no rank', () => {
+it('rooms rank by forts, then stars, then time, and one that has finished no night has no rank', () => {
   const totals = [
     [3, 3, 100],
     [4, 1, 200],

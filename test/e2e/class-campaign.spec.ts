@@ -3,7 +3,7 @@ import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, instructorAt, setSpeed, openInstructorLink } from './table/class.ts';
-import { look, PHONE } from './table/look.ts';
+import { look, lookAround, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
 
 const steps = (['arrive', 'missions', 'end'] as const).map((kind) => ({ kind, minutes: 10 }));
@@ -67,7 +67,7 @@ test('a class sees each room’s road and rank, and a latecomer joins people', a
   await expect(card).toContainText('Night 2: The long road');
   await expect(card.getByRole('img', { name: '0 of 3 stars so far' })).toBeVisible();
   await expect(card.getByRole('group', { name: 'All forts' }).getByRole('img')).toHaveCount(12);
-  await look(page, 'mission', 'dashboard');
+  await lookAround(page, 'mission-dashboard');
   await page.goto(`/desk/${code}/wall`);
   await expect(page.getByRole('listitem').filter({ hasText: /Room/ })).toHaveText([
     /^1\s*Room 1 0 forts ☆☆☆ .*Lee/s,
@@ -108,6 +108,11 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await next.click();
   await expect(page.getByText(/night 1, fort \d/).first()).toBeVisible();
   await look(page, 'march', 'shortlist');
+
+  await next.click();
+  await expect(wall.locator('.screen svg').first()).toBeVisible();
+  await look(wall, 'march', 'film');
+  await instructor.rail.getByRole('button', { name: /^Back/ }).click();
 
   await page.getByRole('tab', { name: 'Marks' }).click();
   await page.getByText('Games played').click();

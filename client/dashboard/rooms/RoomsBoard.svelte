@@ -96,7 +96,7 @@
 {#if cards.length === 0}
   <p class="quiet large">{m.board_none()}</p>
 {:else}
-  <ul class="tiles" style:--tile="13.5rem" style:gap="var(--s-3)">
+  <ul class="tiles" style:--tile={view.marching ? '16.5rem' : '13.5rem'} style:gap="var(--s-3)">
     {#each cards as card (card.code)}
       <RoomCard
         {card}
@@ -107,7 +107,7 @@
       />
     {/each}
   </ul>
-  {#if !hidden}<PictureKey setting={view.settings.room} />{/if}
+  {#if !hidden && !view.marching}<PictureKey setting={view.settings.room} />{/if}
 {/if}
 
 <style>

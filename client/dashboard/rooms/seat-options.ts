@@ -61,7 +61,7 @@ export function movesFor(cast: Cast, view: DeskView, { student, place: own }: St
         return { seat, role: 'partner', label: m.desk_beside({ who, name: nameWords(player) }) } as const;
       }),
       { seat: null, role: 'watcher', label: m.desk_watch() } as const,
-      ...(!view.noRedSeat && holder(null, 'red') === undefined
+      ...(!view.marching && holder(null, 'red') === undefined
         ? [{ seat: null, role: 'red', label: m.desk_red() } as const]
         : []),
     ];

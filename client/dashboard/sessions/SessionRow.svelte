@@ -73,8 +73,10 @@
             <p class="line-2"><b>{headline.words}</b><GoalMark isMet={review.isGoalMet} /></p>
             <p class="readable">{cause.map(capitalised).join(' ')}</p>
             {#if !review.isPlain}
-              <p class="readable small" class:fault-text={!stars.clean.earned}>
-                {stars.clean.earned ? m.verdict_mistakes({ count: 0 }) : stars.clean.miss}
+              <!-- A march that took no fort misses the star without a mistake. -->
+              {@const isClean = stars.clean.earned || review.account.mistakes.length === 0}
+              <p class="readable small" class:fault-text={!isClean}>
+                {isClean ? m.verdict_mistakes({ count: 0 }) : stars.clean.miss}
               </p>
             {/if}
           </div>

@@ -22,6 +22,7 @@
   import { FILTERS, fits, groupsOf, rowsOf, type Filter, type Row } from './student-list.ts';
   import StudentDialog from './StudentDialog.svelte';
   import StudentRow from './StudentRow.svelte';
+  import { campaignOutline } from '../../../shared/game/outline.ts';
 
   interface Props {
     model: ClassModel;
@@ -56,6 +57,7 @@
   );
 
   const ARMIES = [2, 3, 4, 5];
+  const fewest = $derived(campaignOutline(protocols, protocol.outline).armies.least);
   const LEFTOVERS = { bots: m.desk_left_bots, pairs: m.desk_left_pairs, watch: m.desk_left_watch };
 
   /** Updated optimistically, so a change can build on one that the server has not confirmed yet. */
@@ -89,7 +91,7 @@
       onchange={({ currentTarget: { value } }) =>
         void settle({ ...settings, room: { ...settings.room, armies: Number(value) } })}
     >
-      {#each ARMIES as armies (armies)}<option value={armies}>
+      {#each ARMIES as armies (armies)}<option value={armies} disabled={view.marching && armies < fewest}>
           {m.desk_armies({ armies, seats: protocol.outline.seats(armies).length })}
         </option>{/each}
     </select>

@@ -69,7 +69,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     locked: state.locked,
     ...(state.rehearsal && { rehearsal: state.rehearsal }),
     settings: state.settings,
-    ...(outlineInPlay(protocols, state).noRedSeat && { noRedSeat: true }),
+    ...(outlineInPlay(protocols, state) !== outline && { marching: true }),
     // Every change rebuilds this list, and `assign` is several times faster than a spread.
     students: [...state.students].map(([student, { place }]) =>
       Object.assign(

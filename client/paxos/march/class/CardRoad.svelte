@@ -25,4 +25,6 @@
   );
 </script>
 
-<Road label={m.fort_all()} {tiles} run={runOf(reading.statuses)} />
+<div style:--fort-text="0.7rem" style:--fort-height="3.25rem">
+  <Road label={m.fort_all()} {tiles} run={runOf(reading.statuses)} />
+</div>
