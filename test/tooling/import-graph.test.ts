@@ -74,7 +74,8 @@ test.each([
 });
 
 /** The seam and each protocol's two bundles gather from many folders, and the past plugs into those that it builds on. */
-const ACROSS_FOLDERS = /^client[/\\]((protocol|registry|(paxos|two-phase-commit)[/\\](index|table))\.ts|compat\b)/;
+const ACROSS_FOLDERS =
+  /^client[/\\]((protocol|registry|(paxos([/\\]march)?|two-phase-commit)[/\\](index|table))\.ts|compat\b)/;
 
 test.each(['client', 'server'])('no circle between the folders of %s/', (tree) => {
   const graph = foldersOf(new Map([...sourcesIn(tree)].filter(([file]) => !ACROSS_FOLDERS.test(file))));

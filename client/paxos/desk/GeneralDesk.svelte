@@ -29,6 +29,8 @@
     sender?: string | undefined;
     heading?: string;
     post?: Snippet;
+    /** Saves the taps that decide nothing: one writes down a whole accept, and an empty page needs no report. */
+    isBrief?: boolean;
     /** Without a letter, these take its place and that of its stamps. */
     instead: Snippet;
     children: Snippet;
@@ -44,6 +46,7 @@
     sender,
     heading,
     post,
+    isBrief = false,
     instead,
     children,
   }: Props = $props();
@@ -58,10 +61,10 @@
     if (letter === null) return { entry: {} };
     const { n } = letter;
     const entry = {
-      ...(drafted('promised') && { promised: n }),
+      ...((drafted('promised') ?? (isBrief && n > notebook.promised && drafted('accepted'))) && { promised: n }),
       ...(drafted('accepted') && letter.kind === 'accept' && { accepted: { n, value: letter.value } }),
     };
-    const report = drafted('report');
+    const report = drafted('report') ?? (isBrief && notebook.accepted === null ? 'nothing' : undefined);
     return report === undefined ? { entry } : { entry, report: report === 'nothing' ? null : notebook.accepted };
   });
   const right = $derived(shown?.type === 'answer' && shown.re === letter?.id ? shown : null);
@@ -137,7 +140,7 @@
       >
         <Row label={m.desk_write()} bare>
           <!-- An accept's number needs writing by itself only if it raises the promise. -->
-          {#if letter.kind === 'prepare' || letter.n > notebook.promised}
+          {#if letter.kind === 'prepare' || (letter.n > notebook.promised && !isBrief)}
             {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}
             {@render token('promised', ballotLabel(letter.n), isDue)}
           {/if}

@@ -26,7 +26,7 @@ export interface Way {
   /** A general answers the nearest fort first, and not the oldest letter. */
   readonly triage: boolean;
   readonly horse: boolean;
-  /** An officer goes for the citadel with any messengers to spare, and not only once the army has reached it. */
+  /** An officer goes for the citadel with any messengers to spare, and not only once their own fort has fallen. */
   readonly races?: true;
   /** The seats in which people play. Officers prefer to write to them. */
   readonly people: readonly Seat[];
@@ -108,7 +108,10 @@ function isOurs(view: MarchView, page: Page, now: number, { takeOver, races }: W
   const { fort, signal, ballot } = page;
   const owner = ownerOf(header, fort);
   const wait = takeOver * LEEWAY[header.march.clock];
-  if (owner === null) return races === true || ballot !== null || gapIn(view) === page;
+  const doneAt = Math.max(
+    ...pages.map(({ order }, i) => (ownerOf(header, i + 1) === seat ? (order?.at ?? Infinity) : 0)),
+  );
+  if (owner === null) return races === true || ballot !== null || doneAt < Infinity;
   if (signal?.say === 'mine' && signal.by === seat) return true;
   const isClaimed = signal?.say === 'mine' && now - signal.at < wait;
   if (ballot !== null) return !isClaimed || ballot.value !== null;
@@ -125,6 +128,8 @@ function isOurs(view: MarchView, page: Page, now: number, { takeOver, races }: W
   }
   const overtakenAt = Math.min(...pages.slice(fort).map(({ order }) => order?.at ?? Infinity));
   const reachedAt = Math.max(0, ...pages.slice(0, fort - 1).map(({ order }) => order?.at ?? Infinity));
+  // An officer with nothing left to do goes after a friend's banner.
+  if (now - Math.max(doneAt, reachedAt) > (wait * turn) / 6) return true;
   const lateSince = Math.min(Math.max(reachedAt - wait / 2, overtakenAt), reachedAt + wait);
   return now - lateSince > wait * (signal?.say === 'help' ? turn / 4 : (turn + 1) / 2);
 }
@@ -176,7 +181,11 @@ function pressOn(view: MarchView, page: Page, { n, value, at, tries }: Ballot, n
   };
   const spare = willing.filter((general) => !granted.includes(general) && !isAwaited(general));
   const missing = quorumOf(armies) - (willing.length - spare.length);
-  if (missing <= 0) return null;
-  const to = way.writesToAll ? spare : spare.slice(0, missing);
+  // A general who calls for help has time for a letter.
+  const { signal } = page;
+  const caller = willing.filter((one) => signal?.by === one && signal.at > at && !granted.includes(one));
+  const needed = missing <= 0 ? [] : way.writesToAll ? spare : spare.slice(0, missing);
+  const to = caller.length > 0 ? caller : needed;
+  if (to.length === 0) return null;
   return value === null ? { type: 'prepare', fort, n, to } : { type: 'accept', fort, n, to, value };
 }

@@ -85,7 +85,14 @@ export function vanguardOf(header: MarchHeader): readonly MarchAct[] {
     const [one, other] = dice.shuffled(TIMES.filter((time) => !wished.includes(time))) as [string, string];
     const low = dice.pick([1, 2, 3].filter((n) => proposerOf(n) !== ownerOf(header, fort)));
     const generals = dice.shuffled(acceptorsOf(armies));
-    const ground = { generals, quorum: quorumOf(armies), low, high: low + 2 * armies, one, other };
+    const ground = {
+      generals,
+      quorum: quorumOf(armies),
+      low,
+      high: low + (2 + ((fort + low) % 3)) * armies,
+      one,
+      other,
+    };
     return play(fort, armies, LEFTOVERS[leftover](ground));
   });
 }

@@ -3,7 +3,7 @@
   import { ownerOf } from '../../../../shared/paxos/march/header.ts';
   import { runOf } from '../../../../shared/paxos/march/referee.ts';
   import { m } from '../../../i18n/generated/messages.js';
-  import { tileOf } from '../replay/tiles.ts';
+  import { tileOf } from '../tiles.ts';
   import Road from '../Road.svelte';
   import { fortName } from '../words.ts';
   import type { Reading } from './room-reader.ts';

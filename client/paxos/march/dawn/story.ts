@@ -11,7 +11,7 @@ import { formatGameTime } from '../../../words/events.ts';
 import { listed } from '../../../words/text.ts';
 import { storyOf as fortStoryOf } from '../../judge/story.ts';
 import { letterLabel } from '../../words/letters.ts';
-import { tileOf } from '../replay/tiles.ts';
+import { tileOf } from '../tiles.ts';
 import type { Tile } from '../Road.svelte';
 import { fortName } from '../words.ts';
 

@@ -4,7 +4,7 @@
   import { m } from '../../../i18n/generated/messages.js';
   import Road from '../Road.svelte';
   import { fortName } from '../words.ts';
-  import { tileOf } from './tiles.ts';
+  import { tileOf } from '../tiles.ts';
 
   /** The road of a running night, for those who may see everything. */
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { armyOf, isAcceptor, proposersOf } from '../../../../shared/game/seats.ts';
+  import { armyOf, proposersOf } from '../../../../shared/game/seats.ts';
   import { gapIn } from '../../../../shared/paxos/march/view.ts';
   import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import Note from '../../../board/Note.svelte';
@@ -55,12 +55,13 @@
       <Icon name="attack" />
       {#each proposersOf(armies) as officer (officer)}
         {@const count = play.view.pages.slice(0, run).filter(({ order }) => order?.by === officer).length}
+        {@const beyond = play.view.pages.slice(run).filter(({ order }) => order?.by === officer).length}
         <span
           class:own={armyOf(officer) === armyOf(play.seat)}
           role="img"
           aria-label={m.march_banners({ who: cast.label(officer), count })}
         >
-          <Badge seat={officer} />{count}
+          <Badge seat={officer} />{count}{#if beyond > 0 && armies === 3}<i>+{beyond}</i>{/if}
         </span>
       {/each}
     </span>
@@ -82,8 +83,9 @@
     {#each shown as { at, words } (`${at} ${words}`)}
       <p class="line">{cast.sentence(words)}</p>
     {:else}
-      <p>{nightBriefing(cast, mission)}</p>
-      {#if guide === null}<p>{isAcceptor(play.seat) ? m.march_job_general() : m.march_job_officer()}</p>{/if}
+      {#if (guide === null || mission === 1) && flood <= 0 && submission.obstacle === null}<p>
+          {nightBriefing(cast, mission)}
+        </p>{/if}
     {/each}
   </div>
   <div class="hidden" role="log" aria-label={m.march_news()}>
@@ -134,6 +136,8 @@
     align-content: start;
     padding: 1px;
     overflow-y: auto;
+    padding-bottom: var(--s-2);
+    mask-image: linear-gradient(to top, transparent, #000 var(--s-2));
     line-height: 1.25;
     overflow-wrap: anywhere;
   }

@@ -36,7 +36,7 @@
   }
   span {
     position: absolute;
-    bottom: 70%;
+    bottom: 35%;
     display: grid;
     margin-left: -0.875rem;
     padding: 3px;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { armyOf } from '../../../../shared/game/seats.ts';
-  import { isRequest } from '../../../../shared/paxos/letters.ts';
+  import type { Reply } from '../../../../shared/paxos/letters.ts';
   import { isVanguards } from '../../../../shared/paxos/march/events.ts';
   import { atFort, REPLACED_MS } from '../../../../shared/paxos/march/header.ts';
   import type { Pending } from '../../../../shared/paxos/march/view.ts';
@@ -14,10 +14,11 @@
   import { Drafts } from '../../../seat/drafts.svelte.ts';
   import Row from '../../../seat/Row.svelte';
   import GeneralDesk from '../../desk/GeneralDesk.svelte';
-  import { ballotLabel, kindWords } from '../../words/letters.ts';
+  import { ballotLabel, faceOf, kindWords } from '../../words/letters.ts';
   import { fortName } from '../words.ts';
   import { letterLine } from './reading.ts';
   import type { AtDesk } from './at-desk.ts';
+  import type { ReplyDraft } from '../../../../shared/paxos/answer.ts';
 
   /** A general's whole inbox, above the usual desk with the notebook open at one fort. */
   interface Props extends AtDesk {
@@ -41,12 +42,22 @@
     return (before = [...kept.slice(0, kept.findLastIndex(Boolean) + 1), ...arrived]);
   });
 
-  /** The last request about this fort that got a reply, which may have been lost. */
+  /** The last reply about this fort, which may have been lost. It can go again if its letter hasn't burnt. */
   const last = $derived.by(() => {
-    const reply = page.view.sent.findLast((one) => 're' in one && !isVanguards(one.re));
-    const letter = reply && 're' in reply ? page.view.received.get(reply.re)?.letter : undefined;
-    return page.order === null && letter !== undefined && isRequest(letter) ? letter : null;
+    const reply = page.view.sent.at(-1);
+    if (page.order !== null || reply === undefined || !('re' in reply)) return null;
+    return page.view.received.has(reply.re) && !isVanguards(reply.re) ? reply : null;
   });
+
+  function repeat(sent: Reply): void {
+    const reply: ReplyDraft =
+      sent.kind === 'promise'
+        ? { kind: 'promise', accepted: sent.accepted }
+        : sent.kind === 'reject'
+          ? { kind: 'reject', promised: sent.promised }
+          : { kind: 'accepted' };
+    answer({ type: 'answer', re: sent.re, entry: {}, reply });
+  }
 
   const rest = $derived(Math.ceil((play.view.horseAt - now) / 1000));
   let isSaddled = $state(false);
@@ -114,6 +125,7 @@
     }}
     {drafts}
     offersSilence
+    isBrief={play.header.level !== 'guided'}
     shown={null}
     onaside={(re: string) => answer({ type: 'answer', re, entry: {}, reply: null })}
     post={horse}
@@ -126,10 +138,10 @@
     <Row label={m.desk_reply()} bare>
       {@render horse()}
       <Stamp
-        title={m.march_again()}
-        detail={name}
+        title={m.desk_resend()}
+        detail={last === null ? '' : m.march_at({ fort: name, what: faceOf(last).title })}
         disabled={last === null}
-        onpress={() => last && onopen({ fort, letter: last, at: now })}
+        onpress={() => last && repeat(last)}
       />
     </Row>
   </GeneralDesk>

@@ -14,6 +14,7 @@
   import { fortName } from '../words.ts';
   import Messengers from './Messengers.svelte';
   import type { AtDesk } from './at-desk.ts';
+  import { stageAt } from './reading.ts';
 
   /** An officer's page for one fort: whom to write to, each general's reply, and the three moves. */
   let { play, submission, fort, now }: AtDesk = $props();
@@ -26,7 +27,14 @@
   const page = $derived({ ...atFort(play.view.pages, fort) });
   const ballot = $derived(page.ballot && { ...page.ballot });
   const replies = $derived([...(ballot?.replies.values() ?? [])]);
-  const n = $derived(newNumber(page));
+  /** A player who has heard of a high promise can skip some numbers. */
+  let raised = $state.raw({ fort: 0, n: 0 });
+  const n = $derived(Math.max(newNumber(page), raised.fort === fort ? raised.n : 0));
+  const stage = $derived(stageAt(play.view, page, now));
+
+  function raise(): void {
+    raised = { fort, n: n < newNumber(page) + 5 * armies ? n + armies : 0 };
+  }
 
   /** Each officer begins with another majority, which spreads the work. */
   const majority = (): readonly Acceptor[] =>
@@ -51,17 +59,12 @@
   function send(number: number, value: string | null, recipients = to): void {
     const home = messengersHome(play.view, now);
     const request = { fort, n: number, to: recipients };
-    if (recipients.length === 0) submission.remind(to.length === 0 ? m.march_pick_generals : m.march_all_answered);
+    if (recipients.length === 0) submission.remind(m.march_pick_generals);
     else if (recipients.length > home) submission.remind(() => m.refusal_too_few_messengers({ home }));
     else {
-      pickedIds = [];
+      if (value !== ballot?.value) pickedIds = pickedIds.filter((id) => !replies.some((reply) => reply.id === id));
       submission.submit(value === null ? { type: 'prepare', ...request } : { type: 'accept', ...request, value });
     }
-  }
-
-  function owesReply(general: Acceptor): boolean {
-    const kind = ballot?.replies.get(general)?.kind;
-    return kind === undefined || (kind === 'promise' && ballot?.value !== null);
   }
 
   function propose(value: string): void {
@@ -85,7 +88,10 @@
 
   function awaited(general: Acceptor): string {
     const isHere = (one: (typeof play.view.pending)[number]): boolean =>
-      one.fort === fort && one.letter.to === general && one.letter.n === ballot?.n;
+      one.fort === fort &&
+      one.letter.to === general &&
+      one.letter.n === ballot?.n &&
+      (one.letter.kind === 'prepare') === (ballot.value === null);
     if (errandsOf(play.view, now).some(isHere)) return m.march_awaited();
     return play.view.pending.some(isHere) ? m.march_no_reply() : '';
   }
@@ -96,6 +102,7 @@
   <h2 class="heading-4">{fortName(march, fort)}</h2>
   <p class="small muted" data-cuts>
     {#if page.order !== null}{m.march_tile_fallen({ who: cast.label(page.order.by), value: page.order.value })}
+    {:else if picked.length === 0 && (stage === 'propose' || stage === 'attack')}<b>{m.march_tap_replies()}</b>
     {:else if ballot !== null}{ballotLabel(ballot.n)} {ballot.value}{/if}
   </p>
   <button
@@ -125,8 +132,19 @@
         <b class="small" data-cuts>{cast.sentence(who)}</b>
         <small class="muted" data-cuts>{lastTrip(general)}</small>
       </label>
-      {#if reply === undefined || (awaited(general) !== '' && owesReply(general))}
-        <Card title={awaited(general)} look="blank" />
+      {#if reply === undefined || (reply.kind === 'promise' && ballot?.value !== null)}
+        {@const state = awaited(general)}
+        {@const action = state === '' ? m.march_send() : m.desk_resend()}
+        {#if ballot === null || page.order !== null}<Card title="" look="blank" />
+        {:else}
+          <Card
+            title={action}
+            caption={state}
+            label={m.march_send_label({ action, who, state }).trim()}
+            look="blank"
+            onpress={() => send(ballot.n, ballot.value, [general])}
+          />
+        {/if}
       {:else}
         {#key reply.id}
           <Card
@@ -143,16 +161,10 @@
     <Stamp
       title={m.march_ask({ n })}
       detail={ballot === null ? '' : m.march_start_over()}
-      move="ask"
       onpress={() => send(n, null)}
     />
-    <Stamp
-      title={m.desk_resend()}
-      disabled={ballot === null}
-      move="resend"
-      onpress={() => ballot && send(ballot.n, ballot.value, to.filter(owesReply))}
-    />
-    <Stamp title={m.march_attack()} detail={proof?.value} disabled={ballot === null} move="attack" onpress={attack} />
+    <Stamp class="raise" title="+" label={m.march_raise()} onpress={raise} />
+    <Stamp title={m.march_attack()} detail={proof?.value} disabled={ballot === null} onpress={attack} />
   </Row>
   <Row label={m.desk_propose()}>
     {#each times as time (time)}
@@ -208,6 +220,13 @@
     padding: 2px var(--s-1);
     line-height: 1.15;
     cursor: pointer;
+  }
+  .generals > :global(button.blank b) {
+    font-weight: 600;
+    text-decoration: underline;
+  }
+  .page :global(.raise) {
+    flex: 0 0 var(--touch);
   }
   .general:not(.ticked) {
     background: none;

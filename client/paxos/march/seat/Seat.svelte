@@ -3,7 +3,7 @@
   import { isAcceptor, quorumOf } from '../../../../shared/game/seats.ts';
   import { stepsOf } from '../../../../shared/paxos/march/decide.ts';
   import { atFort, HERALDS_MS, ownerOf } from '../../../../shared/paxos/march/header.ts';
-  import { gapIn, type MarchView, type Pending } from '../../../../shared/paxos/march/view.ts';
+  import { gapIn, messengersHome, type MarchView, type Pending } from '../../../../shared/paxos/march/view.ts';
   import { hintsOn } from '../../../../shared/paxos/play/help.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { castHere } from '../../../parts/cast.ts';
@@ -17,7 +17,7 @@
   import { stageAt, tilesOf } from './reading.ts';
   import Signals from './Signals.svelte';
   import Turncoat from './Turncoat.svelte';
-  import type { MarchMove } from '../../../../shared/paxos/march/events.ts';
+  import { isVanguards, type MarchMove } from '../../../../shared/paxos/march/events.ts';
   import { Submission } from '../../../seat/submission.svelte.ts';
 
   /** A seat on the march: the road as this player knows it, the news, and the desk with one fort open. */
@@ -69,8 +69,16 @@
     untrack(() => {
       if (open !== null && (down || atFort(pages, open.fort).order !== null)) select(open.fort, null);
       const [only] = pending;
-      if (isGeneral && open === null && only !== undefined && pending.length === 1) select(only.fort, only);
+      if (isGeneral && open === null && only !== undefined && pending.length === 1 && !isVanguards(only.letter.id))
+        select(only.fort, only);
     });
+  });
+
+  // A reminder about messengers is out of date once one has come home.
+  const home = $derived(isGeneral ? 0 : messengersHome(play.view, clock.now));
+  $effect(() => {
+    void home;
+    untrack(() => submission.obstacle?.kind === 'reminder' && submission.dismiss());
   });
 
   // The keyboard starts again at the desk whenever the control that had the focus has gone.
@@ -86,11 +94,16 @@
     ...{ refused: m.march_guide_refused, propose: m.march_guide_propose, attack: m.march_guide_attack },
   };
 
-  /** The reasons behind each step, on the guided night. */
+  const NEW_SEAT_MS = 45_000;
+
+  /** The reasons behind each step: on the guided night, and as the next begins in the other seat. */
   const guide = $derived.by(() => {
     const { view } = play;
     const page = atFort(view.pages, fort);
-    if (view.header.level !== 'guided' || page.order !== null) return null;
+    if (open !== null && isVanguards(open.letter.id))
+      return open.letter.kind === 'accept' ? m.march_guide_late_accept() : m.march_guide_late_prepare();
+    const isNew = view.header.level === 'guided' || (view.header.mission === 2 && clock.now < NEW_SEAT_MS);
+    if (!isNew || page.order !== null) return null;
     if (!isGeneral) return GUIDES[stageAt(view, page, clock.now)]({ count: quorumOf(view.header.armies) });
     return open && (open.letter.kind === 'prepare' ? m.march_guide_prepare() : m.march_guide_accept());
   });

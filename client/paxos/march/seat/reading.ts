@@ -19,8 +19,8 @@ export function stageAt(view: MarchView, page: Page, now: number): Stage {
   const missing = quorumOf(view.header.armies) - whoSaid(page, ballot.value === null ? 'promise' : 'accepted').length;
   if (missing <= 0) return ballot.value === null ? 'propose' : 'attack';
   const away = errandsOf(view, now).filter((one) => one.fort === fort && one.letter.n === ballot.n);
-  if (away.length >= missing) return 'wait';
-  return whoSaid(page, 'reject').length > 0 ? 'refused' : 'silent';
+  if (away.length < missing && whoSaid(page, 'reject').length > 0) return 'refused';
+  return away.length > 0 ? 'wait' : 'silent';
 }
 
 /** How long a signal or a sighting stays on the road, in milliseconds. */

@@ -1,7 +1,7 @@
 /** A fort as it really stands. That is a global fact, so it is never on a player's screen during a night. */
-import type { FortStatus } from '../../../../shared/paxos/march/referee.ts';
-import { m } from '../../../i18n/generated/messages.js';
-import type { Tile } from '../Road.svelte';
+import type { FortStatus } from '../../../shared/paxos/march/referee.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Tile } from './Road.svelte';
 
 const LOOKS = { taken: 'fallen', split: 'lost', routed: 'lost', chosen: 'chosen', open: 'standing' } as const;
 
