@@ -67,13 +67,15 @@ test('a class sees each room’s road and rank, and a latecomer joins people', a
   await expect(card).toContainText('Night 2: The long road');
   await expect(card.getByRole('img', { name: '0 of 3 stars so far' })).toBeVisible();
   await expect(card.getByRole('group', { name: 'All forts' }).getByRole('img')).toHaveCount(12);
-  await lookAround(page, 'mission-dashboard');
   await page.goto(`/desk/${code}/wall`);
   await expect(page.getByRole('listitem').filter({ hasText: /Room/ })).toHaveText([
     /^1\s*Room 1 0 forts ☆☆☆ .*Lee/s,
     /^Room 2\s+Night 1\/5/,
   ]);
   await look(page, 'mission', 'projector');
+  await page.goto(`/desk/${code}`);
+  await expect(card).toContainText('of 12 forts');
+  await lookAround(page, 'mission-dashboard');
   for (const one of [instructor, ...others]) one.close();
   for (const one of [student, late]) await one.page.context().close();
 });
@@ -112,7 +114,7 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await next.click();
   await expect(wall.locator('.screen svg').first()).toBeVisible();
   await look(wall, 'march', 'film');
-  await instructor.rail.getByRole('button', { name: /^Back/ }).click();
+  await instructor.button('Another moment').click();
 
   await page.getByRole('tab', { name: 'Marks' }).click();
   await page.getByText('Games played').click();

@@ -4,6 +4,7 @@ import { STAGES, type Discussion, type DiscussionStage, type FilmView, type Subj
 import type { DiscussionEvent } from '../model/events.ts';
 import { stepId } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
+import { splitId } from '../../judge/instances.ts';
 
 export const isDiscussStep = ({ plan }: ClassState): boolean => plan.steps[plan.at]?.kind === 'discuss';
 export const isVotingStep = (state: ClassState): boolean =>
@@ -43,7 +44,8 @@ export function filmView({ played }: ClassState, { film, origin, stage, shot = n
   const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
   if (shots === undefined || origin === null) return null;
   const { session, seq, seat } = origin;
-  return played.findLast((game) => game.session === session)?.gone === false
+  const stored = splitId(session).game;
+  return played.findLast((game) => game.session === stored)?.gone === false
     ? { session, seq, seat, shots, shot }
     : null;
 }
