@@ -115,6 +115,9 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await expect(wall.locator('.screen svg').first()).toBeVisible();
   await look(wall, 'march', 'film');
   await instructor.button('Another moment').click();
+  // No debrief opens while a question's answer is hidden.
+  await instructor.button('End the discussion').click();
+  await expect(instructor.rail.locator('[aria-current=step]')).toContainText('Exit ticket');
 
   await page.getByRole('tab', { name: 'Marks' }).click();
   await page.getByText('Games played').click();
