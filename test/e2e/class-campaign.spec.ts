@@ -134,5 +134,6 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
     .button(/^Replay:/)
     .first()
     .click();
-  await expect(page.getByText('Pick a fort to replay it.')).toBeVisible();
+  await expect(page).toHaveURL(/\/replay\//);
+  await expect(page.locator('[data-fort="1"]')).toBeVisible();
 });
