@@ -13,6 +13,7 @@ import type { Statement } from '../../shared/two-phase-commit/questions/question
 import { seedsFrom } from '../support/seeds.ts';
 import * as commit from './commit-keys.ts';
 import * as paxos from './paxos-keys.ts';
+import { subjectsAmong } from '../../shared/game/outline.ts';
 
 /**
  * `rightOptions` gives null for a question that is too large to search. Classes store only a question's seed, so the
@@ -23,7 +24,7 @@ const CHECKS = {
   'two-phase-commit': { rightOptions: commit.rightOptions, inGames: [], digest: 'd1db9372192883a3' },
 };
 
-const OUTLINES = PROTOCOLS.map(({ outline }) => outline);
+const OUTLINES = subjectsAmong(PROTOCOLS).map(({ outline }) => outline);
 
 describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconceptions, topics, ownGameTopics } }) => {
   const { rightOptions, inGames, digest } = CHECKS[protocol];

@@ -6,8 +6,12 @@ import { hasEnded } from '../../shared/game/state.ts';
 import { defaultSettings, gameHeader } from '../../shared/room/settings.ts';
 import { PROTOCOLS as BUILT_IN, PROTOCOLS as ALL } from '../../shared/registry.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { subjectsAmong } from '../../shared/game/outline.ts';
 
-export const PROTOCOLS = ALL.map(({ outline }) => outline).map(({ id }) => id);
+/** Those that play a single game. test/march has the same checks for the march. */
+export const PROTOCOLS = subjectsAmong(ALL)
+  .map(({ outline }) => outline)
+  .map(({ id }) => id);
 
 export const player = (seat) => ({ role: 'player', seat });
 export const RED = { role: 'red' };

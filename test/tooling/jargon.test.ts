@@ -18,6 +18,7 @@ const hasJargon = (text: string): boolean => RULE_ID.test(text) || JARGON.test(t
 const ELSEWHERE = {
   dashboard: [
     ...[
+      'board_seat_broke',
       'board_slips',
       'board_mistakes',
       'marks_safe',

@@ -1,26 +1,8 @@
-<script lang="ts" module>
-  import type { IconName } from '../../parts/drawings.ts';
-
-  export interface Tile {
-    readonly name: string;
-    /** A word or a time under the name. */
-    readonly note: string;
-    readonly icon?: IconName | undefined;
-    /** The rest of what a screen reader hears. */
-    readonly label: string;
-    /** `ready` asks for the player's attention. `chosen` and `lost` are global facts, and never on a player's screen. */
-    readonly look: 'standing' | 'ready' | 'fallen' | 'chosen' | 'lost';
-    /** The army whose emblem is on the fort, or 0. */
-    readonly army: number;
-    /** A few words that somebody has said about it. */
-    readonly speech?: string | undefined;
-  }
-</script>
-
 <script lang="ts">
   import { keyOf } from '../../browser/keyboard.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
+  import type { Tile } from './tiles.ts';
 
   /** The forts along the road, with the army before the first one that stands. Forts are numbered from 1. */
   interface Props {

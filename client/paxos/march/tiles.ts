@@ -1,10 +1,26 @@
-/** A fort as it really stands. That is a global fact, so it is never on a player's screen during a night. */
+/** How a fort is drawn on the road. */
 import type { FortStatus } from '../../../shared/paxos/march/referee.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { Tile } from './Road.svelte';
+import type { IconName } from '../../parts/drawings.ts';
+
+export interface Tile {
+  readonly name: string;
+  /** A word or a time under the name. */
+  readonly note: string;
+  readonly icon?: IconName | undefined;
+  /** The rest of what a screen reader hears. */
+  readonly label: string;
+  /** `ready` asks for the player's attention. `chosen` and `lost` are global facts, and never on a player's screen. */
+  readonly look: 'standing' | 'ready' | 'fallen' | 'chosen' | 'lost';
+  /** The army whose emblem is on the fort, or 0. */
+  readonly army: number;
+  /** A few words that somebody has said about it. */
+  readonly speech?: string | undefined;
+}
 
 const LOOKS = { taken: 'fallen', split: 'lost', routed: 'lost', chosen: 'chosen', open: 'standing' } as const;
 
+/** A fort as it really stands. That is a global fact, so it is never on a player's screen during a night. */
 export function tileOf(name: string, status: FortStatus, army = 0): Tile {
   const label = {
     taken: m.fort_taken,

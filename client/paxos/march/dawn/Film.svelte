@@ -6,7 +6,8 @@
   import { castHere } from '../../../parts/cast.ts';
   import Icon from '../../../parts/Icon.svelte';
   import Star from '../../../parts/Star.svelte';
-  import Road, { type Tile } from '../Road.svelte';
+  import Road from '../Road.svelte';
+  import type { Tile } from '../tiles.ts';
   import Banners from './Banners.svelte';
   import Panorama from './Panorama.svelte';
   import type { NightStory } from './story.ts';

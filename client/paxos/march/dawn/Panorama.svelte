@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Tile } from '../Road.svelte';
+  import type { Tile } from '../tiles.ts';
 
   /** The army from close by. The view follows it from fort to fort, and the sun rises as it goes. */
   interface Props {

@@ -11,8 +11,7 @@ import { formatGameTime } from '../../../words/events.ts';
 import { listed } from '../../../words/text.ts';
 import { storyOf as fortStoryOf } from '../../judge/story.ts';
 import { letterLabel } from '../../words/letters.ts';
-import { tileOf } from '../tiles.ts';
-import type { Tile } from '../Road.svelte';
+import { tileOf, type Tile } from '../tiles.ts';
 import { fortName } from '../words.ts';
 
 export interface FortStory {

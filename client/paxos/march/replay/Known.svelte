@@ -5,7 +5,8 @@
   import { gapIn, newView, viewEvent, type Page } from '../../../../shared/paxos/march/view.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { castHere } from '../../../parts/cast.ts';
-  import Road, { type Tile } from '../Road.svelte';
+  import Road from '../Road.svelte';
+  import type { Tile } from '../tiles.ts';
   import { fortName } from '../words.ts';
 
   /** The road at the end of a night, from one player's log. It shows the orders that the player had heard of. */

@@ -203,6 +203,10 @@
     display: grid;
     gap: 0.375rem;
   }
+  /* Both reports have to fit on one line, or the inbox would move when a letter opens. */
+  .page :global(section .stamp b) {
+    font-size: var(--text-1);
+  }
   .page :global(.horse) {
     position: relative;
     flex: 0 0 5.25rem;

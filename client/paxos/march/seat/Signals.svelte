@@ -79,4 +79,9 @@
     padding-inline: 0.375rem;
     white-space: nowrap;
   }
+  .foot .button[aria-disabled='true'] {
+    border-color: transparent;
+    background: none;
+    font-weight: 400;
+  }
 </style>

@@ -7,7 +7,7 @@ import type { Letter } from '../../../../shared/paxos/letters.ts';
 import { m } from '../../../i18n/generated/messages.js';
 import type { Cast } from '../../../words/protocol-words.ts';
 import { ballotLabel, letterLabel } from '../../words/letters.ts';
-import type { Tile } from '../Road.svelte';
+import type { Tile } from '../tiles.ts';
 import { fortName, sayWords } from '../words.ts';
 
 /** Where an officer stands at a fort. It counts replies, and leaves reading them to the player. */
