@@ -51,6 +51,7 @@
     --star: 3.5rem;
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
+    column-gap: var(--s-3);
     text-align: center;
   }
   .perfect li {

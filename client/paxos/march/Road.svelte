@@ -50,7 +50,13 @@
   {#if speech}<span class="speech">{speech}</span>{/if}
 {/snippet}
 
-<div class="road" role={onselect ? 'toolbar' : 'group'} aria-label={label} style:--columns={columns}>
+<div
+  class="road"
+  class:many={tiles.length > 6}
+  role={onselect ? 'toolbar' : 'group'}
+  aria-label={label}
+  style:--columns={columns}
+>
   {#each tiles as tile, i (i)}
     {@const classes = ['fort', tile.look, { passed: i < run }]}
     {#if onselect}
@@ -98,6 +104,7 @@
     color: var(--on-valley);
   }
   .fort {
+    counter-increment: fort;
     position: relative;
     display: grid;
     min-width: 0;
@@ -162,6 +169,16 @@
       0 100%
     );
     color: var(--on-valley-2);
+  }
+  .passed.fallen .walls {
+    background: #1d5a48;
+    color: var(--on-valley);
+  }
+  /* The English names run from A to L, so friends who read different languages can use the letter. */
+  .many b:lang(zh)::before {
+    content: counter(fort, upper-alpha);
+    margin-right: 1px;
+    font: 400 var(--text-1) / 1 var(--font-body);
   }
   .chosen .walls {
     background: var(--chosen-soft);

@@ -31,7 +31,7 @@ export interface Treason extends Move {
 }
 
 /** Its moves have the night's numbers, or 0 if only the record would tell. It has deeds even if the armies fell short. */
-export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goals' | 'taken' | 'banners'> {
+export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goals' | 'taken' | 'banners' | 'stopped'> {
   readonly forts: readonly FortAccount[];
   /** The fort at which the army stopped. Null if it took them all. */
   readonly gap: number | null;
@@ -48,7 +48,7 @@ export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goa
 
 /** `index` is null for a reader who may not have the record. */
 export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): NightAccount {
-  const { outcome, night, goals, taken, banners } = verdict;
+  const { outcome, night, goals, taken, banners, stopped } = verdict;
   const record = index && ({ header: index.header, events: index.events } as unknown as NightRecord);
   const events = (record?.events ?? []) as readonly MarchEvent[];
   const indexes = record ? fortRecords(record).map(sessionIndexOf) : [];
@@ -76,7 +76,7 @@ export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): Ni
   // Nobody in the room made the vanguard's moves.
   const vanguard = record ? seatsOf(table.armies).map((seat) => ({ seat, seq: 0, player: null })) : [];
   return {
-    ...{ outcome, night, goals, taken, banners, stars, forts, deeds, treason, accusation },
+    ...{ outcome, night, goals, taken, banners, stopped, stars, forts, deeds, treason, accusation },
     won: stars.agreed,
     gap: taken < forts.length ? taken + 1 : null,
     wasted: forts.slice(taken).flatMap(({ number, status }) => (status === 'taken' ? [number] : [])),

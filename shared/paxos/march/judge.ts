@@ -23,6 +23,8 @@ export interface MarchVerdict extends Verdict, Pick<MarchRules, 'night' | 'goals
   /** Those of all forts. Here `seq` counts the night's events. */
   readonly violations: readonly (Violation & { readonly fort: number })[];
   readonly road: string;
+  /** The host or the class ended the night before dawn. */
+  readonly stopped: boolean;
   /** The unbroken run of taken forts. */
   readonly taken: number;
   readonly forts: readonly FortVerdict[];
@@ -59,6 +61,7 @@ export function judgeNight(record: NightRecord): MarchVerdict {
     banners: proposersOf(armies).map(
       (officer) => forts.slice(0, taken).filter(({ order }) => order?.by === officer).length,
     ),
+    stopped: events.at(-1)?.type === 'ended' && !events.some(({ type }) => type === 'dawn'),
     turncoat: turned ? { seat: turned.seat, at: turned.at, catches } : null,
     accusation: accused ? { by: accused.by, seat: accused.seat, at: accused.at } : null,
   };

@@ -68,7 +68,9 @@ export function storyOf(account: NightAccount, reader: Reader): NightStory {
     .sort((a, b) => Number(b.isOwn) - Number(a.isOwn));
 
   const stop = gap === null ? null : atFort(forts, gap);
-  const halt = stop ? m.march_dawn_halt({ fort: stop.tile.name }) : m.march_dawn_through();
+  const halt = stop
+    ? (account.stopped ? m.march_dawn_stopped : m.march_dawn_halt)({ fort: stop.tile.name })
+    : m.march_dawn_through();
   const why = stop ? [m.dawn_sentence(stop.story.headline), ...stop.story.cause].map(cast.sentence) : [];
   const wasted = account.wasted.length > 0 ? m.march_dawn_wasted({ forts: fortsWords(account, account.wasted) }) : null;
   const words = m.fort_progress({ taken, of: forts.length });

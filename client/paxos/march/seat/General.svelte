@@ -62,7 +62,7 @@
   const rest = $derived(Math.ceil((play.view.horseAt - now) / 1000));
   let isSaddled = $state(false);
   $effect(() => {
-    if (rest > 0) isSaddled = false;
+    if (rest > 0 || page.order !== null) isSaddled = false;
   });
 
   function answer(command: PlayerCommand): void {

@@ -51,7 +51,6 @@
     grid-auto-flow: column;
     grid-template: 2.125rem / repeat(var(--all), minmax(0, 1fr));
     gap: 2px;
-    line-height: 1.05;
   }
   .home {
     display: flex;
@@ -59,6 +58,10 @@
     justify-content: space-evenly;
     border-radius: var(--r-control);
     background: var(--sunk);
+  }
+  .away,
+  .away * {
+    line-height: 1.05;
   }
   .away {
     display: grid;

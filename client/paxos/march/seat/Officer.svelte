@@ -30,6 +30,7 @@
   /** A player who has heard of a high promise can skip some numbers. */
   let raised = $state.raw({ fort: 0, n: 0 });
   const n = $derived(Math.max(newNumber(page), raised.fort === fort ? raised.n : 0));
+  const home = $derived(messengersHome(play.view, now));
   const stage = $derived(stageAt(play.view, page, now));
 
   function raise(): void {
@@ -56,8 +57,14 @@
     return items.includes(item) ? items.filter((one) => one !== item) : [...items, item];
   }
 
+  /** The proposal goes to those who have promised, unless the player writes to everyone or ticks others afterwards. */
+  function pick({ id, kind }: Reply): void {
+    pickedIds = toggled(pickedIds, id);
+    if (kind === 'promise' && picked.length === quorumOf(armies) && to.length < armies)
+      to = picked.map(({ from }) => from);
+  }
+
   function send(number: number, value: string | null, recipients = to): void {
-    const home = messengersHome(play.view, now);
     const request = { fort, n: number, to: recipients };
     if (recipients.length === 0) submission.remind(m.march_pick_generals);
     else if (recipients.length > home) submission.remind(() => m.refusal_too_few_messengers({ home }));
@@ -68,7 +75,8 @@
   }
 
   function propose(value: string): void {
-    if (ballot === null || picked.length < least) submission.remind(m.desk_pick_promises);
+    if (ballot === null || picked.length < least)
+      submission.remind(replies.length < least ? m.march_too_few_replies : m.desk_pick_promises);
     else send(ballot.n, value);
   }
 
@@ -151,7 +159,7 @@
             {...faceOf(reply)}
             label={m.board_letter_from({ who, letter: letterLabel(reply) })}
             picked={pickedIds.includes(reply.id)}
-            onpress={reply.kind === 'reject' ? undefined : () => (pickedIds = toggled(pickedIds, reply.id))}
+            onpress={reply.kind === 'reject' ? undefined : () => pick(reply)}
           />
         {/key}
       {/if}
@@ -160,7 +168,11 @@
   <Row label={m.desk_ask()} bare>
     <Stamp
       title={m.march_ask({ n })}
-      detail={ballot === null ? '' : m.march_start_over()}
+      detail={to.length > home
+        ? m.march_short({ needed: to.length, home })
+        : ballot === null
+          ? ''
+          : m.march_start_over()}
       onpress={() => send(n, null)}
     />
     <Stamp class="raise" title="+" label={m.march_raise()} onpress={raise} />
