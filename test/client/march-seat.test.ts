@@ -48,7 +48,7 @@ const violationsIn = (night) => judgeText([march], night.text).verdict.violation
 
 test('an officer raises the number, writes to one more general, and runs out of messengers', async () => {
   const { moves, wait } = sit(new Night('first'), 'P1');
-  await tap('Raise the number', 'Ask #7', 'Send to general 3', /^Birch/, 'All generals', 'Ask #4');
+  await tap('Raise the number', 'Ask #7', 'Send to general 3', /^Birch/, 'All generals', /^Ask #4/);
   expect(moves).toEqual([
     { type: 'prepare', fort: 1, n: 7, to: ['A1', 'A2'] },
     { type: 'prepare', fort: 1, n: 7, to: ['A3'] },
@@ -88,6 +88,19 @@ test('a general answers rivals in either order, and resends by horse without a m
   const promise = { kind: 'promise', accepted: { n: 4, value: '06:00' } };
   expect(moves).toMatchObject([{ reply: { kind: 'accepted' } }, { reply: promise }, { reply: promise, horse: true }]);
   expect(violationsIn(night)).toEqual([]);
+});
+
+test('a new letter waits while a general has turned to another fort to resend', async () => {
+  const night = new Night('first');
+  const { moves, wait } = sit(night, 'A1');
+  night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1'] });
+  await wait(2000);
+  await tap(/^Write down #4/, /^Report/, 'Promise', /^Ash/);
+  night.act('P2', { type: 'prepare', fort: 2, n: 5, to: ['A1'] });
+  await wait(2000);
+  await tap(/^Resend/);
+  expect(moves).toMatchObject([{ fort: 1 }, { fort: 1 }]);
+  expect(screen.getByRole('article').textContent).toContain('#5');
 });
 
 test('a raid is announced, and takes the open letter off the desk', async () => {

@@ -128,6 +128,7 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
     .first()
     .click();
   await page.locator('[data-fort="1"]').click();
+  await instructor.button('Replay Ash').click();
   await expect(wall.getByRole('heading', { name: /· Room \d/ })).toBeVisible();
   await page.goBack();
   await instructor

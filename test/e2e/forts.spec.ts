@@ -103,6 +103,7 @@ test('a host watches the forts, and then leads a player through them', async ({ 
     .button(/replay/i)
     .first()
     .click();
+  await expect(guest.button('Back to the room')).toBeVisible();
   await replay(guest.page, 2);
   await expect(guest.page.getByLabel('View as')).toBeVisible();
 

@@ -41,7 +41,7 @@ test('a link’s road leads through dawn and the council to a best march, which 
   }
 
   expect(await night(1, false)).toMatchObject({ road: 'FOX', taken: 0 });
-  for (const words of ['0 of 4 forts taken in a row', 'The army stopped at Ash.'])
+  for (const words of ['0 of 4 forts taken in a row', 'The night was ended early, with the army at Ash.'])
     await expect(page.getByText(words, { exact: true })).toBeInViewport();
   await expect(button('Next night')).toBeInViewport();
   await button(/see how it plays/).click();

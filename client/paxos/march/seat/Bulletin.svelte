@@ -30,7 +30,7 @@
   const goal = $derived(march.goals.find((one) => one > run));
   const flood = $derived(Math.ceil((play.view.floodEnds - now) / 1000));
 
-  const news = $derived(newsOf(play.view, cast));
+  const news = $derived(newsOf(play.view, now, cast));
   const shown = $derived(
     news
       .filter(({ spoken }) => !spoken)

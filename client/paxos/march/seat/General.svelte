@@ -108,7 +108,9 @@
       </button>
     {/if}
   {:else}
-    <p class="muted">{play.view.lastSentAt > 0 ? m.march_inbox_empty() : m.march_inbox_first()}</p>
+    {#if !play.view.down && !play.view.ended}<p class="muted">
+        {play.view.lastSentAt > 0 ? m.march_inbox_empty() : m.march_inbox_first()}
+      </p>{/if}
   {/each}
 </div>
 <div class="page">

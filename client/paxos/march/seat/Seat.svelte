@@ -41,6 +41,8 @@
   let chosen = $state<number | null>(null);
   /** The letter on a general's desk. */
   let open = $state.raw<Pending | null>(null);
+  /** A general has turned to a fort with no letter, perhaps to resend, so an arrival mustn't take the desk. */
+  let isBrowsing = false;
   let desk = $state<HTMLElement>();
   const fort = $derived(open?.fort ?? chosen ?? nextFort());
 
@@ -49,6 +51,7 @@
     hintsOn: (view, move) =>
       'fort' in move ? stepsOf(view, move).flatMap((step) => hintsOn(atFort(view.pages, move.fort).view, step)) : [],
     onsent(move) {
+      isBrowsing = false;
       if (move.type === 'answer' && move.re === open?.letter.id) open = null;
       if (move.type === 'attack' && chosen === move.fort) chosen = nextFort();
     },
@@ -60,6 +63,7 @@
   ): void {
     submission.dismiss();
     [chosen, open] = [number, letter ?? null];
+    isBrowsing = letter === undefined;
   }
 
   // A letter leaves the desk when it burns, or when its fort falls. With nothing to choose between, the next one opens.
@@ -69,8 +73,8 @@
     untrack(() => {
       if (open !== null && (down || atFort(pages, open.fort).order !== null)) select(open.fort, null);
       const [only] = pending;
-      if (isGeneral && open === null && only !== undefined && pending.length === 1 && !isVanguards(only.letter.id))
-        select(only.fort, only);
+      const isFree = isGeneral && open === null && !isBrowsing;
+      if (isFree && only !== undefined && pending.length === 1 && !isVanguards(only.letter.id)) select(only.fort, only);
     });
   });
 

@@ -1,7 +1,8 @@
 /** What a seat's screen says about the night, from that seat's view alone. */
 import { armyOf, isAcceptor, quorumOf } from '../../../../shared/game/seats.ts';
+import { mayAccuse } from '../../../../shared/paxos/march/decide.ts';
 import { fortOfLetter, isVanguards } from '../../../../shared/paxos/march/events.ts';
-import { ownerOf } from '../../../../shared/paxos/march/header.ts';
+import { ACCUSE_FROM_MS, ownerOf } from '../../../../shared/paxos/march/header.ts';
 import { ARRESTED, errandsOf, whoSaid, type MarchView, type Page } from '../../../../shared/paxos/march/view.ts';
 import type { Letter } from '../../../../shared/paxos/letters.ts';
 import { m } from '../../../i18n/generated/messages.js';
@@ -99,7 +100,7 @@ export interface News {
 }
 
 /** Oldest first. */
-export function newsOf(view: MarchView, cast: Cast): readonly News[] {
+export function newsOf(view: MarchView, now: number, cast: Cast): readonly News[] {
   const { header, seat, pages, treason, accusation, raidedAt } = view;
   const { label } = cast;
   const news: News[] = [];
@@ -127,6 +128,7 @@ export function newsOf(view: MarchView, cast: Cast): readonly News[] {
     });
   }
   if (raidedAt !== null && !view.down) news.push({ at: raidedAt, words: m.table_recovered() });
+  if (mayAccuse(view, now)) news.push({ at: ACCUSE_FROM_MS, words: m.march_news_may_accuse() });
   if (accusation !== null) {
     const { at, guilty } = accusation;
     const who = label(accusation.by);
