@@ -18,6 +18,7 @@ import type { Offline, Reply } from '../net/response.ts';
 import { outboxStorage } from '../net/outbox-storage.ts';
 import { DebriefFollow } from '../net/debrief-follow.svelte.ts';
 import { RoomModel, type Trouble } from '../play/room-model.svelte.ts';
+import { hasRole, OWNER, type TeamRole } from '../../shared/class/model/team.ts';
 
 /** The rooms that this browser has entered, by code. */
 type Rooms = ReadonlyMap<string, RoomModel>;
@@ -100,6 +101,11 @@ export class ClassModel {
 
   get status(): Status {
     return this.#connection.status;
+  }
+
+  /** Whether the user has at least this role in the teaching team. The page hides what the server would refuse. */
+  may(least: TeamRole): boolean {
+    return this.view?.role === 'instructor' && hasRole(this.view.you ?? OWNER, least);
   }
 
   /** Commands that wait to be acknowledged. */

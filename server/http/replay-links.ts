@@ -8,7 +8,6 @@ import { memberWith } from '../../shared/room/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { SHARE_DAYS, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { Classes } from '../../shared/host/class/classes.ts';
-import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
 import type { Limits } from '../limits/limits.ts';
 import { replayFor } from '../../shared/host/room/catch-up.ts';
 import type { Rooms } from '../../shared/host/room/rooms.ts';
@@ -22,12 +21,13 @@ import type { Protocol } from '../../shared/game/protocol.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { storedRecord } from '../../shared/host/room/verdict-cache.ts';
 import { splitId } from '../../shared/judge/instances.ts';
+import { teacherWith } from '../../shared/class/state/students.ts';
 
 export interface Sharing {
   readonly protocols: readonly Protocol[];
   readonly store: Pick<Store, 'read'>;
   readonly rooms: Pick<Rooms, 'find'>;
-  readonly classes: Pick<Classes, 'find' | 'keyIn'>;
+  readonly classes: Pick<Classes, 'find' | 'passFor'>;
   readonly limits: Pick<Limits, 'linkDays'>;
   /** Milliseconds since 1970. */
   readonly wallTime: () => number;
@@ -110,10 +110,12 @@ async function placeOf(
   if (classroom !== null) {
     const who = classroom.whoHas(tokenHash);
     const played = findGame(classroom.state, session);
-    return who === null ? null : { room: played?.room ?? null, host: who === INSTRUCTOR };
+    const teacher = teacherWith(classroom.state, tokenHash);
+    const host = teacher !== null && classroom.team.seesGame(teacher, session);
+    return who === null ? null : { room: played?.room ?? null, host };
   }
   const room = await rooms.find(code);
-  const member = room?.memberWith(await classes.keyIn(room, tokenHash)) ?? null;
+  const member = room?.memberWith((await classes.passFor(room, tokenHash)).key) ?? null;
   return room === null || member === null ? null : { room: code, host: member === room.state.host };
 }
 

@@ -16,6 +16,9 @@ import type { SocketDeps } from './deps.ts';
 import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import { classSubscriber, isTooOld, RoomSocket, canTakeMore, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
+import type { Deputy } from '../../shared/host/room/room-view.ts';
+import type { Authorship, TeacherId } from '../../shared/class/model/team.ts';
+import { checkAccess } from './access.ts';
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
 const COSTS: Readonly<Record<string, number>> = {
@@ -111,17 +114,33 @@ export class Session implements RoomReader {
     return this.#class;
   }
 
-  subscribe(code: string, member: Member): RoomSocket {
-    if (this.#class === null) this.throttle.uses(code);
-    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes * this.#limitFactor, this);
+  /** Tests whether this socket teaches a student. Read it before any `await`, because the socket can change classes. */
+  get sees(): (student: string) => boolean {
+    const place = this.#class;
+    return (student) => {
+      const teacher = place?.classroom.team.find(place.subscriber.teacher) ?? null;
+      return teacher !== null && place?.classroom.team.sees(teacher, student) === true;
+    };
   }
 
-  enterClass(classroom: Classroom, who: Who): ClassSubscriber {
+  /** Signs a change that this socket's teacher makes now. Read this before any `await` too. */
+  get author(): Authorship {
+    const place = this.#class;
+    if (place?.subscriber.teacher === undefined) throw new Error('only a teacher can be the author of a change');
+    return { by: place.subscriber.teacher, at: place.classroom.now() };
+  }
+
+  subscribe(code: string, member: Member, deputy?: Deputy): RoomSocket {
+    if (this.#class === null) this.throttle.uses(code);
+    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes * this.#limitFactor, this, deputy);
+  }
+
+  enterClass(classroom: Classroom, who: Who, teacher?: TeacherId): ClassSubscriber {
     const { waitingBytes, requestsAtOnce } = this.deps.limits;
     this.#leaveClass();
     // A term's gradebook alone can be larger than all that a player is ever sent.
     const mostWaiting = waitingBytes * (who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1);
-    const subscriber = classSubscriber(this.#socket, who, mostWaiting, this, () => {
+    const subscriber = classSubscriber(this.#socket, { who, teacher }, mostWaiting, this, () => {
       if (this.#class?.subscriber === subscriber) this.#class = null;
     });
     this.#class = { classroom, subscriber };
@@ -207,7 +226,7 @@ export class Session implements RoomReader {
   }
 
   #handle<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
-    const result = this.deps.handlers[name](this, payload);
+    const result = checkAccess(name, payload, this.#class) ?? this.deps.handlers[name](this, payload);
     const serving = result instanceof Promise ? result.then((late) => give(late, respond)) : give(result, respond);
     serving?.catch((error: unknown) => {
       this.#fail(name, payload, respond, error);

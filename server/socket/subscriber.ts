@@ -17,7 +17,8 @@ import {
 import { isAtServer } from '../system/network-addresses.ts';
 import type { Json } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
-import type { ClassSubscriber, Who } from '../../shared/host/class/class-presence.ts';
+import type { ClassSubscriber } from '../../shared/host/class/class-presence.ts';
+import type { Deputy } from '../../shared/host/room/room-view.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
 
@@ -66,13 +67,15 @@ interface Owner {
 /** A room subscriber. A server may have thousands, so this is a class whose instances share their methods. */
 export class RoomSocket implements RoomSubscriber {
   readonly member: Member;
+  readonly deputy: Deputy | undefined;
   readonly atServer: boolean;
   readonly #socket: Socket;
   readonly #code: string;
   readonly #mostWaiting: number;
   readonly #owner: Owner;
 
-  constructor(socket: Socket, code: string, member: Member, mostWaiting: number, owner: Owner) {
+  constructor(socket: Socket, code: string, member: Member, mostWaiting: number, owner: Owner, deputy?: Deputy) {
+    this.deputy = deputy;
     this.member = member;
     this.atServer = isAtServer(socket.handshake);
     this.#socket = socket;
@@ -122,7 +125,7 @@ export class RoomSocket implements RoomSubscriber {
 /** A class subscriber. `onOut` is called when the class has removed it. */
 export function classSubscriber(
   socket: Socket,
-  who: Who,
+  { who, teacher }: Pick<ClassSubscriber, 'who' | 'teacher'>,
   mostWaiting: number,
   owner: Owner,
   onOut: () => void,
@@ -130,6 +133,7 @@ export function classSubscriber(
   const canSend = (): boolean => canTakeMore(socket, mostWaiting);
   return {
     who,
+    teacher,
     atServer: isAtServer(socket.handshake),
     version: Number(socket.handshake.auth['version']),
     show: (view) => {

@@ -12,6 +12,7 @@ import { deleteOld } from './retention.ts';
 import { createRoomHost, type RoomHost } from './room-host.ts';
 import { Room } from './room/room.ts';
 import type { Rooms } from './room/rooms.ts';
+import { classStream } from './base/stream-names.ts';
 
 export interface Host extends RoomHost {
   readonly classes: Classes;
@@ -21,7 +22,7 @@ export interface Host extends RoomHost {
   readonly sweep: () => void;
   /** Evicts rooms and classes until they need about `bytes`. Those with subscribers are evicted only if `isShort`. */
   readonly evict: (bytes: number, isShort: boolean) => void;
-  /** Drops rooms and classes that another host has written to meanwhile. Their subscribers reconnect. */
+  /** Drops rooms and classes that another host has written to or deleted. Their subscribers reconnect. */
   readonly dropStale: () => Promise<void>;
   /** Deletes the streams that are older than the retention limits. Resolves to their names. */
   readonly deleteOld: () => Promise<readonly string[]>;
@@ -57,9 +58,11 @@ export function createHost(deps: HostDeps): Host {
     evict: (bytes, isShort) => evictFromMemory([...loadOf(rooms), ...loadOf(classes)], bytes, isShort),
     dropStale: async () => {
       const streams = [...rooms, ...classes].flatMap((one) => one.held().map(({ stream }) => stream));
+      const stored = [...classes].filter(({ code, state, gone }) => state.code === code && !gone);
       const lengths = await store.lengths(streams);
       rooms.dropStale(lengths);
       classes.dropStale(lengths);
+      for (const one of stored) if (!one.gone && !lengths.get(classStream(one.code))) classes.dropWithRooms(one);
     },
     deleteOld: () =>
       deleteOld({

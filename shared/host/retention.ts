@@ -4,7 +4,7 @@
  */
 import type { LegacyGrades } from '../class/model/marks.ts';
 import type { Outlined } from '../game/outline.ts';
-import { classStream, roomStream, rosterStream, sessionStream } from './base/stream-names.ts';
+import { classStream, roomStream, sessionStream } from './base/stream-names.ts';
 import { KEEP_DAYS } from '../class/model/commands.ts';
 import type { ClassEvent } from '../class/model/events.ts';
 import type { Scope } from '../class/model/evidence.ts';
@@ -14,10 +14,11 @@ import type { ClassState } from '../class/model/state.ts';
 import type { RoomEvent } from '../room/events.ts';
 import type { Clock } from './base/clock.ts';
 import { inSteps } from './base/time-slicing.ts';
-import { readClass, removeCaches } from './class/snapshots.ts';
+import { readClass } from './class/snapshots.ts';
 import { DAY_MS, retentionOf, type DayLimits } from './class/retention-policy.ts';
 
 import type { Append, Store } from './base/store.ts';
+import { removeClass } from './class/class-removal.ts';
 
 export interface RetentionOptions {
   readonly protocols: Outlined;
@@ -77,10 +78,7 @@ export async function deleteOld(options: RetentionOptions): Promise<readonly str
     const games = kind === 'class' ? (owners.get(stream)?.played ?? []) : [];
     const stays = games.map(({ session }) => sessionStream(session)).some((one) => streams.has(one) && !gone.has(one));
     if (stays || inUse().has(stream)) continue;
-    // The caches go first, because only the class's log leads to them.
-    if (kind === 'class') await removeCaches(store, name, owners.get(stream)?.scopes ?? []);
-    await store.remove(stream);
-    if (kind === 'class') await store.remove(rosterStream(name));
+    await (kind === 'class' ? removeClass(store, name, owners.get(stream)?.scopes ?? []) : store.remove(stream));
     deleted.push(stream);
   }
   return deleted;

@@ -15,6 +15,7 @@ import type { Activity, Agenda } from '../class/model/plan.ts';
 import type { RuleId } from '../game/verdict.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { ClassSettings, RehearsalStatus } from '../class/model/events.ts';
+import type { Colleague, Teacher } from '../class/model/team.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -179,9 +180,16 @@ export interface Keeping {
   readonly whole: number;
 }
 
+/** `name` is null once it is deleted. */
+export type ColleagueView = Omit<Colleague, 'link'> & { readonly name: string | null };
+
 /** The instructor's view. The instructor hosts every room, and enters each one separately with the same token. */
 export interface DeskView {
   readonly role: 'instructor';
+  /** The colleague whose view this is. Missing for the owner. */
+  readonly you?: Teacher;
+  /** Missing until a colleague is invited. */
+  readonly team?: readonly ColleagueView[];
   readonly code: string;
   /** The current meeting, counted from 1. */
   readonly meeting: number;

@@ -53,6 +53,14 @@ export type WireRefusal =
   | 'unknown-class'
   /** Only the instructor may. */
   | 'not-instructor'
+  /** The sender's role in the teaching team doesn't allow it. */
+  | 'not-permitted'
+  /** The student, game or meeting is outside the assistant's sections. */
+  | 'other-section'
+  /** A colleague has this `name` already. */
+  | 'colleague-exists'
+  /** The class has had `most` colleagues. */
+  | 'team-full'
   /** Only a student may. */
   | 'not-student'
   /** This server requires its password to open a class. */

@@ -21,10 +21,21 @@ import { SPEEDS } from '../room/settings.ts';
 import { planSteps } from '../class/steps/table.ts';
 import { SESSIONS_AT_ONCE } from '../class/marks/activity-by-person.ts';
 import { STANCES, type DebriefCursor } from './debrief.ts';
-import { identifier, namesake, person, rawName, record, recordCommand, roster, student } from './student-schemas.ts';
+import {
+  column,
+  identifier,
+  namesake,
+  person,
+  rawName,
+  record,
+  recordCommand,
+  roster,
+  student,
+} from './student-schemas.ts';
 import { REACTIONS } from '../room/events.ts';
 import { classSchemas } from './class-schemas.ts';
 import type { Protocols } from '../full-protocol.ts';
+import { COLLEAGUE_ID, COLLEAGUE_ROLES } from '../class/model/team.ts';
 
 const member = v.pipe(v.string(), v.regex(/^m[1-9]\d{0,8}$/));
 
@@ -119,6 +130,25 @@ export const FORK = v.strictObject({
   text: v.string(),
 });
 
+const colleague = v.pipe(v.string(), v.regex(COLLEAGUE_ID));
+const position = {
+  name: rawName,
+  role: v.picklist(COLLEAGUE_ROLES),
+  sections: v.nullable(v.pipe(v.array(rawName), v.minLength(1), v.maxLength(100), v.readonly())),
+};
+
+const teamCommand = v.pipe(
+  v.variant('type', [
+    v.strictObject({ type: v.literal('invite'), token, ...position }),
+    v.strictObject({ type: v.literal('change'), colleague, ...position }),
+    v.strictObject({ type: v.literal('relink'), colleague, token }),
+    /** `forget` also deletes the name. */
+    v.strictObject({ type: v.picklist(['revoke', 'forget']), colleague }),
+  ]),
+  // Only an assistant can be limited to sections.
+  v.check((command) => !('role' in command) || command.role !== 'co-instructor' || command.sections === null),
+);
+
 /** Stops at the first fault, because only one is reported. */
 export const FIRST_FAULT = { abortEarly: true } as const;
 
@@ -198,6 +228,9 @@ export function requestSchemas(protocols: Protocols) {
     }),
     /** Replaces the instructor's link. The old link stops working. */
     relink: v.strictObject({ token }),
+    team: v.strictObject({ command: teamCommand }),
+    /** `code` confirms which class is meant. */
+    deleteClass: v.strictObject({ code }),
     /** Sets or replaces the passphrase of the class. */
     passphrase: v.strictObject({ passphrase: secretWords }),
     /** With the right passphrase, this token becomes one of the instructor's tokens. */
@@ -211,6 +244,8 @@ export function requestSchemas(protocols: Protocols) {
     roster,
     /** Carries out the command, if there is one, and returns every student's record. */
     records: v.strictObject({ command: v.exactOptional(recordCommand) }),
+    /** Who has changed a cell of the gradebook, and when. */
+    markHistory: v.strictObject({ record, column }),
     /** Every student's personal link. */
     links: v.strictObject({}),
     /** With `preview`, it only says whose link this is. */

@@ -21,6 +21,7 @@ import type { MarksView, WorkView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
+import type { MarkChange } from '../class/students/mark-history.ts';
 
 /**
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
@@ -112,11 +113,14 @@ interface Data {
   readonly study: object;
   readonly stuck: object;
   readonly relink: object;
+  readonly team: object;
+  readonly deleteClass: object;
   readonly passphrase: object;
   readonly recover: object;
   readonly nameStudent: object;
   readonly roster: object;
   readonly records: { readonly records: readonly RecordView[] };
+  readonly markHistory: { readonly changes: readonly MarkChange[] };
   readonly links: { readonly links: readonly { readonly record: RecordId; readonly link: string }[] };
   /** A preview has the student's `name`, and `in`: whether the link is their token already. */
   readonly signIn: Joined & { readonly in?: boolean };

@@ -10,6 +10,7 @@ import { LastViews } from '../../../shared/wire/view-patches.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
+import { teacherWith } from '../../../shared/class/state/students.ts';
 
 export const CLASS = {
   openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, rehearsal }) => {
@@ -61,7 +62,7 @@ export const CLASS = {
         respond(refused('moved'));
         return;
       }
-      const subscriber = session.enterClass(classroom, who);
+      const subscriber = session.enterClass(classroom, who, teacherWith(classroom.state, hashOf(token))?.id);
       if (attended === undefined || attended === classroom.decided.meeting) classroom.term.welcome(who);
       const view = classroom.viewFor(subscriber);
       session.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;

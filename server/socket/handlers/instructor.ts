@@ -1,4 +1,4 @@
-/** Handlers for requests that only the instructor of a class may send. */
+/** Handlers for requests that only the teaching team of a class may send. */
 import { discussionNotes } from '../../../shared/class/questions/discussion-views.ts';
 import { findGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
@@ -21,6 +21,13 @@ export const INSTRUCTOR_ONLY = {
       classroom.runInternal({ type: 'relink', link: hashOf(token) }, answer);
     }),
   ),
+
+  team: asInstructor(async ({ team }, { command }) => (await team.run(command)) ?? { ok: true }),
+
+  deleteClass: asInstructor(async (classroom, { code }, { deps }) => {
+    if (code !== classroom.code) return refused('bad-request', { request: 'deleteClass', at: 'code' });
+    return (await deps.classes.delete(classroom)) ?? { ok: true };
+  }),
 
   nudge: asInstructor((classroom, { student }) => {
     if (!classroom.state.students.has(student)) return refused('unknown-student');

@@ -28,15 +28,20 @@ export const RECORDS = {
     );
   }),
 
-  records: asInstructor(async (classroom, { command }, { version }) => {
+  records: asInstructor(async (classroom, { command }, { version, author, sees }) => {
     const { enrolment, names } = classroom;
-    const refusal = command === undefined ? null : await enrolment.run(command, newToken);
+    const refusal = command === undefined ? null : await enrolment.run(command, newToken, author);
     if (refusal !== null) return refusal;
     const records = recordViews(names.register, names.of, askingIn(classroom.state)).map((view) => {
       const adjustments = names.recordOf(view.record)?.adjustments ?? {};
       return version < MARK_DETAILS_SINCE || Object.keys(adjustments).length === 0 ? view : { ...view, adjustments };
     });
-    return { ok: true, records };
+    return { ok: true, records: records.filter(({ record }) => sees(record)) };
+  }),
+
+  markHistory: asInstructor(({ names }, { record, column }) => {
+    const changes = names.recordOf(record)?.parts.flatMap(({ history }) => history?.[column] ?? []);
+    return changes ? { ok: true, changes: changes.toSorted((a, b) => a.at - b.at) } : refused('unknown-student');
   }),
 
   links: asInstructor(async ({ enrolment }) => {

@@ -9,7 +9,7 @@ import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { decideBeginWorksheet } from '../questions/worksheets.ts';
 import { againstAttempt, assignmentIn, attemptWith, hasBegun } from '../state/assignments.ts';
 import { findGame, scopeOfRoom } from '../state/games.ts';
-import { everyStudent, isInstructorToken, studentWith } from '../state/students.ts';
+import { everyStudent, studentWith, teacherWith } from '../state/students.ts';
 import { decideNextMission } from '../steps/missions.ts';
 import { adoptTickets, decideMarking } from './marks.ts';
 import { arrive, deleting } from './seats.ts';
@@ -32,7 +32,7 @@ export function decideClassInternal(
     case 'relink':
       return done({ type: 'relinked', link: command.link });
     case 'add-link':
-      return isInstructorToken(state, command.link) ? done() : done({ type: 'link-added', link: command.link });
+      return teacherWith(state, command.link) ? done() : done({ type: 'link-added', link: command.link });
     case 'arrive':
       return admit(meetingProtocol(protocols, state).outline, state, command, mostStudents);
     case 'deleted':
@@ -46,6 +46,7 @@ export function decideClassInternal(
     case 'went-home':
     case 'legacy-graded':
     case 'passphrase-set':
+    case 'colleague-set':
     case 'visited':
     case 'deletion-declined':
     case 'signed-out':
@@ -124,6 +125,6 @@ function rekey(state: ClassState, student: Student, token: string): ClassDecisio
   const current = everyStudent(state).get(student);
   if (current === undefined) return refuse('unknown-student');
   if (current === token) return done();
-  if (isInstructorToken(state, token) || studentWith(state, token) !== null) return refuse('claim-over');
+  if (teacherWith(state, token) !== null || studentWith(state, token) !== null) return refuse('claim-over');
   return done({ type: 'rekeyed', student, token });
 }

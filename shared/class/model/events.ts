@@ -12,6 +12,7 @@ import type { ColumnId, MarkKind, Meeting, LegacyGrades } from './marks.ts';
 import type { Leftovers, Person, SeatPlace, Student } from './people.ts';
 import type { Plan, StoredStep } from './plan.ts';
 import type { ClassQuestion, KeyedOwn, Posed } from './questions.ts';
+import type { Colleague } from './team.ts';
 
 export interface ClassSettings {
   /** The default settings for every room of the class. */
@@ -132,6 +133,8 @@ export type TermRecord =
   | { readonly type: 'legacy-graded'; readonly grades: LegacyGrades }
   /** `passphrase` is a hash. */
   | { readonly type: 'passphrase-set'; readonly passphrase: string }
+  /** A colleague is invited, or their link or role changes. */
+  | { readonly type: 'colleague-set'; readonly colleague: Colleague }
   /** The instructor opened the class. This counts as use, so it postpones the class's deletion. */
   | { readonly type: 'visited' };
 

@@ -10,6 +10,7 @@ import { NO_MARKING, NO_TERM, type Marking, type Term } from './marks.ts';
 import type { Person, SeatPlace, Student } from './people.ts';
 import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
 import type { Quizzes } from './questions.ts';
+import type { Colleague } from './team.ts';
 
 export interface Enrolled {
   /** The hash of the student's token. */
@@ -46,6 +47,8 @@ export interface ClassState {
   readonly link: string;
   /** The hashes of the instructor's other tokens, which the passphrase has added since `link` was last replaced. */
   readonly addedLinks?: readonly string[] | undefined;
+  /** The owner's colleagues, in order of invitation. */
+  readonly team?: readonly Colleague[];
   readonly passphrase: string;
   readonly settings: ClassSettings;
   readonly locked: boolean;

@@ -62,6 +62,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'went-home':
     case 'legacy-graded':
     case 'passphrase-set':
+    case 'colleague-set':
     case 'visited':
     case 'tickets-graded':
     case 'ticket-begun':

@@ -22,6 +22,10 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       return { ...state, term: { ...term, legacyGrades: term.legacyGrades ?? event.grades } };
     case 'passphrase-set':
       return { ...state, passphrase: event.passphrase };
+    case 'colleague-set': {
+      const byId = new Map([...(state.team ?? []), event.colleague].map((one) => [one.id, one]));
+      return { ...state, team: [...byId.values()] };
+    }
     case 'visited':
       return state;
     case 'tickets-graded':

@@ -4,6 +4,7 @@ import type { DepartureEvent } from '../model/events.ts';
 import { scopeKey, workIn } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
+import { OWNER, type Teacher } from '../model/team.ts';
 
 export function evolveDepartures(state: ClassState, event: DepartureEvent): ClassState {
   switch (event.type) {
@@ -119,8 +120,10 @@ function mapped<Key, Value>(map: ReadonlyMap<Key, Value>, change: (value: Value,
   return new Map([...map].map(([key, value]) => [key, change(value, key)]));
 }
 
-export function isInstructorToken({ link, addedLinks = [] }: ClassState, tokenHash: string): boolean {
-  return tokenHash === link || addedLinks.includes(tokenHash);
+/** The member of the teaching team whose token has this hash. */
+export function teacherWith({ link, addedLinks = [], team = [] }: ClassState, tokenHash: string): Teacher | null {
+  if (tokenHash === link || addedLinks.includes(tokenHash)) return OWNER;
+  return team.find((one) => one.link === tokenHash && !one.revoked) ?? null;
 }
 
 /** The student, present or absent, whose token has this hash. */

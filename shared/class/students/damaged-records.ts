@@ -4,6 +4,7 @@
  */
 import { recordOf, withRecords, type NameOf, type Register, type StoredRecord } from './records.ts';
 import { COUNTER, PREFIX, recordsInRows, registerIn } from './stored-records.ts';
+import { COLLEAGUE_ID } from '../model/team.ts';
 
 export interface CheckedRows {
   readonly intact: ReadonlyMap<string, string>;
@@ -54,6 +55,6 @@ export function salvagedRegister(
     else mark(owner.parts[0], text);
   }
   for (const who of strays) add({ pseudonyms: [who], damaged: '' }, `r${who}`);
-  for (const [who, text] of names.damaged) mark(recordOf(register, who)?.parts[0], text);
+  for (const [who, text] of names.damaged) if (!COLLEAGUE_ID.test(who)) mark(recordOf(register, who)?.parts[0], text);
   return register;
 }

@@ -7,6 +7,7 @@ import { grouped } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import {
+  changed,
   combined,
   onTheirOwn,
   replacing,
@@ -17,6 +18,8 @@ import {
   type Holder,
 } from './adjustments.ts';
 import { keysOf, type RosterEntry, type StudentKey } from './roster.ts';
+import { changeBetween, withChange, type MarkChange, type MarkHistory } from './mark-history.ts';
+import type { Authorship } from '../model/team.ts';
 
 /** Merging only sets `into` and `rank`, so that undoing it restores both records exactly. */
 export interface StoredRecord extends Holder {
@@ -32,6 +35,7 @@ export interface StoredRecord extends Holder {
   readonly apart?: true | undefined;
   /** The secret in the student's personal link. */
   readonly link?: string | undefined;
+  readonly history?: MarkHistory | undefined;
   /** What is legible of a row that was damaged beyond repair. It stays until the instructor has restored the record. */
   readonly damaged?: string | undefined;
 }
@@ -231,11 +235,11 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
 /** Stores these records and removes those ids. */
 export function withRecords(
   register: Register,
-  changed: readonly StoredRecord[],
+  parts: readonly StoredRecord[],
   removed: readonly RecordId[] = [],
 ): Register {
   const stored = new Map(register.stored);
-  for (const part of changed) stored.set(part.id, part);
+  for (const part of parts) stored.set(part.id, part);
   for (const id of removed) stored.delete(id);
   return { ...register, stored };
 }
@@ -299,10 +303,23 @@ export function adjusted(
   register: Register,
   { parts }: StudentRecord,
   cells: readonly Omit<CellEdit, 'seen'>[],
+  author: Authorship,
 ): Register {
-  const edit = (now: readonly StoredRecord[], { column, changes }: (typeof cells)[number]) =>
-    withChanges(now, column, changes);
+  const edit = (now: readonly StoredRecord[], { column, changes }: (typeof cells)[number]) => {
+    const before = combined(now)[column] ?? {};
+    const change = changeBetween(before, changed(before, changes), author);
+    return withChanges(change === null ? now : withHistory(now, column, change), column, changes);
+  };
   return withRecords(register, cells.reduce(edit, parts));
+}
+
+/** Adds a change to the history of a student's cell. */
+export function withHistory(
+  parts: readonly StoredRecord[],
+  column: ColumnId,
+  change: MarkChange,
+): readonly StoredRecord[] {
+  return parts.map((part, i) => (i === 0 ? { ...part, history: withChange(part.history, column, change) } : part));
 }
 
 /** Gives each of these students a new link, and cancels their earlier ones. */

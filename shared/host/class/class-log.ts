@@ -47,6 +47,7 @@ const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'relink',
   'add-link',
   'passphrase-set',
+  'colleague-set',
   'rekey',
   'return',
   'went-home',

@@ -25,6 +25,7 @@ import { classStream, rosterStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
+import { COLLEAGUE_ID } from '../../class/model/team.ts';
 
 export interface StoredNames {
   /** By pseudonym. */
@@ -76,6 +77,7 @@ export class ClassNames {
   /** What the store holds. */
   #rows: ReadonlyMap<string, string>;
   #changes: number;
+  #isClosed = false;
 
   constructor({ code, state }: ClassLog, presence: ClassPresence, deps: ClassDeps, { names, roster }: StoredNames) {
     this.#given = new Map(names);
@@ -131,7 +133,9 @@ export class ClassNames {
   labelFor(who: string, name: string): string {
     const own = this.recordOf(who)?.pseudonyms ?? [who];
     const earlier = own.flatMap((one) => this.of(one) ?? []).find((label) => isNamesake(label, name));
-    const others = [...this.#given].filter(([one]) => !own.includes(one)).map(([, label]) => label);
+    const others = [...this.#given]
+      .filter(([one]) => !own.includes(one) && !COLLEAGUE_ID.test(one))
+      .map(([, label]) => label);
     return numbered(name, others) === name ? name : (earlier ?? numbered(name, others));
   }
 
@@ -178,6 +182,7 @@ export class ClassNames {
   /** Stores an edit of the register, and then applies it in memory. */
   change(edit: (register: Register) => Register): Promise<void> {
     return this.#inTurn(async () => {
+      if (this.#isClosed) throw new Error(`class ${this.#code} was deleted`);
       const before = this.#register;
       const next = edit(before);
       await this.#write(next);
@@ -185,6 +190,14 @@ export class ClassNames {
       this.#register = this.#register === before ? next : edit(this.#register);
       await this.#write(this.#register);
       this.#changed();
+    });
+  }
+
+  /** Resolves once the writes so far are done. Later ones fail, or they would bring back the names of a deleted class. */
+  close(): Promise<void> {
+    return this.#inTurn(() => {
+      this.#isClosed = true;
+      return Promise.resolve();
     });
   }
 

@@ -4,6 +4,7 @@ import type { ClassView, StuckOn, Whereabouts } from '../../wire/class-view.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { Clock } from '../base/clock.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
+import type { TeacherId } from '../../class/model/team.ts';
 
 /** A student's pseudonym, or `INSTRUCTOR`, which no student has. */
 export type Who = Student;
@@ -12,6 +13,8 @@ export const INSTRUCTOR: Who = 'instructor';
 /** Whose view it is; `atServer` as in a room. */
 export interface ClassViewer {
   readonly who: Who;
+  /** Which member of the team it is, if `who` is `INSTRUCTOR`. */
+  readonly teacher?: TeacherId | undefined;
   readonly atServer: boolean;
   /** The client's wire version. */
   readonly version: number;

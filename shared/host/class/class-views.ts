@@ -60,6 +60,9 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   return {
     role: 'instructor',
     code,
+    ...(state.team && {
+      team: state.team.map(({ id, role, sections, revoked }) => ({ id, role, sections, revoked, name: names.of(id) })),
+    }),
     meeting: state.meeting,
     absent: [...state.absent.keys()].map((student) => ({ student, ...names.participant(student) })),
     revisit:

@@ -14,6 +14,9 @@ import { Classroom, type ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
 import { subjectsAmong } from '../../game/outline.ts';
+import type { Pass } from '../room/room-view.ts';
+import { removeClass, streamsUsedBy } from './class-removal.ts';
+import { scopesOf } from '../../class/shelves.ts';
 
 type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code'>;
 
@@ -58,11 +61,11 @@ export class Classes extends Registry<Classroom> {
     await classroom?.follow(room);
   }
 
-  /** The hash under which a room knows this token's holder. A class's rooms know only the instructor's main link. */
-  async keyIn(room: Room, tokenHash: string): Promise<string> {
+  /** How a room knows this token's holder. */
+  async passFor(room: Room, tokenHash: string): Promise<Pass> {
     const code = room.state.class;
     const classroom = code === null || room.memberWith(tokenHash) !== null ? null : await this.find(code);
-    return classroom?.state.addedLinks?.includes(tokenHash) === true ? classroom.state.link : tokenHash;
+    return classroom?.team.passFor(room.code, tokenHash) ?? { key: tokenHash };
   }
 
   /** The class, up to date with the store. A stale copy would undo other hosts' decisions in its rooms. */
@@ -79,6 +82,35 @@ export class Classes extends Registry<Classroom> {
     if (unstored) throw new Error(`could not store the marks of class ${code}: ${unstored.code}`);
     for (const session of sessions) classroom?.runInternal({ type: 'erase', session, due: true }, () => undefined);
     return classroom !== null;
+  }
+
+  /** Deletes a class with its rooms, games and names. Its log goes last, so the owner can try again after a failure. */
+  async delete(classroom: Classroom): Promise<Refused | null> {
+    const { store, rooms } = this.#deps;
+    const { code, archive, names, presence } = classroom;
+    // This write fails if another server has taken the class over.
+    const refusal = await classroom.term.record({ type: 'visited' });
+    if (refusal !== null) return refusal;
+    const running = [classroom, ...rooms.ofClass(code)];
+    const games = rooms.ofClass(code).flatMap((room) => room.held().map(({ stream }) => stream));
+    for (const one of running) one.close(null);
+    try {
+      await Promise.all(running.map((one) => one.settled()));
+      await Promise.all([archive.settled(), names.close()]);
+      for (const stream of new Set([...games, ...(await streamsUsedBy(this.#deps, code))])) await store.remove(stream);
+      await removeClass(store, code, scopesOf(classroom.state));
+      presence.dismiss('removed', () => true);
+      for (const room of rooms.ofClass(code)) room.presence.dismiss('removed', () => true);
+    } finally {
+      this.dropWithRooms(classroom);
+    }
+    return null;
+  }
+
+  dropWithRooms(classroom: Classroom): void {
+    const { rooms } = this.#deps;
+    for (const room of rooms.ofClass(classroom.code)) rooms.drop(room, 'moved');
+    this.drop(classroom, 'moved');
   }
 
   /** The streams of the classes in memory. */

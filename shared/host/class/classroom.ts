@@ -16,7 +16,7 @@ import type { InternalClassCommand, WorksheetCommand } from '../../class/model/c
 import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
-import { everyStudent, isInstructorToken, studentWith } from '../../class/state/students.ts';
+import { everyStudent, studentWith, teacherWith } from '../../class/state/students.ts';
 import { findGame } from '../../class/state/games.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { decideWorksheet } from '../../class/questions/worksheets.ts';
@@ -44,6 +44,7 @@ import { ClassLog, payerOf } from './class-log.ts';
 import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
 import { Teaching } from './teaching.ts';
+import { Team } from './team.ts';
 
 /** A class as loaded from the store. */
 export type ClassPast = StoredLog & StoredNames;
@@ -56,6 +57,7 @@ export class Classroom implements Running {
   readonly marker: GameMarker;
   readonly names: ClassNames;
   readonly enrolment: Enrolment;
+  readonly team: Team;
   readonly term: TermKeeper;
   readonly claims: AdmissionRequests<Student>;
   readonly #deps: ClassDeps;
@@ -87,6 +89,7 @@ export class Classroom implements Running {
     this.#rooms = new RoomsWithPolls(log, this.names, presence, deps);
     this.attempts = new Attempts(log, this.names, this.#rooms, deps);
     this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
+    this.team = new Team(log, this.names, presence, deps);
     this.marker = new GameMarker(log, deps);
     this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
     this.#teaching = new Teaching(
@@ -153,7 +156,7 @@ export class Classroom implements Running {
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */
   whoHas(tokenHash: string): Who | null {
-    return isInstructorToken(this.state, tokenHash) ? INSTRUCTOR : studentWith(this.state, tokenHash);
+    return teacherWith(this.state, tokenHash) ? INSTRUCTOR : studentWith(this.state, tokenHash);
   }
 
   /** Whether the token with this hash belongs to a current or pending student. */
@@ -259,7 +262,9 @@ export class Classroom implements Running {
     this.#log.writer.close();
     this.presence.close();
     this.claims.close();
-    if (reason !== null) this.presence.dismiss(reason, () => true);
+    if (reason === null) return;
+    this.presence.dismiss(reason, () => true);
+    this.team.renewPasses();
   }
 
   /** Runs after a durable change. Deletes what the log no longer refers to, and reconciles the rooms. */
@@ -278,10 +283,8 @@ export class Classroom implements Running {
       this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });
     if (state.attempts !== before.attempts) this.attempts.revoke(before);
-    if (state.link !== before.link) {
-      this.attempts.rekey(state.link);
-      this.presence.dismiss('removed', ({ who }) => who === INSTRUCTOR);
-    }
+    this.team.follow(before);
+    if (state.link !== before.link) this.attempts.rekey(state.link);
     this.#rooms
       .settleAll(before)
       .catch((error: unknown) => {

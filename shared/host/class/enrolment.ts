@@ -18,6 +18,7 @@ import {
   recordWithLink,
   separated,
   unmerged,
+  withHistory,
   withNewLinks,
   withPseudonym,
   withRecords,
@@ -40,6 +41,8 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassNames, Newcomer } from './class-names.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
+import type { Authorship } from '../../class/model/team.ts';
+import { homeworkColumn } from '../../class/marks/gradebook.ts';
 
 const MOST_CHARACTERS = 8 * 1024 * 1024;
 
@@ -207,7 +210,7 @@ export class Enrolment {
     );
   }
 
-  async run(command: RecordCommand, newLink: () => string): Promise<Refused | null> {
+  async run(command: RecordCommand, newLink: () => string, author: Authorship): Promise<Refused | null> {
     if (command.type === 'merge') return this.#merge(command.from, command.into);
     const record = this.#names.recordOf(command.type === 'split' ? command.who : command.record);
     if (record === null) return refused('unknown-student');
@@ -223,14 +226,21 @@ export class Enrolment {
     switch (command.type) {
       case 'adjust': {
         const cells = command.columns.map((column) => ({ column, changes: changesTo(command.adjustment) }));
-        return this.#adjust(id, cells);
+        return this.#adjust(id, cells, author);
       }
       case 'edit':
-        return this.#adjust(id, command.cells);
+        return this.#adjust(id, command.cells, author);
       case 'restart':
         // A stale page must not delete the work of the student into whom this record has since been merged.
         if (id !== command.record) return refused('changed-meanwhile');
-        return this.#log.record({ type: 'homework-restarted', assignment: command.assignment, people: pseudonyms });
+        return change(
+          (register, { parts }) =>
+            withRecords(
+              register,
+              withHistory(parts, homeworkColumn(command.assignment), { ...author, action: 'restart' }),
+            ),
+          { type: 'homework-restarted', assignment: command.assignment, people: pseudonyms },
+        );
       case 'keep':
         return change((register) => register, { type: 'deletion-declined', students: pseudonyms });
       case 'restored':
@@ -257,7 +267,11 @@ export class Enrolment {
   }
 
   /** An edit without `seen` overwrites whatever is there. */
-  async #adjust(id: RecordId, cells: readonly (Omit<CellEdit, 'seen'> & Partial<CellEdit>)[]): Promise<Refused | null> {
+  async #adjust(
+    id: RecordId,
+    cells: readonly (Omit<CellEdit, 'seen'> & Partial<CellEdit>)[],
+    author: Authorship,
+  ): Promise<Refused | null> {
     const isAdding = cells.some(({ changes }) => Object.values(changes).some((value) => value !== null));
     if (isAdding && this.#isFull) return refused('log-full');
     // Edits are stored in turn, so a conflict can be ruled out only when this one's turn has come.
@@ -269,7 +283,7 @@ export class Enrolment {
           seen !== undefined && conflictsOf(record?.adjustments[column] ?? {}, { seen, changes }).length > 0,
       );
       if (record === null || hasConflict) refusal = refused(record === null ? 'unknown-student' : 'changed-meanwhile');
-      return record === null || refusal !== null ? register : adjusted(register, record, cells);
+      return record === null || refusal !== null ? register : adjusted(register, record, cells, author);
     };
     return (await this.#edit(edit)) ?? refusal;
   }

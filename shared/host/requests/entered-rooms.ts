@@ -2,6 +2,7 @@
 import type { Member } from '../../room/events.ts';
 import type { RoomSubscriber } from '../room/room-presence.ts';
 import type { Room } from '../room/room.ts';
+import type { Deputy } from '../room/room-view.ts';
 
 export interface RoomPlace {
   readonly room: Room;
@@ -10,7 +11,7 @@ export interface RoomPlace {
 
 /** The owner of the connection. It receives the rooms' messages. */
 export interface RoomReader {
-  subscribe(code: string, member: Member): RoomSubscriber;
+  subscribe(code: string, member: Member, deputy?: Deputy): RoomSubscriber;
 }
 
 export class EnteredRooms {
@@ -38,13 +39,14 @@ export class EnteredRooms {
   }
 
   /** With `beside`, the connection also stays in the rooms that it entered before. */
-  enter(room: Room, member: Member, beside: boolean): RoomSubscriber {
+  enter(room: Room, member: Member, beside: boolean, deputy?: Deputy): RoomSubscriber {
     const { code } = room;
     const place = this.in(code);
     if (!beside) for (const other of this.#places) if (other !== place) this.#leave(other.room.code);
-    if (place?.room === room && place.subscriber.member === member && !room.gone) return place.subscriber;
+    const isSame = place?.subscriber.member === member && place.subscriber.deputy === deputy;
+    if (isSame && place.room === room && !room.gone) return place.subscriber;
     this.#leave(code);
-    const subscriber = this.#reader.subscribe(code, member);
+    const subscriber = this.#reader.subscribe(code, member, deputy);
     this.#places = this.#places.concat({ room, subscriber });
     room.presence.enter(subscriber);
     return subscriber;

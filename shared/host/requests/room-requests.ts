@@ -5,7 +5,7 @@ import { seatOf } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { Json, jsonObject } from '../base/json-text.ts';
-import { getsRecord } from '../room/room-view.ts';
+import { getsRecord, type Pass } from '../room/room-view.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
 import type { Room } from '../room/room.ts';
 import type { Rooms } from '../room/rooms.ts';
@@ -22,7 +22,7 @@ export interface RoomSession {
   readonly deps: {
     readonly rooms: Rooms;
     /** Missing in a browser, which hosts no classes. */
-    readonly classes?: { readonly keyIn: (room: Room, tokenHash: string) => Promise<string> };
+    readonly classes?: { readonly passFor: (room: Room, tokenHash: string) => Promise<Pass> };
     readonly verdicts: VerdictCache;
     readonly tokenHash: (token: string) => string;
   };
@@ -41,7 +41,7 @@ export const ROOM = {
     if (!places.mayEnter(code)) return refused('too-many', { seconds: 60 });
     const room = await deps.rooms.find(code);
     const hash = deps.tokenHash(token);
-    const key = (room && (await deps.classes?.keyIn(room, hash))) ?? hash;
+    const { key, deputy }: Pass = (room && (await deps.classes?.passFor(room, hash))) ?? { key: hash };
     const member = room?.memberWith(key) ?? null;
     if (room === null || member === null) {
       // The membership may be pending: the class has announced it, but the room has not committed it yet.
@@ -50,9 +50,10 @@ export const ROOM = {
     }
     const verdict = room.game === null ? null : await deps.verdicts.of(room.game);
     // A caller that disconnected meanwhile must not count as present forever. The token may also have changed.
-    if (!caller.connected || room.gone || room.memberWith(key) !== member) return refused('moved');
+    if (!caller.connected || room.gone || room.memberWith(key) !== member || deputy?.isValid() === false)
+      return refused('moved');
     if (caller.isTooOldFor?.(room) === true) return refused('old-version');
-    const subscriber = places.enter(room, member, beside);
+    const subscriber = places.enter(room, member, beside, deputy);
     return (respond) => {
       room.presence.follow(subscriber, game, have, (log) => {
         // The room may have been evicted while the log was read.

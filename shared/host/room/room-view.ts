@@ -27,15 +27,29 @@ interface ViewedRoom extends DurableRoom {
   readonly missions: { readonly nextIn: number | null; readonly sinceDawn: number | null };
 }
 
+/** A colleague who hosts a room in place of the owner of its class. */
+export interface Deputy {
+  readonly isValid: () => boolean;
+  readonly seesName: (member: Member) => boolean;
+}
+
+/** `key`: the hash under which a room knows the holder of a token. */
+export interface Pass {
+  readonly key: string;
+  readonly deputy?: Deputy;
+}
+
 /** Whose view it is. */
 export interface RoomViewer {
   readonly member: Member;
+  readonly deputy?: Deputy | undefined;
   /** The viewer is on the server's own machine. Only such a viewer needs the server's LAN addresses. */
   readonly atServer: boolean;
 }
 
-export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer }: RoomViewer): RoomView {
-  const { state, game, names, presence, missions } = room;
+export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, deputy }: RoomViewer): RoomView {
+  const { state, game, presence, missions } = room;
+  const names = deputy ? new Map([...room.names].filter(([other]) => deputy.seesName(other))) : room.names;
   const { code, phase, settings, host, chairs, partners, red, members } = state;
   const { mission } = settings;
   const seated = new Set<Member>(partners.keys());
@@ -98,7 +112,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer }: 
       mission === undefined
         ? null
         : { number: mission, finished: state.intermission !== null, nextIn: missions.nextIn },
-    campaign: campaignOf(deps, room, member),
+    campaign: campaignOf(deps, { ...room, names }, member),
     fork: game?.header.parent ?? null,
     frozen: state.frozen !== null,
     stalled: room.stalled,

@@ -44,6 +44,11 @@ export class Rooms extends Registry<Room> {
     return room;
   }
 
+  /** The rooms of this class that are in memory. */
+  ofClass(code: string): readonly Room[] {
+    return [...this].filter(({ state }) => state.class === code);
+  }
+
   /** The streams of the rooms in memory. They may be written to at any moment. */
   streams(): readonly string[] {
     return [...this].flatMap(({ code, state }) => [roomStream(code), sessionStream(state.session ?? '')]);

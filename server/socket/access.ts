@@ -1,0 +1,189 @@
+/**
+ * Who may send each request (ADR 44). A session checks these tables before it calls a handler, and a new request or
+ * command doesn't compile without a row. A handler that answers an assistant with students filters them by `session.sees`.
+ */
+import { hasRole, type TeamRole } from '../../shared/class/model/team.ts';
+import type { Classroom } from '../../shared/host/class/classroom.ts';
+import { refused, type Refused } from '../../shared/wire/refusal.ts';
+import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import type { ClassViewer } from '../../shared/host/class/class-presence.ts';
+
+/** The least role that is needed. The other fields say what must be within the sections of a limited assistant. */
+interface Need {
+  readonly role: TeamRole;
+  /** Pseudonyms or record ids. */
+  readonly students?: readonly string[];
+  readonly game?: string;
+  readonly meeting?: true;
+}
+
+/**
+ * These need no role. `anyone`: the request brings its own code, token or passphrase. `student`: it concerns only its
+ * sender. `room`: the room decides, and `Team.passFor` says which colleagues it takes for its host.
+ */
+type Access = Need | 'anyone' | 'student' | 'room';
+
+interface Sender {
+  readonly classroom: Classroom;
+  readonly subscriber: ClassViewer;
+}
+
+type Row<Payload> = Access | ((payload: Payload, sender: Sender | null) => Access);
+type Table<Payloads> = { readonly [Name in keyof Payloads]: Row<Payloads[Name]> };
+type ByType<Command extends { readonly type: string }> = { [Type in Command['type']]: Command & { type: Type } };
+
+const OWN: Need = { role: 'owner' };
+const MANAGE: Need = { role: 'co-instructor' };
+const READ: Need = { role: 'assistant' };
+const RUN: Need = { role: 'assistant', meeting: true };
+
+const TEACH: Table<ByType<Requests['teach']['command']>> = {
+  go: RUN,
+  slide: RUN,
+  'next-meeting': RUN,
+  settle: RUN,
+  lock: RUN,
+  seat: RUN,
+  close: RUN,
+  move: ({ student }) => ({ ...RUN, students: [student] }),
+  swap: ({ students }) => ({ ...RUN, students }),
+  dismiss: ({ student }) => ({ ...RUN, students: [student] }),
+  'hold-nights': RUN,
+  'hold-wall': RUN,
+  'show-solution': RUN,
+  discuss: RUN,
+  'advance-discussion': RUN,
+  'show-shortlist': RUN,
+  'open-moment': RUN,
+  'show-shot': RUN,
+
+  // A plan has the exit ticket's questions and keys.
+  'set-steps': MANAGE,
+  'correct-key': MANAGE,
+  'grade-by': MANAGE,
+  'count-column': MANAGE,
+  remove: MANAGE,
+  'require-links': MANAGE,
+  assign: MANAGE,
+  'set-assignment': MANAGE,
+  'drop-assignment': MANAGE,
+  'keep-lesson': MANAGE,
+  'drop-lesson': MANAGE,
+  keep: MANAGE,
+  'end-rehearsal': MANAGE,
+
+  // Only older clients send these.
+  step: RUN,
+  'next-round': RUN,
+  freeze: RUN,
+  show: RUN,
+  thaw: RUN,
+  plan: MANAGE,
+  collect: MANAGE,
+  'drop-sheets': MANAGE,
+};
+
+const RECORDS: Table<ByType<NonNullable<Requests['records']['command']>>> = {
+  edit: ({ record }) => ({ role: 'marker', students: [record] }),
+  adjust: ({ record }) => ({ role: 'marker', students: [record] }),
+  restart: MANAGE,
+  merge: MANAGE,
+  unmerge: MANAGE,
+  split: MANAGE,
+  delete: MANAGE,
+  keep: MANAGE,
+  restored: MANAGE,
+  'replace-link': MANAGE,
+};
+
+const REQUESTS: Table<Requests> = {
+  open: 'anyone',
+  look: 'anyone',
+  join: 'anyone',
+  claim: 'anyone',
+  openClass: 'anyone',
+  attend: 'anyone',
+  signIn: 'anyone',
+  enterClass: 'anyone',
+  recover: 'anyone',
+  assignment: 'anyone',
+  attempt: 'anyone',
+  attemptEvidence: 'anyone',
+  beginWorksheet: 'anyone',
+  worksheet: 'anyone',
+
+  enter: 'room',
+  act: 'room',
+  arrange: 'room',
+  record: 'room',
+  ending: 'room',
+
+  study: 'student',
+  stuck: 'student',
+  ownTerm: 'student',
+  follow: 'student',
+
+  teach: ({ command }, sender) => lookUp(TEACH, command.type, command, sender),
+  nudge: ({ student }) => ({ ...RUN, students: [student] }),
+  discussion: RUN,
+  shortlist: RUN,
+  answerClaim: ({ room, claim }, sender) =>
+    room === undefined ? { ...READ, students: [sender?.classroom.claims.find(claim)?.whose ?? []].flat() } : 'room',
+  lead: ({ room, cursor }, sender) =>
+    room === undefined && sender !== null ? { ...RUN, ...(cursor && { game: cursor.session }) } : 'room',
+  debrief: ({ room }, sender) => (room === undefined && sender?.subscriber.teacher ? RUN : 'room'),
+
+  records: ({ command }, sender) => (command ? lookUp(RECORDS, command.type, command, sender) : READ),
+  evidence: ({ who }, sender) => (sender?.subscriber.teacher ? { ...READ, students: [who] } : 'student'),
+  markHistory: ({ record }) => ({ ...READ, students: [record] }),
+  session: ({ session }) => ({ ...READ, game: session }),
+  gradebook: READ,
+  marks: READ,
+  results: READ,
+  breaches: READ,
+  deeds: READ,
+  lesson: READ,
+
+  roster: MANAGE,
+  // A name can move work to another student, and whoever has a student's link can work as that student.
+  nameStudent: MANAGE,
+  links: MANAGE,
+  deleteSession: MANAGE,
+  sheets: MANAGE,
+
+  team: OWN,
+  relink: OWN,
+  passphrase: OWN,
+  deleteClass: OWN,
+};
+
+function lookUp<Payloads, Name extends keyof Payloads>(
+  table: Table<Payloads>,
+  name: Name,
+  payload: Payloads[Name],
+  sender: Sender | null,
+): Access {
+  const row: Row<Payloads[Name]> = table[name];
+  return typeof row === 'function' ? row(payload, sender) : row;
+}
+
+/** Null if the request may go to its handler. `sender` is null for a socket that has entered no class. */
+export function checkAccess<Name extends RequestName>(
+  name: Name,
+  payload: Requests[Name],
+  sender: Sender | null,
+): Refused | null {
+  const need = lookUp(REQUESTS, name, payload, sender);
+  if (typeof need === 'string') return null;
+  if (sender === null) return refused('not-entered');
+  const { team } = sender.classroom;
+  const teacher = team.find(sender.subscriber.teacher);
+  if (teacher === null) return refused('not-instructor');
+  if (!hasRole(teacher, need.role)) return refused('not-permitted');
+  const { students = [], game, meeting } = need;
+  const isWithin =
+    students.every((student) => team.sees(teacher, student)) &&
+    (game === undefined || team.seesGame(teacher, game)) &&
+    (meeting === undefined || team.runsMeeting(teacher));
+  return isWithin ? null : refused('other-section');
+}

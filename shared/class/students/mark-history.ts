@@ -1,0 +1,30 @@
+/** Who has changed a student's marks, and when. The history is part of the student's record, and is deleted with it. */
+import type { ColumnId } from '../model/marks.ts';
+import type { Authorship } from '../model/team.ts';
+import { FIELDS, type Adjustment, type Changes } from './adjustments.ts';
+
+/** The latest changes that are kept for each cell. */
+const MOST_CHANGES = 20;
+
+/** Has the fields that were changed. A note's text is left out, so that deleting the note deletes it. */
+export interface MarkChange extends Authorship, Omit<Changes, 'note'> {
+  readonly note?: true | null;
+  /** What was done to the work behind the computed mark. */
+  readonly action?: 'restart' | 'correct-key';
+}
+
+/** Oldest first. */
+export type MarkHistory = Readonly<Record<ColumnId, readonly MarkChange[]>>;
+
+/** Null if nothing differs. */
+export function changeBetween(before: Adjustment, after: Adjustment, author: Authorship): MarkChange | null {
+  const fields = FIELDS.filter((field) => before[field] !== after[field]);
+  const shown = { ...after, note: after.note === undefined ? null : true };
+  return fields.length === 0
+    ? null
+    : { ...author, ...Object.fromEntries(fields.map((one) => [one, shown[one] ?? null])) };
+}
+
+export function withChange(history: MarkHistory | undefined, column: ColumnId, change: MarkChange): MarkHistory {
+  return { ...history, [column]: [...(history?.[column] ?? []), change].slice(-MOST_CHANGES) };
+}

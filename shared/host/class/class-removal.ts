@@ -1,0 +1,34 @@
+/** Takes a class out of the store, when its retention period ends or its owner deletes it. */
+import type { ClassEvent } from '../../class/model/events.ts';
+import type { Scope } from '../../class/model/evidence.ts';
+import type { Store } from '../base/store.ts';
+import { classStream, roomStream, rosterStream, sessionStream } from '../base/stream-names.ts';
+import { inSteps } from '../base/time-slicing.ts';
+import type { ClassDeps } from './deps.ts';
+import { removeCaches } from './snapshots.ts';
+
+/** Removes everything but its rooms and games. `scopes`: each may have a shelf. */
+export async function removeClass(store: Store, code: string, scopes: readonly Scope[]): Promise<void> {
+  // The caches go first, because only the class's log leads to them.
+  await removeCaches(store, code, scopes);
+  await store.remove(classStream(code));
+  await store.remove(rosterStream(code));
+}
+
+/** The games and rooms of a class. Only its log knows them all, because the state forgets closed rooms. */
+export async function streamsUsedBy({ store, clock }: ClassDeps, code: string): Promise<readonly string[]> {
+  const linesOf = async (stream: string) => (await store.read(stream)).flatMap(({ lines }) => lines);
+  const streams: string[] = [];
+  const rooms: string[] = [];
+  await inSteps(await linesOf(classStream(code)), clock, (line) => {
+    const event = JSON.parse(line) as ClassEvent;
+    if (event.type === 'played') streams.push(sessionStream(event.session));
+    if (event.type === 'roomed' || event.type === 'attempted') rooms.push(roomStream(event.room));
+  });
+  for (const room of rooms) {
+    // The code of a deleted room may be somebody else's by now. An unreadable room is left to expire.
+    const [opened = '{}'] = await linesOf(room).catch(() => []);
+    if ((JSON.parse(opened) as { readonly class?: string }).class === code) streams.push(room);
+  }
+  return streams;
+}

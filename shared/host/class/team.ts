@@ -1,0 +1,155 @@
+/** The teaching team of a running class: whose token is whose, what each member sees, and the owner's changes to it. */
+import type { ClassState } from '../../class/model/state.ts';
+import {
+  hasRole,
+  MOST_COLLEAGUES,
+  OWNER,
+  type Colleague,
+  type Teacher,
+  type TeacherId,
+} from '../../class/model/team.ts';
+import { findGame } from '../../class/state/games.ts';
+import { studentWith, teacherWith } from '../../class/state/students.ts';
+import { splitId } from '../../judge/instances.ts';
+import { sameName, tidyName } from '../../room/names.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
+import type { Requests } from '../../wire/schemas.ts';
+import { oneAtATime } from '../base/one-at-a-time.ts';
+import type { Pass } from '../room/room-view.ts';
+import type { Room } from '../room/room.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassNames } from './class-names.ts';
+import type { ClassPresence } from './class-presence.ts';
+import type { ClassDeps } from './deps.ts';
+
+type TeamCommand = Requests['team']['command'];
+
+export class Team {
+  readonly #log: ClassLog;
+  readonly #names: ClassNames;
+  readonly #presence: ClassPresence;
+  readonly #deps: ClassDeps;
+  readonly #inTurn = oneAtATime();
+
+  constructor(log: ClassLog, names: ClassNames, presence: ClassPresence, deps: ClassDeps) {
+    this.#log = log;
+    this.#names = names;
+    this.#presence = presence;
+    this.#deps = deps;
+  }
+
+  /** Null once their link is revoked. */
+  find(id: TeacherId | undefined): Teacher | null {
+    return id === OWNER.id ? OWNER : (this.#log.state.team?.find((one) => one.id === id && !one.revoked) ?? null);
+  }
+
+  /** `student`: a pseudonym or a record's id. */
+  sees({ sections }: Teacher, student: string): boolean {
+    return sections === null || sections.includes(this.#names.recordOf(student)?.listed?.entry.section ?? '');
+  }
+
+  /** A record has no names, so it is enough that one of their students was in its room, or that they host that room. */
+  seesGame(teacher: Teacher, session: string): boolean {
+    if (teacher.sections === null) return true;
+    const { state } = this.#log;
+    const room = findGame(state, splitId(session).game)?.room ?? '';
+    const players = [...(state.members.get(room)?.values() ?? [])];
+    return this.#hosts(teacher, room) || players.some((student) => this.sees(teacher, student));
+  }
+
+  runsMeeting({ sections }: Teacher): boolean {
+    return sections === null;
+  }
+
+  /** The rooms know only the owner's main link, so every other token of the team stands in for that. */
+  passFor(room: string, tokenHash: string): Pass {
+    const host = (): Teacher | null => {
+      const teacher = teacherWith(this.#log.state, tokenHash);
+      return teacher !== null && this.#hosts(teacher, room) ? teacher : null;
+    };
+    const { link: key } = this.#log.state;
+    if (host() === null) return { key: tokenHash };
+    if (host() === OWNER) return { key };
+    const seesName = (member: string): boolean => {
+      const teacher = host();
+      return teacher !== null && this.sees(teacher, this.#log.decided.members.get(room)?.get(member) ?? '');
+    };
+    return { key, deputy: { isValid: () => host() !== null && !this.#log.writer.closed, seesName } };
+  }
+
+  /** The host of an attempt at homework could end it, and so change its mark. */
+  #hosts(teacher: Teacher, room: string): boolean {
+    return hasRole(teacher, 'co-instructor') || (this.runsMeeting(teacher) && this.#log.state.rooms.includes(room));
+  }
+
+  /** Closes the class and its rooms to those whose access has just been withdrawn. */
+  follow(before: ClassState): void {
+    const { link, team } = this.#log.state;
+    if (link !== before.link) {
+      this.#presence.dismiss('removed', ({ teacher }) => teacher === OWNER.id);
+      this.renewPasses();
+    }
+    if (team === before.team) return;
+    for (const { id, link: old } of before.team ?? []) {
+      if (teacherWith(this.#log.state, old) === null)
+        this.#presence.dismiss('removed', ({ teacher }) => teacher === id);
+    }
+    for (const { presence } of this.#rooms) presence.dismiss('removed', ({ deputy }) => deputy?.isValid() === false);
+  }
+
+  /** Makes colleagues enter their rooms again. A pass is good only for one link of the owner and one copy of the class. */
+  renewPasses(): void {
+    if (this.#log.state.team === undefined) return;
+    for (const { presence } of this.#rooms) presence.dismiss('moved', ({ deputy }) => deputy !== undefined);
+  }
+
+  get #rooms(): readonly Room[] {
+    return this.#deps.rooms.ofClass(this.#log.code);
+  }
+
+  /** A command that is sent twice has one effect. */
+  run(command: TeamCommand): Promise<Refused | null> {
+    return this.#inTurn(async () => {
+      const colleague = this.#after(command);
+      if ('ok' in colleague) return colleague;
+      const { id, link } = colleague;
+      const { decided } = this.#log;
+      const others = decided.team?.filter((one) => one.id !== id) ?? [];
+      const isTaken = (teacherWith(decided, link)?.id ?? studentWith(decided, link) ?? id) !== id;
+      if ('token' in command && isTaken) return refused('bad-request', { request: 'team', at: 'command.token' });
+      const name = 'name' in command ? tidyName(command.name) : this.#names.of(id);
+      if ('name' in command) {
+        if (name === null) return refused('bad-name');
+        if (others.some((one) => sameName(this.#names.of(one.id) ?? '', name)))
+          return refused('colleague-exists', { name });
+      }
+      const refusal = await this.#log.record({ type: 'colleague-set', colleague });
+      if (refusal === null) await this.#names.set(id, command.type === 'forget' ? null : name);
+      return refusal;
+    });
+  }
+
+  /** The colleague as the command leaves them. */
+  #after(command: TeamCommand): Colleague | Refused {
+    const { team = [] } = this.#log.decided;
+    const { tokenHash } = this.#deps.ids;
+    if (command.type === 'invite') {
+      const { role, sections } = command;
+      const link = tokenHash(command.token);
+      const known = team.find((one) => one.link === link);
+      if (known === undefined && team.length >= MOST_COLLEAGUES) return refused('team-full', { most: MOST_COLLEAGUES });
+      return known ?? { id: `t${team.length + 1}`, role, sections, link, revoked: false };
+    }
+    const current = team.find(({ id }) => id === command.colleague);
+    if (current === undefined) return refused('unknown-member');
+    switch (command.type) {
+      case 'change':
+        return { ...current, role: command.role, sections: command.sections };
+      case 'relink':
+        return { ...current, link: tokenHash(command.token), revoked: false };
+      case 'revoke':
+      case 'forget':
+        return { ...current, revoked: true };
+    }
+  }
+}
