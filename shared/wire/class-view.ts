@@ -81,6 +81,8 @@ export type AssignmentCard = AssignmentHeading & {
   readonly open: boolean;
   /** The student whose token came with the request. `open` and `until` are then their own. */
   readonly name?: string;
+  /** Sorted by name. Missing if the class has none. */
+  readonly sections?: readonly string[];
   readonly linksOnly?: true;
   /** It is closed, except to students with an extension. */
   readonly extended?: true;

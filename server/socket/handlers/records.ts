@@ -12,6 +12,7 @@ import { MARK_DETAILS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashOf, newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
+import { withSection } from '../../../shared/class/students/sections.ts';
 
 export const RECORDS = {
   roster: asInstructor(async (classroom, { students, names = [], only, mode }) => {
@@ -32,7 +33,8 @@ export const RECORDS = {
     const { enrolment, names } = classroom;
     const refusal = command === undefined ? null : await enrolment.run(command, newToken, author);
     if (refusal !== null) return refusal;
-    const records = recordViews(names.register, names.of, askingIn(classroom.state)).map((view) => {
+    const records = recordViews(names.register, names.of, askingIn(classroom.state)).map((listed) => {
+      const view = withSection(classroom.state, names.register, listed);
       const adjustments = names.recordOf(view.record)?.adjustments ?? {};
       return version < MARK_DETAILS_SINCE || Object.keys(adjustments).length === 0 ? view : { ...view, adjustments };
     });

@@ -13,6 +13,7 @@ import type { Adjustment } from '../students/adjustments.ts';
 import { recordViews, recordsIn, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
 import { homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from './gradebook.ts';
 import { marksIn, meetingsOf, worksheetScore } from './scope-marks.ts';
+import { withSection } from '../students/sections.ts';
 
 interface Column {
   readonly heading: GradebookColumn;
@@ -51,7 +52,9 @@ export function gradebookOf(
   );
   const rows = recordViews(names.register, names.of, askingIn(state)).flatMap((view, i) => {
     const record = records[i];
-    return record === undefined || record.id !== (only ?? record.id) ? [] : [{ ...view, ...cellsOf(record, columns) }];
+    return record === undefined || record.id !== (only ?? record.id)
+      ? []
+      : [{ ...withSection(state, names.register, view), ...cellsOf(record, columns) }];
   });
   const isUnmarked = ({ heading, marksOf }: Column): boolean =>
     records.every((one) => overridden(marksOf(one), one.adjustments[heading.id]) === null);

@@ -11,6 +11,7 @@ import type { Person, SeatPlace, Student } from './people.ts';
 import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
 import type { Quizzes } from './questions.ts';
 import type { Colleague } from './team.ts';
+import type { SectionEdits, Sitting } from './sections.ts';
 
 export interface Enrolled {
   /** The hash of the student's token. */
@@ -58,8 +59,11 @@ export interface ClassState {
   readonly listedOnly: boolean;
   /** Homework and a student's own marks need a personal link. */
   readonly linksOnly: boolean;
-  /** The current meeting, counted from 1. */
+  readonly sections?: SectionEdits;
+  /** The current sitting, counted from 1. `sittingOf` says which meeting it holds. */
   readonly meeting: number;
+  /** Every sitting up to the current one. Missing while each meeting has been held once, for the whole class. */
+  readonly sittings?: readonly Sitting[];
   readonly term: Term;
   /** Everyone who has come to the current meeting, in order of arrival. */
   readonly students: ReadonlyMap<Student, Enrolled>;

@@ -69,6 +69,8 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly key?: StudentKey;
   /** A pseudonym. Set only if there is a roster and the student is not on it. */
   readonly unlisted?: string;
+  /** What the roster says, if `section` differs from it. */
+  readonly rosterSection?: string;
   readonly aliases: readonly { readonly who: string; readonly name: string | null }[];
   readonly merged: readonly { readonly record: RecordId; readonly name: string | null }[];
   readonly asksDeletion?: true;

@@ -26,6 +26,8 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import { COLLEAGUE_ID } from '../../class/model/team.ts';
+import type { Section } from '../../class/model/sections.ts';
+import { sectionOf, sectionsIn } from '../../class/students/sections.ts';
 
 export interface StoredNames {
   /** By pseudonym. */
@@ -69,6 +71,7 @@ export class ClassNames {
   /** A name is added as soon as its owner's arrival is decided, before it is stored. */
   readonly #given: Map<string, string>;
   readonly #code: string;
+  readonly #log: ClassLog;
   readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
   /** Serialises the writes, so that an upload cannot overwrite a newer record. */
@@ -79,7 +82,9 @@ export class ClassNames {
   #changes: number;
   #isClosed = false;
 
-  constructor({ code, state }: ClassLog, presence: ClassPresence, deps: ClassDeps, { names, roster }: StoredNames) {
+  constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, { names, roster }: StoredNames) {
+    const { code, state } = log;
+    this.#log = log;
     this.#given = new Map(names);
     this.#code = code;
     this.#presence = presence;
@@ -111,6 +116,15 @@ export class ClassNames {
 
   recordOf(handle: string): StudentRecord | null {
     return recordOf(this.#register, handle);
+  }
+
+  get sections(): readonly Section[] {
+    return sectionsIn(this.#log.state, this.#register);
+  }
+
+  /** `handle`: a pseudonym or a record's id. */
+  sectionOf(handle: string): Section | null {
+    return sectionOf(this.#log.state, this.#register, handle);
   }
 
   /** Older pages match names themselves unless they are given a key. */

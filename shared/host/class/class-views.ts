@@ -97,6 +97,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     discussion: deskDiscussion(state),
     highlight: highlightedMoment(state),
     agenda: agendaOf(classroom.plan, elapsed),
+    ...(names.sections.length > 0 && { sections: names.sections }),
     roster: names.roster,
     records: { changes: names.changes, requests: askingIn(state).size, unlisted },
     linksOnly: state.linksOnly,

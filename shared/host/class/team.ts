@@ -21,6 +21,7 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
+import { sittingOf } from '../../class/state/sittings.ts';
 
 type TeamCommand = Requests['team']['command'];
 
@@ -45,7 +46,7 @@ export class Team {
 
   /** `student`: a pseudonym or a record's id. */
   sees({ sections }: Teacher, student: string): boolean {
-    return sections === null || sections.includes(this.#names.recordOf(student)?.listed?.entry.section ?? '');
+    return sections === null || sections.includes(this.#names.sectionOf(student) ?? '');
   }
 
   /** A record has no names, so it is enough that one of their students was in its room, or that they host that room. */
@@ -58,7 +59,7 @@ export class Team {
   }
 
   runsMeeting({ sections }: Teacher): boolean {
-    return sections === null;
+    return sections === null || sections.includes(sittingOf(this.#log.state).section ?? '');
   }
 
   /** The rooms know only the owner's main link, so every other token of the team stands in for that. */
