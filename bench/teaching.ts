@@ -34,6 +34,15 @@ function figuresOf(students: readonly StudentResult[]) {
   const pairs = totals(['slips']).flatMap((own) => totals(outline.syllabus.core).map((other) => Number(own > other)));
   const leavers = students.filter(({ habit }) => habit === 'leaves');
   const active = students.filter(({ habit }) => habit !== 'idle');
+  const listed = (habits: readonly Behaviour[]): number =>
+    rounded(
+      mean(
+        students
+          .filter(({ habit }) => habits.includes(habit))
+          .map(({ helpPlace }) => Number(helpPlace.missions !== -1)),
+      ),
+      2,
+    );
   return {
     understanding: {
       correct: understanding('correct'),
@@ -47,6 +56,9 @@ function figuresOf(students: readonly StudentResult[]) {
     leaversIncomplete: rounded(mean(leavers.map(({ incomplete }) => Number(incomplete))), 2),
     diagnosed: diagnosed('afterHomework'),
     diagnosedAfterHour: diagnosed('afterHour'),
+    listedLost: listed(['guesser', 'cannot-tell', 'help-only', 'idle']),
+    listedMistaken: listed(CONCEPTS),
+    listedSound: listed(['correct', 'slips']),
     idleSeconds: median(active.map(({ idle }) => idle.seconds)),
     idleSecondsWithoutPredictions: median(active.map(({ idle }) => idle.withoutPredictions)),
   };

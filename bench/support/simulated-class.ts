@@ -9,7 +9,7 @@ import { paxos } from '../../shared/paxos/index.ts';
 import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { PLANS } from '../../shared/class/model/plan.ts';
+import { PLANS, type StepKind } from '../../shared/class/model/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { conceptsOf, type Concept } from '../../shared/questions/concepts.ts';
@@ -39,6 +39,8 @@ export interface StudentResult {
   /** The mark for the homework. */
   readonly homework: number;
   readonly weakest: Readonly<Record<'afterHour' | 'afterHomework', readonly Concept[]>>;
+  /** The place in the dashboard's list of who needs help, from 0, as each kind of step ends. -1 if not listed. */
+  readonly helpPlace: Readonly<Partial<Record<StepKind, number>>>;
   /** The longest stretch of the missions with nothing to do, and the longest with no move to make. */
   readonly idle: { readonly seconds: number; readonly withoutPredictions: number };
 }
@@ -164,7 +166,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   }
 
   /** Takes every step of the meeting's plan, and spends its minutes there. */
-  async function followPlan(): Promise<void> {
+  async function followPlan(afterStep?: (kind: StepKind) => Promise<void>): Promise<void> {
     for (const [index, { kind, minutes: length }] of (await view()).agenda.steps.entries()) {
       for (const one of students.filter(({ habit }) => habit === 'leaves' && kind === 'ticket')) {
         gone.add(one);
@@ -173,6 +175,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       if (index > 0) await teach({ type: 'go', from: index - 1, to: index });
       const seconds = 60 * (length ?? 0);
       await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'missions'));
+      await afterStep?.(kind);
     }
   }
 
@@ -188,7 +191,14 @@ export async function teachClass(
   const nameIn = (marks: MarksView['marks'], names: readonly (readonly [string, string | null])[]) =>
     new Map(names.map(([who, name]) => [name, marks[who]]));
 
-  await followPlan();
+  const helpLists = new Map<StepKind, readonly (string | null)[]>();
+  await followPlan(async (kind) => {
+    const weak = (await view()).students.flatMap(({ name, struggle }) => (struggle ? [{ name, ...struggle }] : []));
+    helpLists.set(
+      kind,
+      weak.sort((a, b) => b.weakness - a.weakness).map(({ name }) => name),
+    );
+  });
   const meeting = await ask('marks', { scope: { meeting: 1 } });
   const afterHour = nameIn(
     meeting.marks,
@@ -212,6 +222,7 @@ export async function teachClass(
     incomplete: afterHour.get(name)?.incomplete === true,
     homework: afterHomework.get(name)?.understanding ?? 0,
     weakest: { afterHour: afterHour.get(name)?.weakest ?? [], afterHomework: afterHomework.get(name)?.weakest ?? [] },
+    helpPlace: Object.fromEntries([...helpLists].map(([kind, names]) => [kind, names.indexOf(name)])),
     idle: { seconds: idle.longest, withoutPredictions: moveless.longest },
   }));
 }

@@ -9,7 +9,7 @@
   import PositionBoard from '../questions/PositionBoard.svelte';
   import { presenterOf } from '../questions/words.ts';
   import { replaysHere } from './replays.ts';
-  import { ruleWords } from '../words/by-id.ts';
+  import { namedRules, ruleWords } from '../words/by-id.ts';
 
   /** A move as it happened: what the player held, what they did, and what the referee made of it. */
   let { source, concept }: { source: MoveSource; concept: Concept } = $props();
@@ -34,7 +34,7 @@
 
 <p>{full.value?.classWords?.move(source)}</p>
 {#if picture}<PositionBoard {picture} />{/if}
-{#if rule !== null}<p class="muted">{fate({ rule })} {ruleWords(rule, 'right')}</p>{/if}
+{#if rule !== null}<p class="muted">{fate({ rule: namedRules([rule]) })} {ruleWords(rule, 'right')}</p>{/if}
 {#if open !== null}
   <p>
     <button class="button" onclick={async () => (error = await open(seq).catch(() => m.replay_failed()))}>

@@ -17,7 +17,6 @@
 
   const ROLES = ['P1', 'A1'] as const;
 
-  const isBriefing = $derived(view.activity.kind === 'brief');
   const { cast, table } = $derived(protocolIn(protocols, view));
   const words = $derived(table.value?.classWords);
   $effect(() => table.prefetch());
@@ -30,9 +29,7 @@
   <div class="card stack-2 pad-4">
     <p>{m.class_waiting_as()} <b class="name"><PersonName name={view.name} /></b></p>
     <p role="status">
-      {#if isBriefing}{m.class_waiting_brief()}{:else if view.waiting > 1}{m.class_waiting_many({
-          count: view.waiting,
-        })}{:else}{m.class_waiting_one()}{/if}
+      {view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}
     </p>
   </div>
   {@render children?.()}
@@ -40,7 +37,7 @@
     <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
     <a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a>
   </p>
-  {#if !isBriefing}<p class="muted large">{m.class_waiting_words()}</p>{/if}
+  <p class="muted large">{m.class_waiting_words()}</p>
   <section class="stack-1">
     <h2 class="heading-4">{m.class_waiting_game()}</h2>
     <p>{words?.task()} {m.class_waiting_captured()}</p>

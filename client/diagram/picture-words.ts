@@ -4,6 +4,7 @@ import type { PictureLetter } from '../../shared/diagram/picture.ts';
 import type { Words } from '../../shared/diagram/picture-labels.ts';
 import type { Mark, SpaceTime } from '../../shared/diagram/space-time.ts';
 import { m } from '../i18n/generated/messages.js';
+import { namedRules } from '../words/by-id.ts';
 import { mishapWords } from '../words/events.ts';
 import type { DiagramWithWords } from './diagram-part.ts';
 
@@ -30,7 +31,7 @@ export function letterTitle(part: DiagramWithWords, { letter, fate }: Pick<Pictu
 export function markTitle(part: DiagramWithWords, mark: Mark): string {
   if (mark.shape === 'badge') return mishapWords(mark, part.words.cast);
   if (mark.shape !== 'triangle') return part.title(mark, part.words.cast);
-  return m.diagram_mark_violation({ who: part.words.cast.label(mark.seat), rules: mark.rules.join(m.list_comma()) });
+  return m.diagram_mark_violation({ who: part.words.cast.label(mark.seat), rules: namedRules(mark.rules) });
 }
 
 export function mermaidWords(part: DiagramWithWords): MermaidWords {

@@ -9,7 +9,8 @@
   const scale = $derived(size.width / size.board || 1);
 </script>
 
-<div class="stage" bind:clientWidth={size.width} bind:clientHeight={size.height}>
+<!-- The slide tells each move in words, so the board’s own changes aren’t announced. -->
+<div class="stage" aria-live="off" bind:clientWidth={size.width} bind:clientHeight={size.height}>
   <div style:height="{size.height / scale}px" style:scale bind:clientWidth={size.board}>
     <PuzzleBoard {scene} />
   </div>
@@ -18,12 +19,13 @@
 <style>
   .stage {
     position: relative;
+    min-height: var(--stage-height, 0);
   }
   .stage > div {
     --board-size: 0.8125rem;
     position: absolute;
     display: grid;
-    width: 24rem;
+    width: var(--stage-width, 24rem);
     font-size: var(--text-2);
     transform-origin: 0 0;
   }

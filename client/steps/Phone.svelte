@@ -7,9 +7,9 @@
   import PuzzleTask from '../class/PuzzleTask.svelte';
   import Quiz from '../class/Quiz.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import VotePhone from './discuss/VotePhone.svelte';
+  import PhoneSlide from './PhoneSlide.svelte';
 
   /**
    * What a student sees at each kind of step. A kind that isn't named here shows their room. It is apart from the steps'
@@ -28,16 +28,9 @@
   const { kind } = $derived(view.activity);
 </script>
 
-{#if kind === 'slides'}
+{#if kind === 'slides' || kind === 'brief'}
   {@render notices()}
-  <div class="page-body large">
-    <h1 class="hidden">{m.slides_heading()}</h1>
-    <div class="card pad-4 readable" aria-live="polite">
-      <Later part={() => import('../parts/Markdown.svelte')}>
-        {#snippet children(Markdown)}<Markdown text={view.activity.slide ?? ''} />{/snippet}
-      </Later>
-    </div>
-  </div>
+  <PhoneSlide {view} />
 {:else if kind === 'vote' || kind === 'discuss'}
   <!-- The student's room stays off the page, because its verdict could give the answer away. -->
   {@render notices()}

@@ -1,9 +1,8 @@
 <script lang="ts" module>
-  import type { ClassProtocol } from '../class/class-protocols.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { SLIDES } from '../../shared/class/model/plan.ts';
+  import { SLIDES, type SlidePlace } from '../../shared/class/model/plan.ts';
   import SlideCanvas from '../parts/SlideCanvas.svelte';
-
+  import BriefSlide from './BriefSlide.svelte';
   import type { DashboardProps, Press, ProjectorProps, StepInfo, AtStep } from './step-views.ts';
 
   export const info: StepInfo<'brief'> = {
@@ -15,12 +14,6 @@
     next: (at) => slidePress(at, 1),
     back: (at) => slidePress(at, -1),
   };
-
-  /** A slide, and the number of its moves that have been played. */
-  interface Place {
-    readonly slide: number;
-    readonly beat: number;
-  }
 
   /** Where one click leads. Undefined beyond either end of the briefing. */
   function placeBeside({ view: { agenda }, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>, by: 1 | -1) {
@@ -56,10 +49,10 @@
   const next = $derived(placeBeside({ view, protocol }, 1));
 </script>
 
-{#snippet preview(caption: string, place: Place)}
+{#snippet preview(caption: string, place: SlidePlace)}
   <figure class="stack-1">
     <figcaption class="small muted">{caption}</figcaption>
-    <div inert>{@render canvas(protocol, place, true)}</div>
+    <div inert><SlideCanvas preview><BriefSlide {protocol} {place} /></SlideCanvas></div>
   </figure>
 {/snippet}
 
@@ -82,37 +75,8 @@
   {/each}
 </div>
 
-{#snippet projector({ view, protocol }: ProjectorProps<'brief'>)}{@render canvas(
-    protocol,
-    view.agenda,
-    false,
-  )}{/snippet}
-
-{#snippet canvas(protocol: ClassProtocol, { slide: index, beat }: Place, preview: boolean)}
-  {@const slide = SLIDES[index] ?? SLIDES[0]}
-  {@const text = protocol.dashboard.lecture.slides[slide]}
-  <SlideCanvas {preview}>
-    <div class="slide">
-      <h1>{text.title()}</h1>
-      {#if text.terms === undefined}
-        {#if protocol.slide !== undefined}<protocol.slide {slide} {beat} />{/if}
-        {#if text.points !== undefined}
-          <ul>
-            {#each text.points as point (point)}<li>{point()}</li>{/each}
-          </ul>
-        {/if}
-      {:else}
-        <dl>
-          {#each text.terms as [story, textbook, meaning] (story)}
-            <div class="card">
-              <dt><b>{story()}</b> <i>{textbook()}</i></dt>
-              <dd>{meaning()}</dd>
-            </div>
-          {/each}
-        </dl>
-      {/if}
-    </div>
-  </SlideCanvas>
+{#snippet projector({ view, protocol }: ProjectorProps<'brief'>)}
+  <SlideCanvas><BriefSlide {protocol} place={view.agenda} /></SlideCanvas>
 {/snippet}
 
 <style>
@@ -126,43 +90,5 @@
     .previews {
       grid-template-columns: minmax(0, 1fr);
     }
-  }
-  .slide {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 6fr) minmax(0, 5fr);
-    gap: 24px 44px;
-    height: 100%;
-    padding: 32px 48px;
-    font-size: 32px;
-    line-height: 1.3;
-  }
-  h1 {
-    grid-column: 1 / -1;
-    font: 700 54px / 1.2 var(--font-display);
-  }
-  ul {
-    display: grid;
-    align-content: center;
-    gap: 32px;
-  }
-  dl {
-    display: grid;
-    grid-column: 1 / -1;
-    grid-template: 1fr 1fr / 1fr 1fr;
-    gap: 24px;
-  }
-  .card {
-    padding: 24px 28px;
-    font-size: 30px;
-  }
-  dt {
-    margin-bottom: 8px;
-    font: 700 38px / 1.2 var(--font-display);
-  }
-  i {
-    display: block;
-    color: var(--ink-2);
-    font-style: var(--slanted);
-    font-weight: 400;
   }
 </style>

@@ -1,6 +1,7 @@
 /** Messages whose keys contain an id, such as a rule's. test/tooling/messages.test.ts checks that none is missing. */
 import type { RuleId } from '../../shared/game/verdict.ts';
 import { m } from '../i18n/generated/messages.js';
+import { listed } from './text.ts';
 
 type Params = Readonly<Record<string, string | number>>;
 
@@ -13,6 +14,11 @@ export function messageFor(name: string, params: Params = {}): string | undefine
 /** `done`: what the player did. `right`: what to do instead. `why`: the reason for the rule. */
 export function ruleWords(rule: RuleId, aspect: 'name' | 'done' | 'right' | 'why' = 'name'): string {
   return messageFor(`rule_${rule}_${aspect}`) ?? rule;
+}
+
+/** Each of these rules once, by its code and its name. A code alone tells a reader nothing. */
+export function namedRules(rules: readonly RuleId[]): string {
+  return listed([...new Set(rules)].map((id) => m.rule_named({ id, name: ruleWords(id) })));
 }
 
 export const conceptWords = (concept: string): string => messageFor(`concept_${concept}`) ?? concept;

@@ -3,6 +3,7 @@ import type { Person, RecordId, SeatPlace, Student } from '../class/model/people
 import type { Task } from '../class/model/homework.ts';
 import type { QuizView, TicketView } from '../class/questions/quiz.ts';
 import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
+import type { Struggle } from '../class/marks/diagnosis.ts';
 import type { WorksheetScore } from '../class/marks/scope-marks.ts';
 import type { DeskDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
 import type { MarkKind, Marks } from '../class/model/marks.ts';
@@ -51,6 +52,8 @@ export interface StudentOfClass {
   readonly listed: boolean;
   /** Reported by the student's page. Missing if the student is not stuck. */
   readonly stuck?: StuckOn;
+  /** Missing unless their work in this meeting shows that they need help. */
+  readonly struggle?: Struggle;
 }
 
 export interface PlayedGame {

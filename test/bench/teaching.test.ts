@@ -14,3 +14,10 @@ test('the marks tell understanding from guessing, help and idleness', async () =
     expect(of(habit)?.weakest.afterHomework).not.toEqual([]);
   }
 });
+
+test('the weakest student heads the list of who needs help, and nobody who understands is on it', async () => {
+  const students = await teachClass(['guesser', 'slips', 'choosing', 'correct', 'correct', 'correct'], 'help', 20);
+  const placesOf = (habit: string) => students.filter((one) => one.habit === habit).map((one) => one.helpPlace);
+  expect(placesOf('guesser')).toMatchObject([{ arrive: -1, missions: 0, ticket: 0 }]);
+  expect(new Set(placesOf('correct').flatMap(Object.values))).toEqual(new Set([-1]));
+});

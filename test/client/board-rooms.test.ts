@@ -82,7 +82,9 @@ describe('the cards', () => {
     one.line.send('log', { session: 'g-ROOM01', from: 0, events: [accept] });
     await one.line.flush();
     await vi.advanceTimersByTimeAsync(1000);
-    expect(within(card(1)).getByText('Mistakes: O1')).toBeTruthy();
+    expect(
+      within(card(1)).getByText('Mistakes: O1 “Get promises from a majority before sending accept letters”'),
+    ).toBeTruthy();
   });
 
   test('a time that is chosen is heard as well', async () => {
@@ -123,7 +125,7 @@ describe('the cards', () => {
     await fireEvent.click(button('Open room 1'));
     expect(onroom).toHaveBeenCalledExactlyOnceWith('ROOM01');
     await fireEvent.click(button('Show outcomes'));
-    expect(card(1).textContent).toContain('Mistakes: O1');
+    expect(card(1).textContent).toContain('Mistakes: O1 “Get promises from a majority before sending accept letters”');
   });
 
   test('leave latecomers to be seated with one press', async () => {
@@ -245,6 +247,8 @@ describe('a room whose game is over', () => {
   test('on its card: says so, with the rules that were broken', async () => {
     await board([await deskRoom('ROOM01', over)]);
     expect(within(card(1)).getByText('finished')).toBeTruthy();
-    expect(within(card(1)).getByText('Mistakes: O1')).toBeTruthy();
+    expect(
+      within(card(1)).getByText('Mistakes: O1 “Get promises from a majority before sending accept letters”'),
+    ).toBeTruthy();
   });
 });

@@ -22,7 +22,7 @@ const PROPOSAL = { seat: 'P1', rule: 'O3', command: { type: 'accept', to: ['A1']
 test.each([
   [{ warned: true }, 'made despite the referee’s warning', 'Then sent'],
   [{ stopped: true }, 'this move wasn’t made', 'Not sent'],
-  [{}, 'This move broke rule O3', 'Then sent'],
+  [{}, 'This move broke rule O3 “Use a reported time, not your own”', 'Then sent'],
 ])('a move with %o shows the letters that were held, and what became of it', async (fate, words, caption) => {
   const { container } = render(EvidenceList, { evidence: [item('choosing', { ...PROPOSAL, ...fate })] });
   expect(await screen.findByText(caption)).toBeTruthy();

@@ -95,6 +95,34 @@ test('four are named, and the rest on request', async () => {
   expect(region.getAllByRole('listitem')).toHaveLength(6);
 });
 
+const weak = (weakness: number) => ({
+  struggle: {
+    ...{ weakness, concept: 'choosing', rule: 'O3', misconception: null, skipped: ['warm-up'] },
+    attempts: [
+      { kind: 'move', missed: 3, made: 4 },
+      { kind: 'vote', missed: 1, made: 1 },
+    ],
+  },
+});
+
+test('the weakest come first with their reasons, and leave a place for whoever holds up a room', async () => {
+  await board(
+    [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
+    [student('Ada', 'ROOM01', 'A2'), ...[40, 70, 30, 50].map((n) => student(`W${n}`, 'ROOM01', 'A1', weak(n)))],
+  );
+  await vi.advanceTimersByTimeAsync(61_000);
+  const rows = () => within(screen.getByRole('region', { name: /^Help th/ })).getAllByRole('listitem');
+  const names = () => rows().map((row) => row.querySelector('bdi')?.textContent);
+  expect(names()).toEqual(['W70', 'W50', 'W40', 'Ada']);
+  expect(rows()[0].textContent).toContain(
+    '“Picking the time”, and ran into the rule “Use a reported time, not your own”',
+  );
+  expect(rows()[0].textContent).toContain('3 of 4 moves and 1 of 1 vote · Didn’t solve the warm-up');
+  await fireEvent.click(button('Hide outcomes'));
+  expect(names()).toEqual(['Ada']);
+  await fireEvent.click(button('Show outcomes'));
+});
+
 test('a lesson that lets an officer rest asks nothing of it', async () => {
   const stage = { ...{}, P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
   const settings = { ...ROOM_DEFAULTS, stage };

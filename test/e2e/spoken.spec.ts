@@ -4,7 +4,8 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { optionsOn, startLesson } from './table/lesson.ts';
 import { heardOn, listen } from './table/listening.ts';
-import { instructorAt, planDiscussion, startVote } from './table/class.ts';
+import { attend, besideDesk, instructorAt, planDiscussion, startVote } from './table/class.ts';
+import { check, PHONE } from './table/look.ts';
 import { announce, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
@@ -113,4 +114,37 @@ test('a class: a place, a game, a question, a vote, the answer', async ({ page, 
   await instructor.next('Reveal the answer').click();
   await ear.hears(/^The answer is [A-D]/);
   ann.close();
+});
+
+test('a phone says each slide and each of its moves, and is sent no notes or later slides', async ({
+  page,
+  browser,
+}) => {
+  const { code } = await instructorAt(page);
+  const teach = (command) => besideDesk(page, (instructor) => instructor.rule(command));
+  const steps = [
+    { kind: 'arrive', minutes: null },
+    { kind: 'brief', minutes: null, slideNotes: { problem: 'SECRET' } },
+    { kind: 'slides', minutes: null, notes: 'SECRET', slides: ['Quorums overlap', 'SECRET'] },
+  ];
+  await teach({ type: 'set-steps', steps });
+  const { page: phone } = await attend(browser, code, 'Ada', { viewport: PHONE });
+  let received = '';
+  phone.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => (received += String(payload))));
+  await listen(phone);
+  await phone.reload();
+  await expect(phone.getByRole('heading', { name: 'You’re in' })).toBeVisible();
+  const ear = new Ear(phone);
+
+  await teach({ type: 'go', from: 0, to: 1 });
+  await ear.hears(/^The problem: .* This is called consensus\.$/);
+  await teach({ type: 'slide', slide: 2 });
+  await ear.hears(/^Phase 1: prepare and promise/);
+  await teach({ type: 'slide', slide: 2, beat: 1 });
+  await ear.hears(/^Officer 1/);
+  await check(phone, 'briefing');
+  await teach({ type: 'go', from: 1, to: 2 });
+  await ear.hears(/^Quorums overlap$/);
+  expect(received).toContain('Quorums overlap');
+  expect(received).not.toContain('SECRET');
 });

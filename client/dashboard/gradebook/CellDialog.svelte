@@ -19,11 +19,10 @@
   import { m } from '../../i18n/generated/messages.js';
   import Dialog from '../../parts/Dialog.svelte';
   import Fold from '../../parts/Fold.svelte';
-  import { conceptWords } from '../../words/by-id.ts';
+  import { conceptWords, namedRules } from '../../words/by-id.ts';
   import { dateWords } from '../../words/dates.ts';
   import { withIdentifier } from '../../words/identities.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import { listed } from '../../words/text.ts';
   import RestartHomework from '../students/RestartHomework.svelte';
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../class/CorrectKey.svelte';
@@ -88,9 +87,7 @@
                 {@const rules = result.broken.flatMap(({ rule }) => (isMistakeIn(outline, rule) ? [rule] : []))}
                 {m.assign_goals({ count: result.goals.filter(Boolean).length, all: result.goals.length })} ·
                 {dashboard.outcomes[result.outcome]?.()} ·
-                {rules.length === 0
-                  ? m.verdict_mistakes({ count: 0 })
-                  : m.board_slips({ rules: listed([...new Set(rules)]) })}
+                {rules.length === 0 ? m.verdict_mistakes({ count: 0 }) : m.board_slips({ rules: namedRules(rules) })}
               {/if}
             </p>
             {#if replay !== null}

@@ -1,16 +1,20 @@
 <script lang="ts">
   import type { StepKind } from '../../../shared/class/model/plan.ts';
+  import { rulesOf } from '../../../shared/class/steps/table.ts';
   import { protocolIn } from '../../../shared/game/protocol-id.ts';
+  import { tabMemory } from '../../browser/storage.ts';
   import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import WithProtocol from '../../parts/WithProtocol.svelte';
   import type { DashboardProps } from '../../steps/step-views.ts';
   import { titleOf, viewsOf } from '../../steps/table.ts';
+  import HelpFirst from '../rooms/HelpFirst.svelte';
+  import { needsHelp, peopleOf } from '../rooms/people.ts';
   import NotesEditor from './NotesEditor.svelte';
   import PlanSheet from './PlanSheet.svelte';
 
-  /** The current step: its notes, and its kind's view. */
+  /** The current step: its notes, who needs help, and its kind's view. */
   let props: Omit<DashboardProps<StepKind>, 'protocol' | 'step'> = $props();
 
   const protocols = classProtocols();
@@ -18,6 +22,9 @@
   const protocol = $derived(protocolIn(protocols, view.settings.room));
   const { lecture } = $derived(protocol.dashboard);
   const step = $derived(view.agenda.steps[view.agenda.at]);
+  /** A step with games has the list among its rooms. Hiding the outcomes there hides it here too. */
+  const listsHelp = $derived(step && rulesOf(step).games === undefined && tabMemory.recall('outcomes') !== 'hidden');
+  const people = $derived(listsHelp ? peopleOf(view, []) : []);
   let open = $state(true);
   let readsAll = $state(false);
 </script>
@@ -30,6 +37,7 @@
     </NotesEditor>
   </Fold>
   {#key step.id}<WithProtocol of={view.settings.room} full>
+      {#if people.some(needsHelp)}<HelpFirst {model} {people} onroom={props.onroom} />{/if}
       <Dashboard {...props} {protocol} {step} />
     </WithProtocol>{/key}
 {/if}

@@ -4,18 +4,22 @@
   import { castHere } from '../../parts/cast.ts';
   import Icon from '../../parts/Icon.svelte';
   import SeatName from '../../parts/SeatName.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
+  import { ruleWords } from '../../words/by-id.ts';
   import { formatGameTime } from '../../words/events.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import { capitalised } from '../../words/text.ts';
+  import { capitalised, listed } from '../../words/text.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
-  import { needingHelp, type Person, type Stuck } from './people.ts';
-  import { troubleWords } from './people-words.ts';
+  import { firstToHelp, isStuck, needingHelp, type Person, type Stuck } from './people.ts';
+  import { missedWords, troubleWords, weakSpotWords } from './people-words.ts';
+  import { nameWords } from './seat-options.ts';
 
-  /** Lists students who need help, longest wait first, each with one help button. */
+  /** Lists the students who need help, weakest first, and says why. One who is stuck gets a button that helps. */
   interface Props {
     model: ClassModel;
     people: readonly Person[];
-    cards: readonly RoomCardModel[];
+    /** Given while the rooms play. At other times the list is a line of names until it is opened. */
+    cards?: readonly RoomCardModel[];
     /** Opens the room with this code. */
     onroom: (code: string) => void;
   }
@@ -27,21 +31,34 @@
   /** After this time a reminder counts as failed, and another one may be sent. */
   const AGAIN_MS = 60_000;
   const cast = castHere();
+  const protocols = offeredProtocols();
 
   /** The result of the last press. `shown`: its button shows it already. */
   let said = $state.raw<{ readonly words: () => string; readonly shown?: boolean } | null>(null);
   let heading = $state<HTMLElement>();
   let showsAll = $state(false);
+  let list = $state<HTMLElement>();
 
   let before: readonly string[] = [];
-  const stuck = $derived.by(() => {
-    const listed = needingHelp(people, before);
-    before = listed.map(({ student }) => student);
-    return listed;
+  const all = $derived.by(() => {
+    const ranked = needingHelp(people, before);
+    // A button must not move away from under the pointer.
+    const isHeld = list?.querySelector('button:hover') && ranked.every(({ student }) => before.includes(student));
+    if (isHeld) return ranked.toSorted((a, b) => before.indexOf(a.student) - before.indexOf(b.student));
+    before = ranked.map(({ student }) => student);
+    return ranked;
   });
-  const first = $derived(showsAll ? stuck : stuck.slice(0, MOST));
+  const places = $derived(cards === undefined ? 0 : MOST);
+  const first = $derived(showsAll ? all : firstToHelp(all, places));
 
-  const cardOf = ({ room }: Stuck) => cards.find(({ code }) => code === room.code);
+  const title = $derived.by(() => {
+    if (all.length === 0) return m.people_help_nobody();
+    if (first.length > 0) return m.people_help_first({ count: first.length });
+    const others = all.length > MOST ? [m.people_help_others({ count: all.length - MOST })] : [];
+    return m.people_help_names({ names: listed([...all.slice(0, MOST).map(nameWords), ...others]) });
+  });
+
+  const cardOf = ({ room }: Person) => cards?.find(({ code }) => code === room?.code);
 
   async function remind(one: Stuck, name: string): Promise<void> {
     const reply = await model.request('nudge', { student: one.student });
@@ -58,53 +75,67 @@
   }
 </script>
 
+{#snippet remedy(one: Stuck, name: string)}
+  {@const where = { who: cast.label(one.seat), number: one.room.number }}
+  {#if one.trouble.kind === 'away'}
+    <button class="button" aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot(one, name)}>
+      <Icon name="bot" />{m.board_bot_on()}
+    </button>
+  {:else if one.trouble.kind === 'task'}
+    {@const done = one.trouble.ms - (cardOf(one)?.reminded.get(one.trouble.key) ?? -Infinity) < AGAIN_MS}
+    <button
+      class="button"
+      aria-disabled={done}
+      aria-label={done ? m.board_nudged({ name }) : m.board_nudge_at({ name, ...where })}
+      onclick={() => done || void remind(one, name)}
+    >
+      <Icon name={done ? 'check' : 'bell'} />{done ? m.people_reminded() : m.board_nudge()}
+    </button>
+  {:else}
+    <!-- No reminder here: it would ask the student to act, and they already act too often. -->
+    <button class="button" onclick={() => onroom(one.room.code)}>{m.people_open_room(where)}</button>
+  {/if}
+{/snippet}
+
 <section class="stack-2" aria-labelledby="{uid}-heading">
   <div class="spread">
-    <h2 class="heading-3 no-outline" id="{uid}-heading" tabindex="-1" bind:this={heading}>
-      {first.length === 0 ? m.people_help_nobody() : m.people_help_first({ count: first.length })}
+    <h2 class="heading-3 breaks no-outline" id="{uid}-heading" tabindex="-1" bind:this={heading}>
+      {title}
     </h2>
-    {#if stuck.length > MOST}
+    {#if all.length > places}
       <button class="button plain" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
-        {showsAll ? m.people_fewer() : m.people_more({ count: stuck.length - MOST })}
+        {#if showsAll}{m.people_fewer()}
+        {:else if places === 0}{m.people_help_why()}
+        {:else}{m.people_more({ count: all.length - places })}{/if}
       </button>
     {/if}
   </div>
   {#if first.length > 0}
-    <ul class="tiles" style:--tile="24rem">
+    <ul class="tiles" style:--tile="24rem" bind:this={list}>
       {#each first as one (one.student)}
         {@const card = cardOf(one)}
-        {@const name = one.name ?? m.room_nameless()}
-        {@const where = { who: cast.label(one.seat), number: one.room.number }}
         <li class="card row-2">
           <div>
             <p class="line-1-2">
-              <b class="breaks"><bdi>{name}</bdi></b>
-              <span class="small muted">{m.board_room(where)}</span>
-              <span class="small muted"><SeatName who={one.seat} /></span>
+              <b class="breaks"><bdi>{nameWords(one)}</bdi></b>
+              {#if card !== undefined}
+                <span class="small muted">{m.board_room({ number: card.number })}</span>
+                {#if one.seat !== null}<span class="small muted"><SeatName who={one.seat} /></span>{/if}
+              {/if}
             </p>
-            <p class="small">
-              {card && troubleWords(card.protocol, one.trouble)}
-              <span class="muted">{formatGameTime(one.trouble.ms)}</span>
-            </p>
+            {#if card !== undefined && one.trouble !== null}
+              <p class="small">
+                {troubleWords(card.protocol, one.trouble)}
+                <span class="muted">{formatGameTime(one.trouble.ms)}</span>
+              </p>
+            {/if}
+            {#each one.breaking as rule (rule)}<p class="small">{m.people_broken({ rule: ruleWords(rule) })}</p>{/each}
+            {#if one.struggle !== null}
+              <p class="small">{weakSpotWords(protocols, one.struggle)}</p>
+              <p class="small muted">{missedWords(one.struggle)}</p>
+            {/if}
           </div>
-          {#if one.trouble.kind === 'away'}
-            <button class="button" aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot(one, name)}>
-              <Icon name="bot" />{m.board_bot_on()}
-            </button>
-          {:else if one.trouble.kind === 'task'}
-            {@const done = one.trouble.ms - (card?.reminded.get(one.trouble.key) ?? -Infinity) < AGAIN_MS}
-            <button
-              class="button"
-              aria-disabled={done}
-              aria-label={done ? m.board_nudged({ name }) : m.board_nudge_at({ name, ...where })}
-              onclick={() => done || void remind(one, name)}
-            >
-              <Icon name={done ? 'check' : 'bell'} />{done ? m.people_reminded() : m.board_nudge()}
-            </button>
-          {:else}
-            <!-- No reminder here: it would ask the student to act, and they already act too often. -->
-            <button class="button" onclick={() => onroom(one.room.code)}>{m.people_open_room(where)}</button>
-          {/if}
+          {#if isStuck(one)}{@render remedy(one, nameWords(one))}{/if}
         </li>
       {/each}
     </ul>

@@ -8,6 +8,7 @@
   import WithProtocol from '../../parts/WithProtocol.svelte';
   import RecordButtons from '../../room/RecordButtons.svelte';
   import WatchRoom from '../../room/WatchRoom.svelte';
+  import { namedRules } from '../../words/by-id.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { watchRooms } from './room-card-model.svelte.ts';
   import RoomStatus from './RoomStatus.svelte';
@@ -45,6 +46,7 @@
 
 {#if card !== undefined}
   {@const room = card.model}
+  {@const rules = namedRules(card.summary?.slips.map(({ rule }) => rule) ?? [])}
   <section class="stack-3" aria-label={m.board_room({ number: card.number })}>
     <header class="line-3">
       <button class="button" title={m.board_back_hint()} onclick={() => (opened = null)} use:takeIdleFocus>
@@ -58,6 +60,7 @@
       {/if}
     </header>
     <RoomStatus {card} />
+    {#if rules !== ''}<p class="fault-text">{m.board_slips({ rules })}</p>{/if}
     {#if room.refusal !== null}<p class="fault-text" role="alert">{refusalWords(room.refusal)}</p>{/if}
     {#if room.view !== null}
       {#if room.view.phase !== 'playing'}<div class="readable"><SeatChips view={room.view} /></div>{/if}

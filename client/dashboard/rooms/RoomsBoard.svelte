@@ -9,7 +9,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import HelpFirst from './HelpFirst.svelte';
-  import { isStuck, peopleOf } from './people.ts';
+  import { isStuck, needsHelp, peopleOf } from './people.ts';
   import { watchRooms } from './room-card-model.svelte.ts';
   import { nameWords, waitingIn } from './seat-options.ts';
 
@@ -37,7 +37,10 @@
   $effect(() => void tabMemory.remember('outcomes', hidden ? 'hidden' : 'shown'));
 
   const cards = $derived(cardsNow());
-  const people = $derived(peopleOf(view, cards));
+  /** A screen that the class can see calls nobody weak. */
+  const people = $derived(
+    peopleOf(view, cards).map((one) => (hidden ? { ...one, struggle: null, breaking: [] } : one)),
+  );
   const troubled = $derived(new Set(people.filter(isStuck).map(({ room }) => room.code)));
   const waiting = $derived(waitingIn(view));
   const { at, games, elapsed } = $derived(view.agenda);
@@ -90,7 +93,9 @@
     {/if}
   </p>
 {/if}
-{#if cards.some(({ summary }) => summary?.phase === 'playing')}<HelpFirst {model} {people} {cards} {onroom} />{/if}
+{#if people.some(needsHelp) || cards.some(({ summary }) => summary?.phase === 'playing')}
+  <HelpFirst {model} {people} {cards} {onroom} />
+{/if}
 <h2 class="hidden">{m.board_title()}</h2>
 <p class="hidden" role="status">{news}</p>
 {#if cards.length === 0}

@@ -4,7 +4,7 @@
   import { playedProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { listed } from '../../words/text.ts';
+  import { namedRules } from '../../words/by-id.ts';
   import type { Slip } from './room-summary.ts';
 
   /** Who sits where, army by army, and who has made mistakes. */
@@ -28,7 +28,7 @@
 <ul>
   {#each byArmy as one (one.seat)}
     {@const isAway = one.member !== null && !one.bot && !one.here}
-    {@const rules = listed([...new Set(slips.filter(({ seat }) => seat === one.seat).map(({ rule }) => rule))])}
+    {@const rules = namedRules(slips.filter(({ seat }) => seat === one.seat).map(({ rule }) => rule))}
     <li class="small" class:quiet={one.bot} class:soft-away={isAway}>
       <span class="seat" class:fault-text={rules !== ''} aria-hidden="true">
         <b class="a{cast.army(one.seat)}">{cast.sign(one.seat)}</b>

@@ -1,4 +1,5 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
+import type { Struggle } from '../../../shared/class/marks/diagnosis.ts';
 import type { RuleId } from '../../../shared/game/verdict.ts';
 import { STILL_MS } from '../../class/protocol-parts.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
@@ -41,10 +42,14 @@ export interface Person {
   readonly room: { readonly code: string; readonly number: number } | null;
   readonly seat: Seat | null;
   readonly doing: Doing | null;
-  /** Null if the student needs no help. */
+  /** Null unless the student is stuck in a game. */
   readonly trouble: Trouble | null;
+  /** Null unless the meeting's diagnosis has found them weak. */
+  readonly struggle: Struggle | null;
   /** The rules of the student's own mistakes in the current or last game. */
   readonly broken: readonly RuleId[];
+  /** Those of a game that isn't over, of which the diagnosis knows nothing yet. */
+  readonly breaking: readonly RuleId[];
 }
 
 export function peopleOf(
@@ -52,18 +57,19 @@ export function peopleOf(
   rooms: readonly SeenRoom[],
 ): readonly Person[] {
   return students.map((one) => {
-    const { student, name, place } = one;
+    const { student, name, place, struggle = null } = one;
     const room = rooms.find(({ code }) => code === place?.room) ?? null;
     const seat = place?.seat ?? null;
     const plays = room !== null && seat !== null && place?.role === 'player';
     // A student who asks to rejoin needs admission, not a bot.
     const isBack = claims.some((claim) => claim.student === student);
     const trouble = plays && !isBack && room.summary !== null ? troubleAt(seat, room, room.summary, one.stuck) : null;
+    const broken = plays ? brokenBy(seat, room.summary) : [];
     return {
-      ...{ student, name, seat, trouble },
+      ...{ student, name, seat, trouble, struggle, broken },
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: plays ? doingAt(seat, room, one.is === 'here') : null,
-      broken: plays ? brokenBy(seat, room.summary) : [],
+      breaking: room?.summary?.phase === 'over' ? [] : broken,
     };
   });
 }
@@ -112,7 +118,7 @@ function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
   return (summary?.slips ?? []).flatMap((slip) => (slip.seat === seat ? [slip.rule] : []));
 }
 
-/** A student who needs help. Such a student always has a seat. */
+/** A student who is stuck. Such a student always has a seat. */
 export interface Stuck extends Person {
   readonly trouble: Trouble;
   readonly room: NonNullable<Person['room']>;
@@ -123,17 +129,29 @@ export function isStuck(one: Person): one is Stuck {
   return one.trouble !== null && one.room !== null && one.seat !== null;
 }
 
+export function needsHelp({ trouble, struggle, breaking }: Person): boolean {
+  return trouble !== null || struggle !== null || breaking.length > 0;
+}
+
 /**
- * Sorts by longest wait first. Students listed in `before` keep their order. Clocks differ slightly, and a button must
- * not move while the user presses it.
+ * Sorts the weakest first, and equals by the longest wait. Equals who are listed in `before` keep their order, because
+ * the rooms' clocks differ slightly.
  */
-export function needingHelp(people: readonly Person[], before: readonly string[] = []): readonly Stuck[] {
-  const stuck = people.filter(isStuck).sort((a, b) => b.trouble.ms - a.trouble.ms);
-  const listed = before.flatMap((student) => stuck.find((one) => one.student === student) ?? []);
-  for (const one of stuck) {
+export function needingHelp(people: readonly Person[], before: readonly string[] = []): readonly Person[] {
+  const wait = ({ trouble }: Person): number => trouble?.ms ?? 0;
+  const weakness = ({ struggle }: Person): number => struggle?.weakness ?? 0;
+  const all = people.filter(needsHelp).sort((a, b) => wait(b) - wait(a));
+  const listed = before.flatMap((student) => all.find((one) => one.student === student) ?? []);
+  for (const one of all) {
     if (before.includes(one.student)) continue;
-    const next = listed.findIndex(({ trouble }) => trouble.ms < one.trouble.ms);
+    const next = listed.findIndex((other) => wait(other) < wait(one));
     listed.splice(next === -1 ? listed.length : next, 0, one);
   }
-  return listed;
+  return listed.sort((a, b) => weakness(b) - weakness(a) || b.breaking.length - a.breaking.length);
+}
+
+/** The top of the list. Half of its places are kept for students who are stuck, because their rooms wait for them. */
+export function firstToHelp(listed: readonly Person[], places: number): readonly Person[] {
+  const first = [...new Set([...listed.filter(isStuck).slice(0, places / 2), ...listed])].slice(0, places);
+  return listed.filter((one) => first.includes(one));
 }

@@ -4,9 +4,9 @@
   import Badge from '../../parts/Badge.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { formatGameTime } from '../../words/events.ts';
-  import { doingWords } from '../rooms/people-words.ts';
+  import { doingWords, missedWords } from '../rooms/people-words.ts';
   import { presenceWords, roleWords } from '../rooms/seat-options.ts';
-  import type { Row } from './student-list.ts';
+  import { FILTERS, type Row } from './student-list.ts';
   import { ruleWords } from '../../words/by-id.ts';
 
   /** `since`: seconds since this view of the class arrived. */
@@ -15,6 +15,7 @@
 
   const { present, stored } = $derived(row);
   const trouble = $derived(present?.trouble ?? null);
+  const flagged = $derived(FILTERS.help(row));
   const isAway = $derived(present !== undefined && present.is !== 'here');
   const details = $derived(
     [
@@ -24,19 +25,20 @@
       present && doingWords(protocol, present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
       ...[...new Set(present?.broken)].map((rule) => m.people_broken({ rule: ruleWords(rule) })),
+      present?.struggle && missedWords(present.struggle),
       stored?.unlisted !== undefined && m.desk_unlisted(),
       stored?.asksDeletion && m.students_requests(),
     ].filter(Boolean),
   );
 </script>
 
-<button class="bare-button row-2" class:stuck={trouble} id="student-{row.id}" aria-haspopup="dialog" onclick={onopen}>
+<button class="bare-button row-2" class:flagged id="student-{row.id}" aria-haspopup="dialog" onclick={onopen}>
   {#if present?.seat}<span class="row-2" aria-hidden="true"><Badge seat={present.seat} /></span>{/if}
   <span class="words breaks" class:muted={present === undefined || isAway}>
     <bdi class="bold" translate="no">{row.name}</bdi>
     <span class="small muted">{details.join(' · ')}</span>
   </span>
-  {#if trouble !== null}
+  {#if flagged}
     <Icon name="bell" /><span class="hidden">{m.students_show_help()}</span>
   {:else if isAway}<Icon name="away" />{/if}
 </button>
@@ -57,7 +59,7 @@
     width: 1.5rem;
     height: 1.5rem;
   }
-  .stuck {
+  .flagged {
     background: var(--away-soft);
   }
   .words {

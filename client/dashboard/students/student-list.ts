@@ -9,7 +9,7 @@ import { grouped } from '../../../shared/class/collections.ts';
 import { plainKey } from '../../../shared/room/names.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { withIdentifier } from '../../words/identities.ts';
-import type { Person } from '../rooms/people.ts';
+import { needsHelp, type Person } from '../rooms/people.ts';
 import { nameWords, roomWords } from '../rooms/seat-options.ts';
 import { byName } from '../by-name.ts';
 import { fitsSearch } from './search.ts';
@@ -21,7 +21,7 @@ export interface Row {
   /** With an identifier, if someone else has the same name. */
   readonly name: string;
   /** Missing for someone who hasn't come to this meeting. */
-  readonly present?: StudentOfClass & Person;
+  readonly present?: Omit<StudentOfClass, 'struggle'> & Person;
   /** Missing until the records have arrived. */
   readonly stored?: RecordView | undefined;
 }
@@ -34,7 +34,7 @@ interface Group {
 
 export const FILTERS = {
   all: () => true,
-  help: ({ present }) => Boolean(present?.trouble),
+  help: ({ present }) => present !== undefined && needsHelp(present),
   away: ({ present }) => present?.is !== 'here',
   review: ({ stored }) => stored?.asksDeletion === true || stored?.unlisted !== undefined,
 } satisfies Record<string, (row: Row) => boolean>;

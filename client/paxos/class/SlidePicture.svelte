@@ -54,12 +54,12 @@
   }
   ol {
     display: grid;
-    gap: 14px;
-    font-size: 25px;
+    gap: 0.56em;
+    font-size: max(1rem, 0.78em);
   }
   p {
-    margin-bottom: 20px;
-    padding: 14px 20px;
-    font: 700 27px / 1.25 var(--font-display);
+    margin-bottom: 0.74em;
+    padding: 0.52em 0.74em;
+    font: 700 max(1rem, 0.84em) / 1.25 var(--font-display);
   }
 </style>

@@ -51,9 +51,9 @@
 <style>
   .story {
     display: grid;
-    grid-template-rows: 1fr 64px;
+    grid-template-rows: 1fr minmax(2.67em, auto);
     gap: 8px;
-    font-size: 24px;
+    font-size: max(1rem, 0.75em);
   }
   p {
     line-height: 1.3;
@@ -61,11 +61,11 @@
   table {
     align-self: center;
     border-collapse: collapse;
-    font-size: 27px;
+    font-size: 0.84em;
   }
   th,
   td {
-    padding: 18px 12px;
+    padding: 0.67em 0.44em;
     border-bottom: 2px solid var(--ink-2);
     text-align: start;
   }

@@ -1,13 +1,16 @@
-/** What a class found hardest in a meeting or a homework, and who needs to practise it. */
+/** What a class found hardest in a meeting or a homework, who needs to practise it, and who needs help now. */
 import type { Outlined } from '../../game/outline.ts';
+import type { RuleId } from '../../game/verdict.ts';
 import { allConcepts, type Concept, type Misconception } from '../../questions/concepts.ts';
 import { grouped } from '../collections.ts';
-import { workIn, type Work } from '../model/evidence.ts';
+import { isUnanswered, workIn, type Evidence, type Work } from '../model/evidence.ts';
 import type { ClassState } from '../model/state.ts';
-import { outcomeOf } from './marks.ts';
+import { marksOf, outcomeOf } from './marks.ts';
 
 /** More would be too many to revisit, or to practise at once. */
 const MOST_CONCEPTS = 3;
+
+const isMissed = (one: Evidence): boolean => ['wrong', 'helped'].includes(outcomeOf(one));
 
 export interface Difficulty {
   readonly concept: Concept;
@@ -29,7 +32,7 @@ export function diagnosisOf(
   const whose = (some: readonly { who: string }[]): readonly string[] => [...new Set(some.map(({ who }) => who))];
   const difficulties = allConcepts(protocols).map((concept): Difficulty => {
     const all = byConcept.get(concept) ?? [];
-    const missed = all.filter(({ one }) => ['wrong', 'helped'].includes(outcomeOf(one)));
+    const missed = all.filter(({ one }) => isMissed(one));
     const beliefs = [...grouped(missed, ({ one }) => (one.misconception ? [one.misconception] : []))];
     const [commonest] = beliefs.toSorted(([, a], [, b]) => whose(b).length - whose(a).length);
     return { concept, students: whose(all).length, missedBy: whose(missed), misconception: commonest?.[0] ?? null };
@@ -45,4 +48,59 @@ export function conceptsToRevisit(protocols: Outlined, { portfolio, meeting }: C
   return diagnosisOf(protocols, workIn(portfolio, { meeting: meeting - 1 }))
     .filter(({ missedBy, students }) => missedBy.length >= students / 4)
     .map(({ concept }) => concept);
+}
+
+/** Every student is credited with this many right attempts, so that two misses in two rank below nine in ten. */
+const BENEFIT_OF_DOUBT = 3;
+/** A student needs help from this weakness on, which one miss alone never reaches. */
+const WEAK = 30;
+/** So does one who has missed most attempts at one concept, and at least this many. */
+const REPEATED = 3;
+
+const SKIPPABLE = ['warm-up', 'game', 'vote', 'ticket'] as const;
+
+/** Why a student needs help. */
+export interface Struggle {
+  /** From 0 to 100: roughly the share of their attempts and activities that they missed. */
+  readonly weakness: number;
+  /** Each kind of attempt at which they were wrong or needed a hint. */
+  readonly attempts: readonly {
+    readonly kind: 'move' | 'question' | 'vote' | 'ticket';
+    readonly missed: number;
+    readonly made: number;
+  }[];
+  readonly skipped: readonly (typeof SKIPPABLE)[number][];
+  /** Their weakest concept, with the rule that they last broke and the misconception that they last showed there. */
+  readonly concept: Concept | null;
+  readonly rule: RuleId | null;
+  readonly misconception: Misconception | null;
+}
+
+/** Null if this work in a meeting gives no cause for concern. */
+export function struggleIn(protocols: Outlined, work: Work): Struggle | null {
+  const made = work.evidence.filter((one) => !isUnanswered(one));
+  const missed = made.filter(isMissed);
+  const skipped = Object.entries(work.activities).flatMap(([activity, done]) => (done ? [] : [activity]));
+  const weakness = Math.round(
+    (100 * (missed.length + skipped.length)) / (made.length + skipped.length + BENEFIT_OF_DOUBT),
+  );
+  const [concept = null] = marksOf(protocols, work).weakest;
+  const atConcept = made.filter((one) => one.concept === concept);
+  const errors = atConcept.filter(isMissed);
+  const misunderstands = errors.length >= REPEATED && errors.length > atConcept.length / 2;
+  if (weakness < WEAK && !misunderstands) return null;
+  return {
+    weakness,
+    attempts: [...grouped(made, (one) => [kindOf(one)])]
+      .map(([kind, all]) => ({ kind, missed: all.filter(isMissed).length, made: all.length }))
+      .filter((count) => count.missed > 0),
+    skipped: SKIPPABLE.filter((kind) => skipped.some((activity) => activity.startsWith(kind))),
+    concept,
+    rule: errors.flatMap(({ source }) => (source.kind === 'move' ? (source.rule ?? []) : [])).at(-1) ?? null,
+    misconception: errors.findLast((one) => one.misconception)?.misconception ?? null,
+  };
+}
+
+function kindOf({ ticket, source }: Evidence): Struggle['attempts'][number]['kind'] {
+  return ticket || source.kind === 'own' ? 'ticket' : source.kind;
 }

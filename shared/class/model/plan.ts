@@ -135,6 +135,13 @@ export interface Activity {
   readonly games: Games;
   /** The Markdown of the instructor's slide that is being shown. */
   readonly slide?: string;
+  readonly briefing?: SlidePlace;
+}
+
+/** A slide, and the number of its moves that have been played. */
+export interface SlidePlace {
+  readonly slide: number;
+  readonly beat: number;
 }
 
 const stepsOf = <Kind extends StepKind>(...steps: readonly (readonly [Kind, number | null])[]) =>

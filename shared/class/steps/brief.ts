@@ -9,5 +9,6 @@ export const brief: StepRules<BriefStep> = {
       slideNotes: v.exactOptional(v.strictObject(v.entriesFromList(SLIDES, v.exactOptional(notesText)))),
     }),
   slides: () => SLIDES.length,
+  shown: (_step, { slide, beat }) => ({ briefing: { slide, beat } }),
   repeat: () => null,
 };

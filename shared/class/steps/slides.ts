@@ -9,6 +9,6 @@ export const slides: StepRules<SlidesStep> = {
   schema: () =>
     stepSchema('slides', { slides: v.pipe(v.array(slide), v.minLength(1), v.maxLength(SLIDE_LIMITS.slides)) }),
   slides: (step) => step.slides.length,
-  slideText: (step, index) => step.slides[index],
+  shown: (step, place) => ({ slide: step.slides[place.slide] ?? '' }),
   repeat: () => null,
 };

@@ -5,7 +5,7 @@ import type { Named } from '../../game/protocol-id.ts';
 import { number, numberOrNone } from '../../game/schemas.ts';
 import { allConcepts } from '../../questions/concepts.ts';
 import type { ClassEvent } from '../model/events.ts';
-import { PLAN_LIMITS } from '../model/plan.ts';
+import { PLAN_LIMITS, type Activity, type SlidePlace } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import type { SettingsSources } from '../../room/settings-schema.ts';
@@ -15,8 +15,8 @@ export interface StepRules<Step> {
   readonly schema: (protocols: SettingsSources) => v.GenericSchema<unknown, Step>;
   /** How many slides the step has. */
   slides?(step: Step): number;
-  /** The instructor's own slide that students see. */
-  slideText?(step: Step, slide: number): string | undefined;
+  /** What students are sent of the current slide. */
+  shown?(step: Step, place: SlidePlace): Pick<Activity, 'slide' | 'briefing'>;
   /** What the step has the rooms play. A plan's file takes the class's own lessons along. */
   plays?(step: Step): { readonly lesson?: string | null; readonly settings?: Named };
   /** Present if the rooms play during the step. */

@@ -1,11 +1,11 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { correctionsIn } from '../../class/state/answer-keys.ts';
-import { NO_WORK, workIn } from '../../class/model/evidence.ts';
+import { NO_WORK, workIn, type Work } from '../../class/model/evidence.ts';
 import { highlightedMoment } from '../../class/state/discussion.ts';
 import { deskDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
 import type { Student } from '../../class/model/people.ts';
-import { conceptsToRevisit } from '../../class/marks/diagnosis.ts';
+import { conceptsToRevisit, struggleIn } from '../../class/marks/diagnosis.ts';
 import { meetingMarks } from '../../class/marks/scope-marks.ts';
 import { scopeOfGame } from '../../class/state/games.ts';
 import { memo } from '../../class/collections.ts';
@@ -14,7 +14,7 @@ import { gamesAt, HELD_SCENES, type Activity, type Agenda, type ShownPlan } from
 import { rulesOf } from '../../class/steps/table.ts';
 import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import type { DeskView, StudentView } from '../../wire/class-view.ts';
+import type { DeskView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { askingIn } from '../../class/state/students.ts';
 import { isDamaged, nameIn, recordsIn } from '../../class/students/records.ts';
 import { quizAtStep, quizView, ticketHolder, ticketView } from '../../class/questions/quiz.ts';
@@ -50,6 +50,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, classroom.now() - state.plan.since);
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
+  const work = workIn(state.portfolio, { meeting: state.meeting });
   const damaged = recordsIn(names.register)
     .filter(isDamaged)
     .map((record) => ({
@@ -76,7 +77,12 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     // Every change rebuilds this list, and `assign` is several times faster than a spread.
     students: [...state.students].map(([student, { place }]) =>
       Object.assign(
-        { student, place, listed: Boolean(names.recordOf(student)?.listed) },
+        {
+          student,
+          place,
+          listed: Boolean(names.recordOf(student)?.listed),
+          ...struggleField(protocols, work.get(student)),
+        },
         names.participant(student),
         presence.whereabouts(student),
         presence.stuckOn(student),
@@ -108,6 +114,15 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   };
 }
 
+const STRUGGLE = memo<Pick<StudentOfClass, 'struggle'>>();
+
+function struggleField(protocols: ClassProtocols, work: Work = NO_WORK): Pick<StudentOfClass, 'struggle'> {
+  return STRUGGLE([work], () => {
+    const struggle = struggleIn(protocols, work);
+    return struggle === null ? {} : { struggle };
+  });
+}
+
 function agendaOf(plan: ShownPlan, elapsed: number | null): Agenda {
   const { steps, at, slide, beat, finished, previous } = plan;
   const held = HELD_SCENES.find((scene) => scene === plan.held) ?? null;
@@ -125,8 +140,7 @@ const ACTIVITY = memo<Activity>();
 function activityOf(plan: ShownPlan): Activity {
   return ACTIVITY([plan], () => {
     const step = plan.steps[plan.at];
-    const slide = step && rulesOf(step).slideText?.(step, plan.slide);
-    return { kind: step?.kind ?? 'arrive', games: gamesOf(plan), ...(slide !== undefined && { slide }) };
+    return { kind: step?.kind ?? 'arrive', games: gamesOf(plan), ...(step && rulesOf(step).shown?.(step, plan)) };
   });
 }
 

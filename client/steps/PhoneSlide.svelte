@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { StudentView } from '../../shared/wire/class-view.ts';
+  import { showNewScreen } from '../browser/keep-focus.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Later from '../parts/Later.svelte';
+  import WithProtocol from '../parts/WithProtocol.svelte';
+
+  /** The slide that is on the projector, for the back row and for screen readers. */
+  let { view }: { view: StudentView } = $props();
+
+  const { slide, briefing } = $derived(view.activity);
+  /** Changes with the slide, but not with the moves within one. */
+  const shown = $derived(briefing?.slide ?? slide);
+
+  $effect(() => {
+    void shown;
+    void showNewScreen();
+  });
+</script>
+
+<div class="slides page-body large">
+  <h1 class="hidden">{m.slides_heading()}</h1>
+  <!-- Screen readers say only what is added to a region, so the first slide comes later, and each one is drawn anew. -->
+  <div aria-live="polite">
+    {#if briefing === undefined}
+      <Later part={() => import('../parts/Markdown.svelte')}>
+        {#snippet children(Markdown)}
+          {#key shown}<div class="card pad-4"><Markdown text={slide ?? ''} /></div>{/key}
+        {/snippet}
+      </Later>
+    {:else}
+      <WithProtocol of={view} full>
+        {#snippet children(protocol)}
+          <Later part={() => import('./BriefSlide.svelte')}>
+            {#snippet children(BriefSlide)}
+              {#key shown}<BriefSlide phone {protocol} place={briefing} />{/key}
+            {/snippet}
+          </Later>
+        {/snippet}
+      </WithProtocol>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .slides {
+    max-width: 42rem;
+  }
+</style>
