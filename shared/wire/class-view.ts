@@ -84,8 +84,6 @@ export type AssignmentCard = AssignmentHeading & {
   readonly open: boolean;
   /** The student whose token came with the request. `open` and `until` are then their own. */
   readonly name?: string;
-  /** Sorted by name. Missing if the class has none. */
-  readonly sections?: readonly string[];
   readonly linksOnly?: true;
   /** It is closed, except to students with an extension. */
   readonly extended?: true;
@@ -240,6 +238,8 @@ export interface DeskView {
    */
   readonly records: { readonly changes: number; readonly requests: number; readonly unlisted: number };
   /** Homework needs a personal link. */
+  /** Sorted by name. Missing if the class has none. */
+  readonly sections?: readonly string[];
   readonly linksOnly: boolean;
   /** Only students on the roster are admitted. */
   readonly rosterOnly: boolean;
