@@ -86,7 +86,7 @@ export function swapsFor(cast: Cast, view: DeskView, { student, place: own }: St
 }
 
 /** Says how long a student has been away; empty if present. `since`: seconds since `awayFor` was reported. */
-export function presenceWords({ is, awayFor }: StudentOfClass, since: number): string {
+export function presenceWords({ is, awayFor }: Pick<StudentOfClass, 'is' | 'awayFor'>, since: number): string {
   if (is === 'here') return '';
   const minutes = Math.floor((awayFor + since) / 60);
   if (is === 'gone') return m.desk_gone({ minutes });
