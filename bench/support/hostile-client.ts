@@ -130,12 +130,16 @@ const teaching: Trade = async (client, socket) => {
   for (const name of ['session', 'deleteSession'] as const) await ask(name, { session });
   await ask('roster', { students: ROSTER, only: true });
   const { links } = await ask('links', {});
+  await ask('markHistory', { record: 'r1', column: 'meeting_1' });
+  await ask('team', { command: { type: 'invite', token: newToken(), name: 'Tam', role: 'marker', sections: null } });
   await ask('passphrase', { passphrase: PASSPHRASE });
   await ask('relink', { token: newToken() });
   await ask('recover', { code, passphrase: PASSPHRASE, token });
   const student = await ask('signIn', { code, link: links?.[0]?.link });
   await ask('enterClass', { code, token: student.token });
   await ask('ownTerm', {});
+  await ask('enterClass', { code, token });
+  await ask('deleteClass', { code });
 };
 
 const TRADES: readonly Trade[] = [

@@ -13,7 +13,7 @@
     meeting: number;
     index: number;
     question: KeyedOwn;
-    model: Pick<ClassModel, 'teach' | 'request' | 'view'>;
+    model: Pick<ClassModel, 'teach' | 'request' | 'view' | 'may'>;
   }
   let { meeting, index, question, model }: Props = $props();
 
@@ -50,35 +50,35 @@
   }
 </script>
 
-<details>
-  <summary>{m.own_question_wrong_key()}</summary>
-  <div class="stack-2" role="radiogroup" aria-label={m.own_question_options()}>
-    {#each question.options as { id, text } (id)}
-      <label class="option breaks">
-        <input
-          class="tick-box"
-          type="radio"
-          name={uid}
-          checked={id === key}
-          onchange={() => ([picked, outcome] = [id, null])}
-        />
-        {text}
+{#if model.may('co-instructor')}<details>
+    <summary>{m.own_question_wrong_key()}</summary>
+    <div class="stack-2" role="radiogroup" aria-label={m.own_question_options()}>
+      {#each question.options as { id, text } (id)}
+        <label class="option breaks">
+          <input
+            class="tick-box"
+            type="radio"
+            name={uid}
+            checked={id === key}
+            onchange={() => ([picked, outcome] = [id, null])}
+          />
+          {text}
+        </label>
+      {/each}
+    </div>
+    {#if before.some((id) => id !== key)}
+      <label class="option">
+        <input class="tick-box" type="checkbox" checked={keep} onchange={() => ([kept, outcome] = [!keep, null])} />
+        {m.own_question_keep()}
       </label>
-    {/each}
-  </div>
-  {#if before.some((id) => id !== key)}
-    <label class="option">
-      <input class="tick-box" type="checkbox" checked={keep} onchange={() => ([kept, outcome] = [!keep, null])} />
-      {m.own_question_keep()}
-    </label>
-  {/if}
-  <p class="small" role="status">{statusWords()}</p>
-  <p>
-    <button class="button" type="button" aria-disabled={!isChanged} onclick={() => void correct()}>
-      {m.own_question_correct()}
-    </button>
-  </p>
-</details>
+    {/if}
+    <p class="small" role="status">{statusWords()}</p>
+    <p>
+      <button class="button" type="button" aria-disabled={!isChanged} onclick={() => void correct()}>
+        {m.own_question_correct()}
+      </button>
+    </p>
+  </details>{/if}
 
 <style>
   summary {

@@ -17,15 +17,18 @@ import type { ClassSettings } from '../../shared/class/model/events.ts';
 
 /** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
 const asked = new Map<string, string>();
+/** Colleagues' tokens that an owner is trying out, by code. They last until a reload, and never replace the owner's. */
+const tried = new Map<string, string>();
 /** The maximum number of listed classes. */
 const MOST = 12;
 
 export function recallOwnClass(code: string): Credential | null {
-  const token = recall(`desk/${code}`);
+  const token = tried.get(code) ?? recall(`desk/${code}`);
   return token === null ? null : { code, token };
 }
 
 export function rememberOwnClass({ code, token }: Credential): void {
+  tried.delete(code);
   remember(`desk/${code}`, token, { kind: 'link', download: () => downloadLink({ code, token }) });
   remember('desks', [code, ...ownClasses().filter((one) => one !== code)].slice(0, MOST).join(' '));
   noteVisit('desk', code);
@@ -70,10 +73,19 @@ export function adoptLink(code: string, secret: string): Promise<({ readonly ok:
     const reply = await connection.request('enterClass', { code, token, attended: 0 });
     if (!reply.ok) return reply;
     if (reply.class.role !== 'instructor') return refused('bad-token');
-    rememberOwnClass({ code, token });
+    if (reply.class.you !== undefined && (await mayOwn(connection, code))) tried.set(code, token);
+    else rememberOwnClass({ code, token });
     return { ok: true, code, token } as const;
   };
   return once((line) => tryTokens(secret, 'bad-token', (token) => adopt(line, token)), openSocket(code, true));
+}
+
+/** False only if it is certain that this browser doesn't have the owner's token. */
+async function mayOwn(connection: Connection, code: string): Promise<boolean> {
+  const token = recall(`desk/${code}`);
+  if (token === null) return false;
+  const reply = await connection.request('enterClass', { code, token, attended: 0 });
+  return reply.ok ? !('you' in reply.class) : reply.code !== 'bad-token';
 }
 
 /** The token of a request without a successful response. A retry reuses it and gets the same class. */

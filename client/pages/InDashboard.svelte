@@ -38,6 +38,9 @@
   import { provideCast } from '../parts/cast.ts';
   import { listed } from '../words/text.ts';
   import LeadDebrief from './LeadDebrief.svelte';
+  import TeamCard from '../dashboard/team/TeamCard.svelte';
+  import DeleteClass from '../dashboard/DeleteClass.svelte';
+  import { positionWords, teacherName } from '../dashboard/team/team-words.ts';
 
   interface Props {
     place: Credential;
@@ -117,7 +120,7 @@
 <svelte:document onfocusin={({ target }) => target instanceof Element && keepFocusNear(target)} />
 
 {#snippet access()}
-  {#if view !== null && rehearsalOf(view) === undefined}
+  {#if view !== null && rehearsalOf(view) === undefined && model.may('owner')}
     <OwnLink {place} {view} {model} {onplace} />
   {/if}
 {/snippet}
@@ -145,14 +148,22 @@
       <p class="muted waiting-note" role="status">{m.desk_entering()}</p>
     {:else}
       <h1 class="hidden">{m.desk_title({ code: formatCode(place.code) })}</h1>
-      <div class="desk">
-        <PlanRail {model} {view} onnext={() => address.showStep()} onresults={() => (address.tab = 'marks')} />
+      <div class:desk={!view.otherSection}>
+        {#if !view.otherSection}<PlanRail
+            {model}
+            {view}
+            onnext={() => address.showStep()}
+            onresults={() => (address.tab = 'marks')}
+          />{/if}
         <div class="board">
           {#if rehearsalOf(view) !== undefined}
             <Later part={() => import('../dashboard/rehearsal/Rehearsal.svelte')}>
               {#snippet children(Rehearsal)}<Rehearsal {model} {view} />{/snippet}
             </Later>
           {/if}
+          {#if view.you}<p class="small muted breaks">
+              <bdi>{teacherName(view, view.you.id)}</bdi> · {positionWords(view.you)}
+            </p>{/if}
           <DamagedRecords {model} damaged={view.damaged ?? []} />
           <LimitWarnings warnings={view.warnings} />
           <ClaimList {model} {view} />
@@ -189,11 +200,17 @@
                   bind:opened={address.room}
                   onlead={(session: string) => lead(session, address.room)}
                 />
+              {:else if address.tab === 'teach' && view.otherSection}
+                <p class="readable">{m.team_other_section()}</p>
               {:else if address.tab === 'teach'}
                 <TeachTab {model} {view} onroom={(code: string) => (address.room = code)} {access} />
               {:else if address.tab === 'students'}
                 <StudentsTab {model} {view} bind:filter />
-                {@render access()}
+                {#if model.may('owner') && rehearsalOf(view) === undefined}
+                  <TeamCard {model} {view} />
+                  {@render access()}
+                  <DeleteClass {model} code={view.code} />
+                {/if}
               {:else}
                 <MarksTab {model} {view} onlead={leadClass} onstarted={() => address.showStep()} />
               {/if}

@@ -98,7 +98,7 @@
   {/if}
 </section>
 <p class="wrap-2">
-  <a class="button" href="/desk/{view.code}?tab=students">{m.now_roster()}</a>
+  {#if model.may('co-instructor')}<a class="button" href="/desk/{view.code}?tab=students">{m.now_roster()}</a>{/if}
   {#if missions > at + 1 && games === 'none' && !finished.includes(steps[missions]?.id ?? '')}
     <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: missions })}>
       {m.plan_skip()}

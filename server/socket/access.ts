@@ -13,7 +13,7 @@ interface Need {
   readonly role: TeamRole;
   /** Pseudonyms or record ids. */
   readonly students?: readonly string[];
-  readonly game?: string;
+  readonly game?: string | undefined;
   readonly meeting?: true;
 }
 
@@ -130,7 +130,7 @@ const REQUESTS: Table<Requests> = {
   answerClaim: ({ room, claim }, sender) =>
     room === undefined ? { ...READ, students: [sender?.classroom.claims.find(claim)?.whose ?? []].flat() } : 'room',
   lead: ({ room, cursor }, sender) =>
-    room === undefined && sender !== null ? { ...RUN, ...(cursor && { game: cursor.session }) } : 'room',
+    room === undefined && sender !== null ? { ...RUN, game: cursor?.session } : 'room',
   debrief: ({ room }, sender) => (room === undefined && sender?.subscriber.teacher ? RUN : 'room'),
 
   records: ({ command }, sender) => (command ? lookUp(RECORDS, command.type, command, sender) : READ),

@@ -191,6 +191,8 @@ export interface DeskView {
   readonly role: 'instructor';
   /** The colleague whose view this is. Missing for the owner. */
   readonly you?: Teacher;
+  /** The current meeting is not for this assistant's sections. */
+  readonly otherSection?: true;
   /** Missing until a colleague is invited. */
   readonly team?: readonly ColleagueView[];
   readonly code: string;

@@ -117,6 +117,9 @@ test('a student’s graded questions add up to their mark, apart from games and 
 
 test('the results count the right answers to each question', () => {
   const own = [{ question: keyedOwn(paxos.outline, QUESTION), tally: { a: 1, c: 3 } }];
-  render(OwnResults, { ticket: { students: 5, finished: 4, fixed: true, own, revisit: [] } });
+  render(OwnResults, {
+    model: { may: () => true },
+    ticket: { students: 5, finished: 4, fixed: true, own, revisit: [] },
+  });
   expect(screen.getByText('3 of 4 right')).toBeTruthy();
 });

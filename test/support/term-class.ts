@@ -52,6 +52,10 @@ export class TermClass {
     return this.#instructor ?? expect.fail('not started');
   }
 
+  get origin(): string {
+    return this.#server?.origin ?? expect.fail('not started');
+  }
+
   /** One connection that all students take turns with. */
   get phone(): LiveStudent {
     return this.#phone ?? expect.fail('not started');

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import {
+    cellOf,
     homeworkColumn,
     type Gradebook,
     type GradebookColumn,
@@ -29,6 +30,9 @@
   import { Fetched } from '../../net/fetched.svelte.ts';
   import { scopeOf } from './column-details.ts';
   import { columnWords } from '../../words/gradebook.ts';
+  import MarkHistory from './MarkHistory.svelte';
+  import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
+  import { markWords } from '../../words/marks.ts';
 
   /** One student's meeting or homework: the computed marks, the instructor's adjustments, and the evidence. */
   interface Props {
@@ -133,8 +137,17 @@
     <p role="status">{m.book_merged({ former: opened.name ?? m.room_nameless(), name })}</p>
   {/if}
   {#if concept !== undefined}{@render evidence()}{/if}
-  <AdjustmentForm bind:this={form} {model} {book} {row} {column} {isGone} {refresh} />
-  {#if 'assignment' in column && !isGone && !row.unassigned?.includes(column.id)}
+  {#if model.may('marker')}<AdjustmentForm bind:this={form} {model} {book} {row} {column} {isGone} {refresh} />{:else}
+    {@const index = book.columns.findIndex(({ id }) => id === column.id)}
+    {@const note = row.adjusted?.[column.id]?.adjustment.note}
+    {#each MARK_KINDS as kind (kind)}<p>
+        <b>{markWords(kind)}</b>
+        {cellOf(book, row, index, kind).grade ?? '–'}
+      </p>{/each}
+    {#if note !== undefined}<p class="breaks">{note}</p>{/if}
+  {/if}
+  {#if !isGone}<MarkHistory {model} {view} record={row.record} column={column.id} />{/if}
+  {#if 'assignment' in column && !isGone && !row.unassigned?.includes(column.id) && model.may('co-instructor')}
     <Fold heading={m.restart_heading()}>
       <RestartHomework {model} record={row.record} {name} assignment={column.assignment} />
     </Fold>

@@ -22,7 +22,7 @@
 
   /** One column of the gradebook: both marks, and the results by concept. */
   interface Props {
-    model: Pick<ClassModel, 'request' | 'teach' | 'view'>;
+    model: Pick<ClassModel, 'request' | 'teach' | 'view' | 'may'>;
     book: Gradebook;
     column: GradebookColumn;
     /** The rows that pass the filter. */

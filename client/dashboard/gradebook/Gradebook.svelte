@@ -115,7 +115,9 @@
     </h2>
     {#if book !== null && hasMarks}
       <input class="select" type="search" aria-label={m.book_find()} placeholder={m.book_find()} bind:value={filter} />
-      {#if opened}
+      {#if !model.may('co-instructor')}
+        {#if !opened}<span class="small muted">{markWords(book.gradeBy)}</span>{/if}
+      {:else if opened}
         {@const { id, leftOut } = opened}
         <label class="option">
           <input
@@ -138,7 +140,9 @@
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>
     {/if}
-    {#if !opened}<button class="button" aria-haspopup="dialog" onclick={onassign}>{m.assign_new()}</button>{/if}
+    {#if !opened && model.may('co-instructor')}<button class="button" aria-haspopup="dialog" onclick={onassign}>
+        {m.assign_new()}
+      </button>{/if}
   </div>
   {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
   {#if book === null}
@@ -174,7 +178,7 @@
           {/each}
         {/snippet}
       </MarksGrid>
-      <p class="small muted">{m.book_help()}</p>
+      {#if model.may('marker')}<p class="small muted">{m.book_help()}</p>{/if}
     {/if}
     {#if diagnosed}{#key diagnosed.id}{@render diagnosis(scopeOf(diagnosed))}{/key}{/if}
     {#if isExporting}

@@ -106,17 +106,17 @@
           </p>
         </div>
       </div>
-      <form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
-        <DeadlineField
-          bind:this={deadline}
-          stored={until}
-          onedit={() => (editedFrom = editedFrom === undefined ? until : editedFrom)}
-        />
-        <button class="button">{m.assign_until_save()}</button>
-        <button class="button" aria-disabled={until === null} onclick={() => deadline?.clear()}>
-          {m.assign_until_remove()}
-        </button>
-      </form>
+      {#if model.may('co-instructor')}<form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
+          <DeadlineField
+            bind:this={deadline}
+            stored={until}
+            onedit={() => (editedFrom = editedFrom === undefined ? until : editedFrom)}
+          />
+          <button class="button">{m.assign_until_save()}</button>
+          <button class="button" aria-disabled={until === null} onclick={() => deadline?.clear()}>
+            {m.assign_until_remove()}
+          </button>
+        </form>{/if}
       {#if hasConflict}
         <p class="fault-text" role="alert">
           {until === null ? m.assign_until_theirs_none() : m.assign_until_theirs({ time: deadlineWords(until) })}
@@ -124,10 +124,10 @@
       {/if}
       <div class="line-2">
         <button class="button" onclick={onresults}>{m.assign_results()}</button>
-        <button class="button" onclick={() => void set(!taking, isOver ? null : until)}>
-          {taking ? m.assign_close() : isOver ? m.assign_reopen_unlimited() : m.assign_reopen()}
-        </button>
-        <SureButton sure={m.assign_drop_sure()} onsure={ondrop}>{m.assign_drop()}</SureButton>
+        {#if model.may('co-instructor')}<button class="button" onclick={() => void set(!taking, isOver ? null : until)}>
+            {taking ? m.assign_close() : isOver ? m.assign_reopen_unlimited() : m.assign_reopen()}
+          </button>
+          <SureButton sure={m.assign_drop_sure()} onsure={ondrop}>{m.assign_drop()}</SureButton>{/if}
       </div>
       {#if 'lesson' in assignment && attempts > 0}
         <div class="line-2">

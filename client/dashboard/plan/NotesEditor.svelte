@@ -62,9 +62,9 @@
     <NoteList notes={notes.builtIn} own={notes.own} />
     {#if draft === null}
       <p class="wrap-2">
-        <button class="button" type="button" onclick={() => void edit(notes)}>
-          {m.notes_edit()}
-        </button>{#if notes === current.at(-1)}{@render children?.()}{/if}
+        {#if model.may('co-instructor')}<button class="button" type="button" onclick={() => void edit(notes)}>
+            {m.notes_edit()}
+          </button>{/if}{#if notes === current.at(-1)}{@render children?.()}{/if}
       </p>
     {/if}
   {/each}

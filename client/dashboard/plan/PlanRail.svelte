@@ -82,10 +82,18 @@
     </button>
     <header class="folds">
       <p class="spread line-3">
-        <b>{m.plan_title()}</b><button class="toggle edit" onclick={() => (edits = true)}>{m.plan_change()}</button>
+        <b>{m.plan_title()}</b>{#if model.may('co-instructor')}<button
+            class="toggle edit"
+            onclick={() => (edits = true)}
+          >
+            {m.plan_change()}
+          </button>{/if}
       </p>
       {#if draft.value !== null}<p class="small">{m.plan_edit_unsaved()}</p>{/if}
-      {#if at === 0 && finished.length === 0 && games === 'none'}<PlanChoice {model} {view} />{/if}
+      {#if at === 0 && finished.length === 0 && games === 'none' && model.may('co-instructor')}<PlanChoice
+          {model}
+          {view}
+        />{/if}
     </header>
     <ol class="folds">
       {#each steps as step, i (step.id)}

@@ -25,7 +25,7 @@
     students: Students | null;
     fetch: (game: PlayedGame) => ReturnType<typeof fetchGame>;
     onlead: (session: string, from?: DebriefPlace) => void;
-    ondelete: () => void;
+    ondelete: (() => void) | null;
   }
   let { game, view, students, fetch, onlead, ondelete }: Props = $props();
 
@@ -82,20 +82,20 @@
           </div>
         {/if}
         {@render action(m.library_replay(), async () => (error = (await replays(game.session)?.(0)) ?? null))}
-        {@render action(m.debrief_lead(), () => onlead(game.session, review?.from))}
+        {#if !view.otherSection}{@render action(m.debrief_lead(), () => onlead(game.session, review?.from))}{/if}
         {@render action(m.keep_record(), () => saveFile(`${nameFor(game)}.jsonl`, found.text, FILE_TYPES.record))}
         {@render action(m.keep_csv(), () =>
           saveFile(`${nameFor(game)}.csv`, actsCsv(protocols, [found], students), FILE_TYPES.csv),
         )}
       {/if}
     {/await}
-    <SureButton
-      sure={m.keep_delete_sure()}
-      label={m.keep_named({ what: m.keep_delete(), game: name })}
-      onsure={ondelete}
-    >
-      {m.keep_delete()}
-    </SureButton>
+    {#if ondelete !== null}<SureButton
+        sure={m.keep_delete_sure()}
+        label={m.keep_named({ what: m.keep_delete(), game: name })}
+        onsure={ondelete}
+      >
+        {m.keep_delete()}
+      </SureButton>{/if}
   </div>
   {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
 </li>

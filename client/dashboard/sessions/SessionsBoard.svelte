@@ -140,13 +140,13 @@
       <button class="button" aria-disabled={isBusy} onclick={() => void save('acts.csv', FILE_TYPES.csv, actsCsv)}>
         {m.keep_all_csv()}
       </button>
-      <SureButton
-        sure={m.keep_all_delete_sure({ count: games.length })}
-        disabled={isBusy}
-        onsure={() => void remove(games)}
-      >
-        {m.keep_all_delete()}
-      </SureButton>
+      {#if model.may('co-instructor')}<SureButton
+          sure={m.keep_all_delete_sure({ count: games.length })}
+          disabled={isBusy}
+          onsure={() => void remove(games)}
+        >
+          {m.keep_all_delete()}
+        </SureButton>{/if}
     </div>
     <label class="option"><input class="tick-box" type="checkbox" bind:checked={isNamed} />{m.keep_names()}</label>
     {#if isNamed}<p class="readable small quiet">
@@ -161,7 +161,14 @@
   {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
   <ol aria-label={m.keep_heading()}>
     {#each games.slice(0, shown) as game (game.session)}
-      <SessionRow {game} {view} {students} {fetch} {onlead} ondelete={() => void remove([game])} />
+      <SessionRow
+        {game}
+        {view}
+        {students}
+        {fetch}
+        {onlead}
+        ondelete={model.may('co-instructor') ? () => void remove([game]) : null}
+      />
     {/each}
   </ol>
   {#if games.length > shown}
@@ -169,27 +176,29 @@
       <button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: games.length - shown })}</button>
     </p>
   {/if}
-  <section class="stack-2 ruled" aria-labelledby="keep-long-heading">
-    <h3 class="heading-4" id="keep-long-heading">{m.keep_long_heading()}</h3>
-    <Choice
-      legend={m.keep_long_legend()}
-      options={[
-        [null, m.keep_long_default({ days: keeping.byItself })],
-        ...KEEP_DAYS.filter((days) => days <= keeping.most).map((days) => [days, m.keep_long_days({ days })] as const),
-      ]}
-      value={period}
-      onchange={choosePeriod}
-    />
-    {#if wanted !== undefined}<p><b>{m.keep_long_pending()}</b></p>{/if}
-    <ul class="small quiet">
-      <li>{m.keep_long_over({ days })}</li>
-      <li>{m.keep_long_unfinished({ days: Math.min(keeping.unfinished, days) })}</li>
-      <li>{m.keep_long_whole({ days: Math.max(keeping.whole, days) })}</li>
-    </ul>
-    {#if wanted !== undefined}
-      {#if days < keeping.over}<p class="fault-text">{m.keep_long_less({ days })}</p>{/if}
-      <p><button class="button primary" onclick={() => void savePeriod()}>{m.keep_long_save({ days })}</button></p>
-    {/if}
-    <p role="status">{saved ? m.keep_long_saved({ days: keeping.over }) : ''}</p>
-  </section>
+  {#if model.may('co-instructor')}<section class="stack-2 ruled" aria-labelledby="keep-long-heading">
+      <h3 class="heading-4" id="keep-long-heading">{m.keep_long_heading()}</h3>
+      <Choice
+        legend={m.keep_long_legend()}
+        options={[
+          [null, m.keep_long_default({ days: keeping.byItself })],
+          ...KEEP_DAYS.filter((days) => days <= keeping.most).map(
+            (days) => [days, m.keep_long_days({ days })] as const,
+          ),
+        ]}
+        value={period}
+        onchange={choosePeriod}
+      />
+      {#if wanted !== undefined}<p><b>{m.keep_long_pending()}</b></p>{/if}
+      <ul class="small quiet">
+        <li>{m.keep_long_over({ days })}</li>
+        <li>{m.keep_long_unfinished({ days: Math.min(keeping.unfinished, days) })}</li>
+        <li>{m.keep_long_whole({ days: Math.max(keeping.whole, days) })}</li>
+      </ul>
+      {#if wanted !== undefined}
+        {#if days < keeping.over}<p class="fault-text">{m.keep_long_less({ days })}</p>{/if}
+        <p><button class="button primary" onclick={() => void savePeriod()}>{m.keep_long_save({ days })}</button></p>
+      {/if}
+      <p role="status">{saved ? m.keep_long_saved({ days: keeping.over }) : ''}</p>
+    </section>{/if}
 </div>

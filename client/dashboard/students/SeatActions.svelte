@@ -46,10 +46,10 @@
 <p class="bold capital">{placeWords(cast, view, one.place)}</p>
 <PickForm label={m.desk_move_to()} button={m.desk_move()} groups={movesFor(cast, view, one)} onpick={teach} />
 <PickForm label={m.desk_swap_places_with()} button={m.desk_swap()} groups={swapsFor(cast, view, one)} onpick={teach} />
-<form class="stack-2" onsubmit={rename}>
-  <TextField id={uid} label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
-  <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
-</form>
+{#if model.may('co-instructor')}<form class="stack-2" onsubmit={rename}>
+    <TextField id={uid} label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
+    <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
+  </form>{/if}
 <div class="wrap-2">
   <button class="button" onclick={remind}>{m.desk_nudge()}</button>
   {#if one.place !== null}

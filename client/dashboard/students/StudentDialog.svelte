@@ -106,8 +106,13 @@
     {/if}
     {#if student.asksDeletion}<p class="request">{m.student_asks_words()}</p>{/if}
   {/if}
-  {#if view !== null && present !== undefined}<SeatActions {model} {view} one={present} run={attempt} />{/if}
-  {#if student !== undefined}
+  {#if view !== null && present !== undefined && !view.otherSection}<SeatActions
+      {model}
+      {view}
+      one={present}
+      run={attempt}
+    />{/if}
+  {#if student !== undefined && model.may('co-instructor')}
     {@const { record, aliases, merged } = student}
     {@const merges = mergesFor(student, records.all ?? [])}
     <Fold heading={m.student_record()} bind:open={showsRecord}>

@@ -72,43 +72,43 @@
 </script>
 
 <h2 class="hidden">{m.desk_tab_students()}</h2>
-<div class="line-2" role="group" aria-label={m.desk_seating()}>
-  {#if waiting > 0}
-    <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>
-      {m.desk_seat_waiting({ count: waiting })}
+{#if !view.otherSection}<div class="line-2" role="group" aria-label={m.desk_seating()}>
+    {#if waiting > 0}
+      <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>
+        {m.desk_seat_waiting({ count: waiting })}
+      </button>
+    {/if}
+    {#if view.rooms.length > 0}
+      <SureButton sure={m.desk_seat_all_sure()} onsure={() => void model.teach({ type: 'seat', all: true })}>
+        {m.desk_seat_all()}
+      </SureButton>
+    {/if}
+    {#if protocol.outline.seating === undefined}
+      <select
+        class="select"
+        aria-label={m.desk_armies_legend()}
+        value={settings.room.armies}
+        onchange={({ currentTarget: { value } }) =>
+          void settle({ ...settings, room: { ...settings.room, armies: Number(value) } })}
+      >
+        {#each ARMIES as armies (armies)}<option value={armies} disabled={view.marching && armies < fewest}>
+            {m.desk_armies({ armies, seats: protocol.outline.seats(armies).length })}
+          </option>{/each}
+      </select>
+      <select
+        class="select"
+        aria-label={m.desk_left_legend()}
+        value={settings.leftovers}
+        onchange={({ currentTarget: { value } }) => void settle({ ...settings, leftovers: value as Leftovers })}
+      >
+        {#each Object.entries(LEFTOVERS) as [value, words] (value)}<option {value}>{words()}</option>{/each}
+      </select>
+    {/if}
+    <button class="button" onclick={() => void model.teach({ type: 'lock', on: !view.locked })}>
+      {view.locked ? m.desk_unlock() : m.desk_lock()}
     </button>
-  {/if}
-  {#if view.rooms.length > 0}
-    <SureButton sure={m.desk_seat_all_sure()} onsure={() => void model.teach({ type: 'seat', all: true })}>
-      {m.desk_seat_all()}
-    </SureButton>
-  {/if}
-  {#if protocol.outline.seating === undefined}
-    <select
-      class="select"
-      aria-label={m.desk_armies_legend()}
-      value={settings.room.armies}
-      onchange={({ currentTarget: { value } }) =>
-        void settle({ ...settings, room: { ...settings.room, armies: Number(value) } })}
-    >
-      {#each ARMIES as armies (armies)}<option value={armies} disabled={view.marching && armies < fewest}>
-          {m.desk_armies({ armies, seats: protocol.outline.seats(armies).length })}
-        </option>{/each}
-    </select>
-    <select
-      class="select"
-      aria-label={m.desk_left_legend()}
-      value={settings.leftovers}
-      onchange={({ currentTarget: { value } }) => void settle({ ...settings, leftovers: value as Leftovers })}
-    >
-      {#each Object.entries(LEFTOVERS) as [value, words] (value)}<option {value}>{words()}</option>{/each}
-    </select>
-  {/if}
-  <button class="button" onclick={() => void model.teach({ type: 'lock', on: !view.locked })}>
-    {view.locked ? m.desk_unlock() : m.desk_lock()}
-  </button>
-  <p class="small muted" role="status">{view.locked ? m.desk_locked_hint() : ''}</p>
-</div>
+    <p class="small muted" role="status">{view.locked ? m.desk_locked_hint() : ''}</p>
+  </div>{/if}
 {#if isSeatedByCompany(protocol.outline, settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
 <div class="line-2">
   <input
@@ -166,10 +166,10 @@
     </section>
   {/each}
 </div>
-<RosterCard {model} {view} />
-<Fold heading={m.links_heading()} beside={view.linksOnly ? m.links_required() : ''}>
-  <PersonalLinks {model} {view} />
-</Fold>
+{#if model.may('co-instructor')}<RosterCard {model} {view} />
+  <Fold heading={m.links_heading()} beside={view.linksOnly ? m.links_required() : ''}>
+    <PersonalLinks {model} {view} />
+  </Fold>{/if}
 {#if opened !== null}
   <!-- A review is about the record, so it leaves out the seat. -->
   {@const who = filter === 'review' ? undefined : opened.present?.student}

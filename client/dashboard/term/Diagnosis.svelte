@@ -44,10 +44,12 @@
         </li>
       {/each}
     </ol>
-    <p class="line-2">
-      <button class="button" aria-haspopup="dialog" onclick={() => (isAssigning = true)}>{m.diagnosis_assign()}</button>
-      <span role="status">{isAssigned ? m.quiz_assigned() : ''}</span>
-    </p>
+    {#if model.may('co-instructor')}<p class="line-2">
+        <button class="button" aria-haspopup="dialog" onclick={() => (isAssigning = true)}>
+          {m.diagnosis_assign()}
+        </button>
+        <span role="status">{isAssigned ? m.quiz_assigned() : ''}</span>
+      </p>{/if}
   {/if}
 </section>
 {#if isAssigning}

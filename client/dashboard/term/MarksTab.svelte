@@ -82,7 +82,7 @@
     <p class="readable muted">{m.assign_words()}</p>
   {/each}
 </section>
-<NextMeeting {model} {view} {onstarted} />
+{#if !view.otherSection}<NextMeeting {model} {view} {onstarted} />{/if}
 <Fold
   level={2}
   heading={m.keep_heading()}
@@ -91,7 +91,7 @@
 >
   <SessionsBoard {model} {view} {onlead} />
 </Fold>
-<Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}>
-  <ClassLessons {model} {view} />
-</Fold>
-<StoredSheets {model} {view} />
+{#if model.may('co-instructor')}<Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}>
+    <ClassLessons {model} {view} />
+  </Fold>
+  <StoredSheets {model} {view} />{/if}

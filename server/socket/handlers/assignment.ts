@@ -86,11 +86,13 @@ export const ASSIGNMENT = {
     return { ok: true, worksheet: worksheetView(classroom.protocols, state, assignment.task, find() ?? sheet) };
   }),
 
-  results: asInstructor(async (classroom, { assignment }) => {
+  results: asInstructor(async (classroom, { assignment }, { sees }) => {
     await classroom.attempts.completeOldResults(assignment);
-    const attempts = attemptViews(classroom, assignment);
-    const worksheets = worksheetResults(classroom.protocols, classroom, assignment);
-    return attempts === null
+    const attempts = attemptViews(classroom, assignment)?.filter(({ person }) => sees(person));
+    const worksheets = worksheetResults(classroom.protocols, classroom, assignment)?.filter(({ person }) =>
+      sees(person),
+    );
+    return attempts === undefined
       ? refused('unknown-assignment')
       : { ok: true, attempts, ...(worksheets && { worksheets }) };
   }),

@@ -5,15 +5,18 @@ import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.t
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
-import type { Handlers } from '../session.ts';
+import type { Handlers, Session } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
 import { splitId } from '../../../shared/judge/instances.ts';
+import type { ClassState } from '../../../shared/class/model/state.ts';
+import type { Subject } from '../../../shared/class/model/discussion.ts';
 
 export const INSTRUCTOR_ONLY = {
-  teach: asInstructor((classroom, { id, command }) => {
+  teach: asInstructor((classroom, { id, command }, { author }) => {
     const chosen = command.type === 'assign' ? (command.records ?? []) : [];
     if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
-    return carriedOut((answer) => classroom.teach(id, command, answer));
+    const signed = command.type === 'correct-key' ? { ...command, author } : command;
+    return carriedOut((answer) => classroom.teach(id, signed, answer));
   }),
 
   relink: asInstructor((classroom, { token }) =>
@@ -24,9 +27,9 @@ export const INSTRUCTOR_ONLY = {
 
   team: asInstructor(async ({ team }, { command }) => (await team.run(command)) ?? { ok: true }),
 
-  deleteClass: asInstructor(async (classroom, { code }, { deps }) => {
+  deleteClass: asInstructor((classroom, { code }, { deps }) => {
     if (code !== classroom.code) return refused('bad-request', { request: 'deleteClass', at: 'code' });
-    return (await deps.classes.delete(classroom)) ?? { ok: true };
+    return carriedOut((answer) => deps.classes.delete(classroom, answer));
   }),
 
   nudge: asInstructor((classroom, { student }) => {
@@ -35,7 +38,7 @@ export const INSTRUCTOR_ONLY = {
     return { ok: true };
   }),
 
-  session: asInstructor(async (classroom, { session }, { deps: { verdicts } }) => {
+  session: asInstructor(async (classroom, { session }, { deps: { verdicts }, sees }) => {
     const played = findGame(classroom.state, splitId(session).game);
     if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
     const over = await verdicts.isOver(session);
@@ -44,33 +47,56 @@ export const INSTRUCTOR_ONLY = {
       text: await verdicts.record(session),
       verdict: over ? await verdicts.on(session) : null,
       ended: over ? await verdicts.lastAt(session) : null,
-      players: Object.fromEntries(classroom.state.members.get(played.room) ?? []),
+      players: Object.fromEntries(playersIn(classroom.state, played.room, sees)),
     };
   }),
 
-  breaches: asInstructor(async ({ state }, { sessions }, { deps: { verdicts } }) => {
+  breaches: asInstructor(async ({ state }, { sessions }, { deps: { verdicts }, sees }) => {
     const games: Record<string, readonly RuleBreak[]> = {};
     for (const { session, room, gone } of state.played) {
       if (gone || !sessions.includes(session)) continue;
       // Skips a game that cannot be read.
       const found = (await verdicts.summary(session).catch(() => null))?.ruleBreaks;
-      const students = state.members.get(room);
-      const studentOf = (member: string | null) => (member === null ? null : (students?.get(member) ?? null));
+      const students = playersIn(state, room, sees);
+      const studentOf = (member: string | null) => (member === null ? null : (students.get(member) ?? null));
       if (found !== undefined) games[session] = found.map(({ rule, by }) => ({ rule, by: by.map(studentOf) }));
     }
     return { ok: true, games };
   }),
 
-  deeds: asInstructor(async (classroom, { sessions }) => ({ ok: true, games: await classroom.activity(sessions) })),
+  deeds: asInstructor(async (classroom, { sessions }, { sees }) => {
+    const games = Object.entries(await classroom.activity(sessions)).map(
+      ([session, all]) => [session, all && all.filter(({ student }) => sees(student))] as const,
+    );
+    return { ok: true, games: Object.fromEntries(games) };
+  }),
 
   lesson: asInstructor((classroom, { lesson: id }) => {
     const lesson = classroom.state.lessons.get(id);
     return lesson === undefined ? refused('unknown-lesson') : { ok: true, lesson };
   }),
 
-  discussion: asInstructor(({ state }) => ({ ok: true, notes: discussionNotes(state) })),
+  discussion: asInstructor(({ state }, _, { sees }) => {
+    const notes = discussionNotes(state);
+    return {
+      ok: true,
+      notes: notes && { ...narrowed(notes, sees), votes: notes.votes.filter(({ student }) => sees(student)) },
+    };
+  }),
 
-  shortlist: asInstructor((classroom) => classroom.shortlist()),
+  shortlist: asInstructor(async (classroom, _, { sees }) => {
+    const answer = await classroom.shortlist();
+    return answer.ok ? { ok: true, moments: answer.moments.map((moment) => narrowed(moment, sees)) } : answer;
+  }),
 
   deleteSession: asInstructor((classroom, { session }) => carriedOut((answer) => classroom.erase(session, answer))),
 } satisfies Partial<Handlers>;
+
+function playersIn({ members }: ClassState, room: string, sees: Session['sees']): ReadonlyMap<string, string> {
+  return new Map([...(members.get(room) ?? [])].filter(([, student]) => sees(student)));
+}
+
+function narrowed<One extends Subject>(subject: One, sees: Session['sees']): One {
+  const { origin } = subject;
+  return { ...subject, origin: origin && { ...origin, students: origin.students.filter(sees) } };
+}

@@ -18,14 +18,16 @@ import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 
 export const MARKS = {
-  marks: asInstructor(async (classroom, { scope }) => {
+  marks: asInstructor(async (classroom, { scope }, { sees }) => {
     const { protocols } = classroom;
+    const visible = <Mark>(all: Readonly<Record<string, Mark>>) =>
+      Object.fromEntries(Object.entries(all).filter(([who]) => sees(who)));
     const sessions = sessionsIn(classroom.state, scope);
     await classroom.marker.catchUp(({ session }) => sessions.includes(session));
     const state = await classroom.archive.recall(scope);
     const legacy = hasLegacyGrades(state, scope);
-    const grades = legacy && 'meeting' in scope && { grades: await classroom.term.legacyGrades() };
-    const marks = marksIn(protocols, state, scope, (person) => classroom.names.studentOf(person));
+    const grades = legacy && 'meeting' in scope && { grades: visible(await classroom.term.legacyGrades()) };
+    const marks = visible(marksIn(protocols, state, scope, (person) => classroom.names.studentOf(person)));
     const counted = recordsIn(classroom.names.register).flatMap((record) => {
       const who = countedIn(protocols, state, scope, marks, record);
       return who === null ? [] : [[record.id, who] as const];
@@ -41,7 +43,10 @@ export const MARKS = {
     return { ok: true, marks, counted: Object.fromEntries(counted), diagnosis, ...own, legacy, ...grades, sessions };
   }),
 
-  gradebook: asInstructor(async (classroom) => ({ ok: true, gradebook: await gradebookIn(classroom) })),
+  gradebook: asInstructor(async (classroom, _, { sees }) => {
+    const book = await gradebookIn(classroom);
+    return { ok: true, gradebook: { ...book, rows: book.rows.filter(({ record }) => sees(record)) } };
+  }),
 
   ownTerm: async ({ class: place }) => {
     if (place === null) return refused('not-entered');

@@ -13,6 +13,7 @@ import { hashOf, newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 import { withSection } from '../../../shared/class/students/sections.ts';
+import { EVERY_COLUMN, type MarkChange } from '../../../shared/class/students/mark-history.ts';
 
 export const RECORDS = {
   roster: asInstructor(async (classroom, { students, names = [], only, mode }) => {
@@ -41,9 +42,14 @@ export const RECORDS = {
     return { ok: true, records: records.filter(({ record }) => sees(record)) };
   }),
 
-  markHistory: asInstructor(({ names }, { record, column }) => {
-    const changes = names.recordOf(record)?.parts.flatMap(({ history }) => history?.[column] ?? []);
-    return changes ? { ok: true, changes: changes.toSorted((a, b) => a.at - b.at) } : refused('unknown-student');
+  markHistory: asInstructor(({ names, state }, { record, column }) => {
+    const parts = names.recordOf(record)?.parts;
+    if (parts === undefined) return refused('unknown-student');
+    const own = parts.flatMap(({ history = {} }) => [column, EVERY_COLUMN].flatMap((one) => history[one] ?? []));
+    const keys = (state.keyCorrections ?? []).flatMap(({ meeting, ...author }): MarkChange[] =>
+      column.replace('_continued', '') === `meeting_${meeting}` ? [{ ...author, action: 'correct-key' }] : [],
+    );
+    return { ok: true, changes: [...own, ...keys].sort((a, b) => a.at - b.at) };
   }),
 
   links: asInstructor(async ({ enrolment }) => {

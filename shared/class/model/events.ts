@@ -12,7 +12,7 @@ import type { ColumnId, MarkKind, Meeting, LegacyGrades } from './marks.ts';
 import type { Leftovers, Person, SeatPlace, Student } from './people.ts';
 import type { Plan, StoredStep } from './plan.ts';
 import type { ClassQuestion, KeyedOwn, Posed } from './questions.ts';
-import type { Colleague } from './team.ts';
+import type { Authorship, Colleague } from './team.ts';
 
 export interface ClassSettings {
   /** The default settings for every room of the class. */
@@ -204,6 +204,8 @@ export type WorksheetEvent =
 
 /** `question` counts the instructor's questions in that meeting's ticket from 0, and `key` is an option's id. */
 export interface Correction {
+  /** The server adds it. Earlier releases didn't. */
+  readonly author?: Authorship;
   readonly meeting: number;
   readonly question: number;
   readonly key: string;

@@ -10,8 +10,8 @@ import { NO_MARKING, NO_TERM, type Marking, type Term } from './marks.ts';
 import type { Person, SeatPlace, Student } from './people.ts';
 import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
 import type { Quizzes } from './questions.ts';
-import type { Colleague } from './team.ts';
 import type { SectionEdits, Sitting } from './sections.ts';
+import type { Authorship, Colleague } from './team.ts';
 
 export interface Enrolled {
   /** The hash of the student's token. */
@@ -50,6 +50,8 @@ export interface ClassState {
   readonly addedLinks?: readonly string[] | undefined;
   /** The owner's colleagues, in order of invitation. */
   readonly team?: readonly Colleague[];
+  /** Who has corrected the key of a meeting's question. */
+  readonly keyCorrections?: readonly (Authorship & { readonly meeting: number })[];
   readonly passphrase: string;
   readonly settings: ClassSettings;
   readonly locked: boolean;

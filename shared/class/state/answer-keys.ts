@@ -16,7 +16,7 @@ export function correctedOptions(
 }
 
 export function evolveKeys(state: ClassState, event: KeyCorrected): ClassState {
-  const { meeting, question: index, key, understanding = {} } = event;
+  const { meeting, question: index, key, understanding = {}, author } = event;
   const { term, plan, marking } = state;
   const questions = term.ticketQuestions[meeting] ?? [];
   const question = questions[index];
@@ -44,6 +44,7 @@ export function evolveKeys(state: ClassState, event: KeyCorrected): ClassState {
   return withCurrentKeys(
     {
       ...state,
+      ...(author && { keyCorrections: [...(state.keyCorrections ?? []), { ...author, meeting }] }),
       term: { ...term, ticketQuestions, ended },
       plan: { ...plan, steps: plan.steps.map(corrected), previous: plan.previous?.map(corrected) ?? null },
       marking: { ...marking, changes: marking.changes + 1 },

@@ -10,8 +10,11 @@ const MOST_CHANGES = 20;
 export interface MarkChange extends Authorship, Omit<Changes, 'note'> {
   readonly note?: true | null;
   /** What was done to the work behind the computed mark. */
-  readonly action?: 'restart' | 'correct-key';
+  readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate';
 }
+
+/** Stands for the column of a change that can affect any of a student's marks. */
+export const EVERY_COLUMN = 'all';
 
 /** Oldest first. */
 export type MarkHistory = Readonly<Record<ColumnId, readonly MarkChange[]>>;

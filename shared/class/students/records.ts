@@ -315,12 +315,12 @@ export function adjusted(
   return withRecords(register, cells.reduce(edit, parts));
 }
 
-/** Adds a change to the history of a student's cell. */
-export function withHistory(
-  parts: readonly StoredRecord[],
-  column: ColumnId,
-  change: MarkChange,
-): readonly StoredRecord[] {
+/** Adds a change to the history of a student's cell. `handle`: a pseudonym or a record's id. */
+export function signed(register: Register, handle: string, column: ColumnId, change: MarkChange): Register {
+  return withRecords(register, withHistory(recordOf(register, handle)?.parts ?? [], column, change));
+}
+
+function withHistory(parts: readonly StoredRecord[], column: ColumnId, change: MarkChange): readonly StoredRecord[] {
   return parts.map((part, i) => (i === 0 ? { ...part, history: withChange(part.history, column, change) } : part));
 }
 

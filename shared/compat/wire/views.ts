@@ -102,10 +102,12 @@ const TALLIES = memo<Tally>();
 
 /** Adds the old fields to a view that has just been built. Every client gets them, whatever its version. */
 export function withOldFields(view: ClassView, state: StoredClass): ClassView {
+  // A poll lists the answers of every section.
+  const isLimited = view.role === 'instructor' && Boolean(view.you?.sections);
   const old =
     view.role === 'instructor' ? oldDeskView(state, view.agenda.elapsed) : oldStudentView(state, view.student);
   // Every change rebuilds every view, and `assign` is several times faster than a spread.
-  return Object.assign(view, old);
+  return Object.assign(view, old, isLimited && { asks: [] });
 }
 
 export function oldDeskView(state: StoredClass, elapsed: number | null): OldDeskView {

@@ -83,8 +83,8 @@ export abstract class Presence<Each extends Subscriber, Sent> {
       if (!whom(subscriber)) continue;
       this.#remove(subscriber);
       subscriber.out(reason);
+      this.changed();
     }
-    this.changed();
   }
 
   close(): void {

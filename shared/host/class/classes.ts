@@ -17,6 +17,7 @@ import { subjectsAmong } from '../../game/outline.ts';
 import type { Pass } from '../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './class-removal.ts';
 import { scopesOf } from '../../class/shelves.ts';
+import type { Answer } from '../base/stream-writer.ts';
 
 type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code'>;
 
@@ -85,12 +86,12 @@ export class Classes extends Registry<Classroom> {
   }
 
   /** Deletes a class with its rooms, games and names. Its log goes last, so the owner can try again after a failure. */
-  async delete(classroom: Classroom): Promise<Refused | null> {
+  async delete(classroom: Classroom, answer: Answer): Promise<void> {
     const { store, rooms } = this.#deps;
     const { code, archive, names, presence } = classroom;
     // This write fails if another server has taken the class over.
     const refusal = await classroom.term.record({ type: 'visited' });
-    if (refusal !== null) return refusal;
+    if (refusal !== null) return answer(refusal);
     const running = [classroom, ...rooms.ofClass(code)];
     const games = rooms.ofClass(code).flatMap((room) => room.held().map(({ stream }) => stream));
     for (const one of running) one.close(null);
@@ -99,12 +100,12 @@ export class Classes extends Registry<Classroom> {
       await Promise.all([archive.settled(), names.close()]);
       for (const stream of new Set([...games, ...(await streamsUsedBy(this.#deps, code))])) await store.remove(stream);
       await removeClass(store, code, scopesOf(classroom.state));
+      answer(null);
       presence.dismiss('removed', () => true);
       for (const room of rooms.ofClass(code)) room.presence.dismiss('removed', () => true);
     } finally {
       this.dropWithRooms(classroom);
     }
-    return null;
   }
 
   dropWithRooms(classroom: Classroom): void {

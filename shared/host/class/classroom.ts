@@ -22,7 +22,7 @@ import type { ClassState } from '../../class/model/state.ts';
 import { decideWorksheet } from '../../class/questions/worksheets.ts';
 import type { Worksheet } from '../../class/model/homework.ts';
 import { refused } from '../../wire/refusal.ts';
-import type { ClassView, Keeping, LimitWarning } from '../../wire/class-view.ts';
+import type { ClassView, DeskView, Keeping, LimitWarning } from '../../wire/class-view.ts';
 import type { Running } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
 import type { HeldStream } from '../base/event-stream.ts';
@@ -45,6 +45,8 @@ import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
 import { Teaching } from './teaching.ts';
 import { Team } from './team.ts';
+import { OWNER, type Teacher } from '../../class/model/team.ts';
+import { colleagueView } from './colleague-view.ts';
 
 /** A class as loaded from the store. */
 export type ClassPast = StoredLog & StoredNames;
@@ -149,9 +151,14 @@ export class Classroom implements Running {
     return upgradedPlan(this.state.plan);
   }
 
-  viewFor({ who, atServer, version }: ClassViewer): ClassView | null {
-    const view = who === INSTRUCTOR ? deskView(this, atServer) : studentView(this, who);
+  viewFor({ who, teacher, atServer, version }: ClassViewer): ClassView | null {
+    const view = who === INSTRUCTOR ? this.#deskView(this.team.find(teacher), atServer) : studentView(this, who);
     return view && viewForVersion(withOldFields(withoutAbsence(view, version), this.state), version);
+  }
+
+  #deskView(teacher: Teacher | null, atServer: boolean): DeskView | null {
+    const view = deskView(this, atServer);
+    return teacher === OWNER ? view : teacher && colleagueView(view, teacher, this);
   }
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */

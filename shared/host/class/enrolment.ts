@@ -17,8 +17,8 @@ import {
   recordsIn,
   recordWithLink,
   separated,
+  signed,
   unmerged,
-  withHistory,
   withNewLinks,
   withPseudonym,
   withRecords,
@@ -43,6 +43,7 @@ import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Authorship } from '../../class/model/team.ts';
 import { homeworkColumn } from '../../class/marks/gradebook.ts';
+import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
 
 const MOST_CHARACTERS = 8 * 1024 * 1024;
 
@@ -211,7 +212,9 @@ export class Enrolment {
   }
 
   async run(command: RecordCommand, newLink: () => string, author: Authorship): Promise<Refused | null> {
-    if (command.type === 'merge') return this.#merge(command.from, command.into);
+    const sign = (who: RecordId, action: 'merge' | 'separate') =>
+      this.#names.change((register) => signed(register, who, EVERY_COLUMN, { ...author, action })).then(() => null);
+    if (command.type === 'merge') return (await this.#merge(command.from, command.into)) ?? sign(command.into, 'merge');
     const record = this.#names.recordOf(command.type === 'split' ? command.who : command.record);
     if (record === null) return refused('unknown-student');
     const { id, pseudonyms } = record;
@@ -234,11 +237,7 @@ export class Enrolment {
         // A stale page must not delete the work of the student into whom this record has since been merged.
         if (id !== command.record) return refused('changed-meanwhile');
         return change(
-          (register, { parts }) =>
-            withRecords(
-              register,
-              withHistory(parts, homeworkColumn(command.assignment), { ...author, action: 'restart' }),
-            ),
+          (register) => signed(register, id, homeworkColumn(command.assignment), { ...author, action: 'restart' }),
           { type: 'homework-restarted', assignment: command.assignment, people: pseudonyms },
         );
       case 'keep':
@@ -251,9 +250,10 @@ export class Enrolment {
           ),
         );
       case 'unmerge':
-        return change((register) => unmerged(register, command.record));
+        return (await change((register) => unmerged(register, command.record))) ?? sign(id, 'separate');
       case 'split':
-        return record.listed === null && pseudonyms.length === 1 ? null : this.#split(record, command.who);
+        if (record.listed === null && pseudonyms.length === 1) return null;
+        return (await this.#split(record, command.who)) ?? sign(id, 'separate');
       case 'replace-link': {
         const signOut = () => ({ type: 'signed-out', people: this.#names.recordOf(id)?.pseudonyms ?? [] }) as const;
         const refusal = await change((register, current) => withNewLinks(register, [current], newLink), signOut());

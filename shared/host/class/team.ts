@@ -49,13 +49,14 @@ export class Team {
     return sections === null || sections.includes(this.#names.sectionOf(student) ?? '');
   }
 
-  /** A record has no names, so it is enough that one of their students was in its room, or that they host that room. */
   seesGame(teacher: Teacher, session: string): boolean {
-    if (teacher.sections === null) return true;
-    const { state } = this.#log;
-    const room = findGame(state, splitId(session).game)?.room ?? '';
-    const players = [...(state.members.get(room)?.values() ?? [])];
-    return this.#hosts(teacher, room) || players.some((student) => this.sees(teacher, student));
+    return this.seesGamesIn(teacher, findGame(this.#log.state, splitId(session).game)?.room ?? '');
+  }
+
+  /** A game's record has no names, so it is enough that they host its room, or that one of their students was in it. */
+  seesGamesIn(teacher: Teacher, room: string): boolean {
+    if (teacher.sections === null || this.#hosts(teacher, room)) return true;
+    return [...(this.#log.state.members.get(room)?.values() ?? [])].some((student) => this.sees(teacher, student));
   }
 
   runsMeeting({ sections }: Teacher): boolean {
@@ -80,7 +81,7 @@ export class Team {
 
   /** The host of an attempt at homework could end it, and so change its mark. */
   #hosts(teacher: Teacher, room: string): boolean {
-    return hasRole(teacher, 'co-instructor') || (this.runsMeeting(teacher) && this.#log.state.rooms.includes(room));
+    return hasRole(teacher, 'co-instructor') || (this.#log.state.rooms.includes(room) && this.runsMeeting(teacher));
   }
 
   /** Closes the class and its rooms to those whose access has just been withdrawn. */
@@ -90,7 +91,7 @@ export class Team {
       this.#presence.dismiss('removed', ({ teacher }) => teacher === OWNER.id);
       this.renewPasses();
     }
-    if (team === before.team) return;
+    if (team === undefined) return;
     for (const { id, link: old } of before.team ?? []) {
       if (teacherWith(this.#log.state, old) === null)
         this.#presence.dismiss('removed', ({ teacher }) => teacher === id);

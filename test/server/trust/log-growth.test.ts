@@ -309,6 +309,14 @@ describe('in a class', () => {
       ...{ look: null, enter: null, enterClass: null, record: null, ending: null, assignment: null, results: null },
       ...{ session: null, breaches: null, deeds: null, lesson: null, nameStudent: null, sheets: null },
       ...{ marks: null, evidence: null, attemptEvidence: null, gradebook: null, ownTerm: null },
+      ...{ markHistory: null, deleteClass: null },
+      team: (i) =>
+        instructor.request('team', {
+          command:
+            i === 0
+              ? { type: 'invite', token: newToken(), name: 'Tam', role: 'marker', sections: null }
+              : { type: 'relink', colleague: 't1', token: newToken() },
+        }),
       links: () => instructor.request('links', {}),
       signIn: async () => {
         const answer = await instructor.request('links', {});

@@ -1,0 +1,47 @@
+/** Narrows the owner's view of a class to what a colleague may see. */
+import { hasRole, type Teacher } from '../../class/model/team.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { recordsIn } from '../../class/students/records.ts';
+import type { DeskView } from '../../wire/class-view.ts';
+import type { ClassNames } from './class-names.ts';
+import type { Team } from './team.ts';
+
+interface ViewedClass {
+  readonly state: ClassState;
+  readonly names: ClassNames;
+  readonly team: Team;
+}
+
+export function colleagueView(whole: DeskView, teacher: Teacher, { state, names, team }: ViewedClass): DeskView {
+  const { id, role, sections } = teacher;
+  const view = { ...whole, you: { id, role, sections } };
+  if (hasRole(teacher, 'co-instructor')) return view;
+  const sees = (student: string): boolean => team.sees(teacher, student);
+  const isOwn = ({ student }: { readonly student: string }): boolean => sees(student);
+  const { shown } = view.warmUp;
+  return {
+    ...view,
+    // What remains of a damaged record may include a personal link.
+    damaged: [],
+    // An assistant can't act on these.
+    records: { ...view.records, requests: 0, unlisted: 0 },
+    ...(sections && { sections: names.sections.filter((one) => sections.includes(one)) }),
+    students: view.students.filter(isOwn),
+    absent: view.absent.filter(isOwn),
+    claims: view.claims.filter(isOwn),
+    roster: recordsIn(names.register).flatMap((one) => (one.listed && sees(one.id) ? [one.listed.entry] : [])),
+    played: view.played.filter(({ room }) => team.seesGamesIn(teacher, room)),
+    assignments: view.assignments.map((one) => (one.records ? { ...one, records: one.records.filter(sees) } : one)),
+    warmUp: {
+      ...view.warmUp,
+      shown: shown && !sees(state.warmUp.shown?.student ?? '') ? { ...shown, name: null } : shown,
+    },
+    ...(!team.runsMeeting(teacher) && {
+      otherSection: true,
+      rooms: [],
+      unreadable: [],
+      discussion: null,
+      ticket: { ...view.ticket, own: [], revisit: [] },
+    }),
+  };
+}
