@@ -12,7 +12,7 @@ import { WIRE_VERSION } from '../shared/wire/wire.ts';
 import type { Config } from './config.ts';
 import { createApp } from './http/app.ts';
 import { serveUnder } from './http/base-path.ts';
-import { createRoutes } from './http/fork-and-link-routes.ts';
+import { createRoutes } from './http/routes.ts';
 import { clusterReadiness } from './cluster-readiness.ts';
 import type { JudgeGame } from '../shared/host/base/judge-game.ts';
 import { linkKeyIn } from './http/signed-link.ts';
@@ -97,6 +97,8 @@ export function createApplication(options: ApplicationOptions): Application {
   const rateLimits = newRateLimits(limits, clock, options.sharedCounter);
   const clientOf = clientAddressResolver(config.trustsProxy, log);
   const routes = createRoutes({
+    store,
+    classes,
     forks,
     share: { protocols, store, rooms, classes, limits, wallTime, clock, linkKey: linkKeyIn(store) },
     rateLimits,

@@ -12,7 +12,12 @@ const server = await createServer({
   server: {
     port: Number(process.env['PORT'] ?? 5173),
     // The proxy passes on the page's origin, because the server requires it.
-    proxy: { '/socket.io': { target: rooms, ws: true }, '/forks': { target: rooms }, '/shared': { target: rooms } },
+    proxy: {
+      '/socket.io': { target: rooms, ws: true },
+      '/forks': { target: rooms },
+      '/pictures': { target: rooms },
+      '/shared': { target: rooms },
+    },
   },
 });
 await server.listen();

@@ -69,6 +69,9 @@ export const LIMITS = {
   addressLogAtOnce: 64 * 1024 * 1024,
   addressLogPerSecond: 128 * 1024,
   connectionLogPerSecond: 2 * 1024,
+  /** Bytes of the pictures of one class, and of the uploads from one address within ten minutes. */
+  classPictureBytes: 100_000_000,
+  pictureBytesPerAddress: 200_000_000,
   /** Bytes that the database may take up on disk. With 0, the only limit is the disk itself. See `disk-budget.ts`. */
   diskBytes: 0,
   /** People in one room, watchers included. */

@@ -28,6 +28,8 @@ export interface RateLimits {
    * Reading a large fork blocks all other clients.
    */
   readonly sendFork: (address: string, bytes: number) => Promise<number>;
+  /** The same for pictures. */
+  readonly sendPicture: (address: string, bytes: number) => Promise<number>;
   /** Replay links that an address requests, and replay links that it opens. */
   readonly linksMade: Tally;
   readonly linksOpened: Tally;
@@ -51,6 +53,7 @@ export function newRateLimits(
 ): RateLimits {
   const counterFor = (name: string) => sharedCounter && ((key: string) => sharedCounter(`${name} ${key}`));
   const sent = new RateLimiterMemory({ points: FORKS_AT_ONCE * limits.forkBytes, duration: FORKS_SECONDS });
+  const pictures = new RateLimiterMemory({ points: limits.pictureBytesPerAddress, duration: TEN_MINUTES });
   const codes = {
     perAddress: limits.missesPerAddress,
     inAll: limits.missesInAll,
@@ -80,6 +83,7 @@ export function newRateLimits(
     writes: new WriteAllowance(limits, clock),
     forks: tally(limits.roomsPerAddress, TEN_MINUTES),
     sendFork: (address, bytes) => consume(sent, address, bytes),
+    sendPicture: (address, bytes) => consume(pictures, address, bytes),
     linksMade: tally(limits.linksPerAddress, TEN_MINUTES),
     linksOpened: tally(limits.linksOpenedPerAddress, TEN_MINUTES),
     joins: tally(limits.joinsPerRoom, MINUTE),

@@ -8,3 +8,6 @@ declare class TextDecoder {
   constructor(label: string, options: { readonly ignoreBOM?: boolean; readonly fatal?: boolean });
   decode(bytes: Uint8Array): string;
 }
+
+/** Decodes base64 to one character for each byte, and throws if it is invalid. */
+declare function atob(data: string): string;

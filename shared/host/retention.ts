@@ -94,6 +94,8 @@ async function isDue(
   const [kind = '', name = ''] = stream.split('/');
   // The server's own keys are never deleted: all links that it issued would become invalid.
   if (kind === 'key') return false;
+  // A picture goes with the last class that holds it.
+  if (kind === 'picture') return false;
   if (kind !== 'session') return age > whole * DAY_MS;
   if (age > over * DAY_MS) return true;
   // An unreadable game is kept as long as a finished one, because somebody may want to inspect it.

@@ -97,6 +97,14 @@ export type WireRefusal =
   | 'foreign-page'
   /** More than `bytes` at once. */
   | 'too-large'
+  /** The file is neither PNG nor JPEG. */
+  | 'not-a-picture'
+  /** The picture is cut short or malformed. */
+  | 'picture-damaged'
+  /** The picture has too many bytes or pixels. */
+  | 'picture-too-large'
+  /** The pictures that the class uses take up its `limit`, in megabytes. */
+  | 'pictures-full'
   /** The body of an HTTP request is neither UTF-8 nor UTF-16. */
   | 'not-utf8'
   /** The replay link is invalid: truncated, changed, or made with another key. */

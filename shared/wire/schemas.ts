@@ -130,6 +130,9 @@ export const FORK = v.strictObject({
   text: v.string(),
 });
 
+/** `data`: a PNG or JPEG file, in base64. */
+export const PICTURE_UPLOAD = v.strictObject({ code, token, data: v.string() });
+
 const colleague = v.pipe(v.string(), v.regex(COLLEAGUE_ID));
 const position = {
   name: rawName,

@@ -1,7 +1,7 @@
 /** A meeting is a list of steps. This is the list, and the class's position in it. `steps/` has the rules of each kind of step. */
 import type { Outline } from '../../game/outline.ts';
 import type { RoomSettings } from '../../room/settings.ts';
-import type { OwnQuestion } from './questions.ts';
+import type { Markup, OwnQuestion } from './questions.ts';
 import type { CLOCKS } from '../../room/campaign.ts';
 
 export interface StepBase<Kind extends string> {
@@ -19,7 +19,7 @@ export interface BriefStep extends StepBase<'brief'> {
   readonly slideNotes?: Readonly<Partial<Record<Slide, string>>>;
 }
 
-export interface SlidesStep extends StepBase<'slides'> {
+export interface SlidesStep extends StepBase<'slides'>, Markup {
   /** The Markdown of each slide. */
   readonly slides: readonly string[];
 }
@@ -130,7 +130,7 @@ export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat' | 'finished'>
 export type ShownPlan = Omit<Plan, 'steps' | 'previous'> & Pick<Agenda, 'steps' | 'previous'>;
 
 /** The current step as a student sees it. */
-export interface Activity {
+export interface Activity extends Markup {
   readonly kind: StepKind;
   readonly games: Games;
   /** The Markdown of the instructor's slide that is being shown. */

@@ -3,8 +3,16 @@ import type { Outline } from '../../game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../questions/question.ts';
 
+export interface Markup {
+  /**
+   * Formulas are typeset, pictures are shown, and options and explanations are Markdown too. Material from earlier
+   * releases lacks this, so its dollar signs stay as they were typed.
+   */
+  readonly rich?: boolean;
+}
+
 /** The part of an instructor's question that a student may see before answering. */
-export interface PosedOwn {
+export interface PosedOwn extends Markup {
   readonly concept: Concept | null;
   /** Markdown. */
   readonly text: string;
@@ -28,13 +36,14 @@ export type ClassQuestion = Question | KeyedOwn;
 /** A question of the plan, as it is asked in a meeting on this protocol. Another protocol's concept is dropped. */
 export function keyedOwn(
   outline: Outline,
-  { text, options, answer, explanation = '', concept }: OwnQuestion,
+  { text, options, answer, explanation = '', concept, rich }: OwnQuestion,
 ): KeyedOwn {
   const idOf = (index: number): string => 'abcdef'.charAt(index);
   return {
     concept: conceptsOf(outline).find((one) => one === concept) ?? null,
     text,
     options: options.map((option, i) => ({ id: idOf(i), text: option })),
+    ...(rich && { rich }),
     key: idOf(answer),
     explanation: { text: explanation, misconceptions: {} },
   };
@@ -50,7 +59,10 @@ export function isOwn(question: PosedClassQuestion): question is PosedOwn {
 }
 
 export function withoutKey(question: ClassQuestion): PosedClassQuestion {
-  if (isOwn(question)) return { concept: question.concept, text: question.text, options: question.options };
+  if (isOwn(question)) {
+    const { concept, text, options, rich } = question;
+    return { concept, text, options, ...(rich && { rich }) };
+  }
   const { concept, prompt, position, options } = question;
   return { concept, prompt, position, options };
 }
@@ -59,7 +71,7 @@ export function withoutKey(question: ClassQuestion): PosedClassQuestion {
 export const QUESTION_LIMITS = { text: 1000, option: 200, options: 6, explanation: 1000, inTicket: 8 } as const;
 
 /** A multiple-choice question as the instructor has written it. */
-export interface OwnQuestion {
+export interface OwnQuestion extends Markup {
   /** Markdown. */
   readonly text: string;
   readonly options: readonly string[];

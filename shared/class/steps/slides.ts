@@ -7,8 +7,11 @@ const slide = v.pipe(v.string(), v.maxLength(SLIDE_LIMITS.text));
 
 export const slides: StepRules<SlidesStep> = {
   schema: () =>
-    stepSchema('slides', { slides: v.pipe(v.array(slide), v.minLength(1), v.maxLength(SLIDE_LIMITS.slides)) }),
+    stepSchema('slides', {
+      slides: v.pipe(v.array(slide), v.minLength(1), v.maxLength(SLIDE_LIMITS.slides)),
+      rich: v.exactOptional(v.boolean()),
+    }),
   slides: (step) => step.slides.length,
-  shown: (step, place) => ({ slide: step.slides[place.slide] ?? '' }),
+  shown: (step, place) => ({ slide: step.slides[place.slide] ?? '', ...(step.rich && { rich: true }) }),
   repeat: () => null,
 };

@@ -16,7 +16,7 @@ export interface StepRules<Step> {
   /** How many slides the step has. */
   slides?(step: Step): number;
   /** What students are sent of the current slide. */
-  shown?(step: Step, place: SlidePlace): Pick<Activity, 'slide' | 'briefing'>;
+  shown?(step: Step, place: SlidePlace): Pick<Activity, 'slide' | 'rich' | 'briefing'>;
   /** What the step has the rooms play. A plan's file takes the class's own lessons along. */
   plays?(step: Step): { readonly lesson?: string | null; readonly settings?: Named };
   /** Present if the rooms play during the step. */
@@ -64,6 +64,7 @@ export const ownQuestion = (protocols: Outlined): v.GenericSchema<unknown, OwnQu
         v.check((options) => new Set(options.map((option) => option.trim())).size === options.length, 'repeated'),
       ),
       answer: numberOrNone,
+      rich: v.exactOptional(v.boolean()),
       explanation: v.exactOptional(v.pipe(v.string(), v.maxLength(QUESTION_LIMITS.explanation))),
       concept: v.exactOptional(v.picklist(allConcepts(protocols))),
     }),

@@ -4,6 +4,9 @@ export const roomStream = (code: string): string => `room/${code}`;
 export const classStream = (code: string): string => `class/${code}`;
 /** An instructor's roster. Like all names, it is stored apart from the log. */
 export const rosterStream = (code: string): string => `roster/${code}`;
+export const pictureStream = (id: string): string => `picture/${id}`;
+/** The list of a class's pictures. It has only names. */
+export const albumStream = (code: string): string => `album/${code}`;
 /** The caches of a class. They are stored like names too, and have no lines. */
 export const snapshotStream = (code: string): string => `snapshot/${code}`;
 export const shelfStream = (code: string, scope: string): string => `shelf/${code}/${scope}`;

@@ -125,9 +125,9 @@ export class Classes extends Registry<Classroom> {
     const refusal = await new Promise<Refused | null>((resolve) => {
       classroom.runInternal({ type: 'open', code, ...opening }, resolve);
     });
-    if (refusal === null) return { code };
-    this.drop(classroom, null);
-    return refusal;
+    if (refusal === null) classroom.pictures.adopt(opening);
+    else this.drop(classroom, null);
+    return refusal ?? { code };
   }
 
   #build(code: string, past: ClassPast): Classroom {

@@ -47,6 +47,7 @@ import { Teaching } from './teaching.ts';
 import { Team } from './team.ts';
 import { OWNER, type Teacher } from '../../class/model/team.ts';
 import { colleagueView } from './colleague-view.ts';
+import { ClassPictures } from './class-pictures.ts';
 
 /** A class as loaded from the store. */
 export type ClassPast = StoredLog & StoredNames;
@@ -60,6 +61,7 @@ export class Classroom implements Running {
   readonly names: ClassNames;
   readonly enrolment: Enrolment;
   readonly team: Team;
+  readonly pictures: ClassPictures;
   readonly term: TermKeeper;
   readonly claims: AdmissionRequests<Student>;
   readonly #deps: ClassDeps;
@@ -92,6 +94,7 @@ export class Classroom implements Running {
     this.attempts = new Attempts(log, this.names, this.#rooms, deps);
     this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
     this.team = new Team(log, this.names, presence, deps);
+    this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, deps);
     this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
     this.#teaching = new Teaching(
@@ -188,6 +191,7 @@ export class Classroom implements Running {
   }
 
   teach(id: string, command: AnyClassCommand, answer: Answer): Promise<void> {
+    if (!this.gone) this.pictures.adopt(command);
     return this.#teaching.run(id, command, answer);
   }
 

@@ -4,11 +4,11 @@ import type { Logger } from 'pino';
 import * as v from 'valibot';
 import { decodeFile } from '../../shared/files/text-file.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
-import { DamagedStream } from '../../shared/host/base/store.ts';
+import { DamagedStream, type Store } from '../../shared/host/base/store.ts';
 import type { Forks } from '../../shared/host/room/fork.ts';
 import { tidyName } from '../../shared/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { FIRST_FAULT, FORK } from '../../shared/wire/schemas.ts';
+import { FIRST_FAULT, FORK, PICTURE_UPLOAD } from '../../shared/wire/schemas.ts';
 import { SHARES, type ShareAnswers, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
@@ -16,8 +16,13 @@ import type { RateLimits, Tally } from '../limits/rate-limiters.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { peerOf, type ClientOf } from '../system/client-address.ts';
 import { makeLink, offerTo, openLink, type Sharing } from './replay-links.ts';
+import { servePictures, uploadPicture } from './pictures.ts';
+import { PICTURE_LIMITS } from '../../shared/files/picture.ts';
+import type { Classes } from '../../shared/host/class/classes.ts';
 
 export interface RoutesOptions {
+  readonly store: Store;
+  readonly classes: Classes;
   readonly forks: Forks;
   readonly share: Sharing;
   readonly rateLimits: RateLimits;
@@ -36,7 +41,7 @@ interface Route<Payload, Data> {
   /** Seconds until this address may send a request of this size. 0 if it may now. */
   readonly waitFor: (address: string, bytes: number) => Promise<number>;
   /** Counts a successful request. */
-  readonly count: (address: string) => Promise<unknown>;
+  readonly count?: (address: string) => Promise<unknown>;
   readonly serve: (payload: Payload, address: string) => Promise<Data | Refused>;
 }
 
@@ -49,6 +54,8 @@ const USUAL_GAME = 128 * 1024;
 /** By refusal code; any other code is 400. */
 const STATUS: Readonly<Record<string, number>> = {
   'bad-token': 403,
+  'not-instructor': 403,
+  'not-permitted': 403,
   'record-closed': 403,
   'bad-link': 403,
   'foreign-page': 403,
@@ -56,12 +63,16 @@ const STATUS: Readonly<Record<string, number>> = {
   'link-expired': 410,
   'session-gone': 410,
   'too-large': 413,
+  'picture-too-large': 413,
+  'not-a-picture': 415,
+  'picture-damaged': 422,
   'not-a-record': 422,
   'not-playable': 422,
   'too-many': 429,
   'store-down': 503,
   damaged: 500,
   'storage-full': 507,
+  'pictures-full': 507,
 };
 
 export function createRoutes(options: RoutesOptions): Router {
@@ -92,7 +103,7 @@ export function createRoutes(options: RoutesOptions): Router {
         const result = parsed.success
           ? await serve(parsed.output, address)
           : badRequest(path, v.getDotPath(parsed.issues[0]));
-        if (!('ok' in result)) await count(address);
+        if (!('ok' in result)) await count?.(address);
         answer(response, 'ok' in result ? result : { ok: true, ...result });
       },
     );
@@ -115,6 +126,14 @@ export function createRoutes(options: RoutesOptions): Router {
       return forks.open({ ...payload, name });
     },
   });
+  post('/pictures', {
+    schema: PICTURE_UPLOAD,
+    // Base64 is a third longer than the file.
+    bytes: 1.5 * PICTURE_LIMITS.bytes,
+    waitFor: (address) => rateLimits.sendPicture(address, 0),
+    serve: (payload, address) => uploadPicture(payload, address, options),
+  });
+  router.get('/pictures/:id', servePictures(options.store));
   const bytes = limits.messageBytes;
   const postShare = <Name extends keyof ShareRequests>(
     name: Name,
