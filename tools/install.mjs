@@ -21,6 +21,12 @@ function packagesIn(file) {
   }
 }
 
+const DRIVER = 'better-sqlite3';
+/** The locked driver ships its binaries, but crashes on Node 20, which gets the other version in package.json (ADR 25). */
+const OLDER_DRIVER = process.versions.node.startsWith('20.') ? '12.11.1' : null;
+/** The locked driver and the package that only it needs. */
+const REPLACED = OLDER_DRIVER === null ? [] : [`node_modules/${DRIVER}`, 'node_modules/node-addon-api'];
+
 /** npm writes what it really installed to node_modules/.package-lock.json; another platform's packages are not in it. */
 export function hasAllPackages() {
   const wanted = packagesIn('package-lock.json');
@@ -28,19 +34,35 @@ export function hasAllPackages() {
   if (wanted === null || present === null) return false;
   return Object.entries(wanted).every(
     ([where, { version, optional }]) =>
-      where === '' || present[where]?.version === version || (optional === true && present[where] === undefined),
+      where === '' ||
+      REPLACED.includes(where) ||
+      present[where]?.version === version ||
+      (optional === true && present[where] === undefined),
   );
 }
 
-/** All npm output goes to stderr, so that a script's own output stays clean. */
 export function install() {
-  if (hasAllPackages()) return;
-  console.error('Installing packages (npm ci). If the SQLite driver has to be compiled, this takes a few minutes…');
+  if (!hasAllPackages()) {
+    console.error('Installing packages (npm ci)…');
+    runNpm('ci');
+  }
+  const driver = packagesIn('node_modules/.package-lock.json')?.[`node_modules/${DRIVER}`];
+  if (OLDER_DRIVER !== null && driver !== undefined && driver.version !== OLDER_DRIVER) {
+    console.error('Installing the SQLite driver for Node 20. If it has to be compiled, this takes a few minutes…');
+    runNpm('install', '--no-save', `${DRIVER}@${OLDER_DRIVER}`);
+  }
+}
+
+/**
+ * All npm output goes to stderr, so that a script's own output stays clean.
+ * @param {string[]} args
+ */
+function runNpm(...args) {
   const npm = process.env['npm_execpath'];
   const [command, ...first] = npm === undefined ? ['npm'] : [process.execPath, npm];
   // The build needs the development packages, even if NODE_ENV is production or the caller is `npm install --global`.
   const flags = ['--include=dev', '--global=false', '--no-audit', '--no-fund'];
-  const done = spawnSync(command, [...first, 'ci', ...flags], {
+  const done = spawnSync(command, [...first, ...args, ...flags], {
     cwd: root,
     stdio: ['ignore', 2, 2],
     shell: npm === undefined && process.platform === 'win32',

@@ -30,3 +30,10 @@ test.each([
 ])('npm %s with %o', (command, env, printed) => {
   expect(npmInClone(command, env)).toMatch(printed);
 });
+
+test('the locked SQLite driver installs without node-gyp', () => {
+  const { packages } = JSON.parse(readFileSync(path.join(ROOT, 'package-lock.json'), 'utf8'));
+  const { gypfile, hasInstallScript } = packages['node_modules/better-sqlite3'];
+  expect(gypfile, 'Put "gypfile": false back into its entry in package-lock.json').toBe(false);
+  expect(hasInstallScript).toBeUndefined();
+});
