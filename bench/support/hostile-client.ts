@@ -132,6 +132,7 @@ const teaching: Trade = async (client, socket) => {
   const { links } = await ask('links', {});
   await ask('markHistory', { record: 'r1', column: 'meeting_1' });
   await ask('team', { command: { type: 'invite', token: newToken(), name: 'Tam', role: 'marker', sections: null } });
+  await ask('uploads', { command: { type: 'add', title: 'Lab', marks: [{ record: 'r1', mark: 80 }] } });
   await ask('passphrase', { passphrase: PASSPHRASE });
   await ask('relink', { token: newToken() });
   await ask('recover', { code, passphrase: PASSPHRASE, token });

@@ -1,6 +1,7 @@
 <script lang="ts">
   import {
     cellOf,
+    scopeOf,
     type Cell,
     type Gradebook,
     type GradebookColumn,
@@ -18,7 +19,7 @@
   import type { ClassModel } from './class-model.svelte.ts';
   import EvidenceList from './EvidenceList.svelte';
 
-  /** One meeting or homework of a student's term. */
+  /** One column of a student's term. */
   interface Props {
     model: Pick<ClassModel, 'request'>;
     view: StudentView;
@@ -30,9 +31,10 @@
   let { model, view, book, row, column, index }: Props = $props();
 
   const kinds = $derived([book.gradeBy, book.gradeBy === 'understanding' ? 'participation' : 'understanding'] as const);
-  const cells = $derived(kinds.map((kind) => ({ kind, ...cellOf(book, row, index, kind) })));
+  const cells = $derived(
+    kinds.slice(0, 'uploaded' in column ? 1 : 2).map((kind) => ({ kind, ...cellOf(book, row, index, kind) })),
+  );
   const { adjustment } = $derived(cellOf(book, row, index, book.gradeBy));
-  const scope = $derived('assignment' in column ? { assignment: column.assignment } : { meeting: column.meeting });
   /** The explanations could give away the answer to a question that is being asked. */
   const isAsked = $derived(view.discussion !== null || view.quiz?.purpose === 'ticket');
 
@@ -51,7 +53,7 @@
     </p>{/if}
   <dl>
     {#each cells as cell (cell.kind)}
-      <dt class:muted={cell.kind !== book.gradeBy}>{markWords(cell.kind)}</dt>
+      <dt class:muted={cell.kind !== book.gradeBy}>{'uploaded' in column ? m.upload_mark() : markWords(cell.kind)}</dt>
       <dd><b>{cell.grade}</b> <span class="muted small">{stateWords(cell)}</span></dd>
     {/each}
   </dl>
@@ -71,12 +73,12 @@
       <p><a class="button" href="/class/{view.code}/assignment/{assignment}">{m.homework_begin()}</a></p>
     {/if}
   {/if}
-  {#if cells.some(({ state, computed }) => computed !== null || state === 'missing') && !('part' in column && column.part === 'legacy')}
+  {#if !('uploaded' in column) && cells.some(({ state, computed }) => computed !== null || state === 'missing') && !('part' in column && column.part === 'legacy')}
     <Fold heading={m.own_term_evidence()}>
       {#if isAsked}
         <p class="muted">{m.own_term_later()}</p>
       {:else}
-        {@const request = { scope, who: row.record }}
+        {@const request = { scope: scopeOf(column), who: row.record }}
         {#await withRetry(() => model.request('evidence', request))}
           <p class="quiet" role="status">{m.keep_coming()}</p>
         {:then reply}

@@ -1,46 +1,30 @@
 <script lang="ts">
   import { rosterChange } from '../../shared/class/students/roster.ts';
-  import { FILE_LIMITS, sizeFault } from '../../shared/files/text-file.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import { MOST_NAMES } from '../../shared/room/names.ts';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
   import { ROLES, type Role } from './roster-columns.ts';
-  import { ENCODING_NAMES, ENCODINGS, type Encoding } from './roster-encoding.ts';
-  import type { RosterRefusal, Sheet } from './roster-table.ts';
-  import { openRoster } from './roster-file.ts';
-  import { likeliestSheet, parseRoster } from './roster.ts';
+  import { parseRoster } from './roster.ts';
   import RosterRemarks from './RosterRemarks.svelte';
+  import SheetInput from './SheetInput.svelte';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
   import SureButton from '../parts/SureButton.svelte';
 
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
-  interface OpenFile {
-    readonly blob: File;
-    readonly encoding: Encoding | null;
-    readonly sheets: readonly Sheet[];
-    readonly sheet: number;
-  }
-
-  const uid = $props.id();
-
   let text = $state('');
   /** The column roles that the user chose. The other roles are guessed. */
   let chosen = $state.raw<ReadonlyMap<number, Role>>(new Map());
-  /** The file that the text was read from, until the text is edited. */
-  let file = $state.raw<OpenFile | null>(null);
-  let refusal = $state.raw<RosterRefusal | null>(null);
-  /** Counts changes of the source, so that a slow file doesn't replace a later one. */
-  let changes = 0;
+  let input = $state<SheetInput>();
   /** A step apart from `only`, which would otherwise lose its tick whenever the view is replaced. */
   const isOnly = $derived(view.rosterOnly);
   let only = $derived(isOnly);
   let replaces = $state(false);
   let sent = $state(false);
 
-  const roster = $derived(parseRoster(refusal === null ? text : '', chosen));
+  const roster = $derived(parseRoster(text, chosen));
   const size = $derived(view.roster.length === 0 ? '' : m.people_count({ count: view.roster.length }));
   const mode = $derived(replaces || view.roster.length === 0 ? 'replace' : 'add');
   /** The view is replaced far more often than the roster changes, and comparing two rosters takes a while. */
@@ -68,65 +52,22 @@
     none: m.roster_role_none,
   };
 
-  function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
-    const blob = input.files?.[0];
-    if (blob !== undefined) void open(blob);
-    // The same file may be chosen again after it was corrected.
-    input.value = '';
-  }
-
-  async function open(blob: File, encoding?: Encoding): Promise<void> {
-    const own = (changes += 1);
-    const opened = await openRoster(blob, encoding).catch((): RosterRefusal => ({ refused: 'unread' }));
-    if (own !== changes) return;
-    clear();
-    if ('refused' in opened) refusal = opened;
-    else show({ blob, ...opened, sheet: likeliestSheet(opened.sheets) });
-  }
-
-  function show(opened: OpenFile): void {
-    file = opened;
-    chosen = new Map();
-    text = opened.sheets[opened.sheet]?.text ?? '';
-  }
-
-  function clear(): void {
-    text = '';
-    typed();
-  }
-
   /** Sets a column's role. No two columns have the same role. */
   function setRole(column: number, role: Role): void {
     chosen = new Map([...[...chosen].filter(([other, its]) => other !== column && its !== role), [column, role]]);
   }
 
-  function typed(): void {
-    changes += 1;
-    file = null;
-    refusal = sizeFault('roster', text.length) === null ? null : { refused: 'too-large' };
-    sent = false;
-    if (text === '') chosen = new Map();
+  function read(next: string, isNew: boolean): void {
+    [text, sent] = [next, false];
+    if (isNew) chosen = new Map();
   }
 
   async function handIn(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (!ready) return;
     if ((await model.ask('roster', { students: [...roster.students], only, mode })) !== null) return;
-    clear();
+    input?.clear();
     [sent, replaces] = [true, false];
-  }
-
-  function refusalWords(why: RosterRefusal): string {
-    if (why.refused === 'format') return m.roster_refused_format({ format: why.format });
-    return {
-      'too-large': () => m.file_too_large({ limit: FILE_LIMITS.roster }),
-      'unpacks-too-large': () => m.roster_refused_unpacked({ limit: FILE_LIMITS.unpackedRoster }),
-      encrypted: m.roster_refused_encrypted,
-      damaged: m.roster_refused_damaged,
-      binary: m.roster_refused_binary,
-      empty: m.roster_refused_empty,
-      unread: m.file_unread,
-    }[why.refused]();
   }
 </script>
 
@@ -143,40 +84,7 @@
     </div>
   {/if}
   <form class="stack-2" onsubmit={(event) => void handIn(event)}>
-    <label class="muted small" for="{uid}-text">{m.desk_roster_paste()}</label>
-    <textarea id="{uid}-text" rows="6" bind:value={text} spellcheck="false" oninput={typed}></textarea>
-    <div class="line-2">
-      <!-- Any file can be chosen, so that an unsupported one gets an explanation. -->
-      <label class="button"><input class="hidden" type="file" onchange={choose} />{m.desk_roster_file()}</label>
-      {#if file !== null}<span class="breaks muted small">{file.blob.name}</span>{/if}
-    </div>
-    {#if file !== null}
-      {@const shown = file}
-      {#if shown.encoding !== null}
-        <label class="muted small" for="{uid}-encoding">
-          {shown.encoding.startsWith('utf') ? m.roster_encoding() : m.roster_encoding_guessed()}
-        </label>
-        <select
-          class="select"
-          id="{uid}-encoding"
-          value={shown.encoding}
-          onchange={({ currentTarget: { value } }) => void open(shown.blob, value as Encoding)}
-        >
-          {#each ENCODINGS as one (one)}<option value={one}>{ENCODING_NAMES[one]}</option>{/each}
-        </select>
-      {/if}
-      {#if shown.sheets.length > 1}
-        <label class="muted small" for="{uid}-sheet">{m.roster_sheet({ count: shown.sheets.length })}</label>
-        <select
-          class="select"
-          id="{uid}-sheet"
-          value={shown.sheet}
-          onchange={({ currentTarget: { value } }) => show({ ...shown, sheet: Number(value) })}
-        >
-          {#each shown.sheets as { name }, i (i)}<option value={i}>{name}</option>{/each}
-        </select>
-      {/if}
-    {/if}
+    <SheetInput bind:this={input} label={m.desk_roster_paste()} rows={6} onchange={read} />
     {#if roster.roles.length > 1}
       <p class="muted small">{m.roster_columns()}</p>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
@@ -231,9 +139,7 @@
     {/if}
     <div class="stack-2" role="status">
       {#if sent}<p>{m.desk_roster_sent()}</p>{/if}
-      {#if refusal !== null}
-        <p class="fault-text">{refusalWords(refusal)}</p>
-      {:else if tooMany}
+      {#if tooMany}
         <p class="fault-text">{m.desk_roster_too_many({ most: MOST_NAMES })}</p>
       {:else if roster.roles.length > 0}
         <p>{m.desk_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}</p>
@@ -252,20 +158,6 @@
     grid-template-columns: minmax(0, 1fr);
     max-width: 40rem;
     padding-top: var(--s-2);
-  }
-  textarea {
-    padding: var(--s-2) var(--s-3);
-    border: 1px solid var(--line);
-    border-radius: var(--r-control);
-    background: var(--sunk);
-    color: var(--ink);
-  }
-  label.button {
-    position: relative;
-  }
-  label.button:focus-within {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
   }
   table {
     border-collapse: collapse;

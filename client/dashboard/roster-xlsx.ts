@@ -120,17 +120,19 @@ function sharedStrings(part: Uint8Array | undefined): readonly string[] {
 
 /** The numbers of the built-in formats that show a date, including the East Asian ones. */
 const DATE_FORMATS = /^(1[4-7]|22|2[7-9]|3[016]|5[0-478])$/;
+const PERCENT_FORMATS = ['9', '10'];
 
-/** For each cell style, `date`, or the zeros of a format such as 000000, or an empty text. */
+/** For each cell style, `date`, `percent`, the zeros of a format such as 000000, or an empty text. */
 function numberFormats(styles: Uint8Array | undefined): readonly string[] {
-  const kinds = new Map<string, string>();
+  const kinds = new Map(PERCENT_FORMATS.map((id) => [id, 'percent']));
   const formats: string[] = [];
   walk(styles, {
     open: (tag, attribute, parent) => {
       if (tag === 'numFmt' && parent === 'numFmts') {
         const code = attribute('formatCode').slice(0, 255);
-        const isDate = /[dy]/i.test(code.replaceAll(/"[^"]*"|\[[^\]]*\]|\\./g, ''));
-        kinds.set(attribute('numFmtId'), isDate ? 'date' : (/^0{2,40}$/.exec(code)?.[0] ?? ''));
+        const bare = code.replaceAll(/"[^"]*"|\[[^\]]*\]|\\./g, '');
+        const other = bare.includes('%') ? 'percent' : (/^0{2,40}$/.exec(code)?.[0] ?? '');
+        kinds.set(attribute('numFmtId'), /[dy]/i.test(bare) ? 'date' : other);
       }
       if (tag !== 'xf' || parent !== 'cellXfs') return;
       const id = attribute('numFmtId');
@@ -147,6 +149,7 @@ const [DAY_ZERO, LAST_DAY] = [Date.UTC(1899, 11, 30), 2_958_465];
 function numberText(stored: string, format: string): string {
   const number = Number(stored);
   if (stored === '' || !Number.isFinite(number)) return stored;
+  if (format === 'percent') return `${Number((100 * number).toPrecision(12))}%`;
   // A date must not be taken for an id. Nothing else is done with it, so the 1904 calendar doesn't matter.
   if (format === 'date' && Math.abs(number) <= LAST_DAY)
     return new Date(DAY_ZERO + number * 86_400_000).toISOString().slice(0, 10);

@@ -127,7 +127,7 @@ function stacked(head: Cells | null, body: readonly Row[]): readonly [Cells | nu
 }
 
 /** A row as it is written, before anything is checked. */
-interface Line extends Row {
+export interface Line extends Row {
   readonly name: string;
   readonly id: string;
   readonly email: string;
@@ -139,7 +139,7 @@ interface Line extends Row {
 /** What people write for "none". Two students who have it must not count as one. */
 const PLACEHOLDER = /^([-–—.?/]+|0|#?n\/?a|none|null|nan|tb[ad]|unknown|pending|#[a-z/0]+[!?]|#+|无|無|暂无)$/i;
 
-function lineOf({ line, cells }: Row, { roles, columnFor }: Layout): Line {
+export function lineOf({ line, cells }: Row, { roles, columnFor }: Layout): Line {
   const cell = (role: Role): string => cells[columnFor(role)] ?? '';
   // Brightspace puts a # before ids and usernames.
   const identifier = (role: Role): string => {
@@ -191,7 +191,7 @@ function joined(parts: readonly string[]): string {
 /** Labels of the rows that gradebooks add, optionally followed by a figure. */
 const SUMMARY =
   /^((class |overall |grand |group |sub)?(average|avg|mean|median|totals?|sum|count)( students)?|maximum|minimum|(max |total )?points( possible)?|(due )?date|manual posting|muted|summe|gesamt|mittelwert|durchschnitt|moyenne|promedio|[合总總小共][计計]?|总?人数|(班级)?平均[分值]?|满分|日期|分数|합계|평균)( ?[:：(（]? ?\d.*|[:：])?$/i;
-const isSummary = (text: string): boolean => SUMMARY.test(text);
+export const isSummary = (text: string): boolean => SUMMARY.test(text);
 /** A title, a comment or a footer. */
 const NOTE =
   /\d{3}|[:：]|^(#|\/\/)|\b(roster|class list|student list|attendance|page \d|\d+ (students|rows|records))\b|名单|名單|名册|名簿|명단/i;

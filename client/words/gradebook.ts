@@ -5,13 +5,15 @@ import { dayWords } from './dates.ts';
 import { homeworkTitle } from './homework.ts';
 
 export function columnWords(column: GradebookColumn): string {
+  if ('uploaded' in column) return column.title;
   if ('assignment' in column) return m.term_homework({ number: column.assignment });
   const { meeting, part } = column;
   return part === 'continued' ? m.book_continued({ meeting }) : m.term_meeting({ meeting });
 }
 
-/** A meeting's day or a homework's title. */
+/** A meeting's day, a homework's title or an upload's weight. */
 export function columnDetail(column: GradebookColumn): string {
+  if ('uploaded' in column) return column.weight === 1 ? '' : m.upload_weighs({ weight: column.weight });
   if ('meeting' in column) return column.began === null ? '' : dayWords(column.began);
   return homeworkTitle({ ...column, ...column.what });
 }
@@ -31,6 +33,7 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
     case 'missing':
       return 'meeting' in column ? m.grades_absent() : m.book_missing();
     case 'pending':
+      if ('uploaded' in column) return m.upload_no_mark();
       if (adjustment.until !== undefined) return m.book_extended();
       return computed === null ? m.book_pending() : m.book_started();
     case 'excused':

@@ -136,6 +136,8 @@ const REQUESTS: Table<Requests> = {
 
   records: ({ command }, sender) => (command ? lookUp(RECORDS, command.type, command, sender) : READ),
   evidence: ({ who }, sender) => (sender?.subscriber.teacher ? { ...READ, students: [who] } : 'student'),
+  uploads: ({ command }) =>
+    'marks' in command ? { role: 'marker', students: command.marks.map(({ record }) => record) } : MANAGE,
   markHistory: ({ record }) => ({ ...READ, students: [record] }),
   session: ({ session }) => ({ ...READ, game: session }),
   gradebook: READ,

@@ -24,6 +24,12 @@ export function plainText(text: string): string {
     .trim();
 }
 
+/** Accepts a decimal point or comma. NaN if the text is no number. */
+export function decimalIn(text: string): number {
+  const plain = plainText(text).replace(',', '.');
+  return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]\d+)?$/i.test(plain) ? Number(plain) : NaN;
+}
+
 export const CODE = /^[A-Z0-9]{6,10}$/;
 
 /** The code of a room or class, ignoring case, width, spaces and hyphens. */

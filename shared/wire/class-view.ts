@@ -6,7 +6,7 @@ import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
 import type { Struggle } from '../class/marks/diagnosis.ts';
 import type { WorksheetScore } from '../class/marks/scope-marks.ts';
 import type { DeskDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
-import type { MarkKind, Marks } from '../class/model/marks.ts';
+import type { Marking, Marks } from '../class/model/marks.ts';
 import type { RosterEntry, StudentKey } from '../class/students/roster.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { Role } from '../lessons/goals.ts';
@@ -224,7 +224,7 @@ export interface DeskView {
   readonly warmUp: WarmUpView;
   readonly ticket: TicketView;
   /** The `marks` request returns the marks. `changes` increases whenever they may have changed. */
-  readonly marking: { readonly gradeBy: MarkKind; readonly changes: number };
+  readonly marking: Pick<Marking, 'gradeBy' | 'changes' | 'uploads'>;
   readonly keeping: Keeping;
   readonly warnings: readonly LimitWarning[];
   /** Null outside a discussion. The `discussion` request returns the answer and the votes by name. */

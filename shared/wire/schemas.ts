@@ -31,6 +31,7 @@ import {
   recordCommand,
   roster,
   student,
+  uploadCommand,
 } from './student-schemas.ts';
 import { REACTIONS } from '../room/events.ts';
 import { classSchemas } from './class-schemas.ts';
@@ -268,6 +269,8 @@ export function requestSchemas(protocols: Protocols) {
     attemptEvidence: v.strictObject({ code, token }),
     /** Every student's marks in every meeting and assignment. */
     gradebook: v.strictObject({}),
+    /** Adds, changes or removes a column of uploaded marks. */
+    uploads: v.strictObject({ command: uploadCommand }),
     /** The sender's own row of the gradebook. */
     ownTerm: v.strictObject({}),
     /** Fetches one of the class's own lessons in full. */

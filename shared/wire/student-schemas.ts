@@ -1,8 +1,10 @@
 /** Schemas for saying who a student is, and for the instructor's changes to the roster and the records. */
 import * as v from 'valibot';
+import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../class/model/marks.ts';
 import { LONGEST_NOTE } from '../class/students/adjustments.ts';
 import type { RecordCommand } from '../class/students/records.ts';
 import type { RosterEntry } from '../class/students/roster.ts';
+import type { UploadCommand } from '../class/students/uploaded-marks.ts';
 import { number } from '../game/schemas.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 
@@ -11,7 +13,7 @@ export const student = v.pipe(v.string(), v.regex(/^s[1-9]\d{0,8}$/));
 /** A student's pseudonym in homework. */
 export const person = v.pipe(v.string(), v.regex(/^p[1-9]\d{0,8}$/));
 export const record = v.pipe(v.string(), v.regex(/^r[sp]?[1-9]\d{0,8}$/));
-export const column = v.pipe(v.string(), v.regex(/^(meeting_1_continued|(meeting|homework)_[1-9]\d{0,2})$/));
+export const column = v.pipe(v.string(), v.regex(/^(meeting_1_continued|(meeting|homework|upload)_[1-9]\d{0,2})$/));
 /** Milliseconds since 1970. */
 export const moment = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8.64e15));
 
@@ -68,6 +70,32 @@ const cellEdit = v.strictObject({
     until: v.exactOptional(v.nullable(moment)),
   }),
 });
+
+const title = v.pipe(
+  rawName,
+  v.transform((raw) => tidyText(raw, LONGEST_COLUMN_TITLE)),
+  v.string(),
+);
+const marks = v.pipe(
+  v.array(v.strictObject({ record, mark: v.nullable(mark), seen: v.exactOptional(v.nullable(mark)) })),
+  v.maxLength(5 * MOST_NAMES),
+  v.check((all) => new Set(all.map((one) => one.record)).size === all.length),
+);
+
+export const uploadCommand: v.GenericSchema<unknown, UploadCommand> = v.variant('type', [
+  v.strictObject({ type: v.literal('add'), title, marks }),
+  v.strictObject({ type: v.literal('update'), column, marks }),
+  v.strictObject({
+    type: v.literal('set'),
+    column,
+    changes: v.strictObject({
+      title: v.exactOptional(title),
+      weight: v.exactOptional(v.pipe(v.number(), v.gtValue(0), v.maxValue(HIGHEST_WEIGHT))),
+      missingIsZero: v.exactOptional(v.boolean()),
+    }),
+  }),
+  v.strictObject({ type: v.literal('drop'), column }),
+]);
 
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('merge'), from: record, into: record }),

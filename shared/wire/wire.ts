@@ -22,6 +22,7 @@ import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
 import type { MarkChange } from '../class/students/mark-history.ts';
+import type { ColumnId } from '../class/model/marks.ts';
 
 /**
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
@@ -45,6 +46,8 @@ export const ABSENCE_SINCE = 5;
 export const ONE_ROTATION_SINCE = 5;
 /** The first version whose clients are sent the adjustments of records, and the activities behind a mark. */
 export const MARK_DETAILS_SINCE = 5;
+/** The first version whose gradebook has uploaded columns. */
+export const UPLOADS_SINCE = 7;
 /** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
 
@@ -120,6 +123,7 @@ interface Data {
   readonly nameStudent: object;
   readonly roster: object;
   readonly records: { readonly records: readonly RecordView[] };
+  readonly uploads: { readonly column: ColumnId };
   readonly markHistory: { readonly changes: readonly MarkChange[] };
   readonly links: { readonly links: readonly { readonly record: RecordId; readonly link: string }[] };
   /** A preview has the student's `name`, and `in`: whether the link is their token already. */

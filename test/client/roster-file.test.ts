@@ -112,6 +112,14 @@ describe('unusual workbooks', () => {
     });
   });
 
+  test('a percentage is read as it is shown', async () => {
+    const rows = '<row><c s="0"><v>0.07</v></c><c s="1"><v>0.855</v></c></row>';
+    const styles =
+      '<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0.0%"/></numFmts><cellXfs><xf numFmtId="9"/><xf numFmtId="164"/></cellXfs></styleSheet>';
+    const { sheets } = await openRoster(new Blob([workbookOf([rows], { 'xl/styles.xml': styles })]));
+    expect(sheets[0].text).toBe('7%\t85.5%');
+  });
+
   const LONG = { 'xl/sharedStrings.xml': `<sst><si><t>${'x'.repeat(1_000_000)}</t></si></sst>` };
   test.each([
     ['many wide and long sheets', workbookOf(Array<string>(40).fill(`${IDA}<row>${text('x', 'CV20000')}</row>`))],

@@ -98,6 +98,7 @@ const CLASS: Readonly<Record<StoredEvent['type'], true>> = {
   'signed-out': true,
   'homework-restarted': true,
   'column-counted': true,
+  'upload-set': true,
   withdrew: true,
   'deletion-declined': true,
   deleted: true,

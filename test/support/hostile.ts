@@ -67,6 +67,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['ownTerm', {}],
   ['links', {}],
   ['signIn', { code: 'ZZZZ99', link: TOKEN }],
+  ['uploads', { command: { type: 'add', title: 'Lab', marks: [{ record: 'r1', mark: 80, seen: null }] } }],
   ['records', { command: { type: 'merge', from: 'rs2', into: 'r1' } }],
   ['teach', { id: ID, command: { type: 'next-meeting', from: 1 } }],
   ['nameStudent', { student: 's1', name: 'Ann' }],

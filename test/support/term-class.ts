@@ -122,6 +122,11 @@ export class TermClass {
     return accepted(await this.instructor.request('records', command ? { command } : {})).records;
   }
 
+  /** Returns the column's id. */
+  async uploads(command: Requests['uploads']['command']): Promise<string> {
+    return accepted(await this.instructor.request('uploads', { command })).column;
+  }
+
   /** The record of the student who is called this, on the roster or anywhere else. */
   async recordOf(name: string): Promise<string> {
     const found = (await this.records()).find(

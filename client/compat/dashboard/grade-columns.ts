@@ -1,6 +1,6 @@
 /** The columns of the single grade that earlier releases gave. The spreadsheet of a meeting or homework still has them. */
 import { assignmentGrade, classGrade, type GradedGame } from '../../../shared/compat/grades/grade.ts';
-import type { GradebookColumn } from '../../../shared/class/marks/gradebook.ts';
+import type { WorkColumn } from '../../../shared/class/marks/gradebook.ts';
 import type { Grade, Part } from '../../../shared/class/model/marks.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/marks/activity-by-person.ts';
 import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
@@ -33,7 +33,7 @@ const PARTS: Readonly<Record<Part['what'], readonly string[]>> = {
 export async function fetchGradeColumns(
   request: Request,
   desk: Desk,
-  column: GradebookColumn,
+  column: WorkColumn,
   view: MarksView,
 ): Promise<(Details & { readonly ok: true }) | Refusal> {
   const breakdown = await ('assignment' in column

@@ -5,6 +5,7 @@
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
+    type WorkColumn,
   } from '../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../shared/class/model/marks.ts';
   import {
@@ -17,7 +18,7 @@
     type Changes,
     type Field,
   } from '../../../shared/class/students/adjustments.ts';
-  import { plainText } from '../../../shared/room/typed-text.ts';
+  import { decimalIn, plainText } from '../../../shared/room/typed-text.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
@@ -59,6 +60,8 @@
   const cellAt = (one: GradebookColumn, kind: MarkKind = 'understanding') =>
     cellOf(book, row, book.columns.indexOf(one), kind);
   const stored = $derived(cellAt(column).adjustment);
+  /** An uploaded column has one mark, so its one field overrides both. */
+  const isUploaded = $derived('uploaded' in column);
   const excused = $derived(typed.excused ?? stored.excused === true);
   const textOf = (field: MarkKind | 'note'): string => typed[field] ?? String(stored[field] ?? '');
   const isExtensible = $derived(
@@ -79,10 +82,11 @@
 
   /** A meeting and a homework are ordered by their dates, or by their numbers if one has no date. */
   function isBefore(one: GradebookColumn, other: GradebookColumn): boolean {
+    if ('uploaded' in one || 'uploaded' in other) return false;
     if ('meeting' in one === 'meeting' in other) return book.columns.indexOf(one) < book.columns.indexOf(other);
-    const dateOf = (its: GradebookColumn) => ('meeting' in its ? its.began : its.until);
+    const dateOf = (its: WorkColumn) => ('meeting' in its ? its.began : its.until);
     const [from, to] = [dateOf(one), dateOf(other)];
-    const placeOf = (its: GradebookColumn) => ('meeting' in its ? its.meeting : its.assignment + 0.5);
+    const placeOf = (its: WorkColumn) => ('meeting' in its ? its.meeting : its.assignment + 0.5);
     return from !== null && to !== null ? from < to : placeOf(one) < placeOf(other);
   }
 
@@ -121,10 +125,15 @@
     typed[field] = value;
   }
 
+  function override(kind: MarkKind, text: string): void {
+    for (const one of isUploaded ? MARK_KINDS : [kind]) edit(one, text);
+  }
+
   function isInvalid(field: MarkKind | 'note'): boolean {
     const text = typed[field]?.trim() ?? '';
     if (field === 'note') return text !== stored.note && [...text].length > LONGEST_NOTE;
-    return text !== '' && (!/^\d+$/.test(plainText(text)) || Number(plainText(text)) > 100);
+    const pattern = isUploaded ? /^\d+([.,]\d\d?)?$/ : /^\d+$/;
+    return text !== '' && (!pattern.test(plainText(text)) || decimalIn(text) > 100);
   }
 
   async function save(own: CellEdit, others: readonly CellEdit[] = []): Promise<void> {
@@ -148,7 +157,7 @@
     if (invalid !== null) return document.getElementById(`${uid}-${invalid}`)?.focus();
     const until = deadline ? deadline.read() : null;
     if (until === 'invalid') return;
-    const markOf = (kind: MarkKind) => (textOf(kind).trim() === '' ? null : Number(plainText(textOf(kind))));
+    const markOf = (kind: MarkKind) => (textOf(kind).trim() === '' ? null : decimalIn(textOf(kind)));
     const note = textOf('note').trim() || null;
     const shown = {
       ...{ understanding: markOf('understanding'), participation: markOf('participation') },
@@ -173,21 +182,22 @@
 
 <form class="stack-2" novalidate bind:this={form} onsubmit={submit} oninput={() => (isEdited = true)}>
   <div class="marks">
-    {#each MARK_KINDS as kind (kind)}
+    {#each isUploaded ? MARK_KINDS.slice(0, 1) : MARK_KINDS as kind (kind)}
+      {@const title = isUploaded ? m.upload_mark() : markWords(kind)}
       <div class="stack-1">
         <p id="{uid}-{kind}-computed">
-          <b>{markWords(kind)}</b><br />{m.book_computed({ mark: computedWords(kind) })}
+          <b>{title}</b><br />{(isUploaded ? m.upload_computed : m.book_computed)({ mark: computedWords(kind) })}
         </p>
         <TextField
           id="{uid}-{kind}"
           label={m.book_override()}
-          aria-label={m.assign_about({ what: m.book_override(), title: markWords(kind) })}
+          aria-label={m.assign_about({ what: m.book_override(), title })}
           note="{uid}-{kind}-computed"
-          inputmode="numeric"
+          inputmode={isUploaded ? 'decimal' : 'numeric'}
           autocomplete="off"
           disabled={excused && typed[kind] === undefined}
-          bind:value={() => textOf(kind), (text: string) => edit(kind, text)}
-          error={invalid === kind ? m.book_override_invalid() : null}
+          bind:value={() => textOf(kind), (text: string) => override(kind, text)}
+          error={invalid === kind ? (isUploaded ? m.upload_override_invalid : m.book_override_invalid)() : null}
         />
       </div>
     {/each}

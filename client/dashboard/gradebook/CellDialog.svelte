@@ -3,6 +3,7 @@
   import {
     cellOf,
     homeworkColumn,
+    scopeOf,
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
@@ -28,7 +29,6 @@
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../class/CorrectKey.svelte';
   import { Fetched } from '../../net/fetched.svelte.ts';
-  import { scopeOf } from './column-details.ts';
   import { columnWords } from '../../words/gradebook.ts';
   import MarkHistory from './MarkHistory.svelte';
   import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
@@ -50,9 +50,10 @@
   }
   let { model, view, book, row, column, concept, isGone, refresh, onclose }: Props = $props();
 
+  const scope = $derived('uploaded' in column ? null : scopeOf(column));
   const work = new Fetched(
-    () => model.request('evidence', { scope: scopeOf(column), who: row.record }),
-    () => `${row.record} ${view.marking.changes} ${view.records.changes}`,
+    () => model.request('evidence', { scope: scope ?? { meeting: 0 }, who: row.record }),
+    () => scope && `${row.record} ${view.marking.changes} ${view.records.changes}`,
     { pause: () => 1000 },
   );
 
@@ -152,5 +153,5 @@
       <RestartHomework {model} record={row.record} {name} assignment={column.assignment} />
     </Fold>
   {/if}
-  {#if concept === undefined && !isGone}{@render evidence()}{/if}
+  {#if concept === undefined && scope !== null && !isGone}{@render evidence()}{/if}
 </Dialog>

@@ -1,8 +1,9 @@
 <script lang="ts">
   import {
     cellOf,
+    scopeOf,
     type Gradebook,
-    type GradebookColumn,
+    type WorkColumn,
     type GradebookRow,
   } from '../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
@@ -14,7 +15,7 @@
   import { conceptWords } from '../../words/by-id.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import { marksFor, scopeOf } from './column-details.ts';
+  import { marksFor } from './column-details.ts';
   import { Fetched } from '../../net/fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
@@ -24,10 +25,10 @@
   interface Props {
     model: Pick<ClassModel, 'request' | 'teach' | 'view' | 'may'>;
     book: Gradebook;
-    column: GradebookColumn;
+    column: WorkColumn;
     /** The rows that pass the filter. */
     rows: readonly GradebookRow[];
-    oncell: (row: GradebookRow, column: GradebookColumn, concept?: Concept) => void;
+    oncell: (row: GradebookRow, column: WorkColumn, concept?: Concept) => void;
     onstudent: (row: GradebookRow) => void;
   }
   let { model, book, column, rows, oncell, onstudent }: Props = $props();

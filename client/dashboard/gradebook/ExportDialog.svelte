@@ -14,7 +14,7 @@
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { fetchDetails } from './column-details.ts';
-  import { gradeFile, itemTitle, type FileOptions, type Omission } from './grade-files.ts';
+  import { columnTitle, gradeFile, type FileOptions, type Omission } from './grade-files.ts';
   import { columnDetail, columnWords } from '../../words/gradebook.ts';
 
   /** Chooses a format and columns, says who would be left out, and downloads the file. */
@@ -52,6 +52,7 @@
   /** Null until the instructor has chosen. */
   let picked = $state.raw(untrack(() => (only === undefined ? null : [only])));
   let isDetailed = $state(untrack(() => only !== undefined));
+  let withAverage = $state(false);
   let hasPlainNames = $state(false);
   let hasEarlierTitle = $state(false);
   let isBusy = $state(false);
@@ -73,6 +74,7 @@
     format,
     code: view.code,
     columns: ids,
+    withAverage,
     namesMark: !hasPlainNames,
     title: hasEarlierTitle ? earlierTitle : undefined,
   });
@@ -80,12 +82,12 @@
   /** Who is in the file doesn't depend on its columns. */
   const preview = $derived(gradeFile(book, { format, code: view.code, columns: [] }));
   const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
-  const canSave = $derived(chosen.length > 0 && preview.students > 0 && !isBusy);
+  const canSave = $derived((chosen.length > 0 || (withAverage && !isSheet)) && preview.students > 0 && !isBusy);
 
   /** The name that this column had when earlier releases exported it alone, if that was different. */
   function earlierTitleOf(column: GradebookColumn): string | undefined {
     if ('assignment' in column) return columnDetail(column);
-    return column.meeting === 1 ? `Three Armies ${view.code}` : undefined;
+    return 'meeting' in column && column.meeting === 1 ? `Three Armies ${view.code}` : undefined;
   }
 
   function fileStem(column: GradebookColumn | undefined): string {
@@ -102,7 +104,10 @@
     [isBusy, isSaved, error] = [true, false, null];
     const column = isSheet && !isDetailed ? undefined : single;
     const [asked, mark, name] = [options, gradeBy, fileName(fileStem(column), namedMark)];
-    const details = isSheet && column ? await fetchDetails(protocols, model.request, view, column) : undefined;
+    const details =
+      isSheet && column && !('uploaded' in column)
+        ? await fetchDetails(protocols, model.request, view, column)
+        : undefined;
     const current = await refresh();
     isBusy = false;
     if (details?.ok === false) error = () => refusalWords(details);
@@ -153,21 +158,26 @@
         </button>
       {/if}
     </fieldset>
-    {#if single && isSheet}
+    {#if !isSheet}
+      <label class="option">
+        <input class="tick-box" type="checkbox" bind:checked={withAverage} />{m.book_with_average()}
+      </label>
+    {/if}
+    {#if single && isSheet && !('uploaded' in single)}
       <label class="option">
         <input class="tick-box" type="checkbox" bind:checked={isDetailed} />{m.book_detailed()}
       </label>
     {:else if single && earlierTitle !== undefined}
       <label class="option breaks">
         <input class="tick-box" type="checkbox" bind:checked={hasEarlierTitle} />
-        {m.book_earlier_title({ earlier: earlierTitle, title: itemTitle(view.code, single.id, namedMark) })}
+        {m.book_earlier_title({ earlier: earlierTitle, title: columnTitle(view.code, single, namedMark) })}
       </label>
     {/if}
     <label class="option">
       <input class="tick-box" type="checkbox" bind:checked={hasPlainNames} />{m.book_plain_names()}
     </label>
-    {#if !isSheet && ids[0] !== undefined && options.title === undefined}
-      <p class="small muted breaks">{m.book_column_names({ title: itemTitle(view.code, ids[0], namedMark) })}</p>
+    {#if !isSheet && chosen[0] !== undefined && options.title === undefined}
+      <p class="small muted breaks">{m.book_column_names({ title: columnTitle(view.code, chosen[0], namedMark) })}</p>
     {/if}
     {#each Object.entries(OMISSIONS) as [why, words] (why)}
       {@const names = preview.omissions.flatMap(({ row, why: its }) =>

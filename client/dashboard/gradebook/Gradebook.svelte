@@ -4,6 +4,7 @@
   import {
     averageOf,
     cellOf,
+    scopeOf,
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
@@ -19,8 +20,9 @@
   import { byName } from '../by-name.ts';
   import { fitsSearch } from '../students/search.ts';
   import StudentDialog from '../students/StudentDialog.svelte';
+  import UploadDialog from '../uploads/UploadDialog.svelte';
+  import UploadSettings from '../uploads/UploadSettings.svelte';
   import CellDialog from './CellDialog.svelte';
-  import { scopeOf } from './column-details.ts';
   import ConceptGrid from './ConceptGrid.svelte';
   import ExportDialog from './ExportDialog.svelte';
   import { Fetched } from '../../net/fetched.svelte.ts';
@@ -63,9 +65,12 @@
   } | null>(null);
   let student = $state<string | null>(null);
   let isExporting = $state(false);
+  let isUploading = $state(false);
+  let isEditingUpload = $state(false);
 
   const book = $derived(fetched.answer?.gradebook ?? null);
   const opened = $derived(book?.columns.find(({ id }) => id === openedId));
+  const upload = $derived(opened && 'uploaded' in opened ? opened : undefined);
   const diagnosed = $derived(opened ?? book?.columns.findLast((column) => 'meeting' in column));
   const sorted = $derived(book?.rows.toSorted(byName) ?? []);
   const hasMarks = $derived(sorted.length > 0 && book?.columns.length !== 0);
@@ -82,7 +87,7 @@
   /** Shows a column, or with null the term. The pressed button may disappear, so the focus moves to its counterpart. */
   export async function open(id: string | null): Promise<void> {
     const before = openedId;
-    openedId = id;
+    [openedId, isEditingUpload] = [id, false];
     await tick();
     section?.querySelector<HTMLElement>(id === null ? `[data-column="${before ?? ''}"]` : 'h2')?.focus();
   }
@@ -94,6 +99,16 @@
   async function teach(command: Parameters<ClassModel['teach']>[0]): Promise<void> {
     await model.teach(command);
     await fetched.refresh();
+  }
+
+  function showUpload(id: string): void {
+    isUploading = false;
+    void open(id);
+  }
+
+  function closeSettings(): void {
+    isEditingUpload = false;
+    void fetched.refresh();
   }
 
   const openStudent = ({ record }: GradebookRow): string => (student = record);
@@ -110,7 +125,7 @@
 <section class="stack-2" aria-labelledby={uid} bind:this={section}>
   <div class="tools line-1-2">
     {#if opened}<button class="button" onclick={() => void open(null)}>{m.book_back()}</button>{/if}
-    <h2 class="heading-4 no-outline" class:hidden={!opened} id={uid} tabindex="-1">
+    <h2 class="heading-4 no-outline breaks" class:hidden={!opened} id={uid} tabindex="-1">
       {opened ? columnWords(opened) : m.term_gradebook()}
     </h2>
     {#if book !== null && hasMarks}
@@ -143,6 +158,18 @@
     {#if !opened && model.may('co-instructor')}<button class="button" aria-haspopup="dialog" onclick={onassign}>
         {m.assign_new()}
       </button>{/if}
+    {#if sorted.length > 0 && (!opened || upload) && model.may('marker')}
+      <button class="button" aria-haspopup="dialog" onclick={() => (isUploading = true)}>
+        {upload ? m.upload_again() : m.upload_marks()}
+      </button>
+    {/if}
+    {#if upload && model.may('co-instructor')}<button
+        class="button"
+        aria-haspopup="dialog"
+        onclick={() => (isEditingUpload = true)}
+      >
+        {m.upload_settings()}
+      </button>{/if}
   </div>
   {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
   {#if book === null}
@@ -153,7 +180,20 @@
     {@const shown = book}
     {@const kind = shown.gradeBy}
     <p class="small no-gap" role="status">{filter === '' ? '' : m.book_found({ count: rows.length })}</p>
-    {#if opened}
+    {#if opened && 'uploaded' in opened}
+      {@const column = opened}
+      <MarksGrid label={column.title} {rows} onstudent={openStudent}>
+        {#snippet headings()}<th scope="col">{m.upload_mark()}</th>{/snippet}
+        {#snippet cells(row: GradebookRow)}
+          <MarkCell
+            cell={cellOf(shown, row, shown.columns.indexOf(column), kind)}
+            {column}
+            onclick={() => openCell(row, column)}
+          />
+        {/snippet}
+      </MarksGrid>
+      {#if model.may('marker')}<p class="readable small muted">{m.upload_help()}</p>{/if}
+    {:else if opened}
       {#key opened.id}
         <ConceptGrid {model} book={shown} column={opened} {rows} oncell={openCell} onstudent={openStudent} />
       {/key}
@@ -165,7 +205,7 @@
             {@const isLeftOut = column.leftOut === true || ('unmarked' in column && !('open' in column))}
             <th scope="col">
               <button class="column" tabindex="-1" data-column={column.id} onclick={() => void open(column.id)}>
-                <u>{columnWords(column)}</u>
+                <u data-cuts>{columnWords(column)}</u>
                 <span data-cuts>{isLeftOut ? m.book_left_out() : columnDetail(column)}</span>
               </button>
             </th>
@@ -180,7 +220,7 @@
       </MarksGrid>
       {#if model.may('marker')}<p class="small muted">{m.book_help()}</p>{/if}
     {/if}
-    {#if diagnosed}{#key diagnosed.id}{@render diagnosis(scopeOf(diagnosed))}{/key}{/if}
+    {#if diagnosed && !('uploaded' in diagnosed)}{#key diagnosed.id}{@render diagnosis(scopeOf(diagnosed))}{/key}{/if}
     {#if isExporting}
       <ExportDialog
         {model}
@@ -192,6 +232,17 @@
       />
     {/if}
   {/if}
+  {#if isUploading && book !== null}
+    <UploadDialog
+      {model}
+      {book}
+      into={upload?.id}
+      refresh={fetched.refresh}
+      onsaved={showUpload}
+      onclose={() => (isUploading = false)}
+    />
+  {/if}
+  {#if isEditingUpload && upload}<UploadSettings {model} column={upload} onclose={closeSettings} />{/if}
   {#if cell !== null}
     <CellDialog
       {model}
@@ -225,6 +276,12 @@
   th .column {
     padding: 0;
     white-space: nowrap;
+  }
+  .column u {
+    display: block;
+    max-width: 10rem;
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .column span {
     display: block;

@@ -30,8 +30,10 @@
   const changes = $derived(history.answer?.changes ?? []);
 
   function changeWords(change: MarkChange): string {
-    const { action, excused, until, note } = change;
+    const { action, excused, until, note, uploaded } = change;
     const words: string[] = action === undefined ? [] : [ACTIONS[action]()];
+    if (uploaded !== undefined)
+      words.push(uploaded === null ? m.history_no_upload() : m.upload_computed({ mark: uploaded }));
     for (const field of MARK_KINDS) {
       const [kind, mark] = [markWords(field), change[field]];
       if (mark !== undefined) words.push(mark === null ? m.history_no_mark({ kind }) : m.history_mark({ kind, mark }));

@@ -1,6 +1,5 @@
 /** Fetches what the spreadsheet of one meeting or homework has besides the gradebook's cells. */
-import type { Scope } from '../../../shared/class/model/evidence.ts';
-import type { GradebookColumn, GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+import { scopeOf, type GradebookRow, type WorkColumn } from '../../../shared/class/marks/gradebook.ts';
 import type { Marks } from '../../../shared/class/model/marks.ts';
 import type { Outlined } from '../../../shared/game/outline.ts';
 import { protocolIn } from '../../../shared/game/protocol-id.ts';
@@ -15,10 +14,6 @@ import type { Details } from './grade-files.ts';
 type Request = Connection['request'];
 type Desk = Pick<DeskView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster'>;
 
-export function scopeOf(column: GradebookColumn): Scope {
-  return 'assignment' in column ? { assignment: column.assignment } : { meeting: column.meeting };
-}
-
 /** The marks by concept of the work that counts for this student. */
 export function marksFor({ marks, counted }: MarksView, { record }: GradebookRow): Marks | undefined {
   return marks[counted[record] ?? ''];
@@ -28,7 +23,7 @@ export async function fetchDetails(
   protocols: Outlined,
   request: Request,
   desk: Desk,
-  column: GradebookColumn,
+  column: WorkColumn,
 ): Promise<(Details & { readonly ok: true }) | Refusal> {
   const view = await withRetry(() => request('marks', { scope: scopeOf(column) }));
   if (!view.ok) return view;

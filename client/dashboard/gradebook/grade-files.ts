@@ -4,7 +4,13 @@
  */
 import Papa from 'papaparse';
 import { grouped } from '../../../shared/class/collections.ts';
-import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+import {
+  averageOf,
+  cellOf,
+  type Gradebook,
+  type GradebookColumn,
+  type GradebookRow,
+} from '../../../shared/class/marks/gradebook.ts';
 import { MARK_KINDS, type MarkKind } from '../../../shared/class/model/marks.ts';
 import { identifierKey } from '../../../shared/class/students/roster.ts';
 import { plainKey, withoutNumber } from '../../../shared/room/names.ts';
@@ -26,6 +32,8 @@ export interface FileOptions {
   readonly code: string;
   /** The ids of the columns to export. */
   readonly columns: readonly string[];
+  /** Adds the term's average as the last column for Moodle and Canvas. A spreadsheet always has it. */
+  readonly withAverage?: boolean;
   /** Ends the names of the columns in Moodle and Canvas with the mark that they hold. */
   readonly namesMark?: boolean;
   /** Replaces the name of a single column in Moodle and Canvas. */
@@ -55,30 +63,56 @@ export interface GradeFile {
 interface Item {
   readonly id: string;
   readonly index: number;
-  /** Its name in Moodle and Canvas. */
+}
+
+/** A column of the file for Moodle or Canvas. */
+interface GradeItem {
   readonly title: string;
+  readonly gradeOf: (row: GradebookRow) => number | 'excused' | null;
 }
 
 export function itemTitle(code: string, column: string, mark: MarkKind | null): string {
   return `Three Armies ${code} ${column.replaceAll('_', ' ')}${mark === null ? '' : ` ${mark}`}`;
 }
 
+/** An uploaded column has only one mark. The colon keeps its title apart from the names of the other columns. */
+export function columnTitle(code: string, column: GradebookColumn, mark: MarkKind | null): string {
+  return 'uploaded' in column ? `Three Armies ${code}: ${column.title}` : itemTitle(code, column.id, mark);
+}
+
+function gradeItems(
+  book: Gradebook,
+  { code, columns, title, namesMark, withAverage }: FileOptions,
+): readonly GradeItem[] {
+  const mark = namesMark ? book.gradeBy : null;
+  const items = book.columns.flatMap((column, index): GradeItem[] => {
+    const gradeOf: GradeItem['gradeOf'] = (row) => {
+      const { state, grade } = cellOf(book, row, index, book.gradeBy);
+      return state === 'excused' || state === 'unassigned' ? 'excused' : grade;
+    };
+    const name = (columns.length === 1 ? title : null) ?? columnTitle(code, column, mark);
+    return columns.includes(column.id) ? [{ title: name, gradeOf }] : [];
+  });
+  const average: GradeItem = {
+    title: itemTitle(code, 'average', mark),
+    gradeOf: (row) => averageOf(book, row, book.gradeBy),
+  };
+  return withAverage ? [...items, average] : items;
+}
+
 /** Rows keep the roster's order, so that a column can be pasted beside the instructor's own list. */
 export function gradeFile(book: Gradebook, options: FileOptions): GradeFile {
-  const { format, code, columns, title, details } = options;
-  const titleOf = (id: string): string =>
-    (columns.length === 1 ? title : null) ?? itemTitle(code, id, options.namesMark ? book.gradeBy : null);
-  const items = book.columns.flatMap(({ id }, index) =>
-    columns.includes(id) ? [{ id, index, title: titleOf(id) }] : [],
-  );
+  const { format, columns, details } = options;
   const { rows } = book;
   if (format === 'spreadsheet') {
+    const items = book.columns.flatMap(({ id }, index) => (columns.includes(id) ? [{ id, index }] : []));
     const [only] = items;
     const text = details && only ? detailSheet(book, rows, only.index, details) : termSheet(book, rows, items);
     return { text, students: rows.length, omissions: [] };
   }
   const listed = rows.filter(({ key }) => key !== undefined);
-  const file = (format === 'moodle' ? moodleFile : canvasFile)(book, listed, items);
+  const items = gradeItems(book, options);
+  const file = format === 'moodle' ? moodleFile(listed, items) : canvasFile(book, listed, items);
   const unlisted = rows.flatMap((row) => (row.key === undefined ? [{ row, why: 'unlisted' } as const] : []));
   return { ...file, omissions: [...file.omissions, ...unlisted] };
 }
@@ -162,7 +196,7 @@ const MOODLE = [
 ] as const;
 
 /** Uses the identifier that works for the most students, because one that Moodle doesn't know aborts the import. */
-function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly Item[]): GradeFile {
+function moodleFile(rows: readonly GradebookRow[], items: readonly GradeItem[]): GradeFile {
   const choices = MOODLE.map(([field, mapBy]) => {
     const flawOf = flawAmong(rows.map((row) => row[field]));
     const judged = rows.map((row) => ({ row, why: flawOf(row[field]) }));
@@ -172,7 +206,7 @@ function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
   const { field, mapBy, kept, omissions } = choices.reduce((best, one) =>
     one.kept.length > best.kept.length ? one : best,
   );
-  const lines = kept.map((row) => [row[field] ?? '', ...gradesOf(book, row, items, '')]);
+  const lines = kept.map((row) => [row[field] ?? '', ...gradesOf(row, items, '')]);
   const text = importText([[mapBy, ...items.map(({ title }) => title)], ...lines]);
   return { text, students: kept.length, omissions, mapBy };
 }
@@ -196,7 +230,7 @@ function canvasIds({ canvasId, id, username, email }: GradebookRow): readonly (s
  * Canvas matches by `ID`, then by the two SIS ids, and then takes the first student with the row's name. Only `ID` is
  * sure to have come from Canvas, so any other namesake gets a name that Canvas doesn't know and will ask about.
  */
-function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly Item[]): GradeFile {
+function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly GradeItem[]): GradeFile {
   const flaws = [0, 1, 2].map((i) => flawAmong(rows.map((row) => canvasIds(row)[i])));
   // Canvas would read the `ID` "12-B" as 12.
   const isUsable = (id: string | null, i: number) => flaws[i]?.(id) === null && (i > 0 || /^\d+$/.test(id ?? ''));
@@ -217,7 +251,7 @@ function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
     const name = isAmbiguous ? `${row.name} (?)` : row.name;
     const section = FORMULA.test(row.section ?? '') ? null : row.section;
     const who = [isNameless ? null : name, ...ids, section].map((cell) => cell ?? '');
-    return [[...who, ...gradesOf(book, row, items, 'EX')]];
+    return [[...who, ...gradesOf(row, items, 'EX')]];
   });
   // Canvas would read a trailing "(12)" as the number of another assignment.
   const titles = items.map(({ title }) => title.replace(/\((\d+)\)$/, '$1'));
@@ -229,11 +263,8 @@ function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
   return { text, students: lines.length, omissions };
 }
 
-function gradesOf(book: Gradebook, row: GradebookRow, items: readonly Item[], excused: string): (string | number)[] {
-  return items.map(({ index }) => {
-    const { state, grade } = cellOf(book, row, index, book.gradeBy);
-    return state === 'excused' || state === 'unassigned' ? excused : (grade ?? '');
-  });
+function gradesOf(row: GradebookRow, items: readonly GradeItem[], excused: string): (string | number)[] {
+  return items.map(({ gradeOf }) => gradeOf(row) ?? '').map((grade) => (grade === 'excused' ? excused : grade));
 }
 
 /** Writes no byte order mark, because it would become part of the first column's name. */

@@ -68,14 +68,16 @@
   const run = (command: RecordCommand, words: () => string) => attempt(() => records.run(command), words);
 
   function clashesOf({ from, into }: Merge): readonly Clash[] {
-    const adjustmentsOf = (id: RecordId) => records.all?.find((one) => one.record === id)?.adjustments ?? {};
-    return clashesBetween(adjustmentsOf(into), adjustmentsOf(from));
+    const find = (id: RecordId) => records.all?.find((one) => one.record === id);
+    return clashesBetween(find(into), find(from));
   }
 
   function clashWords({ column: id, field, counts, other }: Clash): string {
     const [kind, number = '', part] = id.split('_');
     const meeting = (part === undefined ? m.term_meeting : m.book_continued)({ meeting: Number(number) });
-    const column = kind === 'homework' ? m.term_homework({ number: Number(number) }) : meeting;
+    const upload = view?.marking.uploads?.find((one) => one.id === id);
+    const column = upload?.title ?? (kind === 'homework' ? m.term_homework({ number: Number(number) }) : meeting);
+    if (field === 'uploaded') return m.student_clash_uploaded({ column, counts, other });
     if (field === 'until')
       return m.student_clash_until({ column, counts: deadlineWords(Number(counts)), other: deadlineWords(other) });
     const words = { column, kind: markWords(field), other };

@@ -13,6 +13,7 @@ import { marksIn } from '../../../shared/class/marks/scope-marks.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { workView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
+import { UPLOADS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
@@ -43,19 +44,21 @@ export const MARKS = {
     return { ok: true, marks, counted: Object.fromEntries(counted), diagnosis, ...own, legacy, ...grades, sessions };
   }),
 
-  gradebook: asInstructor(async (classroom, _, { sees }) => {
-    const book = await gradebookIn(classroom);
+  gradebook: asInstructor(async (classroom, _, { sees, version }) => {
+    const book = await gradebookIn(classroom, version);
     return { ok: true, gradebook: { ...book, rows: book.rows.filter(({ record }) => sees(record)) } };
   }),
 
-  ownTerm: async ({ class: place }) => {
+  uploads: asInstructor(({ uploads }, { command }, { author }) => uploads.run(command, author)),
+
+  ownTerm: async ({ class: place, version }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     const { who } = subscriber;
     const record = classroom.names.recordOf(who);
     if (record === null) return refused('not-student');
     if (!classroom.enrolment.isTrusted(who)) return refused('link-required');
-    const book = await gradebookIn(classroom, record.id);
+    const book = await gradebookIn(classroom, version, record.id);
     // A name may be all that this person has shown, so the roster's details stay with the instructor.
     const identity = { name: classroom.names.of(who), id: null, email: null, username: null, aliases: [], merged: [] };
     const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned, damaged }) => ({
@@ -102,10 +105,13 @@ export const MARKS = {
   }),
 } satisfies Partial<Handlers>;
 
-async function gradebookIn(classroom: Classroom, only?: RecordId): Promise<Gradebook> {
+async function gradebookIn(classroom: Classroom, version: number, only?: RecordId): Promise<Gradebook> {
   const { marker, attempts, term, names } = classroom;
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);
   const earlier = await term.earlierGrades();
-  return gradebookOf(classroom.protocols, classroom.state, earlier, names, classroom.now(), only);
+  const { state } = classroom;
+  // An older page takes every column for a meeting or a homework.
+  const known = version < UPLOADS_SINCE ? { ...state, marking: { ...state.marking, uploads: [] } } : state;
+  return gradebookOf(classroom.protocols, known, earlier, names, classroom.now(), only);
 }

@@ -36,8 +36,12 @@ export const RECORDS = {
     if (refusal !== null) return refusal;
     const records = recordViews(names.register, names.of, askingIn(classroom.state)).map((listed) => {
       const view = withSection(classroom.state, names.register, listed);
-      const adjustments = names.recordOf(view.record)?.adjustments ?? {};
-      return version < MARK_DETAILS_SINCE || Object.keys(adjustments).length === 0 ? view : { ...view, adjustments };
+      const { adjustments = {}, uploaded = {} } = names.recordOf(view.record) ?? {};
+      return {
+        ...view,
+        ...(version >= MARK_DETAILS_SINCE && Object.keys(adjustments).length > 0 && { adjustments }),
+        ...(Object.keys(uploaded).length > 0 && { uploaded }),
+      };
     });
     return { ok: true, records: records.filter(({ record }) => sees(record)) };
   }),
@@ -97,7 +101,7 @@ async function rename(classroom: Classroom, who: string, raw: string, key?: Stud
     return refused('name-taken', { name });
   const [only] = rivals.length === 0 && others.length === 1 ? others : [];
   // A new name alone must not keep an override from counting.
-  const clashes = clashesBetween(only?.adjustments ?? {}, names.recordOf(who)?.adjustments ?? {});
+  const clashes = clashesBetween(only, names.recordOf(who) ?? {});
   const wanted = key ?? (clashes.length === 0 ? only?.listed?.key : undefined);
   const refusal = wanted === undefined ? null : await enrolment.match(who, wanted, name);
   if (refusal === null) await enrolment.rename(who, key === undefined ? name : names.labelFor(who, name));

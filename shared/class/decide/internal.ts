@@ -11,7 +11,7 @@ import { againstAttempt, assignmentIn, attemptWith, hasBegun } from '../state/as
 import { findGame, scopeOfRoom } from '../state/games.ts';
 import { everyStudent, studentWith, teacherWith } from '../state/students.ts';
 import { decideNextMission } from '../steps/missions.ts';
-import { adoptTickets, decideMarking } from './marks.ts';
+import { adoptTickets, decideMarking, decideUpload } from './marks.ts';
 import { arrive, deleting } from './seats.ts';
 
 /** `mostStudents` is a limit of the server. */
@@ -60,6 +60,9 @@ export function decideClassInternal(
       return rekey(state, command.student, command.token);
     case 'mark':
       return done(...decideMarking(state.marking, command));
+    case 'add-upload':
+    case 'set-upload':
+      return decideUpload(state.marking, command);
     case 'list':
       return done(...(state.listedOnly === command.only ? [] : [{ type: 'listed', only: command.only } as const]));
     case 'erase': {

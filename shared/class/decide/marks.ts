@@ -1,11 +1,12 @@
 /** Decides what changes the marks: a marked game, a corrected key, the end of a meeting, and the choices in the gradebook. */
 import type { Outlined } from '../../game/outline.ts';
+import { sameName } from '../../room/names.ts';
 import { currentMarks, meetingMarks } from '../marks/scope-marks.ts';
-import type { CorrectKey, CountColumn, GradeBy, MarkGame } from '../model/commands.ts';
+import type { ChangeUpload, CorrectKey, CountColumn, GradeBy, MarkGame } from '../model/commands.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import type { EvidenceEvent, MarkingEvent, MeetingEvent } from '../model/events.ts';
 import { scopeKey, workIn } from '../model/evidence.ts';
-import type { Marking } from '../model/marks.ts';
+import { MOST_UPLOADS, uploadColumn, uploadsIn, type Marking, type Upload } from '../model/marks.ts';
 import type { StoredStep } from '../model/plan.ts';
 import { rightOptions } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
@@ -22,6 +23,22 @@ export function decideMarking(
     return marking.leftOut.includes(command.column) === command.on ? [{ ...command, type: 'column-counted' }] : [];
   const { session, found } = command;
   return marking.games.get(session)?.marked === false ? [...found, { type: 'marked', session }] : [];
+}
+
+/** Titles must differ, because they name the columns in Moodle and Canvas. */
+export function decideUpload(marking: Marking, command: ChangeUpload): ClassDecision {
+  const uploads = uploadsIn(marking);
+  const set = (upload: Upload): ClassDecision =>
+    uploads.some(({ id, title }) => id !== upload.id && sameName(title, upload.title))
+      ? refuse('column-exists')
+      : done({ type: 'upload-set', upload });
+  if (command.type === 'set-upload') {
+    const known = uploads.find(({ id }) => id === command.column);
+    return known === undefined ? refuse('unknown-column') : set({ ...known, ...command.changes });
+  }
+  const number = (marking.uploads?.length ?? 0) + 1;
+  if (number > MOST_UPLOADS) return refuse('too-many-columns');
+  return set({ id: uploadColumn(number), title: command.title, weight: 1, missingIsZero: false });
 }
 
 /** `recalled`: the class with that meeting's answers, if they have been shelved. */

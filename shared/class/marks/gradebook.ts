@@ -1,10 +1,11 @@
 /**
- * The gradebook of a term: a row for each record, and a column for each meeting and each homework. Every table and
+ * The gradebook of a term: a row for each record, and a column for each meeting, homework and upload. Every table and
  * export reads it through `cellOf`, so they cannot disagree.
  */
 import type { Lesson } from '../../lessons/lesson.ts';
+import type { Scope } from '../model/evidence.ts';
 import type { Task } from '../model/homework.ts';
-import type { ColumnId, MarkKind, MarkPair } from '../model/marks.ts';
+import type { ColumnId, MarkKind, MarkPair, UploadSettings } from '../model/marks.ts';
 import type { Adjustment } from '../students/adjustments.ts';
 import type { RecordView } from '../students/records.ts';
 
@@ -33,7 +34,13 @@ export type GradebookColumn = {
       /** They may still do it. */
       readonly open?: true;
     }
+  /** Its one mark stands for both understanding and participation. */
+  | (UploadSettings & { readonly uploaded: true })
 );
+
+export type UploadedColumn = Extract<GradebookColumn, { uploaded: true }>;
+/** A meeting or a homework, whose marks have evidence. */
+export type WorkColumn = Exclude<GradebookColumn, UploadedColumn>;
 
 export interface GradebookRow extends RecordView {
   /** By column, with the instructor's overrides. Null if the student was absent or never began the homework. */
@@ -59,6 +66,10 @@ export interface Gradebook {
 
 export function homeworkColumn(assignment: number): ColumnId {
   return `homework_${assignment}`;
+}
+
+export function scopeOf(column: WorkColumn): Scope {
+  return 'assignment' in column ? { assignment: column.assignment } : { meeting: column.meeting };
 }
 
 export type CellState =
@@ -106,10 +117,15 @@ export function countedColumns(book: Gradebook, kind: MarkKind): readonly number
   });
 }
 
-/** Every counted column weighs the same, and a blank doesn't count. Null if nothing counts. */
+/** Only an uploaded column can have a weight other than 1, and a blank doesn't count. Null if nothing counts. */
 export function averageOf(book: Gradebook, row: GradebookRow, kind: MarkKind): number | null {
-  const grades = book.columns.flatMap((column, i) =>
-    column.leftOut || 'unmarked' in column ? [] : (cellOf(book, row, i, kind).grade ?? []),
-  );
-  return grades.length === 0 ? null : Math.round(grades.reduce((sum, grade) => sum + grade, 0) / grades.length);
+  let [sum, weights] = [0, 0];
+  for (const [i, column] of book.columns.entries()) {
+    const { grade } = cellOf(book, row, i, kind);
+    if (grade === null || column.leftOut || column.unmarked) continue;
+    const weight = 'uploaded' in column ? column.weight : 1;
+    sum += weight * grade;
+    weights += weight;
+  }
+  return weights === 0 ? null : Math.round(sum / weights);
 }

@@ -3,7 +3,7 @@ import type { Outlined } from '../../game/outline.ts';
 import { memo } from '../collections.ts';
 import { hasEvidence, scopeKey, workIn, type Scope } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';
-import type { MarkPair, Meeting, LegacyGrades } from '../model/marks.ts';
+import { uploadsIn, type LegacyGrades, type MarkPair, type Meeting, type Upload } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { assignmentIn, isAssignedTo, isTaking } from '../state/assignments.ts';
@@ -47,6 +47,7 @@ export function gradebookOf(
   const columns = [
     ...meetingColumns(protocols, state, earlier.firstMeeting),
     ...homeworkColumns(protocols, state, earlier, now),
+    ...uploadsIn(state.marking).map(uploadedColumn),
   ].filter(
     ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
   );
@@ -219,6 +220,14 @@ function homeworkMarks(
   return (record) => {
     const own = all[countedIn(protocols, state, scope, all, record) ?? ''];
     return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
+  };
+}
+
+function uploadedColumn(upload: Upload): Column {
+  return {
+    heading: { ...upload, uploaded: true },
+    marksOf: ({ uploaded: { [upload.id]: mark } }) => (mark === undefined ? null : both(mark)),
+    isPending: (_, marks) => marks === null && !upload.missingIsZero,
   };
 }
 

@@ -6,7 +6,7 @@ import type { Member } from '../../room/events.ts';
 import type { DiscussionStage } from './discussion.ts';
 import type { ClassSettings, Correction, DepartureEvent, EvidenceEvent, TermRecord } from './events.ts';
 import type { Attempting, Beginning, Task } from './homework.ts';
-import type { ColumnId, MarkKind } from './marks.ts';
+import type { ColumnId, MarkKind, Upload } from './marks.ts';
 import type { SeatPlace, Student } from './people.ts';
 import type { Step, StoredStep, HeldScene } from './plan.ts';
 
@@ -103,6 +103,7 @@ export type InternalClassCommand =
   /** Replaces this student's token. */
   | { readonly type: 'rekey'; readonly student: Student; readonly token: string }
   | MarkGame
+  | ChangeUpload
   | { readonly type: 'list'; readonly only: boolean }
   | NextMission
   /** These students have become these members of a room. */
@@ -225,6 +226,10 @@ export interface CountColumn {
   readonly column: ColumnId;
   readonly on: boolean;
 }
+
+export type ChangeUpload =
+  | { readonly type: 'add-upload'; readonly title: string }
+  | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<Upload, 'id'>> };
 
 /** Stores what a finished game has shown. A game is marked only once. */
 export interface MarkGame {

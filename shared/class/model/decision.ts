@@ -77,6 +77,9 @@ export type ClassRefusal =
   | 'too-many-lessons'
   /** The assignment does not exist or was removed. */
   | 'unknown-assignment'
+  | 'unknown-column'
+  | 'column-exists'
+  | 'too-many-columns'
   /** The assignment accepts no new attempts. */
   | 'assignment-closed'
   /** The class has the maximum number of assignments. */

@@ -8,7 +8,7 @@ import type { RoomSettings } from '../../room/settings.ts';
 import type { DiscussionStage, Film, Subject } from './discussion.ts';
 import type { Activity, Evidence, Scope } from './evidence.ts';
 import type { Beginning, Homework } from './homework.ts';
-import type { ColumnId, MarkKind, Meeting, LegacyGrades } from './marks.ts';
+import type { ColumnId, MarkKind, Meeting, LegacyGrades, Upload } from './marks.ts';
 import type { Leftovers, Person, SeatPlace, Student } from './people.ts';
 import type { Plan, StoredStep } from './plan.ts';
 import type { ClassQuestion, KeyedOwn, Posed } from './questions.ts';
@@ -234,4 +234,5 @@ export type EvidenceEvent =
 export type MarkingEvent =
   | { readonly type: 'graded-by'; readonly mark: MarkKind }
   | { readonly type: 'column-counted'; readonly column: ColumnId; readonly on: boolean }
+  | { readonly type: 'upload-set'; readonly upload: Upload }
   | { readonly type: 'marked'; readonly session: string };

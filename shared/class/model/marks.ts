@@ -38,8 +38,31 @@ export interface Marks {
 
 export type MarkPair = Pick<Marks, 'participation' | 'understanding' | 'incomplete'>;
 
-/** A column of the gradebook: `meeting_1`, `meeting_1_continued` or `homework_1`. */
+/** A column of the gradebook: `meeting_1`, `meeting_1_continued`, `homework_1` or `upload_1`. */
 export type ColumnId = string;
+
+export function uploadColumn(number: number): ColumnId {
+  return `upload_${number}`;
+}
+
+/** Removed columns count too. */
+export const MOST_UPLOADS = 100;
+export const LONGEST_COLUMN_TITLE = 60;
+export const HIGHEST_WEIGHT = 100;
+
+export interface UploadSettings {
+  readonly title: string;
+  /** Its weight in the average, where a meeting or a homework has 1. */
+  readonly weight: number;
+  /** Otherwise, a student without a mark has a blank. */
+  readonly missingIsZero: boolean;
+}
+
+/** The heading of a column of uploaded marks. A removed one stays as `gone`, so that its id is never reused. */
+export interface Upload extends UploadSettings {
+  readonly id: ColumnId;
+  readonly gone?: true;
+}
 
 export interface Marking {
   /** The games that count, by session. Games that an earlier release began are missing, and keep their old grades. */
@@ -47,11 +70,16 @@ export interface Marking {
   readonly gradeBy: MarkKind;
   /** The columns that don't count towards the average. */
   readonly leftOut: readonly ColumnId[];
+  readonly uploads?: readonly Upload[];
   /** Increases whenever evidence is stored, so that a page can tell when to fetch the marks again. */
   readonly changes: number;
 }
 
 export const NO_MARKING: Marking = { games: new Map(), gradeBy: 'understanding', leftOut: [], changes: 0 };
+
+export function uploadsIn({ uploads = [] }: Marking): readonly Upload[] {
+  return uploads.filter(({ gone }) => !gone);
+}
 
 export interface Meeting extends Named {
   /** When its first step was taken, in milliseconds since 1970. Null if none was. */

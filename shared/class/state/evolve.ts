@@ -139,6 +139,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
       };
     case 'graded-by':
     case 'column-counted':
+    case 'upload-set':
     case 'marked':
       return { ...state, marking: evolveMarking(state.marking, event) };
     case 'discussion-opened':

@@ -69,6 +69,10 @@ export function evolveMarking(marking: Marking, event: MarkingEvent): Marking {
     const others = marking.leftOut.filter((column) => column !== event.column);
     return { ...marking, leftOut: event.on ? others : [...others, event.column], changes: marking.changes + 1 };
   }
+  if (event.type === 'upload-set') {
+    const byId = new Map([...(marking.uploads ?? []), event.upload].map((one) => [one.id, one]));
+    return { ...marking, uploads: [...byId.values()], changes: marking.changes + 1 };
+  }
   const game = marking.games.get(event.session);
   return game ? { ...marking, games: withEntry(marking.games, event.session, { ...game, marked: true }) } : marking;
 }

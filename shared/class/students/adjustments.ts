@@ -14,6 +14,9 @@ export interface Adjustment extends Readonly<Partial<Record<MarkKind, number>>> 
 
 export type Adjustments = Readonly<Record<ColumnId, Adjustment>>;
 
+/** A student's uploaded marks, from 0 to 100. */
+export type Uploaded = Readonly<Record<ColumnId, number>>;
+
 export const FIELDS = [...MARK_KINDS, 'excused', 'note', 'until'] as const;
 export type Field = (typeof FIELDS)[number];
 
@@ -38,7 +41,7 @@ export interface Holder {
 /** Two records have values for one field that can't both count. An excuse outweighs an override. */
 export interface Clash {
   readonly column: ColumnId;
-  readonly field: MarkKind | 'until';
+  readonly field: MarkKind | 'until' | 'uploaded';
   readonly counts: number | 'excused';
   readonly other: number;
 }
@@ -77,8 +80,21 @@ export function combined(holders: readonly Holder[]): Adjustments {
   return all;
 }
 
+interface Entered {
+  readonly adjustments?: Adjustments;
+  readonly uploaded?: Uploaded;
+}
+
 /** What would stop counting if the second record were merged into the first. */
-export function clashesBetween(first: Adjustments, second: Adjustments): readonly Clash[] {
+export function clashesBetween(first: Entered = {}, second: Entered = {}): readonly Clash[] {
+  const uploads = Object.entries(first.uploaded ?? {}).flatMap(([column, counts]): Clash[] => {
+    const other = second.uploaded?.[column] ?? counts;
+    return other === counts ? [] : [{ column, field: 'uploaded', counts, other }];
+  });
+  return [...adjustmentClashes(first.adjustments, second.adjustments), ...uploads];
+}
+
+function adjustmentClashes(first: Adjustments = {}, second: Adjustments = {}): readonly Clash[] {
   return Object.entries(first).flatMap(([column, one]) => {
     const two = second[column];
     if (two === undefined) return [];

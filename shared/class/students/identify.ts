@@ -64,7 +64,7 @@ function spellingsOf(entry: RosterEntry): Spellings {
 }
 
 /** Two keys without accents or punctuation: the words joined as written, and the words in alphabetical order. */
-function looseKeys(name: string): readonly string[] {
+export function looseKeys(name: string): readonly string[] {
   const words = plainKey(name)
     .replaceAll("'", '')
     .split(/[\s,.·-]+/)
@@ -174,7 +174,7 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
       const target = recordsIn(now).find(({ listed }) => listed?.entry === entry);
       if (target === undefined || (attends(target) && attends(record))) return now;
       // Only the instructor can accept that something which they entered stops counting.
-      if (clashesBetween(target.adjustments, record.adjustments).length > 0) return now;
+      if (clashesBetween(target, record).length > 0) return now;
       const [own] = record.parts;
       const [line] = target.parts;
       const isBlank = isUnused(target) && line.link === undefined;

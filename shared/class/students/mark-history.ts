@@ -9,6 +9,8 @@ const MOST_CHANGES = 20;
 /** Has the fields that were changed. A note's text is left out, so that deleting the note deletes it. */
 export interface MarkChange extends Authorship, Omit<Changes, 'note'> {
   readonly note?: true | null;
+  /** The mark that an upload gave. Null if it removed the mark. */
+  readonly uploaded?: number | null;
   /** What was done to the work behind the computed mark. */
   readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate';
 }

@@ -16,6 +16,7 @@ import {
   type Adjustments,
   type CellEdit,
   type Holder,
+  type Uploaded,
 } from './adjustments.ts';
 import { keysOf, type RosterEntry, type StudentKey } from './roster.ts';
 import { changeBetween, withChange, type MarkChange, type MarkHistory } from './mark-history.ts';
@@ -35,6 +36,7 @@ export interface StoredRecord extends Holder {
   readonly apart?: true | undefined;
   /** The secret in the student's personal link. */
   readonly link?: string | undefined;
+  readonly uploaded?: Uploaded | undefined;
   readonly history?: MarkHistory | undefined;
   /** What is legible of a row that was damaged beyond repair. It stays until the instructor has restored the record. */
   readonly damaged?: string | undefined;
@@ -54,6 +56,8 @@ export interface StudentRecord {
   /** Those of meetings first, and each kind in order of arrival. */
   readonly pseudonyms: readonly string[];
   readonly adjustments: Adjustments;
+  /** Where merged records have a mark in the same column, the first one's counts. */
+  readonly uploaded: Uploaded;
   readonly parts: readonly [own: StoredRecord, ...merged: StoredRecord[]];
 }
 
@@ -78,6 +82,7 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly damaged?: true;
   /** Only in the answer to `records`. A gradebook has them in its cells. */
   readonly adjustments?: Adjustments;
+  readonly uploaded?: Uploaded;
 }
 
 export type RecordCommand =
@@ -128,6 +133,7 @@ function indexOf(register: Register): Index {
       listed: own.entry && key !== undefined ? { entry: own.entry, key } : null,
       pseudonyms: parts.flatMap(({ pseudonyms }) => pseudonyms).sort(byArrival),
       adjustments: combined(parts),
+      uploaded: parts.reduce<Uploaded>((earlier, { uploaded }) => ({ ...uploaded, ...earlier }), {}),
       parts,
     };
   };
@@ -174,7 +180,10 @@ export function dormantIn(register: Register): readonly StudentRecord[] {
 }
 
 export function isUnused(record: StudentRecord): boolean {
-  return record.pseudonyms.length + Object.keys(record.adjustments).length === 0 && !isDamaged(record);
+  return (
+    record.pseudonyms.length + Object.keys({ ...record.adjustments, ...record.uploaded }).length === 0 &&
+    !isDamaged(record)
+  );
 }
 
 export function isDamaged({ parts }: StudentRecord): boolean {

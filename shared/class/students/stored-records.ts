@@ -24,6 +24,13 @@ export function rowsOf({ stored, numbered }: Register): Rows {
   return rows;
 }
 
+const MOST_CHARACTERS = 8 * 1024 * 1024;
+
+/** Records are in no log, so they need a limit of their own. It has room for a note in every cell of a term. */
+export function isFull(register: Register): boolean {
+  return [...rowsOf(register).values()].reduce((sum, { length }) => sum + length, 0) > MOST_CHARACTERS;
+}
+
 export function recordsInRows(rows: Rows): readonly StoredRecord[] {
   return [...rows].flatMap(([row, text]) => (row.startsWith(PREFIX) ? [JSON.parse(text) as StoredRecord] : []));
 }

@@ -62,6 +62,8 @@ const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'deletion-declined',
   'grade-by',
   'count-column',
+  'add-upload',
+  'set-upload',
   'correct-key',
 ] as const);
 

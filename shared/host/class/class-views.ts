@@ -97,7 +97,11 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     assignments: assignmentViews(protocols, state),
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
     ticket: ticketView(outline, state),
-    marking: { gradeBy: state.marking.gradeBy, changes: state.marking.changes },
+    marking: {
+      gradeBy: state.marking.gradeBy,
+      changes: state.marking.changes,
+      ...(state.marking.uploads && { uploads: state.marking.uploads }),
+    },
     keeping,
     warnings: classroom.warnings,
     discussion: deskDiscussion(state),

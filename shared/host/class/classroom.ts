@@ -48,6 +48,7 @@ import { Team } from './team.ts';
 import { OWNER, type Teacher } from '../../class/model/team.ts';
 import { colleagueView } from './colleague-view.ts';
 import { ClassPictures } from './class-pictures.ts';
+import { Uploads } from './uploads.ts';
 
 /** A class as loaded from the store. */
 export type ClassPast = StoredLog & StoredNames;
@@ -60,6 +61,7 @@ export class Classroom implements Running {
   readonly marker: GameMarker;
   readonly names: ClassNames;
   readonly enrolment: Enrolment;
+  readonly uploads: Uploads;
   readonly team: Team;
   readonly pictures: ClassPictures;
   readonly term: TermKeeper;
@@ -93,6 +95,7 @@ export class Classroom implements Running {
     this.#rooms = new RoomsWithPolls(log, this.names, presence, deps);
     this.attempts = new Attempts(log, this.names, this.#rooms, deps);
     this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
+    this.uploads = new Uploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
     this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, deps);

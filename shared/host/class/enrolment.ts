@@ -34,7 +34,7 @@ import {
   type StudentKey,
   type UploadMode,
 } from '../../class/students/roster.ts';
-import { rowsOf } from '../../class/students/stored-records.ts';
+import { isFull } from '../../class/students/stored-records.ts';
 import { MOST_NAMES, sameName } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
@@ -44,8 +44,6 @@ import type { ClassDeps } from './deps.ts';
 import type { Authorship } from '../../class/model/team.ts';
 import { homeworkColumn } from '../../class/marks/gradebook.ts';
 import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
-
-const MOST_CHARACTERS = 8 * 1024 * 1024;
 
 type Edit = (register: Register) => Register;
 
@@ -273,7 +271,7 @@ export class Enrolment {
     author: Authorship,
   ): Promise<Refused | null> {
     const isAdding = cells.some(({ changes }) => Object.values(changes).some((value) => value !== null));
-    if (isAdding && this.#isFull) return refused('log-full');
+    if (isAdding && isFull(this.#names.register)) return refused('log-full');
     // Edits are stored in turn, so a conflict can be ruled out only when this one's turn has come.
     let refusal: Refused | null = null;
     const edit: Edit = (register) => {
@@ -322,12 +320,6 @@ export class Enrolment {
     const late = [...all].filter((who) => people.has(who) || isStudent(decided, who));
     await this.#names.forget([...all]);
     return late.length === 0 ? null : this.#log.record({ type: 'deleted', who: late });
-  }
-
-  /** Notes are in no log, so they need a limit of their own. It has room for a note in every cell of a term. */
-  get #isFull(): boolean {
-    const size = [...rowsOf(this.#names.register).values()].reduce((sum, { length }) => sum + length, 0);
-    return size > MOST_CHARACTERS;
   }
 
   async #merge(from: RecordId, into: RecordId): Promise<Refused | null> {

@@ -322,6 +322,11 @@ describe('in a class', () => {
         const answer = await instructor.request('links', {});
         await guest.request('signIn', { code: instructor.code, link: answer.ok ? (answer.links[0]?.link ?? '') : '' });
       },
+      uploads: (i) =>
+        instructor.request('uploads', {
+          command:
+            i === 0 ? { type: 'add', title: 'Lab', marks: [] } : { type: 'update', column: 'upload_1', marks: [] },
+        }),
       records: async (i) => {
         const adjust = { type: 'adjust', record: 'rs2', columns: ['meeting_1'], adjustment: { note: String(i) } };
         await instructor.request('records', {

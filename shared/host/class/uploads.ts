@@ -1,0 +1,58 @@
+/** Carries out changes to the gradebook's uploaded columns. As with any edit of the records, the log is written first. */
+import { uploadColumn, type ColumnId } from '../../class/model/marks.ts';
+import type { Authorship } from '../../class/model/team.ts';
+import { isFull } from '../../class/students/stored-records.ts';
+import { isStale, withoutColumn, withUpload, type UploadCommand } from '../../class/students/uploaded-marks.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassNames } from './class-names.ts';
+
+export class Uploads {
+  readonly #log: ClassLog;
+  readonly #names: ClassNames;
+
+  constructor(log: ClassLog, names: ClassNames) {
+    this.#log = log;
+    this.#names = names;
+  }
+
+  async run(
+    command: UploadCommand,
+    author: Authorship,
+  ): Promise<{ readonly ok: true; readonly column: ColumnId } | Refused> {
+    const { uploads = [] } = this.#log.decided.marking;
+    const column = command.type === 'add' ? uploadColumn(uploads.length + 1) : command.column;
+    const done = { ok: true, column } as const;
+    if (command.type === 'set') return (await this.#log.record({ ...command, type: 'set-upload' })) ?? done;
+    return (await (command.type === 'drop' ? this.#drop(column) : this.#store(column, command, author))) ?? done;
+  }
+
+  async #drop(column: ColumnId): Promise<Refused | null> {
+    const refusal = await this.#log.record({ type: 'set-upload', column, changes: { gone: true } });
+    if (refusal === null) await this.#names.change((register) => withoutColumn(register, column));
+    return refusal;
+  }
+
+  /** Stores all the marks or none. */
+  async #store(
+    column: ColumnId,
+    command: Extract<UploadCommand, { marks: unknown }>,
+    author: Authorship,
+  ): Promise<Refused | null> {
+    const { marks } = command;
+    if (isFull(this.#names.register)) return refused('log-full');
+    if (isStale(this.#names.register, column, marks)) return refused('changed-meanwhile');
+    let refusal = await this.#log.record(
+      command.type === 'add'
+        ? { type: 'add-upload', title: command.title }
+        : { type: 'set-upload', column, changes: {} },
+    );
+    if (refusal !== null) return refusal;
+    await this.#names.change((register) => {
+      // Other edits may have had their turn during the write.
+      if (isStale(register, column, marks)) refusal = refused('changed-meanwhile');
+      return refusal === null ? withUpload(register, column, marks, author) : register;
+    });
+    return refusal;
+  }
+}

@@ -1,0 +1,42 @@
+import { expect, test } from './fixtures.ts';
+import { besideDesk, instructorAt } from './table/class.ts';
+import { look } from './table/look.ts';
+
+test('lab marks are previewed, uploaded again without losing an override, renamed and removed', async ({ page }) => {
+  const instructor = await instructorAt(page);
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
+  await besideDesk(page, (desk) =>
+    desk.request('roster', { names: ['Ann Wu', 'Bo Lee', 'Cy Oz', 'Di Ma'], only: false }),
+  );
+  await instructor.tab('Marks');
+  await press('Upload marks');
+  const buffer = Buffer.from('Name;Lab /10\nAnn Wu;7,5\nBo Lee;4\nBo Lee;6\nCyrus;9\nDi Ma;11');
+  await page.getByLabel(/^Choose a file/).setInputFiles({ name: 'lab.csv', mimeType: 'text/csv', buffer });
+  await expect(page.getByText('1 student gets a mark. 4 rows are skipped.')).toBeVisible();
+  await look(page, 'upload-preview', 'phone');
+  await press(/^Use this row.*4/);
+  await press(/^Choose the student.*5/);
+  await page.getByLabel(/^Choose the student/).selectOption({ label: 'Cy Oz' });
+  await press('Save 3 marks');
+  await expect(page.getByRole('gridcell')).toHaveText(['75', '60', '90', 'No mark']);
+
+  await press(/^75/);
+  await page.getByLabel(/^Override/).fill('82,5');
+  await press(/^Save$/);
+  await press('Upload again');
+  await page.getByLabel(/^Paste or choose/).fill('Ann Wu\t50%\nDi Ma\t100%');
+  await expect(page.getByText('the override of 82.5 stays')).toBeVisible();
+  await press('Save 2 marks');
+  await expect(page.getByRole('gridcell')).toHaveText([/82.5\s+instead of\s+50/, '60', '90', '100']);
+
+  await press('Column settings');
+  await page.getByLabel('Column name').fill('Paxos lab');
+  await page.getByLabel(/^Weight/).fill('2,5');
+  await press(/^Save$/);
+  await press('Back to the gradebook');
+  await press('Paxos lab weight 2.5');
+  await press('Column settings');
+  await press('Remove column');
+  await page.getByRole('button', { name: /^Yes, delete/ }).press('Enter');
+  await expect(page.getByRole('grid')).toBeHidden();
+});
