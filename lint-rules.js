@@ -143,7 +143,7 @@ const SHARED_LAYERS = {
   replay: ['game', 'judge', 'diagram'],
   course: ['game', 'puzzles'],
   lessons: ['game', 'questions', 'judge', 'room', 'course'],
-  class: ['files', 'game', 'questions', 'puzzles', 'judge', 'room', 'lessons'],
+  class: ['files', 'game', 'questions', 'puzzles', 'judge', 'room', 'course', 'lessons'],
   wire: ['game', 'questions', 'puzzles', 'judge', 'room', 'lessons', 'class'],
   simulation: ['game', 'room', 'questions', 'puzzles', 'class', 'wire'],
   host: ['game', 'questions', 'puzzles', 'judge', 'replay', 'room', 'lessons', 'class', 'wire'],

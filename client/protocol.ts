@@ -1,6 +1,7 @@
 /** What a protocol supplies to the page, and how the router hands that down. docs/adding-a-protocol.md is the guide. */
-import { getContext, setContext, type Component } from 'svelte';
+import { getContext, setContext, type Component, type Snippet } from 'svelte';
 import type { Slide } from '../shared/class/model/plan.ts';
+import type { WorkshopId } from '../shared/course/course.ts';
 import type { FullProtocol, Erasable } from '../shared/full-protocol.ts';
 import type { Move } from '../shared/game/commands.ts';
 import type { Outline } from '../shared/game/outline.ts';
@@ -37,6 +38,18 @@ interface TableParts<View extends PlayerView = PlayerView, Command extends Move 
   readonly mistakes?: (log: Log) => readonly string[];
 }
 
+export interface WorkshopProps {
+  readonly id: WorkshopId;
+  /** Makes it part of a worksheet's page, apart from this browser's progress in the course. */
+  readonly homework?: {
+    /** Says whose draft to restore. */
+    readonly owner: string;
+    readonly onsolved: (design: string) => void;
+    /** The control that leaves the workshop. */
+    readonly leave: Snippet;
+  };
+}
+
 interface PageParts<V = Verdict, R = Referee, Settings = object> {
   /** Without these two, a game gets a plain diagram, replay and ending. */
   readonly diagram?: DiagramPart;
@@ -51,6 +64,8 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> {
   readonly presenter?: Presenter;
   /** For a protocol with `puzzles`. */
   readonly puzzleKit?: Kit;
+  /** For a protocol with a `workshop`. It loads when it is shown. */
+  readonly workshopScreen?: () => Promise<{ readonly default: Component<WorkshopProps> }>;
   /** This and `slide` are for a protocol with `teaching`. */
   readonly dashboard?: DashboardPart;
   /** The picture on a slide of the briefing, after `beat` moves of its story. */

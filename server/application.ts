@@ -29,6 +29,7 @@ import { createSockets } from './socket/socket-server.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
 import type { Protocols } from '../shared/full-protocol.ts';
 import { requestSchemas } from '../shared/wire/schemas.ts';
+import { DesignChecks, type JudgeDesign } from './judge/design-checks.ts';
 
 export interface ApplicationOptions {
   readonly protocols: Protocols;
@@ -43,6 +44,7 @@ export interface ApplicationOptions {
   readonly wireVersion?: number;
   readonly store: Store;
   readonly judge: JudgeGame;
+  readonly judgeDesign: JudgeDesign;
   readonly log: Logger;
   readonly clock?: Clock;
   /** Milliseconds since 1970. */
@@ -125,6 +127,7 @@ export function createApplication(options: ApplicationOptions): Application {
     elsewhere,
     handlers: HANDLERS,
     schemas: requestSchemas(protocols),
+    designs: new DesignChecks(options.judgeDesign),
     rooms,
     classes,
     classPassword,

@@ -6,7 +6,7 @@ import { lanAddresses, listensEverywhere } from './system/network-addresses.ts';
 import { packageRoot } from './system/package-root.ts';
 import { createApplication } from './application.ts';
 import { wallTime } from './system/system-clock.ts';
-import { judgeInThread } from './judge/judge-in-thread.ts';
+import { judgeDesignsInThread, judgeInThread } from './judge/judge-in-thread.ts';
 import { sharedGuessCounter } from './limits/shared-guess-counter.ts';
 import { configFrom, type Config } from './config.ts';
 import { memoryStore } from '../shared/host/base/memory-store.ts';
@@ -52,6 +52,7 @@ const { http, close } = createApplication({
   config,
   store: await openStore(config, log),
   judge: judgeInThread(),
+  judgeDesign: judgeDesignsInThread(),
   shared: config.database !== null,
   sharedCounter: config.database === null ? null : sharedGuessCounter(config.database, config.limits),
   log,

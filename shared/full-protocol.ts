@@ -9,7 +9,7 @@ import type { Protocol } from './game/protocol.ts';
 import { networkSchemas } from './game/schemas.ts';
 import type { LessonFiles, Lessons } from './lessons/part.ts';
 import { lessonId } from './lessons/schema.ts';
-import type { Model } from './puzzles/part.ts';
+import type { Model, Workshop } from './puzzles/part.ts';
 import type { Questions } from './questions/part.ts';
 import type { DealtNight, Forking, Hosting, HostingDefinition } from './room/hosting.ts';
 import { settingSchemas, withFirstNight } from './room/settings-schema.ts';
@@ -24,6 +24,7 @@ export interface FullProtocol extends Protocol {
   readonly lessonFiles?: LessonFiles;
   readonly questions?: Questions;
   readonly puzzles?: Model;
+  readonly workshop?: Workshop;
   /** Without it, a class can't play this protocol. */
   readonly teaching?: Teaching;
 }

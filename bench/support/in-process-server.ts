@@ -3,6 +3,8 @@
  * is still encoded as JSON and decoded again.
  */
 import { EventEmitter } from 'node:events';
+import { DesignChecks } from '../../server/judge/design-checks.ts';
+import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { DiskBudget } from '../../server/limits/disk-budget.ts';
@@ -147,6 +149,7 @@ export class InProcessServer {
       lan: () => [],
     });
     const deps: SessionDeps = {
+      designs: new DesignChecks(judgeDesignsInThread()),
       ...{ ...both, rooms: host.rooms, classes: host.classes, verdicts: host.verdicts },
       handlers: HANDLERS,
       schemas: requestSchemas(PROTOCOLS),

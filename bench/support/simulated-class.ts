@@ -8,6 +8,7 @@ import { isTeachable } from '../../shared/class/protocol.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
+import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
 import { PLANS, type StepKind } from '../../shared/class/model/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
@@ -68,6 +69,7 @@ async function startServer(seed: string) {
       page: '/nowhere',
       config: configFrom({ HOST: '127.0.0.1' }, '/'),
       store,
+      judgeDesign: judgeDesignsInThread(),
       judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
       log: pino({ level: 'error' }, { write }),
       clock,

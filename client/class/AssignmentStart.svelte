@@ -7,7 +7,7 @@
   import { m } from '../i18n/generated/messages.js';
   import LessonIntro from '../lessons/LessonIntro.svelte';
   import RoleChoice from '../lessons/RoleChoice.svelte';
-  import { homeworkTitle, homeworkWords } from '../words/homework.ts';
+  import { homeworkTitle, homeworkWords, taskRules } from '../words/homework.ts';
   import { recallAttempt, recallName, recallPerson, formatCode } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { beginAttempt, beginWorksheet } from '../net/student-requests.ts';
@@ -177,7 +177,7 @@
           {#if !card.leftOut}<li class="item-line"><Icon name="slip" />{m.assignment_marked()}</li>{/if}
         {:else}
           <li class="item-line">
-            <Icon name="eye" />{card.task.kind === 'questions' ? m.homework_questions_how() : m.homework_puzzles_how()}
+            <Icon name="eye" />{taskRules(card.task)}
           </li>
           <li class="item-line"><Icon name="back" />{m.homework_continue()}</li>
         {/if}

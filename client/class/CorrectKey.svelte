@@ -1,5 +1,6 @@
 <script lang="ts">
   import { correctedOptions } from '../../shared/class/state/answer-keys.ts';
+  import type { Scope } from '../../shared/class/model/evidence.ts';
   import { rightOptions, type KeyedOwn } from '../../shared/class/model/questions.ts';
   import { pickedAmong } from '../../shared/class/questions/ticket-contents.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
@@ -8,14 +9,14 @@
   import { m } from '../i18n/generated/messages.js';
   import { refusalWords } from '../words/refusals.ts';
 
-  /** Lets the instructor correct the key of their own question in a meeting's exit ticket. */
+  /** Lets the instructor correct the key of their own question in an exit ticket or homework. */
   interface Props {
-    meeting: number;
+    scope: Scope;
     index: number;
     question: KeyedOwn;
     model: Pick<ClassModel, 'teach' | 'request' | 'view' | 'may'>;
   }
-  let { meeting, index, question, model }: Props = $props();
+  let { scope, index, question, model }: Props = $props();
 
   const uid = $props.id();
   let picked = $state<string | null>(null);
@@ -28,7 +29,7 @@
   const isChanged = $derived(after.join() !== before.join());
 
   const marks = new Fetched(
-    () => model.request('marks', { scope: { meeting } }),
+    () => model.request('marks', { scope }),
     () => (isChanged && model.view?.role === 'instructor' ? model.view.marking.changes : null),
     { pause: () => 1000 },
   );
@@ -45,7 +46,7 @@
 
   async function correct(): Promise<void> {
     if (!isChanged) return;
-    const correction = { meeting, question: index, key, ...(keep && { keep }), seen: before };
+    const correction = { ...scope, question: index, key, ...(keep && { keep }), seen: before };
     outcome = (await model.teach({ type: 'correct-key', ...correction })) ?? 'done';
   }
 </script>

@@ -9,12 +9,12 @@
   import OptionStamps from '../questions/OptionStamps.svelte';
   import { questionSummary } from '../questions/words.ts';
 
-  /** How the class has answered the instructor's questions in the ticket. Keys are folded away from passing students. */
+  /** How the class has answered the instructor's questions in a ticket or homework. Keys are folded away from passing students. */
   let {
     ticket,
-    meeting,
+    scope,
     model,
-  }: { ticket: Pick<TicketView, 'own' | 'fixed'> } & Pick<ComponentProps<typeof CorrectKey>, 'meeting' | 'model'> =
+  }: { ticket: Pick<TicketView, 'own' | 'fixed'> } & Pick<ComponentProps<typeof CorrectKey>, 'scope' | 'model'> =
     $props();
 
   const protocols = offeredProtocols();
@@ -34,7 +34,7 @@
         <OptionStamps {question} key={question.key} alsoRight={question.alsoRight}>
           {#snippet below(id)}<p class="muted small">{m.own_question_picked({ count: tally[id] ?? 0 })}</p>{/snippet}
         </OptionStamps>
-        {#if ticket.fixed}<CorrectKey {meeting} index={i} {question} {model} />{/if}
+        {#if ticket.fixed}<CorrectKey {scope} index={i} {question} {model} />{/if}
       </details>
     {/each}
   </section>

@@ -48,15 +48,20 @@
 
 <li class="stack-2">
   <h3 class="heading-4 breaks">{columnWords(column)} <span class="small muted">{columnDetail(column)}</span></h3>
-  {#if column.leftOut || ('unmarked' in column && !('open' in column))}<p class="muted small">
+  {#if column.sealed}<p class="muted small">{m.homework_sealed()}</p>
+  {:else if column.leftOut || ('unmarked' in column && !('open' in column))}<p class="muted small">
       {m.own_term_left_out()}
     </p>{/if}
-  <dl>
-    {#each cells as cell (cell.kind)}
-      <dt class:muted={cell.kind !== book.gradeBy}>{'uploaded' in column ? m.upload_mark() : markWords(cell.kind)}</dt>
-      <dd><b>{cell.grade}</b> <span class="muted small">{stateWords(cell)}</span></dd>
-    {/each}
-  </dl>
+  {#if !column.sealed}
+    <dl>
+      {#each cells as cell (cell.kind)}
+        <dt class:muted={cell.kind !== book.gradeBy}>
+          {'uploaded' in column ? m.upload_mark() : markWords(cell.kind)}
+        </dt>
+        <dd><b>{cell.grade}</b> <span class="muted small">{stateWords(cell)}</span></dd>
+      {/each}
+    </dl>
+  {/if}
   {#if 'meeting' in column && column.meeting in view.corrections && row.marks[index]}
     <p class="note">{m.marks_key_corrected()}</p>
   {/if}

@@ -40,7 +40,7 @@
   }
 
   function pick(question: string, option: string): void {
-    if (picked?.question === question) return;
+    if (picked?.question === question || current?.answer !== null) return;
     picked = { question, option };
     void run({ type: 'pick', question, option });
   }
@@ -81,7 +81,10 @@
   {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
   {#if answered >= size}
     <div class="card stack-2 pad-4">
-      <p class="bold">{m.quiz_done()} {m.practice_score({ right, count: answered })}</p>
+      <p class="bold">
+        {m.quiz_done()}
+        {right === null ? m.homework_sealed() : m.practice_score({ right, count: answered })}
+      </p>
       {@render children?.()}
     </div>
   {:else if current === null ? refusal !== null : current.answer !== null}

@@ -1,24 +1,30 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { Task } from '../../shared/class/model/homework.ts';
+  import { protocolOfItem } from '../../shared/class/course-work.ts';
+  import { contentsOf, type Task } from '../../shared/class/model/homework.ts';
   import type { WorksheetCommand } from '../../shared/class/model/commands.ts';
   import type { WorksheetView } from '../../shared/class/questions/worksheets.ts';
-  import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
+  import { itemWith } from '../../shared/course/course.ts';
+  import { roleInLesson } from '../../shared/course/lesson-outlines.ts';
+  import { goToRoom } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { Connection } from '../net/connection.svelte.ts';
   import { rememberPerson } from '../net/credentials.ts';
   import { openSocket } from '../net/open-socket.ts';
   import { withRetry, type Refusal } from '../net/retry-when-busy.ts';
+  import { beginAttempt } from '../net/student-requests.ts';
   import Icon from '../parts/Icon.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import { puzzleTitle } from '../words/by-id.ts';
+  import { itemKind, itemTitle } from '../words/course.ts';
   import { refusalWords } from '../words/refusals.ts';
+  import DesignTask from './DesignTask.svelte';
   import PuzzleTask from './PuzzleTask.svelte';
   import Quiz from './Quiz.svelte';
 
-  /** One person's homework of questions or puzzles. A different token creates a new component. */
+  /** One person's homework of questions, puzzles or parts of the course. A different token creates a new component. */
   interface Props {
     code: string;
     assignment: number;
@@ -38,7 +44,12 @@
   let sheet = $state.raw<WorksheetView | null>(null);
   let trouble = $state.raw<Refusal | null>(null);
   let wasClosed = $state(false);
-  let puzzle = $state<PuzzleId | null>(null);
+  /** The id of the puzzle or workshop task on screen. */
+  let opened = $state<string | null>(null);
+  let isInExam = $state(false);
+  let isBeginning = $state(false);
+
+  const { items } = $derived(contentsOf(task));
 
   async function send(command?: WorksheetCommand): Promise<Refusal | null> {
     const request = { code, assignment, token, ...(command && { command }) };
@@ -57,7 +68,42 @@
     trouble = await send();
   }
   void load();
+
+  /** A lesson is played in a room of its own, whose ending leads back here. */
+  async function open(id: string): Promise<void> {
+    const item = itemWith(id);
+    if (item?.kind !== 'lesson') opened = id;
+    else if (!isBeginning) {
+      isBeginning = true;
+      const reply = await beginAttempt({
+        code,
+        assignment,
+        role: roleInLesson(item.id),
+        worksheet: { token, lesson: id },
+      });
+      isBeginning = false;
+      if (reply.ok) await goToRoom(reply.code);
+      else trouble = reply;
+    }
+  }
 </script>
+
+{#snippet leave()}
+  <button class="button" onclick={() => ([opened, isInExam] = [null, false])}>
+    {task.kind === 'puzzles' ? m.homework_all_puzzles() : m.homework_all_items()}
+  </button>
+{/snippet}
+
+{#snippet row(name: string, kind: string, isDone: boolean, onclick: () => void)}
+  <li class="line-2">
+    <button class="button" aria-disabled={isBeginning} {onclick}>{name}</button>
+    {#if isDone}
+      <span class="chip soft-good">
+        <Icon name="check" />{task.kind === 'puzzles' ? m.homework_is_solved() : m.homework_finished()}
+      </span>
+    {:else if task.kind === 'course'}<span class="small muted">{kind}</span>{/if}
+  </li>
+{/snippet}
 
 {#if wasClosed}
   <RoomNote heading={m.worksheet_closed()} words={m.worksheet_closed_words()}>
@@ -69,37 +115,60 @@
   </RoomNote>
 {:else if sheet === null}
   <p class="muted waiting-note" role="status">{m.assignment_looking()}</p>
-{:else if puzzle !== null}
-  {@const id = puzzle}
+{:else if opened !== null}
+  {@const item = itemWith(opened)}
+  {@const id = opened}
   {@const solved = sheet.solved.includes(id)}
-  <WithProtocol of={{ protocol: protocolOfPuzzle(protocols, id).outline.id }} full>
-    {#snippet children({ puzzleKit: kit })}{#if kit !== undefined}
-        <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send}>
-          {#snippet leave()}<button class="button" onclick={() => (puzzle = null)}>
-              {m.homework_all_puzzles()}
-            </button>{/snippet}
-        </PuzzleTask>{/if}{/snippet}
+  {@const owner = protocolOfItem(protocols, id)}
+  <WithProtocol of={owner ? { protocol: owner.outline.id } : {}} full>
+    {#snippet children({ puzzleKit: kit })}
+      {#if item?.kind === 'workshop'}
+        <!-- A draft outlives the tab, so its key has too little of the token to open the worksheet. -->
+        <DesignTask {item} owner={token.slice(0, 6)} {solved} {send} {leave} />
+      {:else if kit !== undefined}
+        <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send} {leave} />
+      {/if}
+    {/snippet}
   </WithProtocol>
 {:else}
   {@const { quiz, solved } = sheet}
   <div class="sheet page-body stack-3">
     <h1 class="eyebrow breaks">{title}</h1>
-    {#if quiz !== null}
+    {#if quiz !== null && (isInExam || items.length === 0)}
       <Quiz {quiz} {send}><p>{m.assignment_told()}</p></Quiz>
-    {:else if task.kind === 'puzzles'}
-      <p class="large" role="status">{m.homework_solved({ count: solved.length, all: task.puzzles.length })}</p>
+    {:else}
+      {@const isExamDone = quiz !== null && quiz.answered === quiz.size}
+      {@const counts = { count: solved.length + Number(isExamDone), all: items.length + Number(quiz !== null) }}
+      <p class="large" role="status">
+        {task.kind === 'puzzles' ? m.homework_solved(counts) : m.homework_items_done(counts)}
+      </p>
+      {#if trouble !== null}<p class="fault-text" role="alert">{refusalWords(trouble)}</p>{/if}
       <ul class="stack-2">
-        {#each task.puzzles as id (id)}
-          <li class="line-2">
-            <button class="button" onclick={() => (puzzle = id)}>{puzzleTitle(id)}</button>
-            {#if solved.includes(id)}<span class="chip soft-good">
-                <Icon name="check" />{m.homework_is_solved()}
-              </span>{/if}
-          </li>
+        {#each items as id (id)}
+          {@const item = itemWith(id)}
+          {@render row(
+            item ? itemTitle(item) : puzzleTitle(id),
+            item ? itemKind(item) : '',
+            solved.includes(id),
+            () => void open(id),
+          )}
         {/each}
+        {#if quiz !== null}
+          {@render row(
+            m.course_item_exam(),
+            m.homework_questions({ count: quiz.size }),
+            isExamDone,
+            () => (isInExam = true),
+          )}
+        {/if}
       </ul>
+      {#if task.kind === 'course'}<p class="small muted">{m.homework_course_how()}</p>{/if}
     {/if}
-    <p><button class="button plain" onclick={onleave}>{m.assignment_to()}</button></p>
+    <p>
+      {#if isInExam}{@render leave()}{:else}<button class="button plain" onclick={onleave}>
+          {m.assignment_to()}
+        </button>{/if}
+    </p>
   </div>
 {/if}
 

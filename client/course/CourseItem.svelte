@@ -9,7 +9,7 @@
   import Icon from '../parts/Icon.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import Stars from '../puzzles/Stars.svelte';
-  import { itemTitle } from '../words/course.ts';
+  import { itemKind, itemTitle } from '../words/course.ts';
   import { roleWords } from '../words/lessons.ts';
 
   /** One item on the course page. Core items are stops on a rail, and the story's scenes branch off it. */
@@ -18,13 +18,7 @@
   const protocols = offeredProtocols();
   const { cast, table } = $derived(protocolIn(protocols, protocolOfLesson(item.id)));
 
-  const KINDS = {
-    lesson: { icon: 'letters', name: m.course_kind_lesson },
-    puzzle: { icon: 'duel', name: m.course_kind_puzzle },
-    page: { icon: 'notes', name: m.course_kind_page },
-    workshop: { icon: 'attack', name: m.course_kind_challenge },
-    sandbox: { icon: 'fork', name: m.course_kind_sandbox },
-  } as const;
+  const ICONS = { lesson: 'letters', puzzle: 'duel', page: 'notes', workshop: 'attack', sandbox: 'fork' } as const;
 
   /** Counts from 1. It is 0 for any other item. */
   const scene = $derived(STORY.indexOf(item) + 1);
@@ -46,7 +40,7 @@
   id={item.id}
   tabindex="-1"
 >
-  <span class="stop"><Icon name={done ? 'check' : item === FINALE ? 'attack' : KINDS[item.kind].icon} /></span>
+  <span class="stop"><Icon name={done ? 'check' : item === FINALE ? 'attack' : ICONS[item.kind]} /></span>
   <div class="about">
     {#if scene > 0}<p class="small bold">{m.course_scene({ number: scene })}</p>{/if}
     <h4><a href={addressOf(item)}>{itemTitle(item)}</a></h4>
@@ -55,7 +49,7 @@
     <p class="facts muted small line-0">
       {#if isNext}<span class="chip">{m.lessons_next()}</span>{/if}
       {#if done}<span class="hidden">{m.lesson_done()}</span>{/if}
-      {#if scene > 0}<span>{m.course_optional()}</span>{:else if !item.core}<span>{KINDS[item.kind].name()}</span>{/if}
+      {#if scene > 0}<span>{m.course_optional()}</span>{:else if !item.core}<span>{itemKind(item)}</span>{/if}
       {#if !done}<span>{m.lesson_minutes({ minutes: item.minutes })}</span>{/if}
       {#if item.kind === 'lesson'}<span>{roleWords(roleInLesson(item.id), cast)}</span>{/if}
       {#if climbed !== null}

@@ -38,9 +38,9 @@ export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Pr
     once((connection) => connection.request('attempt', { ...wish, token }), openSocket(code, true)),
   );
   if (!reply.ok) return reply;
-  if (wish.as === undefined) keep(reply, withoutNumber(name));
+  if (wish.name !== undefined) keep(reply, withoutNumber(name));
   else rememberPlace(reply);
-  rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
+  if (wish.worksheet === undefined) rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
   rememberAttempt(code, assignment, reply.code);
   rememberHome(reply.code, code);
   return reply;

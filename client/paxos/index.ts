@@ -19,6 +19,7 @@ export default definePage(paxos, table, {
   slide,
   presenter,
   puzzleKit,
+  workshopScreen: () => import('./workshop/Workshop.svelte'),
   state,
   ending,
   settingsFields,

@@ -1,10 +1,18 @@
 /** An instructor's question while it is being written. The plan's schema refuses it until it has no faults. */
+import * as v from 'valibot';
 import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/model/questions.ts';
+import { StoredDraft } from '../browser/stored-draft.svelte.ts';
 import { m } from '../i18n/generated/messages.js';
 
 const NO_ANSWER = -1;
 
 export const BLANK_QUESTION: OwnQuestion = { text: '', options: ['', ''], answer: NO_ANSWER };
+
+const DRAFTS = v.array(v.object({ text: v.string(), options: v.array(v.string()), answer: v.number() }));
+
+/** The questions of a homework that hasn't been assigned yet. Closing its form loses nothing. */
+export const homeworkDraft = (code: string): StoredDraft<readonly OwnQuestion[]> =>
+  new StoredDraft(`homework-draft/${code}`, (value) => v.is(DRAFTS, value));
 
 /** The right answer stays with its option. If that is removed, none is marked. */
 export function withoutOption(question: OwnQuestion, index: number): OwnQuestion {

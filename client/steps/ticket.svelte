@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { OwnQuestion } from '../../shared/class/model/questions.ts';
+  import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/model/questions.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import OwnResults from '../class/OwnResults.svelte';
@@ -7,7 +7,7 @@
   import { formatMinutes } from '../class/step-times.ts';
   import Diagnosis from '../dashboard/term/Diagnosis.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import TicketQuestions from '../questions/TicketQuestions.svelte';
+  import QuestionList from '../questions/QuestionList.svelte';
   import { firstLine } from '../words/first-line.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
 
@@ -36,7 +36,7 @@
 
 {#snippet ticketResults(model: ClassModel, view: DeskView)}
   <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
-  <OwnResults ticket={view.ticket} meeting={view.meeting} {model} />
+  <OwnResults ticket={view.ticket} scope={{ meeting: view.meeting }} {model} />
 {/snippet}
 
 {#snippet projector({ view: { ticket }, protocol, left }: Omit<ProjectorProps<'ticket'>, 'step'>)}
@@ -61,11 +61,13 @@
 {/snippet}
 
 {#snippet editor({ view, step, checked, onchange }: EditorProps<'ticket'>)}
-  <TicketQuestions
+  {@const { fixed } = view.ticket}
+  <p class={fixed ? 'bold' : 'muted small'}>{fixed ? m.own_question_ticket_fixed() : m.own_question_ticket_hint()}</p>
+  <QuestionList
     questions={step.questions ?? []}
     of={view.settings.room}
     {checked}
-    fixed={view.ticket.fixed}
+    most={QUESTION_LIMITS.inTicket}
     onchange={(questions: readonly OwnQuestion[]) => onchange({ ...step, questions })}
   />
 {/snippet}

@@ -29,6 +29,18 @@ const PAGE_TITLES = {
   'side-by-side': m.course_item_side_by_side,
 };
 
+const KIND_NAMES = {
+  lesson: m.course_kind_lesson,
+  puzzle: m.course_kind_puzzle,
+  page: m.course_kind_page,
+  workshop: m.course_kind_challenge,
+  sandbox: m.course_kind_sandbox,
+};
+
+export function itemKind({ kind }: Item): string {
+  return KIND_NAMES[kind]();
+}
+
 export function itemTitle(item: Item): string {
   if (item.kind === 'lesson') return localized(outlineOf(item.id).title);
   return item.kind === 'puzzle' ? puzzleTitle(item.id) : PAGE_TITLES[item.id]();

@@ -1,13 +1,26 @@
 /** Names an assignment. */
 import type { Task } from '../../shared/class/model/homework.ts';
+import { CHAPTERS } from '../../shared/course/course.ts';
 import type { OpenHomework } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';
+import { chapterTitle } from './course.ts';
 import { localized } from './lesson-texts.ts';
 
 export function taskWords(task: Task): string {
-  return task.kind === 'questions'
-    ? m.homework_questions({ count: task.count })
-    : m.homework_puzzles({ count: task.puzzles.length });
+  if (task.kind === 'puzzles') return m.homework_puzzles({ count: task.puzzles.length });
+  if (task.kind !== 'course') return m.homework_questions({ count: task.count });
+  const chapters = CHAPTERS.filter(({ items }) => items.some(({ id }) => task.items.includes(id)));
+  if (chapters.length > 1) return m.homework_chapters({ count: chapters.length });
+  return chapters[0] === undefined ? m.course_item_exam() : chapterTitle(chapters[0]);
+}
+
+/** How it is done and marked, for a student who is about to begin. */
+export function taskRules(task: Task): string {
+  if (task.kind === 'own')
+    return task.sealed ? `${m.quiz_first_counts()} ${m.homework_sealed()}` : m.homework_own_how();
+  return { questions: m.homework_questions_how, puzzles: m.homework_puzzles_how, course: m.homework_course_how }[
+    task.kind
+  ]();
 }
 
 /** What is assigned, regardless of the instructor's title. */

@@ -1,12 +1,27 @@
-/** Judges games in a worker thread, so that a long game delays no player. */
+/** Judges games and designs in worker threads, so that a long game or search delays no player. */
 import { Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import type { JudgeGame } from '../../shared/host/base/judge-game.ts';
 import { channelTo } from '../system/thread-channel.ts';
+import type { JudgeDesign } from './design-checks.ts';
 import type { JudgeThread } from './judge-thread.ts';
 
-/** The thread starts with the first game, and again after a crash. It ends with the process. */
 export function judgeInThread(): JudgeGame {
+  const thread = lazyThread();
+  return (text) =>
+    thread()
+      .judgeGame(text)
+      .catch(() => null);
+}
+
+/** Designs have a thread of their own, so that no verdict waits for a search. */
+export function judgeDesignsInThread(): JudgeDesign {
+  const thread = lazyThread();
+  return (item, design) => thread().judgeDesign(item, design);
+}
+
+/** The thread starts with the first call, and again after a crash. It ends with the process. */
+function lazyThread(): () => BirpcReturn<JudgeThread> {
   let thread: BirpcReturn<JudgeThread> | null = null;
 
   function start(): BirpcReturn<JudgeThread> {
@@ -18,8 +33,8 @@ export function judgeInThread(): JudgeGame {
     return calls;
   }
 
-  return (text) => {
+  return () => {
     if (thread === null || thread.$closed) thread = start();
-    return thread.judgeGame(text).catch(() => null);
+    return thread;
   };
 }

@@ -1,10 +1,15 @@
-/** The worker thread that judges games. judge-in-thread.ts starts and calls it. */
+/** The worker thread that judges games and designs. judge-in-thread.ts starts and calls it. */
 import { parentPort } from 'node:worker_threads';
+import { protocolOfItem } from '../../shared/class/course-work.ts';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 
-const FUNCTIONS = { judgeGame: (text: string) => judgeGame(PROTOCOLS, text) };
+const FUNCTIONS = {
+  judgeGame: (text: string) => judgeGame(PROTOCOLS, text),
+  judgeDesign: (item: string, design: string) =>
+    protocolOfItem(PROTOCOLS, item)?.workshop?.passes(item, design) === true,
+};
 export type JudgeThread = typeof FUNCTIONS;
 if (parentPort !== null) createBirpc(FUNCTIONS, channelTo(parentPort));

@@ -18,6 +18,7 @@ import { classSubscriber, isTooOld, RoomSocket, canTakeMore, type Socket } from 
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
 import type { Deputy } from '../../shared/host/room/room-view.ts';
 import type { Authorship, TeacherId } from '../../shared/class/model/team.ts';
+import type { DesignChecks } from '../judge/design-checks.ts';
 import { checkAccess } from './access.ts';
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
@@ -53,6 +54,7 @@ export type Handlers = {
 export interface SessionDeps extends SocketDeps {
   readonly handlers: Handlers;
   readonly schemas: RequestSchemas;
+  readonly designs: DesignChecks;
 }
 
 export interface ClassPlace {

@@ -86,7 +86,7 @@ export function withShelf(state: ClassState, scope: Scope, shelf: Shelf): ClassS
   // Homework keeps its place in the state, and so its order.
   const work = 'meeting' in scope ? all.work : new Map([...own].map(([who, one]) => [who, all.work.get(who) ?? one]));
   const whole = { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), work), quizzes: all.quizzes };
-  return 'meeting' in scope ? withCurrentKeys(whole, scope.meeting) : whole;
+  return 'meeting' in scope ? withCurrentKeys(whole, scope) : whole;
 }
 
 /** Drops what nothing reads any more: past meetings' votes, closed rooms' missions, and deleted students' questions. */
@@ -112,7 +112,9 @@ function isFinal(
 ): boolean {
   if (work.evidence.length === 0) return false;
   const assignment = assignmentIn(state, scope.assignment);
-  if (assignment === null || !('task' in assignment) || assignment.task.kind !== 'questions') return true;
+  if (assignment === null || !('task' in assignment)) return true;
+  // An instructor's key can be corrected, and an exam is only part of its worksheet.
+  if (assignment.task.kind !== 'questions') return false;
   return summaryOf(protocols, state, scope, who, work).answered >= assignment.task.count;
 }
 

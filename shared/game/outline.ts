@@ -38,6 +38,9 @@ export interface Outline {
    * an older page can't show a puzzle that it doesn't know.
    */
   readonly classPuzzles?: readonly string[];
+  /** The ids in the course of its workshop's tasks, and of its exam. Homework can include them. */
+  readonly workshops?: readonly string[];
+  readonly exam?: string;
   /** The lengths of its prepared class plans, in minutes. */
   readonly classLengths?: readonly number[];
 }

@@ -6,6 +6,7 @@ import { hosted } from './hosted.ts';
 import { lessonFiles } from './lessons/files/check.ts';
 import { lessons } from './lessons/lessons.ts';
 import { puzzles } from './puzzles/model.ts';
+import { workshop } from './puzzles/workshop.ts';
 import { questions } from './questions/generate.ts';
 
 export const paxos = defineFullProtocol(hosted, {
@@ -15,4 +16,5 @@ export const paxos = defineFullProtocol(hosted, {
   teaching: withTurns(teaching),
   questions,
   puzzles,
+  workshop,
 });

@@ -41,6 +41,8 @@ export const outline = {
     'reused-number',
     'unraised-promise',
   ],
+  workshops: ['workshop', 'one-acceptance', 'never-raise', 'trust-first'],
+  exam: 'exam',
   classPuzzles: [
     'accept-everything',
     'first-order-wins',

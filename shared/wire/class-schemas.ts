@@ -1,11 +1,12 @@
 /** Schemas for the commands of a class's instructor and students. */
 import * as v from 'valibot';
+import { solvableItems } from '../class/course-work.ts';
 import { HELD_SCENES } from '../class/model/plan.ts';
 import { number, numberOrNone, seat } from '../game/schemas.ts';
 import { customLessonIn } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { lessonId, LONGEST_TITLE } from '../lessons/schema.ts';
-import { allClassPuzzles } from '../puzzles/puzzles.ts';
+import { allClassPuzzles, allPuzzles } from '../puzzles/puzzles.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 import { protocolId, roomSettings } from '../room/settings-schema.ts';
 import { allConcepts } from '../questions/concepts.ts';
@@ -16,6 +17,8 @@ import { STAGES } from '../class/model/discussion.ts';
 import { planSteps } from '../class/steps/table.ts';
 import type { ClassSettings } from '../class/model/events.ts';
 import type { SeatPlace } from '../class/model/people.ts';
+import { QUESTION_LIMITS } from '../class/model/questions.ts';
+import { ownQuestion } from '../class/steps/step-rules.ts';
 import { column, moment, record, student } from './student-schemas.ts';
 import type { Protocols } from '../full-protocol.ts';
 
@@ -26,13 +29,14 @@ const rawTitle = v.pipe(
   v.string(),
 );
 
-/** A list of different items, with at least one. */
-const choiceOf = <Item extends string>(items: readonly Item[]) =>
+/** A list of different items. */
+const subsetOf = <Item extends string>(items: readonly Item[]) =>
   v.pipe(
     v.array(v.picklist(items)),
-    v.minLength(1),
     v.check((chosen) => new Set(chosen).size === chosen.length),
   );
+
+const choiceOf = <Item extends string>(items: readonly Item[]) => v.pipe(subsetOf(items), v.minLength(1));
 
 const assignmentTerms = {
   title: v.nullable(rawTitle),
@@ -43,6 +47,14 @@ const assignmentTerms = {
 };
 
 const shortId = v.pipe(v.string(), v.maxLength(60));
+
+const correction = {
+  type: v.literal('correct-key'),
+  question: numberOrNone,
+  key: shortId,
+  keep: v.exactOptional(v.boolean()),
+  seen: v.exactOptional(v.pipe(v.array(shortId), v.maxLength(20), v.readonly())),
+};
 
 /** `code` validates the code of a room. */
 export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown, string>) {
@@ -66,6 +78,19 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
       count: v.pipe(number, v.maxValue(MOST_SET_QUESTIONS)),
     }),
     v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(allClassPuzzles(protocols)) }),
+    v.strictObject({
+      kind: v.literal('own'),
+      questions: v.pipe(v.array(ownQuestion(protocols)), v.minLength(1), v.maxLength(QUESTION_LIMITS.inHomework)),
+      sealed: v.boolean(),
+    }),
+    v.pipe(
+      v.strictObject({
+        kind: v.literal('course'),
+        items: subsetOf(solvableItems(protocols)),
+        concepts: subsetOf(allConcepts(protocols)),
+      }),
+      v.check(({ items, concepts }) => items.length + concepts.length > 0),
+    ),
   ]);
 
   /** Commands for generated questions and puzzles, in a meeting or on a worksheet. */
@@ -74,8 +99,17 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
     v.strictObject({ type: v.literal('pick'), question: shortId, option: shortId }),
     v.strictObject({
       type: v.literal('solve'),
-      puzzle: v.picklist(allClassPuzzles(protocols)),
+      puzzle: v.picklist(allPuzzles(protocols)),
       moves: v.pipe(v.array(shortId), v.maxLength(MOST_MOVES), v.readonly()),
+    }),
+  ] as const;
+
+  const worksheetCommands = [
+    ...workCommands,
+    v.strictObject({
+      type: v.literal('design'),
+      item: v.picklist(protocols.flatMap(({ outline }) => outline.workshops ?? [])),
+      design: v.pipe(v.string(), v.maxLength(500)),
     }),
   ] as const;
 
@@ -92,14 +126,8 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
     v.strictObject({ type: v.picklist(['remove', 'dismiss']), student }),
     v.strictObject({ type: v.literal('close'), room: code }),
     v.strictObject({ type: v.literal('grade-by'), mark: v.picklist(MARK_KINDS) }),
-    v.strictObject({
-      type: v.literal('correct-key'),
-      meeting: number,
-      question: numberOrNone,
-      key: shortId,
-      keep: v.exactOptional(v.boolean()),
-      seen: v.exactOptional(v.pipe(v.array(shortId), v.maxLength(20), v.readonly())),
-    }),
+    v.strictObject({ ...correction, meeting: number }),
+    v.strictObject({ ...correction, assignment: number }),
     v.strictObject({ type: v.literal('keep-lesson'), lesson: soundLesson }),
     v.strictObject({ type: v.literal('drop-lesson'), lesson: lessonId }),
     v.strictObject({
@@ -153,5 +181,5 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
     v.strictObject({ type: v.literal('vote'), discussion: number, option: v.pipe(v.string(), v.maxLength(200)) }),
   ] as const;
 
-  return { classSettings, classCommands, studentCommands, workCommands };
+  return { classSettings, classCommands, studentCommands, worksheetCommands };
 }

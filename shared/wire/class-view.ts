@@ -1,6 +1,6 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
 import type { Person, RecordId, SeatPlace, Student } from '../class/model/people.ts';
-import type { Task } from '../class/model/homework.ts';
+import type { Task, Worksheet } from '../class/model/homework.ts';
 import type { QuizView, TicketView } from '../class/questions/quiz.ts';
 import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
 import type { Struggle } from '../class/marks/diagnosis.ts';
@@ -132,7 +132,9 @@ export interface TaskAssignmentView extends AssignmentStatus {
 export type AssignmentView = LessonAssignmentView | TaskAssignmentView;
 
 /** One worksheet, for the instructor. */
-export type WorksheetResult = Pick<AttemptView, 'person' | 'name' | 'record' | 'key' | 'begun'> & WorksheetScore;
+export type WorksheetResult = Pick<AttemptView, 'person' | 'name' | 'record' | 'key' | 'begun'> &
+  Partial<Pick<Worksheet, 'solved'>> &
+  WorksheetScore;
 
 /** One attempt, for the instructor. */
 export interface AttemptView {

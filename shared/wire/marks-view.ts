@@ -8,6 +8,7 @@ import type { Difficulty } from '../class/marks/diagnosis.ts';
 import type { ClassState } from '../class/model/state.ts';
 import type { OwnResult } from '../class/questions/ticket-contents.ts';
 import { marksFor } from '../class/marks/scope-marks.ts';
+import { ownQuestionsIn } from '../class/state/answer-keys.ts';
 import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../questions/question.ts';
 
@@ -19,7 +20,7 @@ export interface MarksView {
   readonly counted: Readonly<Record<string, string>>;
   /** It names the students by record. */
   readonly diagnosis: readonly Difficulty[];
-  /** The instructor's questions in this meeting's exit ticket, once somebody has begun it. */
+  /** The instructor's questions in this homework, or in this meeting's exit ticket once somebody has begun it. */
   readonly own?: readonly OwnResult[];
   /** An earlier release has graded this meeting or assignment, and the `grade` column keeps those grades. */
   readonly legacy: boolean;
@@ -41,7 +42,7 @@ export interface EvidenceView {
     | {
         readonly kind: 'question' | 'vote';
         readonly answered: { readonly question: ClassQuestion; readonly option: string } | null;
-        /** For the instructor's question in an exit ticket: its index among those. */
+        /** For the instructor's question in a ticket or homework: its index among those. */
         readonly own?: number;
       };
 }
@@ -71,17 +72,17 @@ export function workView(protocols: QuestionSources, state: ClassState, scope: S
 function sourceView(
   protocols: QuestionSources,
   { source }: Evidence,
-  { discussions, term }: ClassState,
+  state: ClassState,
   scope: Scope,
 ): EvidenceView['source'] {
   if (source.kind === 'move') return source;
   const { option } = source;
   if (source.kind === 'vote') {
-    const question = discussions[source.discussion - 1]?.question;
+    const question = state.discussions[source.discussion - 1]?.question;
     return { kind: 'vote', answered: question === undefined || option === null ? null : { question, option } };
   }
   if (source.kind === 'own') {
-    const question = 'meeting' in scope ? term.ticketQuestions[scope.meeting]?.[source.index] : undefined;
+    const question = ownQuestionsIn(state, scope)[source.index];
     const answered = question === undefined ? null : { question, option: source.option };
     return { kind: 'question', answered, own: source.index };
   }

@@ -159,7 +159,7 @@ export const FIRST_FAULT = { abortEarly: true } as const;
 /** Build these once for each server. */
 export function requestSchemas(protocols: Protocols) {
   const settings = roomSettings(protocols);
-  const { classSettings, classCommands, studentCommands, workCommands } = classSchemas(protocols, code);
+  const { classSettings, classCommands, studentCommands, worksheetCommands } = classSchemas(protocols, code);
   const classCommand: v.GenericSchema<unknown, AnyClassCommand> = v.variant('type', [
     ...classCommands,
     ...oldClassCommands(protocols, code),
@@ -277,8 +277,12 @@ export function requestSchemas(protocols: Protocols) {
     lesson: v.strictObject({ lesson: lessonId }),
     /** Describes an assignment to anyone who has its link. */
     assignment: v.strictObject({ code, assignment: number, as: v.exactOptional(token) }),
-    /** Begins an attempt at an assignment and joins its room. */
-    attempt: v.strictObject({ ...WORKER, role: v.union([v.literal('red'), seat]) }),
+    /** Begins an attempt at an assignment, or at a lesson on a `worksheet`, and joins its room. */
+    attempt: v.strictObject({
+      ...WORKER,
+      role: v.union([v.literal('red'), seat]),
+      worksheet: v.exactOptional(v.strictObject({ token, lesson: lessonId })),
+    }),
     /** Begins this person's worksheet at an assignment of questions or puzzles, or continues it. The token then opens it. */
     beginWorksheet: v.strictObject(WORKER),
     /** Carries out the command, if there is one, and returns the worksheet. A command that is sent twice has one effect. */
@@ -286,7 +290,7 @@ export function requestSchemas(protocols: Protocols) {
       code,
       assignment: number,
       token,
-      command: v.exactOptional(v.variant('type', workCommands)),
+      command: v.exactOptional(v.variant('type', worksheetCommands)),
     }),
     /** All attempts or worksheets at an assignment. */
     results: v.strictObject({ assignment: number }),

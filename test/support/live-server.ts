@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { pino, type Logger } from 'pino';
 import { createApplication, type Application, type ApplicationOptions } from '../../server/application.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { judgeInThread } from '../../server/judge/judge-in-thread.ts';
+import { judgeDesignsInThread, judgeInThread } from '../../server/judge/judge-in-thread.ts';
 import { LIMITS, type Limits } from '../../server/limits/limits.ts';
 import { trustedProxies } from '../../server/system/client-address.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -48,6 +48,7 @@ export interface LiveOptions {
 
 /** One thread for all servers of these tests: from source it takes a second to start. */
 const judge = judgeInThread();
+const judgeDesign = judgeDesignsInThread();
 
 export async function startServer(options: LiveOptions = {}): Promise<LiveServer> {
   const {
@@ -78,6 +79,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
       trustsProxy: trustedProxies(trustProxy),
     },
     store,
+    judgeDesign,
     judge: options.judge ?? judge,
     shared,
     wireVersion: options.wireVersion ?? WIRE_VERSION,

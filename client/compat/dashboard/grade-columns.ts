@@ -3,6 +3,7 @@ import { assignmentGrade, classGrade, type GradedGame } from '../../../shared/co
 import type { WorkColumn } from '../../../shared/class/marks/gradebook.ts';
 import type { Grade, Part } from '../../../shared/class/model/marks.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/marks/activity-by-person.ts';
+import { contentsOf } from '../../../shared/class/model/homework.ts';
 import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
@@ -88,7 +89,7 @@ async function homeworkBreakdown(request: Request, desk: Desk, number: number): 
   const assignment = desk.assignments.find((one) => one.assignment === number);
   if (assignment === undefined) return { ok: false, code: 'unknown-assignment', params: {} };
   if ('task' in assignment) {
-    const what = assignment.task.kind === 'puzzles' ? 'goals' : 'answers';
+    const what = contentsOf(assignment.task).items.length > 0 ? 'goals' : 'answers';
     const sheets = new Map(reply.worksheets?.map((sheet) => [sheet.person, sheet]));
     const gradeOf = (own: readonly string[]): Grade => {
       const sheet = own.map((who) => sheets.get(who)).find(Boolean);

@@ -30,6 +30,7 @@
   import CorrectKey from '../../class/CorrectKey.svelte';
   import { Fetched } from '../../net/fetched.svelte.ts';
   import { columnWords } from '../../words/gradebook.ts';
+  import ItemResults from './ItemResults.svelte';
   import MarkHistory from './MarkHistory.svelte';
   import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
   import { markWords } from '../../words/marks.ts';
@@ -108,6 +109,9 @@
           {results.refusal === null ? replayError : refusalWords(results.refusal)}
         </p>{/if}
     {/if}
+    {#if concept === undefined && assignment && 'task' in assignment && assignment.task.kind === 'course'}
+      <ItemResults {model} {book} rows={[row]} assignment={assignment.assignment} items={assignment.task.items} />
+    {/if}
     {#if work.refusal !== null}
       <p class="fault-text" role="alert">{refusalWords(work.refusal)}</p>
     {:else if work.answer === null}
@@ -122,7 +126,7 @@
       {#if concept === undefined && graded !== undefined && graded.size > 0}<p>{m.book_graded(graded)}</p>{/if}
       <EvidenceList evidence={all.filter((one) => concept === undefined || one.concept === concept)}>
         {#snippet belowOwn(question, index)}
-          {#if 'meeting' in column}<CorrectKey meeting={column.meeting} {index} {question} {model} />{/if}
+          {#if scope !== null}<CorrectKey {scope} {index} {question} {model} />{/if}
         {/snippet}
       </EvidenceList>
     {/if}

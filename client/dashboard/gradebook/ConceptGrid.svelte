@@ -20,6 +20,7 @@
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { columnWords } from '../../words/gradebook.ts';
+  import ItemResults from './ItemResults.svelte';
 
   /** One column of the gradebook: both marks, and the results by concept. */
   interface Props {
@@ -54,14 +55,18 @@
       return `${homework === undefined ? m.book_ticket_rule() : ''} ${m.marks_graded_rule()}`;
     if (homework === undefined) return m.marks_understanding_rule();
     if ('lesson' in homework) return `${m.marks_understanding_rule()} ${m.marks_first_attempt()}`;
+    if (homework.task.kind === 'course') return m.assign_rule_course();
     if (homework.task.kind === 'puzzles') return m.assign_rule_puzzles();
     return `${m.marks_understanding_rule()} ${m.assign_rule_questions()}`;
   }
 </script>
 
 {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
-{#if 'meeting' in column && fetched.answer?.own}
-  <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} meeting={column.meeting} {model} />
+{#if fetched.answer?.own}
+  <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} scope={scopeOf(column)} {model} />
+{/if}
+{#if 'what' in column && 'task' in column.what && column.what.task.kind === 'course'}
+  <ItemResults {model} {book} {rows} assignment={column.assignment} items={column.what.task.items} />
 {/if}
 <MarksGrid label={m.assign_about({ what: m.grades_heading(), title: columnWords(column) })} {rows} {onstudent}>
   {#snippet headings()}

@@ -1,9 +1,12 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import type { Task } from '../../../shared/class/model/homework.ts';
+  import { tick, untrack } from 'svelte';
+  import { courseTask } from '../../../shared/class/course-work.ts';
+  import * as v from 'valibot';
   import type { RecordId } from '../../../shared/class/model/people.ts';
   import { questionSet } from '../../../shared/class/state/assignments.ts';
   import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
+  import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
+  import { ownQuestion } from '../../../shared/class/steps/step-rules.ts';
   import type { Outline } from '../../../shared/game/outline.ts';
   import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
@@ -17,6 +20,8 @@
   import Choice from '../../parts/Choice.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import TextField from '../../parts/TextField.svelte';
+  import QuestionList from '../../questions/QuestionList.svelte';
+  import { BLANK_QUESTION, homeworkDraft } from '../../questions/question-draft.ts';
   import { conceptWords, puzzleTitle } from '../../words/by-id.ts';
   import { taskWords } from '../../words/homework.ts';
   import { recordLabel } from '../../words/identities.ts';
@@ -24,11 +29,12 @@
   import { byName } from '../by-name.ts';
   import DeadlineField from '../DeadlineField.svelte';
   import { watchRecords } from '../students/records.svelte.ts';
+  import ChapterChoice from './ChapterChoice.svelte';
   import { choicesOf } from './lesson-choices.ts';
   import LessonOptions from './LessonOptions.svelte';
   import TaskChoice from './TaskChoice.svelte';
 
-  /** Assigns a lesson, puzzles or generated questions, to the class or to some of its students. */
+  /** Assigns a lesson, puzzles, questions or chapters of the course, to the class or to some of its students. */
   interface Props {
     model: ClassModel;
     view: DeskView;
@@ -44,6 +50,8 @@
     ['lesson', m.assign_kind_lesson, 'lessons'],
     ['questions', m.assign_kind_questions, 'questions'],
     ['puzzles', m.assign_kind_puzzles, 'puzzles'],
+    ['course', m.assign_kind_course, 'puzzles'],
+    ['own', m.assign_kind_own, 'teaching'],
   ] as const;
   /** Answers may still be arriving, and the form must not change under the instructor's hands. */
   const practice = untrack(() => diagnosis);
@@ -56,6 +64,10 @@
   let concepts = $state(practice?.map(({ concept }) => concept) ?? [...conceptsOf(protocol.outline)]);
   let puzzles = $state(classPuzzlesOf(protocol.outline).slice(0, 3));
   let lesson = $state(choicesOf([protocol], [])[0]?.value);
+  let items = $state.raw<readonly string[]>([]);
+  const draft = untrack(() => homeworkDraft(view.code));
+  const questions = $derived(draft.value ?? [BLANK_QUESTION]);
+  let sealed = $state(true);
   let title = $state(practice ? m.assign_practice_title() : '');
   let counts = $state(!practice);
   let deadline = $state<DeadlineField>();
@@ -64,7 +76,7 @@
 
   const choices = $derived(choicesOf(protocols, view.lessons));
   const picked = $derived(choices.find(({ value }) => value === lesson));
-  const task = $derived<Task>(
+  const task = $derived(
     kind === 'puzzles'
       ? { kind, puzzles: allClassPuzzles(protocols).filter((id) => puzzles.includes(id)) }
       : questionSet([...concepts]),
@@ -72,6 +84,11 @@
   /** Undefined while nothing is chosen. */
   const homework = $derived.by(() => {
     if (kind === 'lesson') return picked && { lesson: picked.id, own: picked.from === 'class' };
+    if (kind === 'course') return items.length === 0 ? undefined : { task: courseTask(protocols, items) };
+    if (kind === 'own') {
+      const isSound = questions.length > 0 && v.is(v.array(ownQuestion(protocols)), questions);
+      return isSound ? { task: { kind, questions, sealed } } : undefined;
+    }
     return (kind === 'puzzles' ? puzzles : concepts).length === 0 ? undefined : { task };
   });
   const suggested = $derived(practice?.flatMap((one) => (concepts.includes(one.concept) ? one.missedBy : [])));
@@ -90,6 +107,8 @@
     const dialog = event.currentTarget.closest('dialog');
     const until = deadline?.read() ?? null;
     isChecked = true;
+    if (homework === undefined)
+      void tick().then(() => dialog?.querySelector('[role=alert]')?.scrollIntoView({ block: 'center' }));
     if (stage !== 'editing' || homework === undefined || (isForSome && chosen.length === 0) || until === 'invalid')
       return;
     stage = 'sending';
@@ -102,12 +121,17 @@
     const refusal = await model.teach({ type: 'assign', ...homework, ...terms });
     error = refusal && (() => refusalWords(refusal));
     stage = refusal === null ? 'assigned' : 'editing';
+    if (refusal === null && kind === 'own') draft.value = null;
     // Closing the element, unlike removing it, returns the focus to the button that opened it.
     if (refusal === null) dialog?.close();
   }
 </script>
 
-<Dialog title={practice ? m.diagnosis_assign() : m.assign_new()} onclose={() => onclose(stage === 'assigned')}>
+<Dialog
+  title={practice ? m.diagnosis_assign() : m.assign_new()}
+  roomy={kind === 'own'}
+  onclose={() => onclose(stage === 'assigned')}
+>
   <form class="stack-3" onsubmit={(event) => void submit(event)} novalidate>
     {#if !practice}
       <div class="wrap-0-3" role="radiogroup" aria-label={m.assign_kind()}>
@@ -124,6 +148,25 @@
       </select>
       {#if picked?.lesson}<p><Said text={picked.lesson.idea} /></p>{/if}
       <p class="small quiet">{m.assign_level()}</p>
+    {:else if kind === 'course'}
+      <ChapterChoice bind:chosen={items} />
+    {:else if kind === 'own'}
+      <QuestionList
+        {questions}
+        of={view.settings.room}
+        most={QUESTION_LIMITS.inHomework}
+        checked={isChecked}
+        onchange={(changed: readonly OwnQuestion[]) => (draft.value = changed)}
+      />
+      <Choice
+        legend={m.assign_keys()}
+        options={[
+          [true, m.assign_keys_later(), m.assign_keys_later_words()],
+          [false, m.assign_keys_now(), m.assign_keys_now_words()],
+        ]}
+        value={sealed}
+        onchange={(value: boolean) => (sealed = value)}
+      />
     {:else}
       {#if kind === 'puzzles'}
         <TaskChoice

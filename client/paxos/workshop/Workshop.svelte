@@ -1,12 +1,20 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { itemWith, standingOf, type WorkshopId } from '../../../shared/course/course.ts';
-  import { attackOn, changedLines, LINE_IDS, planOf, type Line } from '../../../shared/paxos/puzzles/design.ts';
+  import { itemWith, standingOf } from '../../../shared/course/course.ts';
+  import {
+    attackOn,
+    changedLines,
+    LINE_IDS,
+    planOf,
+    writeDesign,
+    type Line,
+  } from '../../../shared/paxos/puzzles/design.ts';
   import NetworkPicture from '../../course/NetworkPicture.svelte';
   import { broadcast } from '../../course/opening-messages.ts';
   import { m } from '../../i18n/generated/messages.js';
   import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
+  import type { WorkshopProps } from '../../protocol.ts';
   import Note from '../../puzzles/Note.svelte';
   import PuzzleFrame from '../../puzzles/PuzzleFrame.svelte';
   import ReplayLink from '../../puzzles/ReplayLink.svelte';
@@ -24,12 +32,14 @@
    * The student writes a design from blank lines, and repairs it until the red army can't beat it.
    * A different task creates a new component.
    */
-  let { id }: { id: WorkshopId } = $props();
+  let { id, homework }: WorkshopProps = $props();
 
   const task = $derived(TASKS[id]);
   const item = $derived(itemWith(id));
   const title = $derived(item === null ? '' : itemTitle(item));
-  const bench = untrack(() => new Bench(id, task, progress.isDone(id)));
+  const bench = untrack(() =>
+    homework ? new Bench(`${homework.owner}/${id}`, task, true) : new Bench(id, task, progress.isDone(id)),
+  );
 
   let stage = $state<'edit' | 'battle' | 'won'>(bench.work.isWon ? 'won' : 'edit');
   let editor = $state<ReturnType<typeof DesignEditor>>();
@@ -79,7 +89,7 @@
   }
 
   function win(): void {
-    progress.finish(id, { stars: bench.stars });
+    if (!homework) progress.finish(id, { stars: bench.stars });
     bench.win();
   }
 
@@ -87,9 +97,14 @@
     bench.reset();
     [stage, isEarly] = ['edit', false];
   }
+
+  // This also hands in a design that had won before a reload.
+  $effect(() => {
+    if (bench.work.isWon) untrack(() => homework?.onsolved(writeDesign(bench.design)));
+  });
 </script>
 
-<PuzzleFrame {id} {title} score={stage === 'battle' ? m.workshop_battle({ count: bench.work.battles }) : ''}>
+{#snippet body()}
   {#if stage !== 'won'}
     <div class="task sticky-top" bind:offsetHeight={taskHeight}>
       <p>{task.down === 1 ? m.workshop_task_down() : m.workshop_task()}</p>
@@ -100,7 +115,11 @@
     {#if stage === 'battle'}
       <Battle design={bench.design} {attack} down={task.down} onwon={win} onleave={() => (stage = 'edit')}>
         {#snippet lost(shown, split)}
-          {#if split !== null && bench.design.quorum === '2'}<ReplayLink attempt={split} {id} {title} />{/if}
+          {#if split !== null && bench.design.quorum === '2' && !homework}<ReplayLink
+              attempt={split}
+              {id}
+              {title}
+            />{/if}
           <button class="button primary" onclick={() => repair(shown)}>{m.puzzle_repair()}</button>
         {/snippet}
         {#snippet won()}<button class="button primary" onclick={() => (stage = 'won')}>
@@ -115,13 +134,13 @@
       >
         <Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />
         <p>{task.takeaway(bench.design)}</p>
-        {#if id === 'workshop'}
+        {#if id === 'workshop' && !homework}
           <div class="replicas"><NetworkPicture messages={broadcast(2, '07:00', () => 'delivered')} /></div>
           <p>{m.workshop_replicas()}</p>
           <Note tone="good">{isCourseDone ? m.workshop_course_done() : m.workshop_more()}</Note>
         {/if}
         <p><button class="button" onclick={again}>{m.workshop_again()}</button></p>
-        {#snippet actions()}<NextInCourse after={id} />{/snippet}
+        {#snippet actions()}{#if homework}{@render homework.leave()}{:else}<NextInCourse after={id} />{/if}{/snippet}
       </Screen>
     {:else}
       {@const { seed, draft, battles } = bench.work}
@@ -153,7 +172,15 @@
       {/key}
     {/if}
   </div>
-</PuzzleFrame>
+{/snippet}
+
+{#if homework}
+  {@render body()}
+{:else}
+  <PuzzleFrame {id} {title} score={stage === 'battle' ? m.workshop_battle({ count: bench.work.battles }) : ''}>
+    {@render body()}
+  </PuzzleFrame>
+{/if}
 
 <style>
   .task {

@@ -9,18 +9,15 @@ import {
   type Design,
   type Line,
 } from '../../../shared/paxos/puzzles/design.ts';
+import { DEMANDS, type Demands } from '../../../shared/paxos/puzzles/workshop.ts';
 import { m } from '../../i18n/generated/messages.js';
 
 /** A design that is being written. A line that is left out is blank. */
 export type Draft = Partial<Design>;
 
-export interface Task {
-  /** The lines that can't be changed. All the others start blank. */
-  readonly locked: Draft;
+export interface Task extends Demands {
   /** Winning designs, for hints. Each lists what it changes in Paxos, besides the locked lines. */
   readonly answers: readonly [Draft, ...Draft[]];
-  /** How many generals the design must manage without. */
-  readonly down: 0 | 1;
   /** The most battles that earn the second star. */
   readonly par: number;
   readonly brief: () => string;
@@ -29,33 +26,29 @@ export interface Task {
 
 export const TASKS: Readonly<Record<WorkshopId, Task>> = {
   workshop: {
-    locked: {},
+    ...DEMANDS.workshop,
     answers: [{}, { accept: 'exactly' }, { accept: 'exactly', raise: 'no' }],
-    down: 1,
     par: 5,
     brief: m.workshop_brief,
     takeaway: (design) => (writeDesign(design) === '' ? m.workshop_textbook() : m.workshop_variant()),
   },
   'one-acceptance': {
-    locked: { quorum: '1' },
+    ...DEMANDS['one-acceptance'],
     answers: [{ ask: '3' }],
-    down: 0,
     par: 2,
     brief: m.workshop_one_acceptance_brief,
     takeaway: () => m.workshop_one_acceptance_takeaway(),
   },
   'never-raise': {
-    locked: { raise: 'no' },
+    ...DEMANDS['never-raise'],
     answers: [{ accept: 'exactly' }],
-    down: 1,
     par: 2,
     brief: m.workshop_never_raise_brief,
     takeaway: () => m.workshop_never_raise_takeaway(),
   },
   'trust-first': {
-    locked: { value: 'first' },
+    ...DEMANDS['trust-first'],
     answers: [{ quorum: '3' }, { ask: '3' }],
-    down: 0,
     par: 2,
     brief: m.workshop_trust_first_brief,
     takeaway: ({ quorum }) => (quorum === '3' ? m.workshop_trust_first_accept() : m.workshop_trust_first_ask()),

@@ -1,7 +1,7 @@
 /** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
 import { assignmentIn, attemptWith, isAssignedTo, worksheetWith } from '../../../shared/class/state/assignments.ts';
 import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
-import { extensionOf } from '../../../shared/class/marks/term-marks.ts';
+import { extensionOf, isSealed } from '../../../shared/class/marks/term-marks.ts';
 import { type Caller } from '../../../shared/host/class/attempts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
@@ -35,12 +35,21 @@ export const ASSIGNMENT = {
     };
   }),
 
-  attempt: withClassCode(async (classroom, { assignment, role, token, ...said }, session) => {
-    const caller = await callerOf(classroom, said, session);
+  attempt: withClassCode(async (classroom, { assignment, role, token, worksheet, ...said }, session) => {
+    const caller = worksheet
+      ? { holder: () => classroom.attempts.holderOf(assignment, hashOf(worksheet.token)) }
+      : await callerOf(classroom, said, session);
     if ('ok' in caller) return caller;
     const tokenHash = hashOf(token);
     const begin = async (): Promise<Answer<'attempt'>> => {
-      const begun = await classroom.attempts.begin({ assignment, caller, role, tokenHash, version: session.version });
+      const begun = await classroom.attempts.begin({
+        assignment,
+        caller,
+        role,
+        lesson: worksheet?.lesson,
+        tokenHash,
+        version: session.version,
+      });
       if ('ok' in begun) return begun;
       const label = numberedAs(classroom.names.of(begun.person), 'name' in caller ? caller.name : '');
       return { ok: true, code: begun.room, token, number: begun.number, ...label };
@@ -66,24 +75,25 @@ export const ASSIGNMENT = {
     return worksheetWith(classroom.state, assignment, tokenHash) ? begin() : session.throttle.open('attempt', begin);
   }),
 
-  worksheet: withClassCode(async (classroom, { assignment: number, token, command }) => {
+  worksheet: withClassCode(async (classroom, { assignment: number, token, command }, { deps }) => {
     const assignment = assignmentIn(classroom.state, number);
     if (assignment === null || !('task' in assignment)) return refused('unknown-assignment');
-    const find = () => worksheetWith(classroom.state, number, hashOf(token));
-    const sheet = find();
-    const record = sheet && classroom.names.recordOf(sheet.person);
-    // After the instructor has deleted a person's name, that person begins again.
-    if (sheet === null || record === null || classroom.names.of(sheet.person) === null) return refused('bad-token');
-    // After a merge, a student continues the worksheet that counts.
-    if (classroom.attempts.personIn(record, number) !== sheet.person) return refused('bad-token');
+    const holder = classroom.attempts.holderOf(number, hashOf(token));
+    if ('ok' in holder) return holder;
+    const { person } = holder.sheet;
     if (command !== undefined) {
+      const checked =
+        command.type === 'design' ? await deps.designs.check(`${classroom.code} ${person}`, command) : command;
+      if ('ok' in checked) return checked;
       const refusal = await new Promise<Refused | null>((resolve) => {
-        classroom.work(sheet, command, resolve);
+        classroom.work(holder.sheet, checked, resolve);
       });
       if (refusal !== null) return refusal;
     }
-    const state = await classroom.archive.recall({ assignment: number }, sheet.person);
-    return { ok: true, worksheet: worksheetView(classroom.protocols, state, assignment.task, find() ?? sheet) };
+    const state = await classroom.archive.recall({ assignment: number }, person);
+    const sheet = worksheetWith(classroom.state, number, hashOf(token)) ?? holder.sheet;
+    const sealed = isSealed(state, classroom.names.register, number, classroom.now());
+    return { ok: true, worksheet: worksheetView(classroom.protocols, state, assignment.task, sheet, sealed) };
   }),
 
   results: asInstructor(async (classroom, { assignment }, { sees }) => {

@@ -5,11 +5,12 @@ import { NO_WORK, workIn } from '../../../shared/class/model/evidence.ts';
 import type { Gradebook } from '../../../shared/class/marks/gradebook.ts';
 import { recordsIn } from '../../../shared/class/students/records.ts';
 import type { RecordId } from '../../../shared/class/model/people.ts';
-import { countedIn, gradebookOf } from '../../../shared/class/marks/term-marks.ts';
+import { countedIn, gradebookOf, isSealed } from '../../../shared/class/marks/term-marks.ts';
 import { ownResults } from '../../../shared/class/questions/ticket-contents.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
 import { marksIn } from '../../../shared/class/marks/scope-marks.ts';
+import { ownQuestionsIn } from '../../../shared/class/state/answer-keys.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { workView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
@@ -38,9 +39,9 @@ export const MARKS = {
       protocols,
       counted.map(([record, who]) => [record, work.get(who) ?? NO_WORK]),
     );
-    const questions = 'meeting' in scope ? state.term.ticketQuestions[scope.meeting] : undefined;
+    const questions = ownQuestionsIn(state, scope);
     const evidence = counted.flatMap(([, who]) => work.get(who)?.evidence ?? []);
-    const own = questions && { own: ownResults(questions, evidence) };
+    const own = questions.length > 0 && { own: ownResults(questions, evidence) };
     return { ok: true, marks, counted: Object.fromEntries(counted), diagnosis, ...own, legacy, ...grades, sessions };
   }),
 
@@ -81,6 +82,8 @@ export const MARKS = {
     const isOwn = record?.pseudonyms.includes(subscriber.who) === true && classroom.enrolment.isTrusted(subscriber.who);
     if (subscriber.who !== INSTRUCTOR && subscriber.who !== handle && !isOwn) return refused('not-instructor');
     const state = await classroom.archive.recall(scope);
+    const isWithheld = 'assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now());
+    if (isWithheld && subscriber.who !== INSTRUCTOR) return refused('not-offered');
     // The gradebook picks a student's pseudonym by the marks with which a meeting ended.
     const ended = 'meeting' in scope ? state.term.ended[scope.meeting - 1]?.marks : undefined;
     const who =
@@ -93,6 +96,7 @@ export const MARKS = {
   attemptEvidence: withClassCode(async (classroom, { token }) => {
     const attempt = attemptWith(classroom.state, hashOf(token));
     if (attempt === null) return refused('bad-token');
+    if (attempt.lesson !== undefined) return refused('not-offered');
     const { assignment, person, session } = attempt;
     await classroom.marker.catchUp((game) => game.session === session);
     const state = await classroom.archive.recall({ assignment }, person);

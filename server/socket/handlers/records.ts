@@ -50,8 +50,8 @@ export const RECORDS = {
     const parts = names.recordOf(record)?.parts;
     if (parts === undefined) return refused('unknown-student');
     const own = parts.flatMap(({ history = {} }) => [column, EVERY_COLUMN].flatMap((one) => history[one] ?? []));
-    const keys = (state.keyCorrections ?? []).flatMap(({ meeting, ...author }): MarkChange[] =>
-      column.replace('_continued', '') === `meeting_${meeting}` ? [{ ...author, action: 'correct-key' }] : [],
+    const keys = (state.keyCorrections ?? []).flatMap(({ column: corrected, ...author }): MarkChange[] =>
+      column.replace('_continued', '') === corrected ? [{ ...author, action: 'correct-key' }] : [],
     );
     return { ok: true, changes: [...own, ...keys].sort((a, b) => a.at - b.at) };
   }),

@@ -1,17 +1,19 @@
 /** Turns a command from the instructor or a student into events of the class's log, or a refusal code. */
-import { subjectsAmong, type Outlined } from '../../game/outline.ts';
+import { subjectsAmong, type Outline, type Outlined } from '../../game/outline.ts';
 import { protocolIdOf, findProtocol } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { allClassPuzzles } from '../../puzzles/puzzles.ts';
 import { allConcepts } from '../../questions/concepts.ts';
 import { defaultSettings } from '../../room/settings.ts';
+import { solvableItems } from '../course-work.ts';
 import { homeworkColumn } from '../marks/gradebook.ts';
 import type { ClassCommand, StudentCommand } from '../model/commands.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent, ClassSettings } from '../model/events.ts';
-import { MOST_ASSIGNMENTS, type Homework } from '../model/homework.ts';
+import { contentsOf, MOST_ASSIGNMENTS, type Homework, type WrittenTask } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
 import { withIds } from '../model/plan.ts';
+import { keyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
@@ -216,7 +218,9 @@ function assign(
   command: Extract<ClassCommand, { type: 'assign' }>,
 ): ClassDecision {
   const homework =
-    'task' in command ? ({ task: command.task, uniform: true } as const) : lessonToAssign(protocols, state, command);
+    'task' in command
+      ? taskToAssign(meetingProtocol(protocols, state).outline, command.task)
+      : lessonToAssign(protocols, state, command);
   if (homework === null) return refuse('unknown-lesson');
   if (!isOffered(protocols, homework)) return refuse('not-offered');
   const assignment = state.assignments.length + 1;
@@ -241,12 +245,17 @@ function setAssignment(state: ClassState, command: Extract<ClassCommand, { type:
 }
 
 /** A request may name the concepts, puzzles or lesson of a protocol that only rooms can play. */
-function isOffered(protocols: Outlined, homework: Homework): boolean {
+function isOffered(protocols: ClassProtocols, homework: Homework): boolean {
   if ('lesson' in homework) return findProtocol(subjectsAmong(protocols), homework.lesson) !== undefined;
-  const { task } = homework;
-  return task.kind === 'questions'
-    ? task.concepts.every((concept) => allConcepts(protocols).includes(concept))
-    : task.puzzles.every((puzzle) => allClassPuzzles(protocols).includes(puzzle));
+  const { items, concepts } = contentsOf(homework.task);
+  const offered = homework.task.kind === 'puzzles' ? allClassPuzzles(protocols) : solvableItems(protocols);
+  return items.every((id) => offered.includes(id)) && concepts.every((one) => allConcepts(protocols).includes(one));
+}
+
+function taskToAssign(outline: Outline, task: WrittenTask): Homework {
+  if (task.kind !== 'own') return { task, uniform: true };
+  const questions = task.questions.map((question) => keyedOwn(outline, question));
+  return { task: { kind: 'own', count: questions.length, sealed: task.sealed }, questions, uniform: true };
 }
 
 function lessonToAssign(

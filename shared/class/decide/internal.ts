@@ -6,7 +6,7 @@ import type { ClassEvent } from '../model/events.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
-import { decideBeginWorksheet } from '../questions/worksheets.ts';
+import { decideBeginWorksheet, passLesson } from '../questions/worksheets.ts';
 import { againstAttempt, assignmentIn, attemptWith, hasBegun } from '../state/assignments.ts';
 import { findGame, scopeOfRoom } from '../state/games.ts';
 import { everyStudent, studentWith, teacherWith } from '../state/students.ts';
@@ -89,10 +89,20 @@ export function decideClassInternal(
       if (attemptWith(state, command.token) !== null) return done();
       const reason = againstAttempt(state, command);
       if (reason !== null) return refuse(reason);
-      const { assignment, person, token, room, role, at, script } = command;
+      const { assignment, person, token, room, role, at, script, lesson } = command;
       const isKept = 'script' in (state.assignments[assignment - 1] ?? {});
       const scripted = script && ({ scripted: true, ...(!isKept && { script }) } as const);
-      return done({ type: 'attempted', assignment, person, token, room, role, at, ...scripted });
+      return done({
+        type: 'attempted',
+        assignment,
+        person,
+        token,
+        room,
+        role,
+        at,
+        ...scripted,
+        ...(lesson && { lesson }),
+      });
     }
     case 'begin-worksheet':
       return decideBeginWorksheet(state, command);
@@ -101,7 +111,7 @@ export function decideClassInternal(
       const attempt = state.attempts.get(room);
       // A result is final once it says whether the player acted.
       const isOpen = attempt !== undefined && attempt.result?.acted === undefined;
-      return done(...(isOpen ? [{ type: 'scored', room, result } as const] : []));
+      return isOpen ? done({ type: 'scored', room, result }, ...passLesson(protocols, state, attempt, result)) : done();
     }
   }
 }

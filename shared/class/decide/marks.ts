@@ -10,7 +10,7 @@ import { MOST_UPLOADS, uploadColumn, uploadsIn, type Marking, type Upload } from
 import type { StoredStep } from '../model/plan.ts';
 import { rightOptions } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
-import { correctedOptions, evolveKeys } from '../state/answer-keys.ts';
+import { correctedOptions, evolveKeys, ownQuestionsIn } from '../state/answer-keys.ts';
 import { hasLegacyGrades, sessionsIn } from '../state/games.ts';
 
 export function decideMarking(
@@ -48,13 +48,13 @@ export function correctKey(
   { seen, ...command }: CorrectKey,
   recalled = state,
 ): ClassDecision {
-  const { meeting, question: index, key } = command;
-  const question = state.term.ticketQuestions[meeting]?.[index];
-  if (question?.options.some(({ id }) => id === key) !== true) return refuse('not-offered');
+  const question = ownQuestionsIn(state, command)[command.question];
+  if (question?.options.some(({ id }) => id === command.key) !== true) return refuse('not-offered');
   if (correctedOptions(question, command).join() === rightOptions(question).join()) return done();
   if (seen !== undefined && seen.join() !== rightOptions(question).join()) return refuse('changed-meanwhile');
   const event = { ...command, type: 'key-corrected' } as const;
-  if (meeting === state.meeting) return done(event);
+  if ('assignment' in event || event.meeting === state.meeting) return done(event);
+  const { meeting } = event;
   const { portfolio } = state.shelves.has(scopeKey({ meeting })) ? recalled : state;
   const corrected = evolveKeys({ ...state, portfolio }, event);
   const marks = [...workIn(corrected.portfolio, { meeting })].map(

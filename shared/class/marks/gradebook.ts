@@ -15,6 +15,8 @@ export type GradebookColumn = {
   readonly leftOut?: true;
   /** Nobody has a mark in it, so it doesn't count. */
   readonly unmarked?: true;
+  /** In a student's own term: its marks are withheld until nobody can answer any more. */
+  readonly sealed?: true;
 } & (
   | {
       readonly meeting: number;

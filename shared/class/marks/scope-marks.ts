@@ -1,7 +1,7 @@
 /** Everyone's marks in one meeting or one assignment, under the rule that applies there. */
 import type { Outlined } from '../../game/outline.ts';
 import { NO_WORK, workIn, type Scope, type Work } from '../model/evidence.ts';
-import type { Task, Worksheet } from '../model/homework.ts';
+import { contentsOf, type Task, type Worksheet } from '../model/homework.ts';
 import type { Marks, Meeting } from '../model/marks.ts';
 import type { Person, Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
@@ -39,7 +39,7 @@ export function marksFor(
   return {
     ...marksOf(protocols, work),
     understanding: grade,
-    ...(uniform && task.kind === 'questions' && { graded: { size, answered, right } }),
+    ...(uniform && contentsOf(task).items.length === 0 && { graded: { size, answered, right } }),
     weakest: weakestSince(protocols, state, task, work, studentOf(who)),
   };
 }
@@ -73,26 +73,31 @@ export function meetingsOf(protocols: Outlined, state: ClassState): readonly Mee
 }
 
 export interface WorksheetScore {
-  /** The number of questions or puzzles, and how many of them are answered or solved. */
+  /** The number of questions and items, and how many of them are answered or solved. */
   readonly size: number;
   readonly done: number;
   readonly right: number;
-  /** From 0 to 100: the share of the puzzles solved, or the understanding mark for the questions. */
+  /** From 0 to 100: the share of the items solved. All the questions together weigh as much as one item. */
   readonly grade: number;
 }
 
 export function worksheetScore(protocols: Outlined, state: ClassState, task: Task, sheet: Worksheet): WorksheetScore {
-  if (task.kind === 'puzzles') {
-    const [size, done] = [task.puzzles.length, sheet.solved.length];
-    return { size, done, right: done, grade: Math.round((100 * done) / size) };
-  }
+  const { items, count } = contentsOf(task);
+  const quiz = questionScore(protocols, state, count, sheet);
+  const solved = sheet.solved.length;
+  const grade = Math.round((100 * solved + quiz.grade) / (items.length + Math.sign(count)));
+  return { size: items.length + count, done: solved + quiz.done, right: solved + quiz.right, grade };
+}
+
+function questionScore(protocols: Outlined, state: ClassState, size: number, sheet: Worksheet): WorksheetScore {
+  if (size === 0) return { size, done: 0, right: 0, grade: 0 };
   const work = workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person) ?? NO_WORK;
   if (work.shelved) {
     const { answered: done, right, understanding: grade } = work.shelved;
-    return { size: task.count, done, right, grade };
+    return { size, done, right, grade };
   }
-  const { understanding, graded } = gradedMarks(protocols, work, task.count);
-  const { size, answered: done, right } = graded;
+  const { understanding, graded } = gradedMarks(protocols, work, size);
+  const { answered: done, right } = graded;
   // Earlier releases took the mean of the concepts, times the share of the set that was answered.
   const grade = isUniform(state, sheet.assignment)
     ? understanding
@@ -110,6 +115,6 @@ function weakestSince(
 ): Marks['weakest'] {
   const earlier = [meeting - 1, meeting]
     .flatMap((number) => workIn(portfolio, { meeting: number }).get(student ?? '')?.evidence ?? [])
-    .filter(({ concept }) => concept !== null && task.kind === 'questions' && task.concepts.includes(concept));
+    .filter(({ concept }) => concept !== null && contentsOf(task).concepts.includes(concept));
   return marksOf(protocols, { ...homework, evidence: [...earlier, ...homework.evidence] }).weakest;
 }

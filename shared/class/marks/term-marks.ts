@@ -44,9 +44,11 @@ export function gradebookOf(
 ): Gradebook {
   const records = recordsIn(names.register);
   const own = records.find(({ id }) => id === only);
+  const isHidden = ({ heading }: Column): boolean =>
+    only !== undefined && 'assignment' in heading && isSealed(state, names.register, heading.assignment, now);
   const columns = [
     ...meetingColumns(protocols, state, earlier.firstMeeting),
-    ...homeworkColumns(protocols, state, earlier, now),
+    ...homeworkColumns(protocols, state, earlier, now).map((column) => (isHidden(column) ? sealed(column) : column)),
     ...uploadsIn(state.marking).map(uploadedColumn),
   ].filter(
     ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
@@ -150,6 +152,19 @@ function progressOf(protocols: Outlined, state: ClassState, scope: Scope, who: s
 /** The deadline that the instructor has given this student alone. */
 export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
   return record?.adjustments[homeworkColumn(assignment)]?.until;
+}
+
+/** Whether students must not see this homework's keys and marks yet, because somebody may still answer. */
+export function isSealed(state: ClassState, register: Register, number: number, now: number): boolean {
+  const assignment = assignmentIn(state, number);
+  if (assignment === null || !('task' in assignment) || assignment.task.kind !== 'own') return false;
+  const mayAnswer = (record: StudentRecord | null): boolean => isTaking(assignment, now, extensionOf(record, number));
+  return assignment.task.sealed && [null, ...recordsIn(register)].some(mayAnswer);
+}
+
+/** A sealed homework's column as a student sees it. Even a mark would tell which answers were right. */
+function sealed(column: Column): Column {
+  return { ...column, heading: { ...column.heading, sealed: true }, marksOf: () => null, isPending: () => true };
 }
 
 /** A meeting in which nobody was marked has no column. */

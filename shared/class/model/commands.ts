@@ -5,7 +5,7 @@ import type { PuzzleId } from '../../puzzles/puzzles.ts';
 import type { Member } from '../../room/events.ts';
 import type { DiscussionStage } from './discussion.ts';
 import type { ClassSettings, Correction, DepartureEvent, EvidenceEvent, TermRecord } from './events.ts';
-import type { Attempting, Beginning, Task } from './homework.ts';
+import type { Attempting, Beginning, WrittenTask } from './homework.ts';
 import type { ColumnId, MarkKind, Upload } from './marks.ts';
 import type { SeatPlace, Student } from './people.ts';
 import type { Step, StoredStep, HeldScene } from './plan.ts';
@@ -47,10 +47,10 @@ export type ClassCommand =
       /** Its column doesn't count towards the average. */
       readonly leftOut?: boolean;
     }
-  /** Assigns puzzles, or a set of generated questions such as `questionSet` gives. */
+  /** Assigns a worksheet. */
   | {
       readonly type: 'assign';
-      readonly task: Task;
+      readonly task: WrittenTask;
       readonly title: string | null;
       readonly until: number | null;
       readonly records?: readonly string[];
@@ -211,7 +211,17 @@ export type QuizCommand =
 /** Begins a person's worksheet, or opens it in another browser. */
 export type BeginWorksheet = Beginning & { readonly type: 'begin-worksheet'; readonly extension?: number | undefined };
 
-export type WorksheetCommand = QuizCommand | Solve;
+/** Hands in a design for a task of the workshop, in its protocol's notation. */
+export interface SubmitDesign {
+  readonly type: 'design';
+  readonly item: string;
+  readonly design: string;
+}
+
+export type WorksheetCommand = QuizCommand | Solve | SubmitDesign;
+
+/** Checking a design takes a search, so the server does that before the class decides. */
+export type CheckedCommand = QuizCommand | Solve | (SubmitDesign & { readonly passes: boolean });
 
 /** `seen`: the options that the sender saw counted as right. */
 export type CorrectKey = Correction & { readonly type: 'correct-key'; readonly seen?: readonly string[] };

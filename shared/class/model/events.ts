@@ -91,6 +91,7 @@ export type ClassEvent =
   /** `token` is the SHA-256 of the token for this attempt's room. */
   | {
       readonly type: 'attempted';
+      readonly lesson?: string;
       readonly assignment: number;
       readonly person: Person;
       readonly token: string;
@@ -200,18 +201,18 @@ export type QuizEvent = Posed & { readonly type: 'posed'; readonly quiz: string 
 
 export type WorksheetEvent =
   | (Beginning & { readonly type: 'worksheet-begun' })
+  /** `puzzle` is the id of any item of the worksheet. */
   | { readonly type: 'solved'; readonly assignment: number; readonly person: Person; readonly puzzle: PuzzleId };
 
-/** `question` counts the instructor's questions in that meeting's ticket from 0, and `key` is an option's id. */
-export interface Correction {
+/** `question` counts the instructor's questions in that ticket or homework from 0, and `key` is an option's id. */
+export type Correction = Scope & {
   /** The server adds it. Earlier releases didn't. */
   readonly author?: Authorship;
-  readonly meeting: number;
   readonly question: number;
   readonly key: string;
   /** The answers that were right until now stay right. */
   readonly keep?: boolean;
-}
+};
 
 /** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
 export type KeyCorrected = Correction & {

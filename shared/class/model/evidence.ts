@@ -52,7 +52,7 @@ interface QuestionSource {
   readonly option: string | null;
 }
 
-/** An instructor's question in an exit ticket. Its wording is stored once, in `Term.ticketQuestions`. */
+/** An instructor's question in an exit ticket or homework. Its wording is stored once: see `ownQuestionsIn`. */
 interface OwnSource {
   readonly kind: 'own';
   readonly index: number;

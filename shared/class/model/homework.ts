@@ -1,10 +1,11 @@
-/** Homework: a lesson, puzzles or generated questions that students do alone by a link. The server marks it. */
+/** Homework: a lesson, puzzles, questions or parts of the course that students do alone by a link. The server marks it. */
 import type { Role } from '../../lessons/goals.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { Result } from '../../lessons/result.ts';
 import type { PuzzleId } from '../../puzzles/puzzles.ts';
 import type { Concept } from '../../questions/concepts.ts';
 import type { Person, RecordId } from './people.ts';
+import type { KeyedOwn, OwnQuestion } from './questions.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
 export const MOST_ASSIGNMENTS = 40;
@@ -16,10 +17,33 @@ export const MOST_ATTEMPTS = 4000;
 
 export const MOST_SET_QUESTIONS = 40;
 
-/** Homework that is done on a worksheet, without a room. */
+/** Homework that is done on a worksheet. Anybody with the link may see this description of it. */
 export type Task =
   | { readonly kind: 'questions'; readonly concepts: readonly Concept[]; readonly count: number }
-  | { readonly kind: 'puzzles'; readonly puzzles: readonly PuzzleId[] };
+  | { readonly kind: 'puzzles'; readonly puzzles: readonly PuzzleId[] }
+  /** The instructor's questions. `sealed`: students see no key and no mark while anybody may still answer. */
+  | { readonly kind: 'own'; readonly count: number; readonly sealed: boolean }
+  /** The ids of puzzles, lessons and workshop tasks, and an exam with one generated question on each concept. */
+  | { readonly kind: 'course'; readonly items: readonly string[]; readonly concepts: readonly Concept[] };
+
+/** A task as the instructor sends it. */
+export type WrittenTask =
+  | Exclude<Task, { kind: 'own' }>
+  | { readonly kind: 'own'; readonly questions: readonly OwnQuestion[]; readonly sealed: boolean };
+
+/** What a worksheet consists of: items to solve, and `count` questions, of which generated ones are on `concepts`. */
+export function contentsOf(task: Task): { items: readonly string[]; concepts: readonly Concept[]; count: number } {
+  switch (task.kind) {
+    case 'questions':
+      return { items: [], concepts: task.concepts, count: task.count };
+    case 'puzzles':
+      return { items: task.puzzles, concepts: [], count: 0 };
+    case 'own':
+      return { items: [], concepts: [], count: task.count };
+    case 'course':
+      return { items: task.items, concepts: task.concepts, count: task.concepts.length };
+  }
+}
 
 /** What is assigned. */
 export type Homework =
@@ -33,6 +57,8 @@ export type Homework =
     }
   | {
       readonly task: Task;
+      /** Those of an `own` task. They are kept out of `task`, because views contain that. */
+      readonly questions?: readonly KeyedOwn[];
       /** Everybody's questions follow one blueprint. Earlier releases chose and weighed them for each student. */
       readonly uniform?: true;
     };
@@ -65,6 +91,8 @@ export interface Attempt {
   readonly at: number;
   /** It plays the assignment's `script`. */
   readonly scripted?: true;
+  /** The built-in lesson that it plays for a worksheet. */
+  readonly lesson?: string;
   /** Null until its game has begun. */
   readonly session: string | null;
   /** Null until the attempt is over. An abandoned attempt never gets a result. */
@@ -76,6 +104,7 @@ export interface Attempting {
   readonly person: Person;
   readonly role: Role;
   readonly at: number;
+  readonly lesson?: string | undefined;
   readonly extension?: number | undefined;
 }
 
@@ -86,7 +115,8 @@ export interface Worksheet {
   readonly at: number;
   /** Hashes of the tokens that open it. */
   readonly tokens: readonly string[];
-  readonly solved: readonly PuzzleId[];
+  /** The ids of the puzzles, lessons and workshop tasks that the server has passed. */
+  readonly solved: readonly string[];
 }
 
 export interface Beginning {

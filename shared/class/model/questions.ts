@@ -58,7 +58,7 @@ export function isOwn(question: PosedClassQuestion): question is PosedOwn {
   return 'text' in question;
 }
 
-export function withoutKey(question: ClassQuestion): PosedClassQuestion {
+export function withoutKey(question: PosedClassQuestion): PosedClassQuestion {
   if (isOwn(question)) {
     const { concept, text, options, rich } = question;
     return { concept, text, options, ...(rich && { rich }) };
@@ -68,7 +68,14 @@ export function withoutKey(question: ClassQuestion): PosedClassQuestion {
 }
 
 /** Lengths are in characters. */
-export const QUESTION_LIMITS = { text: 1000, option: 200, options: 6, explanation: 1000, inTicket: 8 } as const;
+export const QUESTION_LIMITS = {
+  text: 1000,
+  option: 200,
+  options: 6,
+  explanation: 1000,
+  inTicket: 8,
+  inHomework: 15,
+} as const;
 
 /** A multiple-choice question as the instructor has written it. */
 export interface OwnQuestion extends Markup {

@@ -6,7 +6,7 @@ import type { Discussion } from './discussion.ts';
 import type { ClassSettings, MissionSet, RehearsalStatus } from './events.ts';
 import type { Portfolio } from './evidence.ts';
 import type { Assignment, Attempt, Worksheet } from './homework.ts';
-import { NO_MARKING, NO_TERM, type Marking, type Term } from './marks.ts';
+import { NO_MARKING, NO_TERM, type ColumnId, type Marking, type Term } from './marks.ts';
 import type { Person, SeatPlace, Student } from './people.ts';
 import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
 import type { Quizzes } from './questions.ts';
@@ -50,8 +50,8 @@ export interface ClassState {
   readonly addedLinks?: readonly string[] | undefined;
   /** The owner's colleagues, in order of invitation. */
   readonly team?: readonly Colleague[];
-  /** Who has corrected the key of a meeting's question. */
-  readonly keyCorrections?: readonly (Authorship & { readonly meeting: number })[];
+  /** Who has corrected the key of an instructor's question. */
+  readonly keyCorrections?: readonly (Authorship & { readonly column: ColumnId })[];
   readonly passphrase: string;
   readonly settings: ClassSettings;
   readonly locked: boolean;

@@ -57,12 +57,14 @@ export interface QuizView {
   readonly purpose: Quiz['purpose'];
   readonly size: number;
   readonly answered: number;
-  readonly right: number;
-  /** The latest question, with its key and explanation once it is answered. Null before the first. */
-  readonly current:
-    | { readonly id: string; readonly question: PosedClassQuestion; readonly answer: null }
-    | { readonly id: string; readonly question: ClassQuestion; readonly answer: string }
-    | null;
+  /** Null while homework is sealed. */
+  readonly right: number | null;
+  /** The latest question, with its key and explanation once it is answered, unless sealed. Null before the first. */
+  readonly current: {
+    readonly id: string;
+    readonly question: PosedClassQuestion | ClassQuestion;
+    readonly answer: string | null;
+  } | null;
 }
 
 /** The exit ticket of the current meeting, for the instructor. */
@@ -167,11 +169,11 @@ export function decideQuiz(
     { type: 'observed', scope, who, evidence: [isTicket ? { ...answer, ticket: true } : answer] },
   ];
   if (isTicket && index === 0) events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
-  return { ok: true, events: isTicket ? [...events, ...fixing(state, quiz)] : events };
+  return { ok: true, events: [...events, ...fixing(state, quiz)] };
 }
 
-function fixing({ term, meeting }: ClassState, { size, own }: Quiz): readonly ClassEvent[] {
-  if (term.ticketSizes[meeting] !== undefined) return [];
+function fixing({ term, meeting }: ClassState, { purpose, size, own }: Quiz): readonly ClassEvent[] {
+  if (purpose !== 'ticket' || term.ticketSizes[meeting] !== undefined) return [];
   return [{ type: 'ticket-begun', size, ...(own.length > 0 && { questions: own }) }];
 }
 
@@ -315,7 +317,7 @@ function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
   return ANSWERS([posed, evidence], () => {
     const seeds = new Set(generatedIn(posed).map(({ seed }) => seed));
     const isPosed = ({ source }: Evidence): boolean =>
-      source.kind === 'own' ? quiz.purpose === 'ticket' : source.kind === 'question' && seeds.has(source.seed);
+      source.kind === 'own' ? quiz.purpose !== 'prediction' : source.kind === 'question' && seeds.has(source.seed);
     return evidence.filter((one) => isPosed(one) && !isUnanswered(one));
   });
 }

@@ -1,27 +1,30 @@
 /**
- * Worksheets: a person's work on an assignment of generated questions or puzzles. Unlike a lesson, it needs no room, and
- * each person has only one, which they can continue until the assignment closes.
+ * Worksheets: a person's work on an assignment of questions, puzzles or parts of the course. Each
+ * person has only one, which they can continue until the assignment closes.
  */
-import { solves, type PuzzleId, type PuzzleSources } from '../../puzzles/puzzles.ts';
+import { solves, type PuzzleSources } from '../../puzzles/puzzles.ts';
+import type { Result } from '../../lessons/result.ts';
 import type { QuestionSources } from '../../questions/question.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
-import type { BeginWorksheet, Solve, WorksheetCommand } from '../model/commands.ts';
+import type { BeginWorksheet, CheckedCommand, QuizCommand } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { workIn } from '../model/evidence.ts';
-import { MOST_ATTEMPTS, type Task, type Worksheet } from '../model/homework.ts';
+import { contentsOf, MOST_ATTEMPTS, type Attempt, type Task, type Worksheet } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
+import { withoutKey } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import type { ClassProtocols } from '../protocol.ts';
+import { ownQuestionsIn } from '../state/answer-keys.ts';
 import { assignmentIn, isTaking, isUniform, worksheetWith, worksheetsAt } from '../state/assignments.ts';
 import { coveringBlueprint } from './blueprint.ts';
 import { decideQuiz, quizView, type Quiz, type QuizView } from './quiz.ts';
 
 /** A worksheet as its owner sees it. */
 export interface WorksheetView {
-  /** Null for puzzles. */
+  /** Null without questions. */
   readonly quiz: QuizView | null;
-  readonly solved: readonly PuzzleId[];
+  readonly solved: readonly string[];
 }
 
 export function decideBeginWorksheet(state: ClassState, command: BeginWorksheet): ClassDecision {
@@ -40,7 +43,7 @@ export function decideWorksheet(
   protocols: ClassProtocols,
   state: ClassState,
   { assignment: number, person }: Worksheet,
-  command: WorksheetCommand,
+  command: CheckedCommand,
   {
     student,
     now,
@@ -55,30 +58,58 @@ export function decideWorksheet(
   // A shelved worksheet is finished, and its questions are no longer in the state.
   if (workIn(state.portfolio, { assignment: number }).get(person)?.shelved) return { ok: true, events: [] };
   const decision =
-    command.type === 'solve'
+    command.type === 'solve' || command.type === 'design'
       ? decideSolve(protocols, task, sheet, command)
       : decideQuiz(protocols, state, quizOf(state, task, sheet, student), command);
   if (!decision.ok || decision.events.length === 0 || command.type === 'pose') return decision;
-  // As with a lesson, starting and finishing each earn half of the participation mark.
+  return { ok: true, events: [...decision.events, ...participation(protocols, state, task, sheet)] };
+}
+
+/** A worksheet's lesson is passed by any attempt that reaches all its goals, even if it ends after the deadline. */
+export function passLesson(
+  protocols: ClassProtocols,
+  state: ClassState,
+  { assignment: number, person, lesson }: Attempt,
+  { goals }: Result,
+): readonly ClassEvent[] {
+  const assignment = assignmentIn(state, number);
+  const sheet = state.worksheets.get(number)?.get(person);
+  if (assignment === null || !('task' in assignment) || sheet === undefined) return [];
+  if (lesson === undefined || sheet.solved.includes(lesson) || goals.includes(false)) return [];
+  return [
+    { type: 'solved', assignment: number, person, puzzle: lesson },
+    ...participation(protocols, state, assignment.task, sheet),
+  ];
+}
+
+/** What one more answer or solution earns. As with a lesson, starting and finishing each give half of the mark. */
+function participation(
+  protocols: ClassProtocols,
+  state: ClassState,
+  task: Task,
+  sheet: Worksheet,
+): readonly ClassEvent[] {
   const { done, size } = worksheetScore(protocols, state, task, sheet);
-  const part = { type: 'participated', scope: { assignment: number }, who: [person] } as const;
   const isLast = done + 1 === size;
-  const participation: readonly ClassEvent[] = [
+  if (done > 0 && !isLast) return [];
+  const part = { type: 'participated', scope: { assignment: sheet.assignment }, who: [sheet.person] } as const;
+  return [
     { ...part, activity: 'homework', done: true },
     { ...part, activity: 'homework end', done: isLast },
   ];
-  return done === 0 || isLast ? { ok: true, events: [...decision.events, ...participation] } : decision;
 }
 
 function decideSolve(
   protocols: PuzzleSources,
   task: Task,
   { assignment, person, solved }: Worksheet,
-  { puzzle, moves }: Solve,
+  command: Exclude<CheckedCommand, QuizCommand>,
 ): ClassDecision {
-  if (task.kind !== 'puzzles' || !task.puzzles.includes(puzzle)) return { ok: false, code: 'not-offered' };
-  if (!solves(protocols, puzzle, moves)) return { ok: false, code: 'not-solved' };
-  return { ok: true, events: solved.includes(puzzle) ? [] : [{ type: 'solved', assignment, person, puzzle }] };
+  const id = command.type === 'solve' ? command.puzzle : command.item;
+  if (!contentsOf(task).items.includes(id)) return { ok: false, code: 'not-offered' };
+  const passes = command.type === 'solve' ? solves(protocols, id, command.moves) : command.passes;
+  if (!passes) return { ok: false, code: 'not-solved' };
+  return { ok: true, events: solved.includes(id) ? [] : [{ type: 'solved', assignment, person, puzzle: id }] };
 }
 
 export function worksheetView(
@@ -86,9 +117,21 @@ export function worksheetView(
   state: ClassState,
   task: Task,
   sheet: Worksheet,
+  isSealed: boolean,
 ): WorksheetView {
   const quiz = quizOf(state, task, sheet, null);
-  return { quiz: quiz && quizView(protocols, state, quiz), solved: sheet.solved };
+  const view = quiz && quizView(protocols, state, quiz);
+  return { quiz: view && isSealed ? sealed(view) : view, solved: sheet.solved };
+}
+
+function sealed({ purpose, size, answered, current }: QuizView): QuizView {
+  return {
+    purpose,
+    size,
+    answered,
+    right: null,
+    current: current && { ...current, question: withoutKey(current.question) },
+  };
 }
 
 function quizOf(
@@ -97,17 +140,18 @@ function quizOf(
   { assignment, person }: Worksheet,
   student: Student | null,
 ): Quiz | null {
-  if (task.kind !== 'questions') return null;
+  const { concepts, count } = contentsOf(task);
+  if (count === 0) return null;
   return {
     purpose: 'homework',
     scope: { assignment },
     who: person,
     student,
-    concepts: task.concepts,
-    size: task.count,
-    own: [],
+    concepts,
+    size: count,
+    own: ownQuestionsIn(state, { assignment }),
     blueprint: isUniform(state, assignment)
-      ? (protocols) => coveringBlueprint(protocols, task.concepts, task.count, assignment)
+      ? (protocols) => coveringBlueprint(protocols, concepts, count, assignment)
       : null,
   };
 }

@@ -1,7 +1,7 @@
-/** Corrects the key of an instructor's question in an exit ticket, and marks everybody's answers to it again. */
+/** Corrects the key of an instructor's question in an exit ticket or homework, and marks everybody's answers to it again. */
 import { withEntry } from '../collections.ts';
 import type { Correction, KeyCorrected } from '../model/events.ts';
-import { scopeKey, workIn, type Evidence } from '../model/evidence.ts';
+import { scopeKey, workIn, type Evidence, type Scope } from '../model/evidence.ts';
 import type { Term } from '../model/marks.ts';
 import type { StoredStep } from '../model/plan.ts';
 import { rightOptions, type KeyedOwn } from '../model/questions.ts';
@@ -15,15 +15,37 @@ export function correctedOptions(
   return [...new Set([key, ...(keep ? rightOptions(question) : [])])];
 }
 
+/** The instructor's questions in a homework, or in a meeting's ticket once somebody has begun it. */
+export function ownQuestionsIn(state: ClassState, scope: Scope): readonly KeyedOwn[] {
+  if ('meeting' in scope) return state.term.ticketQuestions[scope.meeting] ?? [];
+  const assignment = state.assignments[scope.assignment - 1];
+  return assignment !== undefined && 'task' in assignment ? (assignment.questions ?? []) : [];
+}
+
 export function evolveKeys(state: ClassState, event: KeyCorrected): ClassState {
-  const { meeting, question: index, key, understanding = {}, author } = event;
-  const { term, plan, marking } = state;
-  const questions = term.ticketQuestions[meeting] ?? [];
-  const question = questions[index];
+  const before = ownQuestionsIn(state, event);
+  const question = before[event.question];
   if (question === undefined) return state;
   const alsoRight = correctedOptions(question, event).slice(1);
-  const rekeyed = { ...question, key, alsoRight, corrections: (question.corrections ?? 0) + 1 };
-  const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions.with(index, rekeyed) };
+  const rekeyed = { ...question, key: event.key, alsoRight, corrections: (question.corrections ?? 0) + 1 };
+  const questions = before.with(event.question, rekeyed);
+  const changes =
+    'meeting' in event
+      ? rekeyTicket(state, event, question, questions)
+      : { assignments: state.assignments.map((one, i) => (i + 1 === event.assignment ? { ...one, questions } : one)) };
+  const marking = { ...state.marking, changes: state.marking.changes + 1 };
+  const column = 'meeting' in event ? `meeting_${event.meeting}` : `homework_${event.assignment}`;
+  const signed = event.author && { keyCorrections: [...(state.keyCorrections ?? []), { ...event.author, column }] };
+  return withCurrentKeys({ ...state, ...changes, ...signed, marking }, event);
+}
+
+function rekeyTicket(
+  { term, plan }: ClassState,
+  { meeting, key, understanding = {} }: Extract<KeyCorrected, { meeting: number }>,
+  question: KeyedOwn,
+  questions: readonly KeyedOwn[],
+): Pick<ClassState, 'term' | 'plan'> {
+  const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions };
   const ended = term.ended.map((one, i) => {
     if (i + 1 !== meeting) return one;
     const marks = Object.entries(one.marks).map(
@@ -41,16 +63,10 @@ export function evolveKeys(state: ClassState, event: KeyCorrected): ClassState {
     return { ...step, questions: step.questions.map((one) => (isIt(one) ? { ...one, answer } : one)) };
   };
 
-  return withCurrentKeys(
-    {
-      ...state,
-      ...(author && { keyCorrections: [...(state.keyCorrections ?? []), { ...author, meeting }] }),
-      term: { ...term, ticketQuestions, ended },
-      plan: { ...plan, steps: plan.steps.map(corrected), previous: plan.previous?.map(corrected) ?? null },
-      marking: { ...marking, changes: marking.changes + 1 },
-    },
-    meeting,
-  );
+  return {
+    term: { ...term, ticketQuestions, ended },
+    plan: { ...plan, steps: plan.steps.map(corrected), previous: plan.previous?.map(corrected) ?? null },
+  };
 }
 
 /** How often a key has been corrected, for each meeting in which one was. */
@@ -61,15 +77,15 @@ export function correctionsIn({ ticketQuestions }: Term): Readonly<Record<number
   return Object.fromEntries(counts.filter(([, count]) => count > 0));
 }
 
-/** Marks a meeting's answers by the keys as they are now. A shelf may have been written before one was corrected. */
-export function withCurrentKeys(state: ClassState, meeting: number): ClassState {
-  const questions = state.term.ticketQuestions[meeting];
-  if (questions === undefined) return state;
+/** Marks a scope's answers by the keys as they are now. A shelf may have been written before one was corrected. */
+export function withCurrentKeys(state: ClassState, scope: Scope): ClassState {
+  const questions = ownQuestionsIn(state, scope);
+  if (questions.length === 0) return state;
   const rights = questions.map(rightOptions);
   const marked = (one: Evidence): Evidence =>
     one.source.kind === 'own' ? { ...one, right: rights[one.source.index]?.includes(one.source.option) === true } : one;
-  const work = [...workIn(state.portfolio, { meeting })].map(
+  const work = [...workIn(state.portfolio, scope)].map(
     ([who, own]) => [who, { ...own, evidence: own.evidence.map(marked) }] as const,
   );
-  return { ...state, portfolio: withEntry(state.portfolio, scopeKey({ meeting }), new Map(work)) };
+  return { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), new Map(work)) };
 }

@@ -1,11 +1,15 @@
 /** A class's assignments, with the attempts at their lessons and the worksheets of their questions and puzzles. */
 import type { Lesson } from '../../lessons/lesson.ts';
+import { itemWith } from '../../course/course.ts';
+import { roleInLesson } from '../../course/lesson-outlines.ts';
+import type { Role } from '../../lessons/goals.ts';
 import { askingSteps } from '../../lessons/scene-questions.ts';
 import type { Concept } from '../../questions/concepts.ts';
 import { memo, withEntry } from '../collections.ts';
 import type { ClassEvent, WorksheetEvent } from '../model/events.ts';
 import { workIn } from '../model/evidence.ts';
 import {
+  contentsOf,
   MOST_ATTEMPTS,
   type Assignment,
   type AssignmentTerms,
@@ -19,7 +23,7 @@ import type { ClassState } from '../model/state.ts';
 import type { StudentRecord } from '../students/records.ts';
 
 /** A generated set that is long enough to tell a misconception from a slip: about two questions on each lesser concept. */
-export function questionSet(concepts: readonly Concept[]): Task {
+export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
   return { kind: 'questions', concepts, count: Math.min(25, Math.max(6, 3 * concepts.length)) };
 }
 
@@ -57,7 +61,7 @@ export function hasFinished({ portfolio }: ClassState, assignment: number, recor
   return record?.pseudonyms.some((who) => who.startsWith('p') && isDone(who)) ?? false;
 }
 
-/** The lesson that an attempt plays and is marked by. Null if its assignment has no lesson. */
+/** The lesson that an attempt plays and is marked by. Null on a worksheet, where a lesson is only passed or not. */
 export function lessonOf({ assignments }: Assigning, { assignment: number, scripted }: Attempt): Lesson | null {
   const assignment = assignments[number - 1];
   if (assignment === undefined || 'task' in assignment) return null;
@@ -73,11 +77,22 @@ export function attemptsAt({ attempts }: Assigning, assignment: number): readonl
 }
 
 export function evolveAttempts(state: ClassState, event: Extract<ClassEvent, { type: 'attempted' }>): ClassState {
-  const { assignment, person, token, room, role, at, scripted } = event;
+  const { assignment, person, token, room, role, at, scripted, lesson } = event;
   const byPerson = state.attemptRooms.get(assignment);
   const rooms = byPerson?.get(person) ?? [];
   const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
-  const attempt: Attempt = { assignment, person, number, token, room, role, at, session: null, result: null };
+  const attempt: Attempt = {
+    assignment,
+    person,
+    number,
+    token,
+    room,
+    role,
+    at,
+    session: null,
+    result: null,
+    ...(lesson && { lesson }),
+  };
   return {
     ...state,
     attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
@@ -122,13 +137,23 @@ export function isTaking(
 /** The reason to refuse this attempt, or null. */
 export function againstAttempt(
   state: Assigning,
-  { assignment: number, role, at, extension }: Attempting,
+  { assignment: number, role, lesson, at, extension }: Attempting,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
   const assignment = assignmentIn(state, number);
-  if (assignment === null || 'task' in assignment) return 'unknown-assignment';
+  const seats = assignment && seatsAt(assignment, lesson);
+  if (assignment === null || seats === null) return 'unknown-assignment';
   if (!isTaking(assignment, at, extension)) return 'assignment-closed';
-  if (!assignment.lesson.seats.includes(role)) return 'no-such-seat';
+  if (!seats.includes(role)) return 'no-such-seat';
   return attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
+}
+
+/** The roles on offer. A worksheet's lesson has the one that the course gives it. Null if there is no such lesson. */
+function seatsAt(assignment: Assignment, lesson: string | undefined): readonly Role[] | null {
+  if ('lesson' in assignment) return lesson === undefined ? assignment.lesson.seats : null;
+  const item = itemWith(lesson ?? null);
+  return item?.kind === 'lesson' && contentsOf(assignment.task).items.includes(item.id)
+    ? [roleInLesson(item.id)]
+    : null;
 }
 
 /**

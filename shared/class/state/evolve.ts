@@ -105,7 +105,11 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
       const { title, until, records } = event;
       const homework =
         'task' in event
-          ? { task: event.task, ...(event.uniform && { uniform: event.uniform }) }
+          ? {
+              task: event.task,
+              ...(event.questions && { questions: event.questions }),
+              ...(event.uniform && { uniform: event.uniform }),
+            }
           : { lesson: event.lesson, own: event.own };
       const terms = { title, until, open: true, gone: false, ...(records && { records }) };
       return { ...state, assignments: [...state.assignments, { ...homework, ...terms }] };

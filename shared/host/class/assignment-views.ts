@@ -155,6 +155,7 @@ export function worksheetResults(
     person: sheet.person,
     ...names.participant(sheet.person),
     begun: sheet.at,
+    ...(assignment.task.kind === 'course' && { solved: sheet.solved }),
     ...worksheetScore(protocols, state, assignment.task, sheet),
   }));
 }

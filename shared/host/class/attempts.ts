@@ -26,7 +26,7 @@ import type { StudentRecord } from '../../class/students/records.ts';
 import { scriptAt } from '../../compat/lessons/built-in.ts';
 import { withoutScript } from '../../compat/lessons/format.ts';
 import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
-import { examOf } from '../../lessons/lesson.ts';
+import { examOf, type Lesson } from '../../lessons/lesson.ts';
 import { SCENES_SINCE } from '../../wire/wire.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
@@ -43,6 +43,7 @@ import { settingsOf } from '../../lessons/settings-of.ts';
 import { isNamesake } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import { protocolIn } from '../../game/protocol-id.ts';
+import { lessonWith } from '../../lessons/built-in.ts';
 
 /** Unless `returning` is false, a known name continues that student's work. */
 type Named = Introduction & { readonly returning?: boolean };
@@ -59,6 +60,8 @@ export interface AttemptRequest {
   readonly assignment: number;
   readonly caller: Caller;
   readonly role: Role;
+  /** The id of a lesson on the caller's worksheet. */
+  readonly lesson?: string | undefined;
   readonly tokenHash: string;
   /** The client's wire version. */
   readonly version: number;
@@ -86,22 +89,29 @@ export class Attempts {
     if (attemptWith(this.#log.state, token) === null) {
       const expected = this.#whoIs(caller, number);
       if ('ok' in expected) return expected;
-      const wish = { assignment: number, person: expected.person, role, at: wallTime(), extension: expected.extension };
+      const wish = {
+        assignment: number,
+        person: expected.person,
+        role,
+        lesson: request.lesson,
+        at: wallTime(),
+        extension: expected.extension,
+      };
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Checks in advance, so that a refused request creates no room.
       const reason = againstAttempt(this.#log.decided, wish);
       const assignment = assignmentIn(this.#log.state, number);
-      if (reason !== null || assignment === null || 'task' in assignment)
-        return refused(reason ?? 'unknown-assignment');
-      const { link, code } = this.#log.state;
       const script = scriptAt(version, assignment);
-      const lesson = script ?? assignment.lesson;
+      const set = assignment !== null && 'lesson' in assignment ? assignment : null;
+      const lesson = script ?? set?.lesson ?? this.#builtIn(request);
+      if (reason !== null || lesson === null) return refused(reason ?? 'unknown-assignment');
+      const { link, code } = this.#log.state;
       // A client that has today's built-in lessons must be sent an earlier one like a custom lesson.
       const protocol = protocolIn(this.#deps.protocols, lesson);
       const settings = settingsOf(
         protocol,
         examOf(withoutScript(lesson, role)),
-        assignment.own || (version >= SCENES_SINCE && lesson.scene === undefined),
+        set?.own === true || (version >= SCENES_SINCE && lesson.scene === undefined),
       );
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
@@ -165,6 +175,20 @@ export class Attempts {
     return (
       countedIn(protocols, decided, scope, marksIn(protocols, decided, scope), { pseudonyms: people, parts }) ?? first
     );
+  }
+
+  /** The worksheet that this token opens, and whose it is. */
+  holderOf(assignment: number, tokenHash: string): (Newcomer & { readonly sheet: Worksheet }) | Refused {
+    const sheet = worksheetWith(this.#log.state, assignment, tokenHash);
+    const [record, name] = [sheet && this.#names.recordOf(sheet.person), sheet && this.#names.of(sheet.person)];
+    // After the instructor has deleted a person's name, that person begins again.
+    if (sheet === null || record === null || name === null) return refused('bad-token');
+    // After a merge, a student continues the worksheet that counts.
+    return this.personIn(record, assignment) === sheet.person ? { sheet, record, name } : refused('bad-token');
+  }
+
+  #builtIn({ lesson }: Pick<AttemptRequest, 'lesson'>): Lesson | null {
+    return lesson === undefined ? null : lessonWith(this.#deps.protocols, lesson);
   }
 
   /** Somebody whose name was deleted begins again. */
@@ -286,7 +310,7 @@ export class Attempts {
     const attempt = this.#log.state.attempts.get(room.code);
     const { session, phase, replies } = room.state;
     if (attempt?.result !== null || session === null || phase !== 'over') return;
-    const lesson = lessonOf(this.#log.state, attempt);
+    const lesson = lessonOf(this.#log.state, attempt) ?? this.#builtIn(attempt);
     const judged = await verdicts.on(session);
     const read = readRecord(protocols, await verdicts.record(session));
     if (lesson === null || judged === null || !read.ok) return;

@@ -12,7 +12,7 @@ import { upgradedPlan } from '../../compat/rounds/stored-plans.ts';
 import { viewForVersion } from '../../compat/wire/own-questions.ts';
 import { withOldFields, withoutAbsence } from '../../compat/wire/views.ts';
 import { sessionStream } from '../base/stream-names.ts';
-import type { InternalClassCommand, WorksheetCommand } from '../../class/model/commands.ts';
+import type { CheckedCommand, InternalClassCommand } from '../../class/model/commands.ts';
 import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
@@ -210,7 +210,7 @@ export class Classroom implements Running {
   }
 
   /** Runs a command on a worksheet. Repeating one changes nothing, so it needs no id. */
-  work(sheet: Worksheet, command: WorksheetCommand, answer: Answer): void {
+  work(sheet: Worksheet, command: CheckedCommand, answer: Answer): void {
     const extension = extensionOf(this.names.recordOf(sheet.person), sheet.assignment);
     const context = { student: this.names.studentOf(sheet.person), now: this.now(), extension };
     this.#log.run(

@@ -68,7 +68,7 @@ export class Teaching {
     }
     const rooms = await this.#rooms.all();
     const subject = wantsSubject(this.#log.decided, command) ? { subject: await this.#subject(command, rooms) } : {};
-    const recalled = command.type === 'correct-key' && (await this.#log.archive.recall({ meeting: command.meeting }));
+    const recalled = command.type === 'correct-key' && (await this.#log.archive.recall(command));
     // Other commands may have run during the await.
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
     this.#term.callRoll();

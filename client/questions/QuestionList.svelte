@@ -1,22 +1,21 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/model/questions.ts';
+  import type { OwnQuestion } from '../../shared/class/model/questions.ts';
   import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import SureButton from '../parts/SureButton.svelte';
   import { BLANK_QUESTION } from './question-draft.ts';
   import QuestionForm from './QuestionForm.svelte';
 
-  /** Edits the instructor's questions in an exit ticket. */
+  /** Edits the instructor's questions in an exit ticket or homework. */
   interface Props {
     questions: readonly OwnQuestion[];
     of: Named;
-    /** Somebody has answered this meeting's ticket. */
-    fixed: boolean;
+    most: number;
     checked?: boolean;
     onchange: (questions: readonly OwnQuestion[]) => void;
   }
-  let { questions, of, fixed, checked = false, onchange }: Props = $props();
+  let { questions, of, most, checked = false, onchange }: Props = $props();
 
   let list = $state<HTMLElement>();
 
@@ -34,7 +33,6 @@
 </script>
 
 <div class="list stack-3" bind:this={list}>
-  <p class={fixed ? 'bold' : 'muted small'}>{fixed ? m.own_question_ticket_fixed() : m.own_question_ticket_hint()}</p>
   {#each questions as question, i (i)}
     <section class="stack-2" aria-label={m.own_question_numbered({ number: i + 1 })}>
       <header class="line-2">
@@ -49,7 +47,7 @@
       />
     </section>
   {/each}
-  {#if questions.length < QUESTION_LIMITS.inTicket}
+  {#if questions.length < most}
     <p><button class="add button" type="button" onclick={add}>{m.own_question_add()}</button></p>
   {/if}
 </div>
