@@ -8,6 +8,7 @@ import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { KEEPING } from './retention.ts';
+import { hasRole, OWNER } from '../../../shared/class/model/team.ts';
 
 export const ROOM = 'R00M01';
 export const OTHER = 'R00M02';
@@ -80,6 +81,7 @@ export function fakeModel(view: DeskView) {
     rooms: new Map(),
     debrief: { cursor: null, goesOn: false },
     nudges: 0,
+    may: (least) => hasRole(view.you ?? OWNER, least),
     status: { state: 'online' },
     teach: (command: ClassCommand) => {
       taught.push(command);
