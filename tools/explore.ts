@@ -141,7 +141,8 @@ function checkDesign(design: Design, file: string | undefined): number {
     for (const [i, position] of positions.slice(1).entries())
       console.log(`${String(i + 1).padStart(4)}  ${moveText(position)}`);
     try {
-      if (file !== undefined) writeFileSync(file, writeRecord(puzzles.recordOf(attack, positions, 'design')));
+      if (file !== undefined && puzzles.recordOf)
+        writeFileSync(file, writeRecord(puzzles.recordOf(attack, positions, 'design')));
     } catch (error) {
       console.error(`Cannot write the record: ${(error as Error).message}`);
       return 2;

@@ -1,6 +1,6 @@
 <script lang="ts" generics="T extends Types">
   import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { writeRecord } from '../../shared/game/record.ts';
+  import { writeRecord, type SessionRecord } from '../../shared/game/record.ts';
   import { judgeText } from '../../shared/judge/judge.ts';
   import type { Types } from '../../shared/puzzles/part.ts';
   import { goToReplay } from '../browser/navigation.ts';
@@ -16,8 +16,9 @@
   const protocols = offeredProtocols();
   let failed = $state(false);
 
-  async function open(): Promise<void> {
-    const record = attempt.kit.model.recordOf(attempt.challenge, attempt.positions, id);
+  const record = $derived(attempt.kit.model.recordOf?.(attempt.challenge, attempt.positions, id));
+
+  async function open(record: SessionRecord): Promise<void> {
     const protocol = await protocolIn(protocols, record.header).table.load();
     const text = writeRecord(record);
     const judged = judgeText([protocol], text);
@@ -26,6 +27,8 @@
   }
 </script>
 
-<button class="button" onclick={() => void open().catch(() => (failed = true))}>
-  <span aria-live="polite">{failed ? m.puzzle_replay_failed() : m.puzzle_replay()}</span>
-</button>
+{#if record}
+  <button class="button" onclick={() => void open(record).catch(() => (failed = true))}>
+    <span aria-live="polite">{failed ? m.puzzle_replay_failed() : m.puzzle_replay()}</span>
+  </button>
+{/if}

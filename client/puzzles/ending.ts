@@ -15,14 +15,15 @@ export interface Ending extends Battle {
   readonly reason: string | null;
 }
 
-/** Undefined until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
+/** Undefined without a record, and until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
 export function endingOf<T extends Types>(
   protocols: readonly Offered[],
   kit: Kit<T>,
   challenge: T['challenge'],
   positions: readonly T['position'][],
 ): Ending | undefined {
-  const record = kit.model.recordOf(challenge, positions, 'puzzle');
+  const record = kit.model.recordOf?.(challenge, positions, 'puzzle');
+  if (record === undefined) return undefined;
   const { full } = protocolIn(protocols, record.header);
   full.prefetch();
   const protocol = full.value;

@@ -99,7 +99,7 @@ export interface Model<T extends Types = Types> extends Game<T['challenge'], T['
     repaired: T['challenge'],
   ) => Rematch<T['position']>;
   /** The game with these positions as an ordinary record, from which dawn, the verdict and the replay are all told. */
-  readonly recordOf: (challenge: T['challenge'], positions: readonly T['position'][], id: string) => SessionRecord;
+  readonly recordOf?: (challenge: T['challenge'], positions: readonly T['position'][], id: string) => SessionRecord;
 }
 
 /** What a protocol with a workshop supplies, so that a server can judge a student's design. */

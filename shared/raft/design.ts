@@ -16,15 +16,23 @@ export const CHOICES = {
 
 export type Design = { readonly [Line in keyof typeof CHOICES]: (typeof CHOICES)[Line][number] };
 
-/** Two puzzles are about mistakes of implementation, for which the workshop has no line. */
-export interface Plan extends Design {
-  /** What clears a vote: a later term, or also any current letter from a leader. */
-  readonly clear: 'new-term' | 'any-letter';
+/** A puzzle's plan has more choices than a design: the wrong repairs, and two mistakes of implementation. */
+export interface Plan extends Pick<Design, 'need' | 'quorum'> {
+  readonly votes: Design['votes'] | 'followers';
+  readonly whom: Design['whom'] | 'not-empty' | 'marched' | 'either';
+  readonly stale: Design['stale'] | 'leaders' | 'by-log';
+  readonly check: Design['check'] | 'exact' | 'not-later';
+  readonly write: Design['write'] | 'keep' | 'unmarched';
+  readonly commit: Design['commit'] | 'own-orders' | 'after-own';
+  readonly follow: Design['follow'] | 'length';
+  readonly store: Design['store'] | 'marched';
+  /** What clears a vote: a later term, or also some current letters from a leader. */
+  readonly clear: 'new-term' | 'any-letter' | 'append' | 'winner';
   /** Which votes a candidate counts. */
-  readonly count: 'this-term' | 'any-term';
+  readonly count: 'this-term' | 'any-term' | 'recent';
 }
 
-export const RAFT: Plan = {
+export const RAFT: Design & Plan = {
   votes: 'once',
   need: '2',
   whom: 'up-to-date',

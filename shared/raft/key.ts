@@ -49,8 +49,10 @@ function follows(one: readonly number[], other: readonly number[]): boolean {
 
 export function keyOf(challenge: Challenge, { generals, orders, isIdle }: Position): string | null {
   if (isIdle) return null;
-  // Names and old votes matter in these games, which are small.
-  if (challenge.cutOff !== undefined || challenge.keepsRequests) return JSON.stringify(generals);
+  // Names, old votes and old reigns matter in these games, which are small.
+  const { cutOff, keepsRequests, plan } = challenge;
+  if (cutOff !== undefined || keepsRequests || plan.clear === 'winner' || plan.commit === 'own-orders')
+    return JSON.stringify(generals);
   const [A, B, C] = generals;
   const all = [describe(challenge, A, B, C), describe(challenge, B, A, C), describe(challenge, C, A, B)] as const;
   let [a, b, c]: Each<Id> = GENERALS;

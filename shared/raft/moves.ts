@@ -116,6 +116,8 @@ function restart(challenge: Challenge, general: General): General {
   const follower = stepDown(challenge, general);
   const { store } = challenge.plan;
   if (store === 'lose-vote' && follower.votedFor !== null) return changed(follower, { votedFor: null });
+  if (store === 'marched' && follower.log.length > follower.route.length)
+    return changed(follower, { log: follower.route });
   return store === 'lose-log' && follower.log.length > 0 ? changed(follower, { log: [] }) : follower;
 }
 
@@ -127,15 +129,17 @@ function countVote(challenge: Challenge, candidate: General, voter: Id): General
 }
 
 /** How many generals a leader knows to hold a step, itself included. */
-const holdersOf = ({ matchIndex }: General, step: number): number =>
+export const holdersOf = ({ matchIndex }: General, step: number): number =>
   matchIndex.reduce((count, index) => count + Number(index >= step), 1);
 
 function mayCommit({ quorum, commit }: Plan, leader: General, step: number): boolean {
   const holders = holdersOf(leader, step);
   if (holders < Number(quorum)) return false;
-  return (
-    commit === 'any' || termAt(leader.log, step) === leader.term || (commit === 'or-all' && holders === GENERALS.length)
-  );
+  const term = termAt(leader.log, step);
+  if (commit === 'any' || term === leader.term) return true;
+  if (commit === 'own-orders') return leader.reigns.some((reign) => reign.term === term);
+  if (commit === 'after-own') return lastTermOf(leader.log) === leader.term;
+  return commit === 'or-all' && holders === GENERALS.length;
 }
 
 /** A leader sends its whole log, and marches as far as it may. */
@@ -163,23 +167,33 @@ function deliver(challenge: Challenge, sender: General, addressee: General, lett
   const { plan } = challenge;
   const { kind, term } = letter;
   const isStale = term < addressee.term;
-  if (isStale && (kind === 'request' || plan.stale === 'refuse'))
+  if (isStale && (kind === 'request' || refusesStale(plan, addressee, term)))
     return { sender, receiver: addressee, refusal: 'stale' };
   const isNewer = term > addressee.term;
   let receiver = isNewer ? changed(stepDown(challenge, addressee), { term, votedFor: null }) : addressee;
   if (kind === 'request') return requestVote(challenge, sender, receiver, letter, isNewer);
 
   receiver = stepDown(challenge, receiver);
-  if (plan.clear === 'any-letter' && !isStale && receiver.votedFor !== null)
-    receiver = changed(receiver, { votedFor: null });
+  if (!isStale && clearsVote(plan, receiver, letter)) receiver = changed(receiver, { votedFor: null });
   const { log } = ofTerm(sender.reigns, term);
   if (kind === 'append') return appendEntry(plan, sender, receiver, letter, log);
-  return plan.follow === 'blind' || termAt(receiver.log, letter.step) === termAt(log, letter.step)
+  const held = termAt(receiver.log, letter.step);
+  return plan.follow === 'blind' || (plan.follow === 'length' ? held > 0 : held === termAt(log, letter.step))
     ? { sender, receiver: marchTo(receiver, letter.step), refusal: null }
     : { sender, receiver, refusal: 'mismatch' };
 }
 
-function ofTerm<T extends { readonly term: number }>(sent: readonly T[], term: number): T {
+function refusesStale({ stale }: Plan, { role, log }: General, term: number): boolean {
+  return (
+    stale === 'refuse' || (stale === 'leaders' && role === 'leader') || (stale === 'by-log' && lastTermOf(log) > term)
+  );
+}
+
+function clearsVote({ clear }: Plan, { votedFor }: General, { kind, from }: Delivery): boolean {
+  return votedFor !== null && (clear === 'any-letter' || clear === kind || (clear === 'winner' && votedFor === from));
+}
+
+export function ofTerm<T extends { readonly term: number }>(sent: readonly T[], term: number): T {
   const found = sent.find((one) => one.term === term);
   if (found === undefined) throw new RangeError(`no such letter was sent in term ${term}`);
   return found;
@@ -193,23 +207,55 @@ function requestVote(
   isNewer: boolean,
 ): Exchange {
   const { votes, whom, count } = challenge.plan;
-  const mayVote = votes === 'once' ? (receiver.votedFor ?? from) === from : votes === 'many' || isNewer;
+  const mayVote =
+    votes === 'once'
+      ? (receiver.votedFor ?? from) === from
+      : votes === 'many' || isNewer || (votes === 'followers' && receiver.role === 'follower');
   if (!mayVote) return { sender, receiver, refusal: 'voted' };
-  if (!isEligible(whom, ofTerm(sender.requests, term), receiver.log)) return { sender, receiver, refusal: 'behind' };
+  if (!isEligible(whom, ofTerm(sender.requests, term), receiver)) return { sender, receiver, refusal: 'behind' };
+  const counts = count === 'any-term' || sender.term - term <= Number(count === 'recent');
   return {
-    sender: term === sender.term || count === 'any-term' ? countVote(challenge, sender, to) : sender,
+    sender: counts ? countVote(challenge, sender, to) : sender,
     receiver: receiver.votedFor === from ? receiver : changed(receiver, { votedFor: from }),
     refusal: null,
   };
 }
 
 /** The election restriction. */
-function isEligible(whom: Plan['whom'], request: Request, log: Log): boolean {
+function isEligible(whom: Plan['whom'], request: Request, { log, route }: General): boolean {
   const byTerm = request.lastTerm - lastTermOf(log);
   const byLength = request.length - log.length;
-  return (
-    { 'up-to-date': byTerm === 0 ? byLength : byTerm, longest: byLength, 'last-term': byTerm, anyone: 0 }[whom] >= 0
-  );
+  switch (whom) {
+    case 'up-to-date':
+      return (byTerm === 0 ? byLength : byTerm) >= 0;
+    case 'longest':
+      return byLength >= 0;
+    case 'last-term':
+      return byTerm >= 0;
+    case 'either':
+      return byTerm > 0 || byLength >= 0;
+    case 'not-empty':
+      return request.length > 0 || log.length === 0;
+    case 'marched':
+      return request.length >= route.length;
+    case 'anyone':
+      return true;
+  }
+}
+
+/** The consistency check, on the step before an append's. */
+function fits({ check }: Plan, log: Log, sent: Log, before: number): boolean {
+  if (before === 0) return true;
+  if (check === 'term') return termAt(log, before) === termAt(sent, before);
+  if (check === 'exact') return log.length === before;
+  return log.length >= before && (check === 'length' || termAt(log, before) <= termAt(sent, before));
+}
+
+/** Whether an append that fits leaves the log as it is. */
+function keepsLog({ write }: Plan, { log, route }: General, sent: Log, step: number): boolean {
+  if (write === 'conflict') return termAt(log, step) === termAt(sent, step);
+  if (write === 'keep') return log.length >= step;
+  return (write === 'unmarched' && route.length >= step) || log.at(-1)?.place === sent[step - 1]?.place;
 }
 
 function appendEntry(
@@ -221,11 +267,8 @@ function appendEntry(
 ): Exchange {
   const { log } = receiver;
   const before = step - 1;
-  const fits =
-    before === 0 || (plan.check === 'term' ? termAt(log, before) === termAt(sent, before) : log.length >= before);
-  if (!fits) return { sender, receiver, refusal: 'mismatch' };
-  const stays =
-    plan.write === 'conflict' ? termAt(log, step) === termAt(sent, step) : log.at(-1)?.place === sent[before]?.place;
+  if (!fits(plan, log, sent, before)) return { sender, receiver, refusal: 'mismatch' };
+  const stays = keepsLog(plan, receiver, sent, step);
   const counts = sender.role === 'leader' && sender.term === term && sender.matchIndex[to] < step;
   return {
     sender: counts ? lead(plan, changed(sender, { matchIndex: replaced(sender.matchIndex, to, step) })) : sender,

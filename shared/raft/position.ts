@@ -22,6 +22,11 @@ export interface Challenge {
   readonly cutOff?: Id;
   /** A request stays on the road when its candidacy ends. */
   readonly keepsRequests?: boolean;
+  /** The goal is not to part the armies, but to leave an order uncommitted although every letter has arrived. */
+  readonly isAboutProgress?: boolean;
+  /** The puzzle that this game belongs to, and the repair that is being tried. The workshop has neither. */
+  readonly puzzle?: string;
+  readonly repair?: string;
 }
 
 export interface Entry {
