@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
-import { BUNDLES, compileHints } from './tools/chunks.ts';
+import { BUNDLES, compileHints, woff2Only } from './tools/chunks.ts';
 import { licenses } from './tools/licenses.ts';
 import { compileMessages } from './tools/messages.ts';
 
@@ -10,7 +10,7 @@ export default defineConfig({
   root: 'client',
   // The server may stand under a path: the page's files find each other wherever they are.
   base: './',
-  plugins: [svelte(), { name: 'messages', buildStart: compileMessages }, compileHints(), notices.page],
+  plugins: [svelte(), { name: 'messages', buildStart: compileMessages }, compileHints(), woff2Only(), notices.page],
   build: {
     outDir: '../dist/client',
     emptyOutDir: true,

@@ -50,7 +50,7 @@ test('SECURITY.md has the defaults of how long data is kept', () => {
 
 test('docs/configuration.md has every limit with its default', () => {
   const page = readFileSync(path.join(root, 'docs/configuration.md'), 'utf8');
-  const units: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 * 1024 };
+  const units: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 * 1024, MB: 1_000_000 };
   const said = [...page.matchAll(/^\| (`[a-z][^|]*) \| ([^|]*) \|/gm)].flatMap(([, keys = '', defaults = '']) => {
     const values = defaults.split(', ').map((text) => {
       const [digits = '', unit = ''] = text.split(' ');

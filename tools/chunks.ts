@@ -42,3 +42,13 @@ export const compileHints = (): Plugin => ({
     },
   },
 });
+
+/** KaTeX has each font in three formats. Every supported browser reads the smallest. */
+export const woff2Only = (): Plugin => ({
+  name: 'woff2-only',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /katex\.min\.css/ },
+    handler: (css) => css.replaceAll(/,url\([^)]+\) format\("(?:woff|truetype)"\)/g, ''),
+  },
+});

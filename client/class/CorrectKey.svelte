@@ -8,6 +8,7 @@
   import { Fetched } from '../net/fetched.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
   import { refusalWords } from '../words/refusals.ts';
+  import AnswerText from '../questions/AnswerText.svelte';
 
   /** Lets the instructor correct the key of their own question in an exit ticket or homework. */
   interface Props {
@@ -63,7 +64,7 @@
             checked={id === key}
             onchange={() => ([picked, outcome] = [id, null])}
           />
-          {text}
+          <AnswerText of={question} {text} />
         </label>
       {/each}
     </div>

@@ -41,6 +41,7 @@
   import TeamCard from '../dashboard/team/TeamCard.svelte';
   import DeleteClass from '../dashboard/DeleteClass.svelte';
   import { positionWords, teacherName } from '../dashboard/team/team-words.ts';
+  import { provideUpload } from '../net/pictures.ts';
 
   interface Props {
     place: Credential;
@@ -54,6 +55,7 @@
   const uid = $props.id();
 
   // A different credential creates a new component.
+  provideUpload(() => place);
   const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openDeskSocket(place.code)), place));
   const address = new DashboardAddress(untrack(() => place.code));
   provideClassReplays(model);

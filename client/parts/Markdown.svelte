@@ -1,18 +1,31 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
   import { readMarkdown, type MarkdownNode } from './markdown-nodes.ts';
+  import Formula from './Formula.svelte';
+  import OwnPicture from './OwnPicture.svelte';
 
   /**
    * An instructor's text. It takes its size from the parent, and long lines wrap. A table or code that is
    * still too wide scrolls, unless a parent that scales it to fit sets `--too-wide: visible`.
    */
-  let { text }: { text: string } = $props();
+  interface Props {
+    text: string;
+    /** Shows pictures and typesets formulas. */
+    rich?: boolean | undefined;
+    /** A phrase, in which "> 3" or "1. Prepare" begins no block. */
+    inline?: boolean;
+  }
+  let { text, rich = false, inline = false }: Props = $props();
 </script>
 
 {#snippet show(nodes: readonly MarkdownNode[])}
   {#each nodes as node, i (i)}
     {#if typeof node === 'string'}
       {node}
+    {:else if 'formula' in node}
+      <Formula source={node.formula} />
+    {:else if 'picture' in node}
+      <OwnPicture id={node.picture} description={node.description} />
     {:else if node.children === undefined}
       <svelte:element this={node.tag} />
     {:else if node.tag === 'table' || node.tag === 'pre'}
@@ -26,7 +39,9 @@
   {/each}
 {/snippet}
 
-<div class="markdown">{@render show(readMarkdown(text))}</div>
+<svelte:element this={inline ? 'span' : 'div'} class="markdown">
+  {@render show(readMarkdown(text, { rich, inline }))}
+</svelte:element>
 
 <style>
   .markdown {

@@ -1,9 +1,12 @@
 /** Reads the subset of Markdown that instructors write. Whatever is outside the subset stays the text that was typed. */
 import { Lexer, Tokenizer, type MarkedToken, type Token, type Tokens } from 'marked';
-import { mask, maskFormulas, unmask } from '../words/formulas.ts';
+import { encloseFormulas, mask, maskFormulas, splitFormulas, unmask } from '../words/formulas.ts';
+import { PICTURE_ADDRESS } from '../../shared/files/picture.ts';
 
 export type MarkdownNode =
   | string
+  | { readonly formula: string }
+  | { readonly picture: string; readonly description: string }
   | {
       readonly tag: string;
       readonly attributes?: Readonly<Record<string, string | number | null | undefined>>;
@@ -103,16 +106,22 @@ function linkNodes({ href, text, title, raw }: Tokens.Link, label: readonly Mark
   return text === href ? [link] : [link, { tag: 'small', children: [` (${url.host})`] }];
 }
 
+/** A picture from another site stays text, because fetching it would tell that site who is in the class. */
+function pictureNode({ href, text, raw }: Tokens.Image): MarkdownNode {
+  const picture = PICTURE_ADDRESS.exec(href)?.[1];
+  return picture === undefined ? raw : { picture, description: unmask(text).replaceAll(/\\([\\`])/g, '$1') };
+}
+
 /** The lexer drops the cells of a row that has more of them than the header. */
 function losesCells({ raw, header }: Tokens.Table): boolean {
   return raw.split('\n').some((line) => cellCount(line) > header.length);
 }
 
-function nodesOf(tokens: readonly Token[], titleDepth: number): MarkdownNode[] {
+function nodesOf(tokens: readonly Token[], titleDepth: number, rich: boolean): MarkdownNode[] {
   const element = (tag: string, inner: readonly Token[], attributes = {}): MarkdownNode => ({
     tag,
     attributes,
-    children: nodesOf(inner, titleDepth),
+    children: nodesOf(inner, titleDepth, rich),
   });
   const row = (tag: string, cells: readonly Tokens.TableCell[]): MarkdownNode => ({
     tag: 'tr',
@@ -135,13 +144,15 @@ function nodesOf(tokens: readonly Token[], titleDepth: number): MarkdownNode[] {
       case 'hr':
         return { tag: token.type };
       case 'code':
-        return { tag: 'pre', children: [{ tag: 'code', children: codeLines(token.text) }] };
+        return { tag: 'pre', children: [{ tag: 'code', children: codeLines(unmask(token.text)) }] };
       case 'codespan':
-        return { tag: 'code', children: [token.text] };
+        return { tag: 'code', children: [unmask(token.text)] };
       case 'escape':
         return token.text;
       case 'link':
-        return linkNodes(token, nodesOf(token.tokens, titleDepth));
+        return linkNodes(token, nodesOf(token.tokens, titleDepth, rich));
+      case 'image':
+        return rich ? pictureNode(token) : token.raw;
       case 'list':
         return {
           tag: token.ordered ? 'ol' : 'ul',
@@ -149,7 +160,7 @@ function nodesOf(tokens: readonly Token[], titleDepth: number): MarkdownNode[] {
           children: token.items.map((item) => element('li', item.tokens)),
         };
       case 'table':
-        if (losesCells(token)) return { tag: 'pre', children: [token.raw.trimEnd()] };
+        if (losesCells(token)) return { tag: 'pre', children: [unmask(token.raw.trimEnd())] };
         return {
           tag: 'table',
           children: [
@@ -159,29 +170,30 @@ function nodesOf(tokens: readonly Token[], titleDepth: number): MarkdownNode[] {
         };
       case 'text':
         // `text` has its character references decoded, and `raw` doesn't.
-        return token.tokens === undefined ? token.raw : nodesOf(token.tokens, titleDepth);
+        return token.tokens === undefined ? token.raw : nodesOf(token.tokens, titleDepth, rich);
       case 'checkbox':
       case 'def':
       case 'del':
       case 'html':
-      case 'image':
       case 'list_item':
         return token.raw;
     }
   });
 }
 
-function unmasked(node: MarkdownNode): MarkdownNode {
-  if (typeof node === 'string') return unmask(node);
-  return node.children === undefined ? node : { ...node, children: node.children.map(unmasked) };
+function unmasked(node: MarkdownNode): MarkdownNode | MarkdownNode[] {
+  if (typeof node === 'string') return splitFormulas(node).map((part, i) => (i % 2 === 0 ? part : { formula: part }));
+  return 'children' in node ? { ...node, children: node.children.flatMap(unmasked) } : node;
 }
 
 /** The text's highest headings become `h2`, and all others `h3`, so that they fit into the page's outline. */
-export function readMarkdown(text: string): MarkdownNode[] {
+export function readMarkdown(text: string, { rich = false, inline = false } = {}): MarkdownNode[] {
   try {
-    const tokens = new Lexer({ gfm: true, breaks: true, tokenizer: new SubsetTokenizer() }).lex(maskFormulas(text));
+    const lexer = new Lexer({ gfm: true, breaks: true, tokenizer: new SubsetTokenizer() });
+    const masked = rich ? encloseFormulas(text) : maskFormulas(text);
+    const tokens = inline ? lexer.inlineTokens(masked) : lexer.lex(masked);
     const depths = (tokens as MarkedToken[]).flatMap((token) => (token.type === 'heading' ? token.depth : []));
-    return nodesOf(tokens, Math.min(...depths)).map(unmasked);
+    return nodesOf(tokens, Math.min(...depths), rich).flatMap(unmasked);
   } catch {
     return [{ tag: 'pre', children: [text] }];
   }

@@ -8,6 +8,8 @@
   import { offeredProtocols } from '../protocol.ts';
   import { optionLetter } from '../words/discussion.ts';
   import { faceWords, optionFaces } from './words.ts';
+  import AnswerText from './AnswerText.svelte';
+  import { hasFormula } from '../words/formulas.ts';
 
   /** A question's options, as the stamps of a desk. */
   interface Props {
@@ -40,13 +42,14 @@
 </script>
 
 <ul aria-label={m.question_options()} class:written style:--columns={columns}>
-  {#each options as { id, ...face } (id)}
+  {#each options as { id, ...face }, i (id)}
+    {@const text = isOwn(question) && question.rich ? question.options[i]?.text : undefined}
     {@const letter = lettered ? optionLetter(question, id) : ''}
     {@const isRight = id === key || alsoRight.includes(id)}
     {@const mark = isRight ? m.question_mark_key() : id === picked && !onpick ? m.question_mark_yours() : ''}
     <li>
       <Stamp
-        title={face.title}
+        title={text === undefined ? face.title : ''}
         detail={face.detail}
         label={[letter, faceWords(face), mark && `(${mark})`].filter(Boolean).join(' ')}
         class={{ key: isRight, picked: id === picked, lettered }}
@@ -55,10 +58,15 @@
         data-option={id}
         onpress={() => onpick?.(id)}
       >
+        {#if text !== undefined}<b><AnswerText of={question} {text} /></b>{/if}
         {#if face.notebook}<div aria-hidden="true"><Notebook lines={face.notebook} /></div>{/if}
         {#if lettered}<span class="letter heading-3">{letter}</span>{/if}
         {#if key !== undefined && mark !== ''}<Icon name={isRight ? 'check' : 'close'} />{/if}
       </Stamp>
+      {#if text !== undefined && hasFormula(text)}
+        <!-- A button hides its MathML from screen readers. -->
+        <span class="hidden"><AnswerText of={question} {text} /></span>
+      {/if}
       {@render below?.(id)}
     </li>
   {/each}
@@ -72,6 +80,7 @@
     max-width: 44rem;
   }
   li {
+    position: relative;
     display: grid;
     grid-row: span 2;
     grid-template: subgrid / minmax(0, 1fr);
@@ -95,6 +104,7 @@
     background: var(--army-3-soft);
   }
   .written {
+    --picture-height: 8em;
     max-width: none;
   }
   .written > li > :global(button.stamp) {

@@ -16,7 +16,7 @@
 
   const protocols = offeredProtocols();
   const named = $derived(isOwn(question) ? {} : { protocol: protocolOfTopic(protocols, question.concept).outline.id });
-  const text = $derived(isOwn(question) ? splitText(question.text).rest : '');
+  const text = $derived(isOwn(question) ? splitText(question).rest : '');
 
   // svelte-ignore state_referenced_locally (a context can be set only once)
   if (!own) provideCast(() => named);
@@ -25,7 +25,7 @@
 {#if text !== ''}
   <!-- Most pages with questions never need the parser. -->
   <Later part={() => import('../parts/Markdown.svelte')}>
-    {#snippet children(Markdown)}<Markdown {text} />{/snippet}
+    {#snippet children(Markdown)}<Markdown {text} rich={isOwn(question) && question.rich} />{/snippet}
   </Later>
 {:else if !isOwn(question)}
   <WithProtocol of={named} full>

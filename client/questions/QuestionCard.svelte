@@ -6,6 +6,7 @@
   import OptionStamps from './OptionStamps.svelte';
   import PositionView from './PositionView.svelte';
   import WitnessGames from './WitnessGames.svelte';
+  import AnswerText from './AnswerText.svelte';
 
   /** A question's position and options, and the explanation once it is answered. The caller shows the heading. */
   interface Props {
@@ -54,7 +55,7 @@
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
       {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>{/if}
-      <p class="breaks">{explanationWords(protocols, keyed)}</p>
+      <div class="breaks"><AnswerText of={keyed} text={explanationWords(protocols, keyed)} /></div>
       {#if misconception !== undefined}
         <p class="muted">{m.question_belief({ belief: misconceptionWords(protocols, misconception) })}</p>
       {/if}

@@ -13,6 +13,8 @@
   import { faultsOf, withoutOption } from './question-draft.ts';
   import { conceptWords } from '../words/by-id.ts';
   import { questionWords } from './words.ts';
+  import RichFields from './RichFields.svelte';
+  import AnswerText from './AnswerText.svelte';
 
   /** Edits an instructor's question beside a preview. `onchange` gets every draft, with or without faults. */
   interface Props {
@@ -39,7 +41,7 @@
   const answerFault = $derived(isChecked ? faults.answer : null);
 
   function setConcept(id: string): void {
-    const rest = { text, options, answer, ...(explanation !== '' && { explanation }) };
+    const { concept: _replaced, ...rest } = question;
     const concept = conceptsOf(protocolIn(protocols, of).outline).find((one) => one === id);
     onchange(concept === undefined ? rest : { ...rest, concept });
   }
@@ -62,72 +64,74 @@
 
 <div class="form" bind:this={form} {onfocusout}>
   <div class="stack-3">
-    <LimitedField
-      label={m.own_question_text()}
-      value={text}
-      most={QUESTION_LIMITS.text}
-      rows={3}
-      fault={isChecked ? faults.text : null}
-      oninput={(value: string) => onchange({ ...question, text: value })}
-    />
-    <fieldset class="stack-1" aria-describedby={answerFault === null ? null : `${uid}-answer-fault`}>
-      <legend class="muted small">{m.own_question_options()}</legend>
-      {#each asked.options as { id, text: option }, i (id)}
-        {@const letter = optionLetter(asked, id)}
-        {@const optionFault = isChecked || option !== '' ? (faults.options[i] ?? null) : null}
-        <div class="row-2">
-          <label class="option bold">
+    <RichFields rich={question.rich} onrich={() => onchange({ ...question, rich: true })}>
+      <LimitedField
+        label={m.own_question_text()}
+        value={text}
+        most={QUESTION_LIMITS.text}
+        rows={3}
+        fault={isChecked ? faults.text : null}
+        oninput={(value: string) => onchange({ ...question, text: value })}
+      />
+      <fieldset class="stack-1" aria-describedby={answerFault === null ? null : `${uid}-answer-fault`}>
+        <legend class="muted small">{m.own_question_options()}</legend>
+        {#each asked.options as { id, text: option }, i (id)}
+          {@const letter = optionLetter(asked, id)}
+          {@const optionFault = isChecked || option !== '' ? (faults.options[i] ?? null) : null}
+          <div class="row-2">
+            <label class="option bold">
+              <input
+                class="tick-box"
+                type="radio"
+                name="{uid}-answer"
+                aria-label={m.own_question_is_right({ letter })}
+                checked={i === answer}
+                onchange={() => onchange({ ...question, answer: i })}
+              />{letter}
+            </label>
             <input
-              class="tick-box"
-              type="radio"
-              name="{uid}-answer"
-              aria-label={m.own_question_is_right({ letter })}
-              checked={i === answer}
-              onchange={() => onchange({ ...question, answer: i })}
-            />{letter}
-          </label>
-          <input
-            class="code-text"
-            type="text"
-            value={option}
-            aria-label={m.own_question_option({ letter })}
-            aria-invalid={optionFault !== null}
-            aria-describedby={optionFault === null ? null : `${uid}-${id}-fault`}
-            oninput={({ currentTarget }) => onchange({ ...question, options: options.with(i, currentTarget.value) })}
-          />
-          {#if options.length > 2}
+              class="code-text"
+              type="text"
+              value={option}
+              aria-label={m.own_question_option({ letter })}
+              aria-invalid={optionFault !== null}
+              aria-describedby={optionFault === null ? null : `${uid}-${id}-fault`}
+              oninput={({ currentTarget }) => onchange({ ...question, options: options.with(i, currentTarget.value) })}
+            />
+            {#if options.length > 2}
+              <button
+                class="button plain square"
+                type="button"
+                aria-label={m.own_question_remove_option({ letter })}
+                onclick={({ detail }) => detail > 1 || changeOptions(withoutOption(question, i), i)}
+              >
+                <Icon name="close" />
+              </button>
+            {/if}
+          </div>
+          {@render fault(id, optionFault)}
+        {/each}
+        {@render fault('answer', answerFault)}
+        {#if options.length < QUESTION_LIMITS.options}
+          <p>
             <button
-              class="button plain square"
+              class="button"
               type="button"
-              aria-label={m.own_question_remove_option({ letter })}
-              onclick={({ detail }) => detail > 1 || changeOptions(withoutOption(question, i), i)}
+              onclick={() => changeOptions({ ...question, options: [...options, ''] }, options.length)}
             >
-              <Icon name="close" />
+              {m.own_question_add_option()}
             </button>
-          {/if}
-        </div>
-        {@render fault(id, optionFault)}
-      {/each}
-      {@render fault('answer', answerFault)}
-      {#if options.length < QUESTION_LIMITS.options}
-        <p>
-          <button
-            class="button"
-            type="button"
-            onclick={() => changeOptions({ ...question, options: [...options, ''] }, options.length)}
-          >
-            {m.own_question_add_option()}
-          </button>
-        </p>
-      {/if}
-    </fieldset>
-    <LimitedField
-      label={m.own_question_explanation()}
-      value={explanation}
-      most={QUESTION_LIMITS.explanation}
-      rows={2}
-      oninput={(value: string) => onchange({ ...question, explanation: value })}
-    />
+          </p>
+        {/if}
+      </fieldset>
+      <LimitedField
+        label={m.own_question_explanation()}
+        value={explanation}
+        most={QUESTION_LIMITS.explanation}
+        rows={2}
+        oninput={(value: string) => onchange({ ...question, explanation: value })}
+      />
+    </RichFields>
     <div class="stack-1">
       <label class="muted small" for="{uid}-concept">{m.own_question_concept()}</label>
       <select
@@ -149,7 +153,7 @@
     <PositionView question={asked} />
     <!-- The options repeat the fields, so they would only add stops for the keyboard. -->
     <div inert><OptionStamps question={asked} key={asked.key} /></div>
-    {#if explanation !== ''}<p>{explanation}</p>{/if}
+    {#if explanation !== ''}<div><AnswerText of={asked} text={explanation} /></div>{/if}
   </div>
 </div>
 

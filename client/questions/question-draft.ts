@@ -6,7 +6,7 @@ import { m } from '../i18n/generated/messages.js';
 
 const NO_ANSWER = -1;
 
-export const BLANK_QUESTION: OwnQuestion = { text: '', options: ['', ''], answer: NO_ANSWER };
+export const BLANK_QUESTION: OwnQuestion = { text: '', options: ['', ''], answer: NO_ANSWER, rich: true };
 
 const DRAFTS = v.array(v.object({ text: v.string(), options: v.array(v.string()), answer: v.number() }));
 

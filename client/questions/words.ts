@@ -1,5 +1,10 @@
 /** The text of questions. A generated one is in the reader's language, and its words are empty until they have loaded. */
-import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/model/questions.ts';
+import {
+  isOwn,
+  type ClassQuestion,
+  type PosedClassQuestion,
+  type PosedOwn,
+} from '../../shared/class/model/questions.ts';
 import type { Outline } from '../../shared/game/outline.ts';
 import {
   conceptOfMisconception,
@@ -12,6 +17,7 @@ import type { Lazy } from '../browser/lazy.svelte.ts';
 import { m } from '../i18n/generated/messages.js';
 import { firstLine } from '../words/first-line.ts';
 import type { OptionFace, Presenter } from './presenter.ts';
+import { hasFormula, withoutPictures } from '../words/formulas.ts';
 
 /** The protocols that a question may be about. */
 export type Presenters = readonly {
@@ -33,14 +39,14 @@ const PLAIN_LEAD = /^(?![-+>#=\s]|\d+[.)])([^\n`*_~[\\&<|]{1,160})(?:\n\s*\n|\n(
 const SUMMARY = 160;
 
 /** An instructor's text, divided into a heading and the Markdown below it. Either may be empty. */
-export function splitText(text: string): { readonly lead: string; readonly rest: string } {
+export function splitText({ text, rich = false }: PosedOwn): { readonly lead: string; readonly rest: string } {
   const [whole = '', lead = ''] = PLAIN_LEAD.exec(text) ?? [];
-  return { lead, rest: text.slice(whole.length) };
+  return rich && hasFormula(lead) ? { lead: '', rest: text } : { lead, rest: text.slice(whole.length) };
 }
 
 /** The question itself, for a heading. `PositionView` shows whatever else belongs to it. */
 export function questionWords(protocols: Presenters, question: PosedClassQuestion): string {
-  if (isOwn(question)) return splitText(question.text).lead || m.own_question_heading();
+  if (isOwn(question)) return splitText(question).lead || m.own_question_heading();
   return presenterOf(protocols, question.concept)?.questionWords(question) ?? '';
 }
 
@@ -55,7 +61,7 @@ export function optionFaces(
   protocols: Presenters,
   question: PosedClassQuestion,
 ): readonly (OptionFace & { readonly id: string })[] {
-  if (isOwn(question)) return question.options.map(({ id, text }) => ({ id, title: text }));
+  if (isOwn(question)) return question.options.map(({ id, text }) => ({ id, title: withoutPictures(text) }));
   return question.options.map((option) => ({ id: option.id, ...optionFace(protocols, question, option) }));
 }
 

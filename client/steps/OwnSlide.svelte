@@ -5,17 +5,21 @@
   /** An instructor's slide, in the largest font at which all of it fits. */
   let {
     text,
+    rich,
     preview = false,
     onfit,
-  }: { text: string; preview?: boolean; onfit?: (isReadable: boolean) => void } = $props();
+  }: { text: string; rich?: boolean | undefined; preview?: boolean; onfit?: (isReadable: boolean) => void } = $props();
 
   /** Font sizes on the canvas. Code keeps its lines unbroken for as long as it stays readable. */
   const UNBROKEN = [36, 33, 30, 27, 24];
   const WRAPPED = [28, 26, 24, 22, 20, 18, 16, 14, 12];
   const READABLE = 20;
 
+  /** It changes when a picture or a formula arrives. */
+  let pageHeight = $state(0);
+
   function fit(page: HTMLElement): void {
-    void text;
+    void [text, rich, pageHeight];
     const height = page.parentElement?.clientHeight ?? 0;
     const fits = (size: number, wraps: boolean): boolean => {
       page.style.fontSize = `${size}px`;
@@ -30,7 +34,9 @@
 </script>
 
 <SlideCanvas {preview}>
-  {#snippet children(scale)}<div class="page" {@attach scale > 0 && fit}><Markdown {text} /></div>{/snippet}
+  {#snippet children(scale)}<div class="page" bind:offsetHeight={pageHeight} {@attach scale > 0 && fit}>
+      <Markdown {text} {rich} />
+    </div>{/snippet}
 </SlideCanvas>
 
 <style>

@@ -8,7 +8,7 @@
   /** The slide that is on the projector, for the back row and for screen readers. */
   let { view }: { view: StudentView } = $props();
 
-  const { slide, briefing } = $derived(view.activity);
+  const { slide, rich, briefing } = $derived(view.activity);
   /** Changes with the slide, but not with the moves within one. */
   const shown = $derived(briefing?.slide ?? slide);
 
@@ -25,7 +25,7 @@
     {#if briefing === undefined}
       <Later part={() => import('../parts/Markdown.svelte')}>
         {#snippet children(Markdown)}
-          {#key shown}<div class="card pad-4"><Markdown text={slide ?? ''} /></div>{/key}
+          {#key shown}<div class="card pad-4"><Markdown text={slide ?? ''} {rich} /></div>{/key}
         {/snippet}
       </Later>
     {:else}

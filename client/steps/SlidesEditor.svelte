@@ -7,8 +7,15 @@
   import MoveButtons from '../parts/MoveButtons.svelte';
   import SureButton from '../parts/SureButton.svelte';
   import OwnSlide from './OwnSlide.svelte';
+  import RichFields from '../questions/RichFields.svelte';
 
-  let { slides, onchange }: { slides: readonly string[]; onchange: (slides: readonly string[]) => void } = $props();
+  interface Props {
+    slides: readonly string[];
+    rich: boolean | undefined;
+    onchange: (slides: readonly string[]) => void;
+    onrich: () => void;
+  }
+  let { slides, rich, onchange, onrich }: Props = $props();
 
   let list = $state<HTMLElement>();
   const readable = $state<boolean[]>([]);
@@ -31,19 +38,21 @@
   {#each slides as text, at (at)}
     {@const number = at + 1}
     <li>
-      <LimitedField
-        code
-        label={m.slides_number({ number })}
-        rows={7}
-        most={SLIDE_LIMITS.text}
-        placeholder={m.slides_example()}
-        value={text}
-        oninput={(typed) => onchange(spliced(at, 1, typed))}
-      />
+      <RichFields {rich} {onrich}>
+        <LimitedField
+          code
+          label={m.slides_number({ number })}
+          rows={7}
+          most={SLIDE_LIMITS.text}
+          placeholder={m.slides_example()}
+          value={text}
+          oninput={(typed) => onchange(spliced(at, 1, typed))}
+        />
+      </RichFields>
       <div class="stack-1">
         <span class="muted small">{m.slides_preview()}</span>
         <div inert>
-          <OwnSlide preview text={text.slice(0, SLIDE_LIMITS.text)} onfit={(fits) => (readable[at] = fits)} />
+          <OwnSlide preview {rich} text={text.slice(0, SLIDE_LIMITS.text)} onfit={(fits) => (readable[at] = fits)} />
         </div>
         <p class="fault-text small no-gap" role="status">{readable[at] === false ? m.slides_too_small() : ''}</p>
         {#if slides.length > 1}

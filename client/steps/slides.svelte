@@ -18,7 +18,7 @@
     about: m.plan_about_slides,
     summary: (step) => firstLine(step.slides[0] ?? '') || m.slides_count({ count: step.slides.length }),
     outline: (step) => step.slides.map((text, i) => m.plan_slide({ number: i + 1, title: firstLine(text) })),
-    blank: () => ({ kind: 'slides', minutes: 3, slides: [''] }),
+    blank: () => ({ kind: 'slides', minutes: 3, slides: [''], rich: true }),
     notes: () => null,
     start: m.slides_start,
     next: (at) => turn(at, 1),
@@ -33,7 +33,7 @@
 </script>
 
 <div class="stack-2 readable">
-  <OwnSlide preview text={step.slides[view.agenda.slide] ?? ''} />
+  <OwnSlide preview text={step.slides[view.agenda.slide] ?? ''} rich={step.rich} />
   <div class="line-1" role="group" aria-label={m.plan_slides()}>
     {#each step.slides.length > 1 ? step.slides : [] as text, slide (slide)}
       <button
@@ -52,9 +52,14 @@
 
 {#snippet projector({ view, step }: ProjectorProps<'slides'>)}
   <h1 class="hidden">{step.title ?? m.slides_heading()}</h1>
-  <OwnSlide text={step.slides[view.agenda.slide] ?? ''} />
+  <OwnSlide text={step.slides[view.agenda.slide] ?? ''} rich={step.rich} />
 {/snippet}
 
 {#snippet editor({ step, onchange }: EditorProps<'slides'>)}
-  <SlidesEditor slides={step.slides} onchange={(texts: readonly string[]) => onchange({ ...step, slides: texts })} />
+  <SlidesEditor
+    rich={step.rich}
+    onrich={() => onchange({ ...step, rich: true })}
+    slides={step.slides}
+    onchange={(texts: readonly string[]) => onchange({ ...step, slides: texts })}
+  />
 {/snippet}

@@ -1,9 +1,9 @@
-import { maskFormulas, unmask } from './formulas.ts';
+import { maskFormulas, unmask, withoutPictures } from './formulas.ts';
 
 /** Names a slide or a question in a list by its first line, without the markup. Phones needn't load the lexer for it. */
 export function firstLine(markdown: string): string {
   const line =
-    maskFormulas(markdown)
+    maskFormulas(withoutPictures(markdown))
       .split('\n')
       .find((one) => !/^\s*(```|~~~|[\s*_-]*$)/.test(one)) ?? '';
   const plain = line

@@ -16,6 +16,7 @@ const SENTENCES: Readonly<Record<PlanFault['code'], (params: { number: number })
   'too-many-steps': m.plan_fault_too_many_steps,
   'too-big': m.plan_fault_too_big,
   'bad-lesson': m.plan_fault_bad_lesson,
+  'bad-picture': m.plan_fault_bad_picture,
   'unknown-kind': () => m.plan_fault_unknown_kind({ kinds: STEP_KINDS.join(', ') }),
   'unknown-field': () => m.plan_fault_unknown_field(),
   'unknown-lesson': () => m.plan_fault_unknown_lesson(),

@@ -34,10 +34,13 @@ const WRITTEN = [
   ...builtInLessons(PROTOCOLS).map(({ id }) => `/lessons/${id}`),
 ];
 
+/** Only classes show formulas, and they need a server. */
+const MATHS = /^assets\/(katex|typeset)/i;
+
 /** The constants that client/site/offline.js describes. */
 function workerConstants(files: Files, version: string): string {
   // Hosts may rewrite HTML, so it has no reliable hash.
-  const cached = [...files].filter(([name]) => name !== 'offline.js' && !name.endsWith('.html'));
+  const cached = [...files].filter(([name]) => name !== 'offline.js' && !name.endsWith('.html') && !MATHS.test(name));
   const hashes = cached.map(([name, content]) => [name, createHash('sha256').update(content).digest('base64')]);
   const routes = `^(${PAGE_ADDRESSES.join('|').replaceAll(/:\w+/g, '[^/]+')})$`;
   return `const VERSION = '${version}';

@@ -8,9 +8,12 @@ import type { FullProtocol } from '../full-protocol.ts';
 import { protocolIdOf, findProtocol, type Named } from '../game/protocol-id.ts';
 import { PLAN_LIMITS, type Step } from './model/plan.ts';
 import { planSteps, rulesOf } from './steps/table.ts';
+import { picturesIn } from '../files/picture.ts';
+import { readPicture } from './pictures.ts';
+import type { Markup } from './model/questions.ts';
 
 const FORMAT = 'three-armies-plan';
-const VERSION = 1;
+const VERSION = 2;
 
 /** Protocols, for code that only checks plans. */
 export type PlanSources = readonly Pick<FullProtocol, 'outline' | 'settingsSchema' | 'lessons' | 'lessonFiles'>[];
@@ -21,6 +24,9 @@ export interface PlanFile {
   /** The class's own lessons that the steps play. */
   readonly lessons: readonly Lesson[];
 }
+
+/** Files in base64, by id. */
+type Pictures = Readonly<Record<string, string>>;
 
 export interface PlanFault {
   readonly code:
@@ -34,6 +40,7 @@ export interface PlanFault {
     | 'too-many-steps'
     | 'too-big'
     | 'bad-lesson'
+    | 'bad-picture'
     | 'unknown-kind'
     | 'unknown-field'
     | 'unknown-lesson'
@@ -49,12 +56,12 @@ export interface PlanFault {
     | 'invalid';
   /** The index of the step, and then the way to its field. Empty for the plan as a whole. */
   readonly path: readonly (string | number)[];
-  /** The limit that is broken, or the number of the line or of the lesson. */
+  /** The limit that is broken, or the number of the line, lesson or picture. */
   readonly number: number;
 }
 
 export type ReadPlan =
-  | { readonly ok: true; readonly plan: PlanFile }
+  | { readonly ok: true; readonly plan: PlanFile; readonly pictures: Pictures }
   | { readonly ok: false; readonly fault: PlanFault | FileFault };
 
 const fault = (code: PlanFault['code'], number = 0, path: PlanFault['path'] = []): PlanFault => ({
@@ -68,9 +75,20 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 
 const withoutId = (step: object): object => Object.fromEntries(Object.entries(step).filter(([key]) => key !== 'id'));
 
-export function writePlan({ protocol, steps, lessons }: PlanFile): string {
-  const bare = steps.map(withoutId);
-  return JSON.stringify({ format: FORMAT, version: VERSION, protocol, steps: bare, lessons }, null, 2);
+/** In a file of version 2, text is rich unless it says otherwise. In a class and in version 1, it is the other way round. */
+function withDefaultMarkup(step: Step, isRich: boolean): Step {
+  const convert = <Text extends Markup>({ rich = !isRich, ...text }: Text) => ({
+    ...text,
+    ...(rich !== isRich && { rich }),
+  });
+  if ('slides' in step) return convert(step);
+  if ('question' in step) return { ...step, question: convert(step.question) };
+  return 'questions' in step ? { ...step, questions: step.questions.map(convert) } : step;
+}
+
+export function writePlan({ protocol, steps, lessons }: PlanFile, pictures: Pictures = {}): string {
+  const bare = steps.map((step) => withoutId(withDefaultMarkup(step, true)));
+  return JSON.stringify({ format: FORMAT, version: VERSION, protocol, steps: bare, lessons, pictures }, null, 2);
 }
 
 export function readPlan(protocols: PlanSources, bytes: Uint8Array): ReadPlan {
@@ -98,9 +116,10 @@ function syntaxFault(text: string): PlanFault {
 }
 
 function planIn(protocols: PlanSources, file: Readonly<Record<string, unknown>>): ReadPlan {
-  const { version, protocol = protocolIdOf({}), steps: given, lessons: included = [] } = file;
+  const { version, protocol = protocolIdOf({}), steps: given, lessons: included = [], pictures = {} } = file;
   if (typeof version === 'number' && version > VERSION) return refuse(fault('newer'));
-  if (version !== VERSION) return refuse(fault(version === undefined ? 'missing' : 'invalid', 0, ['version']));
+  if (version !== 1 && version !== VERSION)
+    return refuse(fault(version === undefined ? 'missing' : 'invalid', 0, ['version']));
   if (typeof protocol !== 'string' || findProtocol(protocols, { protocol }) === undefined)
     return refuse(fault('unknown-protocol'));
   if (!Array.isArray(given)) return refuse(fault('no-steps'));
@@ -111,7 +130,23 @@ function planIn(protocols: PlanSources, file: Readonly<Record<string, unknown>>)
   const lessons = own.filter((lesson) => lesson !== null);
   const steps = given.map((step: unknown) => (isObject(step) ? { minutes: null, ...withoutId(step) } : step)) as Step[];
   const found = faultInPlan(protocols, steps, protocol, lessons);
-  return found === null ? { ok: true, plan: { protocol, steps, lessons: playedIn(steps, lessons) } } : refuse(found);
+  if (found !== null) return refuse(found);
+  const converted = version === 1 ? steps : steps.map((step) => withDefaultMarkup(step, false));
+  return withPictures({ protocol, steps: converted, lessons: playedIn(steps, lessons) }, pictures);
+}
+
+/** Takes only the pictures that the steps show. One that the file lacks appears as its description. */
+function withPictures(plan: PlanFile, included: unknown): ReadPlan {
+  if (!isObject(included)) return refuse(fault('invalid', 0, ['pictures']));
+  const pictures: Record<string, string> = {};
+  for (const [i, id] of picturesIn(plan.steps).entries()) {
+    const data = included[id];
+    if (data === undefined) continue;
+    const picture = readPicture(typeof data === 'string' ? data : '');
+    if (typeof picture === 'string' || picture.id !== id) return refuse(fault('bad-picture', i + 1));
+    pictures[id] = picture.data;
+  }
+  return { ok: true, plan, pictures };
 }
 
 const playsOf = (step: Step) => rulesOf(step).plays?.(step) ?? {};

@@ -3,7 +3,15 @@
 export const MEGABYTE = 1_000_000;
 
 /** In megabytes. docs/configuration.md lists them. */
-export const FILE_LIMITS = { record: 20, lesson: 1, plan: 1, progress: 1, roster: 5, unpackedRoster: 30 } as const;
+export const FILE_LIMITS = {
+  record: 20,
+  lesson: 1,
+  plan: 50,
+  picture: 50,
+  progress: 1,
+  roster: 5,
+  unpackedRoster: 30,
+} as const;
 export type FileKind = keyof typeof FILE_LIMITS;
 
 /** `line` counts from 1, and is 0 for the file as a whole. `params.limit` is in megabytes. */

@@ -6,6 +6,7 @@ import { PROTOCOLS } from '../../shared/registry.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
+import { testPicture } from '../support/pictures.ts';
 
 const question = { text: '多数派是几个？', options: ['2', '3'], answer: 1 };
 const lesson = { ...oneOfficer, id: 'mine' };
@@ -35,7 +36,7 @@ test.each([
   ['in UTF-16 BE without a mark', Buffer.from(TEXT, 'utf16le').swap16()],
   ['with a lesson that no step plays', changed({ lessons: [lesson, oneOfficer] })],
 ])('a plan is read %s', (_, content) => {
-  expect(read(content)).toEqual({ ok: true, plan: PLAN });
+  expect(read(content)).toEqual({ ok: true, plan: PLAN, pictures: {} });
 });
 
 test('a file has no ids, and one written by hand may leave out the minutes, protocol and lessons', () => {
@@ -43,7 +44,39 @@ test('a file has no ids, and one written by hand may leave out the minutes, prot
   expect(read('{ "format": "three-armies-plan", "version": 1, "steps": [{ "kind": "end", "id": 7 }] }')).toEqual({
     ok: true,
     plan: { protocol: 'paxos', steps: [{ kind: 'end', minutes: null }], lessons: [] },
+    pictures: {},
   });
+});
+
+describe('pictures and formulas', () => {
+  const { id, data } = testPicture(1);
+  const steps = [
+    { kind: 'slides', minutes: 1, slides: [`$x$ ![A dot](picture:${id})`] },
+    { kind: 'ticket', minutes: 1, questions: [question] },
+  ];
+  const rich = [
+    { ...steps[0], rich: true },
+    { ...steps[1], questions: [{ ...question, rich: true }] },
+  ];
+
+  test('are off in version 1, and on in version 2', () => {
+    expect(read(changed({ version: 1, steps })).plan.steps).toEqual(steps);
+    expect(read(changed({ steps })).plan.steps).toEqual(rich);
+  });
+
+  test('are saved and loaded beside older text, without the pictures that no step shows', () => {
+    const plan = { ...PLAN, steps: [...PLAN.steps, ...rich] };
+    expect(read(writePlan(plan, { [id]: data, unused: '' }))).toEqual({ ok: true, plan, pictures: { [id]: data } });
+  });
+
+  test.each([btoa('<svg onload="alert(1)"/>'), data.slice(0, 60), testPicture(2).data, 7])(
+    'a bad picture refuses the file (%#)',
+    (bad) => {
+      expect(read(changed({ steps, pictures: { [id]: bad } }))).toMatchObject({
+        fault: { code: 'bad-picture', number: 1 },
+      });
+    },
+  );
 });
 
 describe('a file is refused', () => {
@@ -57,9 +90,9 @@ describe('a file is refused', () => {
     ['not-plan', 'null'],
     ['not-plan', Buffer.from('%PDF-1.7\n%\xE2\xE3\xCF\xD3', 'latin1')],
     ['not-utf8', Buffer.from(TEXT.replace('Raft', 'é'), 'latin1')],
-    ['file-too-large', TEXT + ' '.repeat(1_000_000)],
+    ['file-too-large', TEXT + ' '.repeat(50_000_000)],
     ['not-json', TEXT.replace('"paxos",', '"paxos"')],
-    ['newer', changed({ version: 2, steps: [{ kind: 'poll' }] })],
+    ['newer', changed({ version: 3, steps: [{ kind: 'poll' }] })],
     ['unknown-protocol', changed({ protocol: 'raft' })],
     ['no-steps', changed({ steps: [] })],
     ['too-many-steps', changed({ steps: Array.from({ length: 41 }, () => PLANS[20][0]) })],

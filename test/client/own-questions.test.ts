@@ -50,6 +50,7 @@ test('a new question shows its faults once the form is left, and the schema acce
   for (const value of ['majorities', '']) await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
   expect(faults()).toEqual([]);
   expect(v.parse(ownQuestion(PROTOCOLS), draft.question)).toEqual({
+    rich: true,
     text: 'Is it safe?',
     options: ['Yes', 'No'],
     answer: 1,
@@ -73,7 +74,7 @@ test.each([
   ['1. one', '', '1. one'],
   ['Title\n=====', '', 'Title\n====='],
 ])('only a plain first paragraph becomes the heading: %j', (text, lead, rest) => {
-  expect(splitText(text)).toEqual({ lead, rest });
+  expect(splitText({ text })).toEqual({ lead, rest });
 });
 
 test('evidence shows what was asked and answered, with markup as text', async () => {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { playedIn, readPlan, writePlan, type PlanFile } from '../../../shared/class/plan-file.ts';
-  import { sizeFault } from '../../../shared/files/text-file.ts';
+  import { FILE_LIMITS, sizeFault } from '../../../shared/files/text-file.ts';
   import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { saveText } from '../../browser/save-file.ts';
@@ -10,6 +10,8 @@
   import { planFaultWords } from '../../words/plan-faults.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import type { draftOf } from './plan-draft.ts';
+  import { picturesIn } from '../../../shared/files/picture.ts';
+  import { downloadPicture, uploadHere } from '../../net/pictures.ts';
 
   interface Props {
     model: ClassModel;
@@ -23,6 +25,7 @@
   let { model, view, draft, check, onload, say }: Props = $props();
 
   const protocols = classProtocols();
+  const upload = uploadHere();
   let input = $state<HTMLInputElement>();
 
   async function save(): Promise<void> {
@@ -34,8 +37,16 @@
       if (!reply.ok) return say(refusalWords(reply), 'fault');
       lessons.push(reply.lesson);
     }
-    saveText(`plan-${draft.protocol}-${view.meeting}.json`, writePlan({ ...draft, lessons }));
-    say(m.plan_file_saved());
+    const fetched = await Promise.all(
+      picturesIn(draft.steps).map(async (id) => ({ id, data: await downloadPicture(id) })),
+    );
+    const pictures = fetched.flatMap(({ id, data }) => (data === null ? [] : [[id, data] as const]));
+    const text = writePlan({ ...draft, lessons }, Object.fromEntries(pictures));
+    const tooLarge = sizeFault('plan', new Blob([text]).size);
+    if (tooLarge !== null) return say(m.plan_file_too_many_pictures({ limit: FILE_LIMITS.plan }), 'fault');
+    saveText(`plan-${draft.protocol}-${view.meeting}.json`, text);
+    if (pictures.length === fetched.length) say(m.plan_file_saved());
+    else say(m.plan_file_lacks_pictures({ count: fetched.length - pictures.length }), 'fault');
   }
 
   async function load(field: HTMLInputElement): Promise<void> {
@@ -49,6 +60,11 @@
       if (!read.ok) return refuse(planFaultWords(read.fault));
       const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
       if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.plan).cast.title() }));
+      for (const data of Object.values(read.pictures)) {
+        say(m.picture_sending());
+        const reply = await upload(data);
+        if (!reply.ok) return refuse(refusalWords(reply));
+      }
       onload(read.plan);
     } catch {
       refuse(m.file_unread());

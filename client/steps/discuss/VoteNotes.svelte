@@ -19,6 +19,7 @@
     votedWords,
   } from '../../words/discussion.ts';
   import { explanationWords, misconceptionWords, questionWords } from '../../questions/words.ts';
+  import AnswerText from '../../questions/AnswerText.svelte';
 
   /** The instructor's notes on the current question: the answer, the usual wrong one, and who voted for what. */
   interface Props {
@@ -140,10 +141,10 @@
     {#if notes !== null}
       {@const { key, explanation } = notes.question}
       <div class="stack-2">
-        <p>
+        <div>
           <b>{m.discuss_answer({ letter: optionLetter(question, key) })}</b>
-          {explanationWords(protocols, notes.question)}
-        </p>
+          <AnswerText of={notes.question} text={explanationWords(protocols, notes.question)} />
+        </div>
         {#if isSettled}<p class="soft-good pad-4" role="status">{m.discuss_settled({ count: right })}</p>{/if}
         {#if usual !== undefined}<p class="bold">{m.discuss_usual({ letter: optionLetter(question, usual) })}</p>{/if}
         <OptionStamps {question} {key} lettered>

@@ -9,6 +9,7 @@
   import { explanationWords, misconceptionWords, questionWords } from '../../questions/words.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
+  import AnswerText from '../../questions/AnswerText.svelte';
 
   /** A student's page during a discussion. */
   let { model, discussion }: { model: ClassModel; discussion: StudentDiscussion } = $props();
@@ -58,7 +59,7 @@
     {#if belief !== undefined}<p class="muted">
         {m.question_belief({ belief: misconceptionWords(protocols, belief) })}
       </p>{/if}
-    <p>{explanationWords(protocols, outcome.question)}</p>
+    <div><AnswerText of={outcome.question} text={explanationWords(protocols, outcome.question)} /></div>
     <WitnessGames question={outcome.question} />
     {#if outcome.origin !== null}<p class="muted">{originWords(outcome.origin)}</p>{/if}
   {/if}

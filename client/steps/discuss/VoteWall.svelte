@@ -8,6 +8,7 @@
   import { optionLetter, originWords, sourceWords, stageWords, votedWords } from '../../words/discussion.ts';
   import { explanationWords, questionWords, splitText } from '../../questions/words.ts';
   import Fitted from './Fitted.svelte';
+  import AnswerText from '../../questions/AnswerText.svelte';
 
   /** The question of a discussion. Until the answer is revealed, it shows only how many have voted. */
   let { view }: { view: DeskView } = $props();
@@ -15,7 +16,7 @@
   const protocols = offeredProtocols();
   const { discussion } = $derived(view);
   const asked = $derived(discussion?.question);
-  const hasPosition = $derived(asked === undefined || !isOwn(asked) || splitText(asked.text).rest !== '');
+  const hasPosition = $derived(asked === undefined || !isOwn(asked) || splitText(asked).rest !== '');
 
   /** A longer explanation is set smaller, so that it leaves room for the question. In characters. */
   const LONG = 300;
@@ -39,10 +40,11 @@
       {#if outcome === null}
         <p class="stage"><b>{stageWords(stage)}</b>{stage === 'talk' ? '' : votedWords(discussion, view.students)}</p>
       {:else}
-        <p class:long={explanationWords(protocols, outcome.question).length > LONG}>
+        {@const explanation = explanationWords(protocols, outcome.question)}
+        <div class:long={explanation.length > LONG || explanation.split('\n').length > 3}>
           <b>{m.discuss_answer({ letter: optionLetter(question, outcome.question.key) })}</b>
-          {explanationWords(protocols, outcome.question)}
-        </p>
+          <AnswerText of={question} text={explanation} />
+        </div>
         {#if outcome.origin !== null}<p class="muted">{originWords(outcome.origin)}</p>{/if}
       {/if}
     </div>
@@ -63,6 +65,11 @@
   header,
   .below {
     grid-column: 1 / -1;
+  }
+  .below {
+    --picture-height: 20vh;
+    max-height: 45vh;
+    overflow-y: auto;
   }
   .waiting {
     grid-row: 1 / -1;

@@ -1,0 +1,55 @@
+<script lang="ts" module>
+  import { Lazy } from '../browser/lazy.svelte.ts';
+
+  const typeset = new Lazy(() => import('./typeset.ts'));
+</script>
+
+<script lang="ts">
+  import { texOf } from '../words/formulas.ts';
+
+  /** A formula with its delimiters. It appears as it was typed until KaTeX has loaded, and if it has a fault. */
+  let { source }: { source: string } = $props();
+
+  const { tex, display } = $derived(texOf(source));
+  let fault = $state<string | null>(null);
+
+  function draw(into: HTMLElement): void {
+    typeset.prefetch();
+    fault = typeset.value?.(into, tex, display) ?? null;
+  }
+</script>
+
+<span class="formula" class:display>
+  {#if typeset.value === undefined}
+    {source}
+  {:else if fault !== null}
+    <code>{source}</code> <small class="fault-text">{fault}</small>
+  {/if}<span {@attach draw}></span>
+</span>
+
+<style>
+  .formula {
+    position: relative;
+  }
+  .display {
+    /* After a block, the text's own line break would leave an empty line. */
+    display: inline-block;
+    vertical-align: top;
+    /* Fills the parent without widening it. */
+    width: 0;
+    min-width: 100%;
+    overflow-x: var(--too-wide, auto);
+  }
+  .formula :global(.katex) {
+    font-size: 1.1em;
+    overflow-wrap: normal;
+  }
+  .display :global(.katex-display) {
+    margin: 0;
+    padding: 0.4em 2px;
+  }
+  /* On a phone, a long formula breaks at its operators. */
+  .display :global(.katex-display > .katex) {
+    white-space: normal;
+  }
+</style>
