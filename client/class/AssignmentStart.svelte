@@ -118,6 +118,9 @@
       {@const time = deadlineWords(card.until)}
       <p><b>{card.open && 'lesson' in card ? m.assignment_until({ time }) : m.assignment_deadline({ time })}</b></p>
     {/if}
+    {#each card.deadlines ?? [] as { section, until } (section)}
+      <p class="breaks"><b>{m.section_due({ section, time: deadlineWords(until) })}</b></p>
+    {/each}
   </div>
 {/snippet}
 
@@ -140,7 +143,7 @@
   {:else if card.linksOnly === true && as === null}
     <p class="item-line bold" role="status"><Icon name="person" />{m.assignment_link_needed()}</p>
   {:else}
-    {#if !card.open}<p class="bold">{m.assignment_extended_only()}</p>{/if}
+    {#if !card.open && !card.deadlines?.length}<p class="bold">{m.assignment_extended_only()}</p>{/if}
     {#if 'seats' in card}<RoleChoice of={card.lesson} seats={card.seats} bind:role />{/if}
     <form class="stack-3" onsubmit={submit} novalidate>
       {#if as !== null}

@@ -15,8 +15,12 @@
   <p class="eyebrow">{m.class_title({ code: formatCode(view.code) })}</p>
   <div class="card stack-2 pad-4">
     <p class="breaks"><b><PersonName name={view.name} /></b></p>
-    <p role="status">{m.class_absent_words()}</p>
-    <button class="button primary" onclick={onattend}>{m.homework_meeting_join()}</button>
+    <p class="breaks" role="status">
+      {view.guestOf === undefined ? m.class_absent_words() : m.sitting_guest_words({ section: view.guestOf })}
+    </p>
+    <button class="button" class:primary={view.guestOf === undefined} onclick={onattend}>
+      {view.guestOf === undefined ? m.homework_meeting_join() : m.sitting_sit_in()}
+    </button>
   </div>
   <HomeworkList {view} />
   <p><button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button></p>

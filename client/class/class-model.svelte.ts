@@ -165,7 +165,9 @@ export class ClassModel {
       const attended = Date.now() - arrival.at < ARRIVAL_MS ? arrival.meeting : 0;
       return this.request('enterClass', { ...this.#place, ...(this.view?.role !== 'instructor' && { attended }) });
     }
-    const reply = await this.request('enterClass', this.#place);
+    // They have been told whose meeting it is only if the page has a view.
+    const sitIn = this.view?.role === 'student' && this.view.guestOf !== undefined;
+    const reply = await this.request('enterClass', { ...this.#place, ...(sitIn && { sitIn }) });
     if (reply.ok)
       this.#arrival = { meeting: reply.class.role === 'student' ? reply.class.marks.meeting : 0, at: Date.now() };
     return reply;

@@ -1,6 +1,9 @@
 /** Finds a roster's heading row, and guesses the role of each column from its heading or its content. */
 
 export const ROLES = ['name', 'first', 'last', 'id', 'email', 'username', 'canvasId', 'section', 'none'] as const;
+
+/** The likeliest first. Moodle calls sections groups. */
+const SECTION_HEADINGS = 'section sections 分班 教学班 groups group 小组 分组 gruppen groupes grupos'.split(' ');
 export type Role = (typeof ROLES)[number];
 
 export type Cells = readonly string[];
@@ -149,7 +152,7 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     (keys.includes('id') && keys.includes('sisuserid')) ||
     (keys.join().includes('student,id,') && keys.includes('section'));
   if (ofCanvas) give('canvasId', columns[keys.indexOf('id')]);
-  give('section', columns[keys.indexOf('section')]);
+  for (const heading of SECTION_HEADINGS) give('section', columns[keys.indexOf(keyOf(heading))]);
   const rank = ({ meaning, cells }: Column): number => (cells.length === 0 ? 1000 : (meaning?.rank ?? 0));
   for (const column of columns.toSorted((a, b) => rank(a) - rank(b))) {
     const { heading, meaning, cells } = column;

@@ -42,6 +42,10 @@
   import DeleteClass from '../dashboard/DeleteClass.svelte';
   import { positionWords, teacherName } from '../dashboard/team/team-words.ts';
   import { provideUpload } from '../net/pictures.ts';
+  import { currentSittingWords } from '../words/gradebook.ts';
+  import CurrentSitting from '../dashboard/sections/CurrentSitting.svelte';
+  import NextSitting from '../dashboard/sections/NextSitting.svelte';
+  import { ownSections } from '../dashboard/sections/sections.ts';
 
   interface Props {
     place: Credential;
@@ -184,7 +188,7 @@
               <DashboardTabs bind:tab={address.tab} panel="{uid}-panel" />
               <p class="counts muted">
                 <span>{m.now_here(attendanceOf(view))}</span>
-                <span>{m.term_meeting({ meeting: view.meeting })}</span>
+                <span>{currentSittingWords(view)}</span>
               </p>
             </div>
             <!-- The content of the selected tab. -->
@@ -204,7 +208,9 @@
                 />
               {:else if address.tab === 'teach' && view.otherSection}
                 <p class="readable">{m.team_other_section()}</p>
+                {#if ownSections(view).length > 0}<NextSitting {model} {view} />{/if}
               {:else if address.tab === 'teach'}
+                <CurrentSitting {model} {view} />
                 <TeachTab {model} {view} onroom={(code: string) => (address.room = code)} {access} />
               {:else if address.tab === 'students'}
                 <StudentsTab {model} {view} bind:filter />

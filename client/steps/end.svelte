@@ -52,7 +52,9 @@
     {@const hasMissions = view.agenda.steps.some(({ kind }) => kind === 'missions')}
     {@const lesson = hasMissions ? undefined : protocol.lessons?.builtIn.find(({ id }) => id === last?.lesson)}
     <!-- The newest two, because more QR codes would be too small to scan. -->
-    {@const homework = view.assignments.filter((one) => !one.records && isTaking(one, Date.now())).slice(-2)}
+    {@const homework = view.assignments
+      .filter((one) => !one.records && isTaking(one, Date.now(), 0, view.sittings?.at(-1)?.section))
+      .slice(-2)}
     <div class="paper">
       <div class="points">
         <h1>{m.wall_remember()}</h1>

@@ -3,6 +3,8 @@ import type { Cell, GradebookColumn } from '../../shared/class/marks/gradebook.t
 import { m } from '../i18n/generated/messages.js';
 import { dayWords } from './dates.ts';
 import { homeworkTitle } from './homework.ts';
+import type { Sitting } from '../../shared/class/model/sections.ts';
+import type { DeskView } from '../../shared/wire/class-view.ts';
 
 export function columnWords(column: GradebookColumn): string {
   if ('uploaded' in column) return column.title;
@@ -47,4 +49,12 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
     case 'ungraded':
       return m.book_ungraded();
   }
+}
+
+export function sittingWords({ meeting, section }: Sitting): string {
+  return [m.term_meeting({ meeting }), section].filter(Boolean).join(' · ');
+}
+
+export function currentSittingWords({ sittings, meeting }: Pick<DeskView, 'sittings' | 'meeting'>): string {
+  return sittingWords(sittings?.at(-1) ?? { meeting, section: null });
 }

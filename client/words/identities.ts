@@ -40,12 +40,17 @@ export function rollOf({ roster, students }: Pick<DeskView, 'roster' | 'students
 }
 
 /** Everyone who is expected, and how many of them have the class open. Without a roster, earlier students are expected. */
-export function attendanceOf(view: Pick<DeskView, 'roster' | 'students' | 'absent'>): { here: number; all: number } {
+export function attendanceOf(view: Pick<DeskView, 'roster' | 'students' | 'absent' | 'sittings'>): {
+  here: number;
+  all: number;
+} {
   const { roster, students } = view;
   const count = (some: DeskView['absent']): number => new Set(some.map(({ record }) => record)).size;
   return {
     here: count(students.filter(({ is }) => is === 'here')),
-    all: roster.length + count(roster.length === 0 ? allStudents(view) : students.filter(({ listed }) => !listed)),
+    all:
+      (view.sittings?.at(-1)?.expected ?? roster.length) +
+      count(roster.length === 0 ? allStudents(view) : students.filter(({ listed }) => !listed)),
   };
 }
 

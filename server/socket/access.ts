@@ -8,6 +8,7 @@ import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { ClassViewer } from '../../shared/host/class/class-presence.ts';
 import { teacherWith } from '../../shared/class/state/students.ts';
+import type { Sitting } from '../../shared/class/model/sections.ts';
 
 /** The least role that is needed. The other fields say what must be within the sections of a limited assistant. */
 interface Need {
@@ -16,6 +17,7 @@ interface Need {
   readonly students?: readonly string[];
   readonly game?: string | undefined;
   readonly meeting?: true;
+  readonly sitting?: Sitting;
 }
 
 /**
@@ -42,6 +44,7 @@ const TEACH: Table<ByType<Requests['teach']['command']>> = {
   go: RUN,
   slide: RUN,
   'next-meeting': RUN,
+  'hold-meeting': (sitting) => ({ role: 'assistant', sitting }),
   settle: RUN,
   lock: RUN,
   seat: RUN,
@@ -64,6 +67,11 @@ const TEACH: Table<ByType<Requests['teach']['command']>> = {
   'grade-by': MANAGE,
   'count-column': MANAGE,
   remove: MANAGE,
+  'add-section': MANAGE,
+  'rename-section': MANAGE,
+  'move-to-section': MANAGE,
+  'label-sitting': MANAGE,
+  'set-section-deadline': MANAGE,
   'require-links': MANAGE,
   assign: MANAGE,
   'set-assignment': MANAGE,
@@ -190,10 +198,11 @@ export function checkAccess<Name extends RequestName>(
   const teacher = team.find(sender.subscriber.teacher);
   if (teacher === null) return refused('not-instructor');
   if (!hasRole(teacher, need.role)) return refused('not-permitted');
-  const { students = [], game, meeting } = need;
+  const { students = [], game, meeting, sitting } = need;
   const isWithin =
     students.every((student) => team.sees(teacher, student)) &&
     (game === undefined || team.seesGame(teacher, game)) &&
+    (sitting === undefined || team.mayHold(teacher, sitting)) &&
     (meeting === undefined || team.runsMeeting(teacher));
   return isWithin ? null : refused('other-section');
 }

@@ -11,6 +11,7 @@ import { withEntry } from './collections.ts';
 import type { Quizzes } from './model/questions.ts';
 import type { ClassState } from './model/state.ts';
 import { worksheetScore } from './marks/scope-marks.ts';
+import { lastMeeting, sittingOf } from './state/sittings.ts';
 
 export interface Shelf {
   /** By student or person. */
@@ -29,7 +30,7 @@ export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 
 
 /** What is ready for a scope's shelf. The previous meeting stays, because the current one and its homework build on it. */
 export function settledIn(protocols: Outlined, state: ClassState, scope: Scope): Shelf | null {
-  if ('meeting' in scope && scope.meeting >= state.meeting - 1) return null;
+  if ('meeting' in scope && isRecent(state, scope.meeting)) return null;
   const isSettled = ([who, own]: readonly [string, Work]) =>
     'meeting' in scope || isFinal(protocols, state, scope, who, own);
   const work = new Map([...workIn(state.portfolio, scope)].filter(isSettled));
@@ -39,6 +40,11 @@ export function settledIn(protocols: Outlined, state: ClassState, scope: Scope):
     return key === scopeKey(scope) && ('meeting' in scope || work.has(who));
   });
   return { work, quizzes: new Map(quizzes) };
+}
+
+/** Once false, it stays false even if a section holds an earlier meeting, because a lost shelf is rebuilt by this rule. */
+function isRecent(state: ClassState, sitting: number): boolean {
+  return sitting === state.meeting || sittingOf(state, sitting).meeting >= lastMeeting(state) - 1;
 }
 
 /** Adds newly settled work to a shelf. Adding the same work again changes nothing. */

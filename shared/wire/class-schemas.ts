@@ -21,11 +21,19 @@ import { QUESTION_LIMITS } from '../class/model/questions.ts';
 import { ownQuestion } from '../class/steps/step-rules.ts';
 import { column, moment, record, student } from './student-schemas.ts';
 import type { Protocols } from '../full-protocol.ts';
+import { LONGEST_SECTION } from '../class/model/sections.ts';
 
 const rawTitle = v.pipe(
   v.string(),
   v.maxLength(4 * LONGEST_TITLE),
   v.transform((raw) => tidyText(raw, LONGEST_TITLE)),
+  v.string(),
+);
+
+const section = v.pipe(
+  v.string(),
+  v.maxLength(4 * LONGEST_SECTION),
+  v.transform((raw) => tidyText(raw, LONGEST_SECTION)),
   v.string(),
 );
 
@@ -116,6 +124,22 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
   const classCommands = [
     v.strictObject({ type: v.literal('settle'), settings: classSettings }),
     v.strictObject({ type: v.literal('next-meeting'), from: number }),
+    v.strictObject({ type: v.literal('hold-meeting'), from: number, meeting: number, section: v.nullable(section) }),
+    v.strictObject({ type: v.literal('label-sitting'), sitting: number, section: v.nullable(section) }),
+    v.strictObject({ type: v.literal('add-section'), section }),
+    v.strictObject({ type: v.literal('rename-section'), section, to: v.nullable(section) }),
+    v.strictObject({
+      type: v.literal('move-to-section'),
+      records: v.unwrap(assignmentTerms.records),
+      section: v.nullable(section),
+    }),
+    v.strictObject({
+      type: v.literal('set-section-deadline'),
+      assignment: number,
+      section,
+      until: v.nullable(moment),
+      seen: v.exactOptional(v.nullable(moment)),
+    }),
     v.strictObject({ type: v.literal('count-column'), column, on: v.boolean() }),
     v.strictObject({ type: v.picklist(['lock', 'require-links', 'hold-nights']), on: v.boolean() }),
     v.strictObject({ type: v.literal('end-rehearsal') }),

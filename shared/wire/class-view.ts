@@ -17,6 +17,7 @@ import type { RuleId } from '../game/verdict.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { ClassSettings, RehearsalStatus } from '../class/model/events.ts';
 import type { Colleague, Teacher } from '../class/model/team.ts';
+import type { Section, SectionDeadline, Sitting } from '../class/model/sections.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -56,6 +57,15 @@ export interface StudentOfClass {
   readonly struggle?: Struggle;
 }
 
+export interface SittingView extends Sitting {
+  /** When its first step was taken, in milliseconds since 1970. */
+  readonly began: number | null;
+  /** Somebody was marked in it. */
+  readonly held: boolean;
+  /** For a section's current sitting: its students on the roster, and those from the roster who are sitting in. */
+  readonly expected?: number;
+}
+
 export interface PlayedGame {
   readonly round: number;
   readonly room: string;
@@ -70,6 +80,8 @@ export interface PlayedGame {
   readonly assignment?: number;
   /** The meeting in which any other game was played. */
   readonly meeting?: number;
+  /** The section that held that meeting, or to which the player of an attempt belongs. */
+  readonly section?: Section;
 }
 
 interface AssignmentHeading {
@@ -77,6 +89,8 @@ interface AssignmentHeading {
   readonly title: string | null;
   /** The deadline in milliseconds since 1970. Null: no deadline. */
   readonly until: number | null;
+  /** The sections with a deadline of their own. Missing where `until` is already the student's. */
+  readonly deadlines?: readonly SectionDeadline[];
 }
 
 /** An assignment as its link shows it. */
@@ -243,7 +257,9 @@ export interface DeskView {
   readonly records: { readonly changes: number; readonly requests: number; readonly unlisted: number };
   /** Homework needs a personal link. */
   /** Sorted by name. Missing if the class has none. */
-  readonly sections?: readonly string[];
+  readonly sections?: readonly Section[];
+  /** In order, so the last is the current one. Missing unless the class has several sections, or has met by section. */
+  readonly sittings?: readonly SittingView[];
   readonly linksOnly: boolean;
   /** Only students on the roster are admitted. */
   readonly rosterOnly: boolean;
@@ -265,6 +281,8 @@ export interface StudentView {
   readonly student: Student;
   /** The student has the class open, but hasn't come to the current meeting. */
   readonly absent?: true;
+  /** The section that is meeting, if it is not the student's own. */
+  readonly guestOf?: Section;
   readonly name: string | null;
   /** The meeting's protocol, left out for Paxos. */
   readonly protocol?: string;

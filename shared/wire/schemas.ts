@@ -208,12 +208,14 @@ export function requestSchemas(protocols: Protocols) {
     }),
     /**
      * `patches`: an instructor is sent `patch` frames instead of whole views. `attended`: the student didn't ask to enter,
-     * so this counts as attending only the meeting with that number. 0 is no meeting.
+     * so this counts as attending only the meeting with that number. 0 is no meeting. `sitIn`: they attend even if it
+     * is held for another section.
      */
     enterClass: v.strictObject({
       code,
       token,
       patches: v.exactOptional(v.boolean()),
+      sitIn: v.exactOptional(v.boolean()),
       attended: v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     }),
     /** A command from the instructor. */

@@ -70,6 +70,8 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['uploads', { command: { type: 'add', title: 'Lab', marks: [{ record: 'r1', mark: 80, seen: null }] } }],
   ['records', { command: { type: 'merge', from: 'rs2', into: 'r1' } }],
   ['teach', { id: ID, command: { type: 'next-meeting', from: 1 } }],
+  ['teach', { id: ID, command: { type: 'add-section', section: 'A' } }],
+  ['teach', { id: ID, command: { type: 'hold-meeting', from: 1, meeting: 1, section: 'A' } }],
   ['nameStudent', { student: 's1', name: 'Ann' }],
   ['roster', { students: [{ name: 'Ann', id: '0012', email: 'ann@x.edu', username: 'ann' }], only: true }],
   ['nudge', { student: 's1' }],

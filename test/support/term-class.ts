@@ -105,6 +105,11 @@ export class TermClass {
     await this.teach({ type: 'plan', steps: STEPS });
   }
 
+  async hold(meeting: number, section: string | null): Promise<void> {
+    const desk = await this.desk();
+    await this.teach({ type: 'hold-meeting', from: desk.sittings?.length ?? desk.meeting, meeting, section });
+  }
+
   assign(until: number | null = null): Promise<void> {
     return this.teach({
       type: 'assign',

@@ -230,6 +230,8 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'not-instructor': [],
   'not-permitted': [],
   'other-section': [],
+  'unknown-section': [],
+  'too-many-sections': [],
   'colleague-exists': ['name'],
   'team-full': ['most'],
   'not-student': [],

@@ -29,6 +29,7 @@
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import DeadlineField from '../DeadlineField.svelte';
+  import { dueFor } from '../../../shared/class/state/assignments.ts';
 
   /** Edits one cell's overrides, excuse, extension and note. A field follows the server until it is edited. */
   interface Props {
@@ -65,7 +66,9 @@
   const excused = $derived(typed.excused ?? stored.excused === true);
   const textOf = (field: MarkKind | 'note'): string => typed[field] ?? String(stored[field] ?? '');
   const isExtensible = $derived(
-    'assignment' in column && !row.unassigned?.includes(column.id) && (column.until !== null || column.open !== true),
+    'assignment' in column &&
+      !row.unassigned?.includes(column.id) &&
+      (dueFor(column, row.section ?? null) !== null || column.open !== true),
   );
 
   /** The earlier columns that can be excused along with this one, or whose excuse can be withdrawn with it. */
@@ -219,7 +222,7 @@
     </label>
   {/if}
   {#if 'assignment' in column && (isExtensible || stored.until !== undefined || typed.until)}
-    {@const due = column.until}
+    {@const due = dueFor(column, row.section ?? null)}
     <DeadlineField
       bind:this={deadline}
       stored={stored.until ?? null}

@@ -16,6 +16,8 @@
   import { fetchDetails } from './column-details.ts';
   import { columnTitle, gradeFile, type FileOptions, type Omission } from './grade-files.ts';
   import { columnDetail, columnWords } from '../../words/gradebook.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { fileSuffix } from '../sections/sections.ts';
 
   /** Chooses a format and columns, says who would be left out, and downloads the file. */
   interface Props {
@@ -24,11 +26,12 @@
     book: Gradebook;
     /** The id of the column to start with, if it was opened from one. */
     only: string | undefined;
+    section: string | null;
     /** Fetches the gradebook again. Resolves to null if that fails. */
     refresh: () => Promise<Gradebook | null>;
     onclose: () => void;
   }
-  let { model, view, book: shown, only, refresh, onclose }: Props = $props();
+  let { model, view, book: shown, only, section = $bindable(), refresh, onclose }: Props = $props();
 
   const protocols = offeredProtocols();
 
@@ -75,12 +78,13 @@
     code: view.code,
     columns: ids,
     withAverage,
+    section,
     namesMark: !hasPlainNames,
     title: hasEarlierTitle ? earlierTitle : undefined,
   });
   const namedMark = $derived(hasPlainNames ? null : book.gradeBy);
   /** Who is in the file doesn't depend on its columns. */
-  const preview = $derived(gradeFile(book, { format, code: view.code, columns: [] }));
+  const preview = $derived(gradeFile(book, { format, code: view.code, columns: [], section }));
   const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
   const canSave = $derived((chosen.length > 0 || (withAverage && !isSheet)) && preview.students > 0 && !isBusy);
 
@@ -97,7 +101,8 @@
     return `three-armies-${view.code}${column.id === 'meeting_1' ? '' : `-${column.id.replaceAll('_', '-')}`}-${what}`;
   }
 
-  const fileName = (stem: string, mark: MarkKind | null): string => `${stem}${mark === null ? '' : `-${mark}`}.csv`;
+  const fileName = (stem: string, mark: MarkKind | null): string =>
+    `${stem}${fileSuffix(section)}${mark === null ? '' : `-${mark}`}.csv`;
 
   async function download(): Promise<void> {
     if (!canSave) return;
@@ -137,6 +142,7 @@
       value={gradeBy}
       onchange={(mark: MarkKind) => ([gradeBy, isSaved] = [mark, false])}
     />
+    <SectionFilter {view} bind:section />
     <fieldset>
       <legend class="legend">{m.book_columns()}</legend>
       <div class="tick-columns">

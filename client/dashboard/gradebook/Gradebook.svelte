@@ -29,6 +29,8 @@
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { columnDetail, columnWords } from '../../words/gradebook.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { inSection } from '../sections/sections.ts';
 
   /** Every student's marks for the term. A column opens by concept. */
   interface Props {
@@ -45,7 +47,16 @@
   const fetched = new Fetched(
     () => model.request('gradebook', {}),
     // Joined into one string, because the view is replaced much more often than any of these changes.
-    () => JSON.stringify([view.marking, view.records.changes, view.meeting, view.assignments, model.status.state]),
+    () =>
+      JSON.stringify([
+        view.marking,
+        view.records.changes,
+        view.meeting,
+        view.sittings,
+        view.sittings && view.agenda.at,
+        view.assignments,
+        model.status.state,
+      ]),
     {
       // Marks change with every answer during a meeting. The pause keeps the traffic near 50 kB a second.
       pause: ({ gradebook: { rows, columns } }) => Math.max(1000, rows.length * columns.length),
@@ -53,7 +64,8 @@
     },
   );
 
-  let section = $state<HTMLElement>();
+  let root = $state<HTMLElement>();
+  let section = $state<string | null>(null);
   let filter = $state('');
   let openedId = $state<string | null>(null);
   /** As it was when it was opened. Its dialog may hold typed text, so it outlasts the row and the column. */
@@ -74,7 +86,7 @@
   const diagnosed = $derived(opened ?? book?.columns.findLast((column) => 'meeting' in column));
   const sorted = $derived(book?.rows.toSorted(byName) ?? []);
   const hasMarks = $derived(sorted.length > 0 && book?.columns.length !== 0);
-  const rows = $derived(filter === '' ? sorted : sorted.filter((row) => fitsSearch(row, filter)));
+  const rows = $derived(inSection(sorted, section).filter((row) => filter === '' || fitsSearch(row, filter)));
 
   /** The open cell as it is now. A merge moves it to another row. */
   const current = $derived.by(() => {
@@ -89,7 +101,7 @@
     const before = openedId;
     [openedId, isEditingUpload] = [id, false];
     await tick();
-    section?.querySelector<HTMLElement>(id === null ? `[data-column="${before ?? ''}"]` : 'h2')?.focus();
+    root?.querySelector<HTMLElement>(id === null ? `[data-column="${before ?? ''}"]` : 'h2')?.focus();
   }
 
   function openCell(row: GradebookRow, column: GradebookColumn, concept?: Concept): void {
@@ -118,11 +130,11 @@
     await fetched.refresh();
     await tick();
     // The row may have been merged or deleted.
-    if (document.activeElement === document.body) section?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+    if (document.activeElement === document.body) root?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
   }
 </script>
 
-<section class="stack-2" aria-labelledby={uid} bind:this={section}>
+<section class="stack-2" aria-labelledby={uid} bind:this={root}>
   <div class="tools line-1-2">
     {#if opened}<button class="button" onclick={() => void open(null)}>{m.book_back()}</button>{/if}
     <h2 class="heading-4 no-outline breaks" class:hidden={!opened} id={uid} tabindex="-1">
@@ -130,6 +142,7 @@
     </h2>
     {#if book !== null && hasMarks}
       <input class="select" type="search" aria-label={m.book_find()} placeholder={m.book_find()} bind:value={filter} />
+      <SectionFilter {view} bind:section />
       {#if !model.may('co-instructor')}
         {#if !opened}<span class="small muted">{markWords(book.gradeBy)}</span>{/if}
       {:else if opened}
@@ -179,7 +192,9 @@
   {:else}
     {@const shown = book}
     {@const kind = shown.gradeBy}
-    <p class="small no-gap" role="status">{filter === '' ? '' : m.book_found({ count: rows.length })}</p>
+    <p class="small no-gap" role="status">
+      {filter === '' && section === null ? '' : m.book_found({ count: rows.length })}
+    </p>
     {#if opened && 'uploaded' in opened}
       {@const column = opened}
       <MarksGrid label={column.title} {rows} onstudent={openStudent}>
@@ -226,6 +241,7 @@
         {model}
         {view}
         book={shown}
+        bind:section
         only={opened?.id}
         refresh={async () => (await fetched.refresh())?.gradebook ?? null}
         onclose={() => (isExporting = false)}

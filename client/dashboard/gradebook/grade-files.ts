@@ -17,6 +17,7 @@ import { plainKey, withoutNumber } from '../../../shared/room/names.ts';
 import { FORMULA } from '../../../shared/files/csv.ts';
 import { csvText } from '../csv-text.ts';
 import { identifierCells } from './students.ts';
+import { inSection } from '../sections/sections.ts';
 
 type Cells = Readonly<Record<string, string | number>>;
 
@@ -34,6 +35,8 @@ export interface FileOptions {
   readonly columns: readonly string[];
   /** Adds the term's average as the last column for Moodle and Canvas. A spreadsheet always has it. */
   readonly withAverage?: boolean;
+  /** Only this section's students. Identifiers and names are still compared across the whole class. */
+  readonly section?: string | null;
   /** Ends the names of the columns in Moodle and Canvas with the mark that they hold. */
   readonly namesMark?: boolean;
   /** Replaces the name of a single column in Moodle and Canvas. */
@@ -103,7 +106,7 @@ function gradeItems(
 /** Rows keep the roster's order, so that a column can be pasted beside the instructor's own list. */
 export function gradeFile(book: Gradebook, options: FileOptions): GradeFile {
   const { format, columns, details } = options;
-  const { rows } = book;
+  const rows = inSection(book.rows, options.section ?? null);
   if (format === 'spreadsheet') {
     const items = book.columns.flatMap(({ id }, index) => (columns.includes(id) ? [{ id, index }] : []));
     const [only] = items;
@@ -112,7 +115,7 @@ export function gradeFile(book: Gradebook, options: FileOptions): GradeFile {
   }
   const listed = rows.filter(({ key }) => key !== undefined);
   const items = gradeItems(book, options);
-  const file = format === 'moodle' ? moodleFile(listed, items) : canvasFile(book, listed, items);
+  const file = format === 'moodle' ? moodleFile(book, listed, items) : canvasFile(book, listed, items);
   const unlisted = rows.flatMap((row) => (row.key === undefined ? [{ row, why: 'unlisted' } as const] : []));
   return { ...file, omissions: [...file.omissions, ...unlisted] };
 }
@@ -196,9 +199,9 @@ const MOODLE = [
 ] as const;
 
 /** Uses the identifier that works for the most students, because one that Moodle doesn't know aborts the import. */
-function moodleFile(rows: readonly GradebookRow[], items: readonly GradeItem[]): GradeFile {
+function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly GradeItem[]): GradeFile {
   const choices = MOODLE.map(([field, mapBy]) => {
-    const flawOf = flawAmong(rows.map((row) => row[field]));
+    const flawOf = flawAmong(book.rows.map((row) => row[field]));
     const judged = rows.map((row) => ({ row, why: flawOf(row[field]) }));
     const kept = judged.flatMap(({ row, why }) => (why === null ? [row] : []));
     return { field, mapBy, kept, omissions: judged.flatMap(({ row, why }) => (why === null ? [] : [{ row, why }])) };
@@ -231,7 +234,7 @@ function canvasIds({ canvasId, id, username, email }: GradebookRow): readonly (s
  * sure to have come from Canvas, so any other namesake gets a name that Canvas doesn't know and will ask about.
  */
 function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly GradeItem[]): GradeFile {
-  const flaws = [0, 1, 2].map((i) => flawAmong(rows.map((row) => canvasIds(row)[i])));
+  const flaws = [0, 1, 2].map((i) => flawAmong(book.rows.map((row) => canvasIds(row)[i])));
   // Canvas would read the `ID` "12-B" as 12.
   const isUsable = (id: string | null, i: number) => flaws[i]?.(id) === null && (i > 0 || /^\d+$/.test(id ?? ''));
   // Those who aren't on the roster may still be in the Canvas course.
@@ -249,7 +252,8 @@ function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
     const isAmbiguous = !isNameless && ids[0] === null && namesakes.get(namesakeKey(row.name))?.length !== 1;
     if (isAmbiguous) omissions.push({ row, why: 'namesake' });
     const name = isAmbiguous ? `${row.name} (?)` : row.name;
-    const section = FORMULA.test(row.section ?? '') ? null : row.section;
+    const listed = row.rosterSection ?? row.section;
+    const section = FORMULA.test(listed ?? '') ? null : listed;
     const who = [isNameless ? null : name, ...ids, section].map((cell) => cell ?? '');
     return [[...who, ...gradesOf(row, items, 'EX')]];
   });

@@ -18,6 +18,9 @@
   import CsvButton from '../gradebook/CsvButton.svelte';
   import { byAlias } from '../gradebook/students.ts';
   import { attemptsCsv } from './attempts-csv.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { fileSuffix, inSection } from '../sections/sections.ts';
+  import SectionDeadlines from '../sections/SectionDeadlines.svelte';
 
   /** One assignment: its link, its deadline and its controls. Its results are a column of the gradebook. */
   interface Props {
@@ -35,21 +38,24 @@
   const copying = new Copying();
   let field = $state<HTMLInputElement>();
   let deadline = $state<DeadlineField>();
+  let section = $state<string | null>(null);
   let isNameless = $state(false);
   /** The deadline when the instructor began to edit it. */
   let editedFrom: number | null | undefined;
   let hasConflict = $state(false);
 
-  const { assignment: number, until, records, attempts, scored } = $derived(assignment);
+  const { assignment: number, until, records, attempts, scored, deadlines = [] } = $derived(assignment);
+  const { sections = [] } = $derived(view);
   const title = $derived(m.assign_about({ what: m.term_homework({ number }), title: homeworkTitle(assignment) }));
   const hosts = $derived(hostsFor(location, view.lan));
   let host = $derived(chosenHost(hosts));
   const link = $derived(`${joinLink(host, view.code)}/assignment/${number}`);
-  const isOver = $derived(until !== null && until <= now);
-  const taking = $derived(isTaking(assignment, now));
+  const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= now));
+  const taking = $derived([null, ...sections].some((one) => isTaking(assignment, now, 0, one)));
   const summary = $derived([
     taking ? m.assign_open() : m.assign_closed(),
     ...(until === null ? [] : [m.assign_until_time({ time: deadlineWords(until) })]),
+    ...deadlines.map((one) => m.section_due({ section: one.section, time: deadlineWords(one.until) })),
     ...(records === undefined ? [] : [m.assign_for({ count: records.length })]),
     'task' in assignment
       ? m.assign_sheet_counts({ people: attempts, done: scored })
@@ -75,7 +81,10 @@
     const results = await withRetry(() => model.request('results', { assignment: number }));
     if (!results.ok) return results;
     const reply = await withRetry(() => model.request('records', {}));
-    return reply.ok ? attemptsCsv(lesson, withStudents(results.attempts, byAlias(reply.records)), !isNameless) : reply;
+    if (!reply.ok) return reply;
+    const students = byAlias(inSection(reply.records, section));
+    const kept = results.attempts.filter(({ person }) => section === null || students.has(person));
+    return attemptsCsv(lesson, withStudents(kept, students), !isNameless);
   }
 </script>
 
@@ -116,7 +125,8 @@
           <button class="button" aria-disabled={until === null} onclick={() => deadline?.clear()}>
             {m.assign_until_remove()}
           </button>
-        </form>{/if}
+        </form>
+        {#if sections.length > 1 || deadlines.length > 0}<SectionDeadlines {model} {sections} {assignment} />{/if}{/if}
       {#if hasConflict}
         <p class="fault-text" role="alert">
           {until === null ? m.assign_until_theirs_none() : m.assign_until_theirs({ time: deadlineWords(until) })}
@@ -131,7 +141,12 @@
       </div>
       {#if 'lesson' in assignment && attempts > 0}
         <div class="line-2">
-          <CsvButton name="assignment-{number}.csv" label={m.assign_csv()} text={() => attemptsText(assignment)} />
+          <SectionFilter {view} bind:section />
+          <CsvButton
+            name="assignment-{number}{fileSuffix(section)}.csv"
+            label={m.assign_csv()}
+            text={() => attemptsText(assignment)}
+          />
           <label class="option">
             <input class="tick-box" type="checkbox" bind:checked={isNameless} />{m.assign_nameless()}
           </label>

@@ -18,6 +18,8 @@
   import { fetchGame } from './fetch-game.ts';
   import { gameWords, occasionWords } from './session-words.ts';
   import SessionRow from './SessionRow.svelte';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { fileSuffix, inSection } from '../sections/sections.ts';
 
   /** The class's finished games, newest first. */
   interface Props {
@@ -37,6 +39,7 @@
 
   let shown = $state(PAGE);
   let chosen = $state('');
+  let section = $state<string | null>(null);
   let isNamed = $state(false);
   let isBusy = $state(false);
   let said = $state.raw<() => string>(() => '');
@@ -46,10 +49,16 @@
   const finished = $derived(stored.filter((game) => !isOn(game)).toReversed());
   const occasions = $derived([...new Set(finished.map(occasionWords))]);
   const occasion = $derived(occasions.includes(chosen) ? chosen : '');
-  const games = $derived(finished.filter((game) => occasion === '' || occasionWords(game) === occasion));
+  const games = $derived(
+    finished.filter(
+      (game) =>
+        (occasion === '' || occasionWords(game) === occasion) &&
+        (section === null || (game.section ?? section) === section),
+    ),
+  );
   const records = watchRecords(
     untrack(() => model),
-    () => isNamed,
+    () => isNamed || section !== null,
   );
   const students = $derived(isNamed && records.all !== null ? byAlias(records.all) : null);
 
@@ -77,7 +86,8 @@
   }
 
   async function save(name: string, type: string, make: typeof zipOf | typeof actsCsv): Promise<void> {
-    if (isBusy) return;
+    if (isBusy || (section !== null && records.all === null)) return;
+    const only = section === null ? null : byAlias(inSection(records.all ?? [], section));
     const kept: JudgedGame[] = [];
     const keep = async (game: PlayedGame): Promise<boolean> => {
       const found = await fetch(game);
@@ -85,7 +95,7 @@
       return !found.error;
     };
     const count = await each(games, keep, m.keep_left_out);
-    if (count > 0) saveFile(name, make(protocols, kept, students), type);
+    if (count > 0) saveFile(name, make(protocols, kept, students, only), type);
     said = () => (count === 0 ? '' : m.keep_saved({ count }));
   }
 
@@ -117,7 +127,7 @@
 </script>
 
 <div class="stack-2">
-  {#if games.length === 0}
+  {#if finished.length === 0}
     <p class="quiet">{m.keep_none()}</p>
   {:else}
     <div class="line-2">
@@ -130,14 +140,19 @@
         <option value="">{m.keep_all()}</option>
         {#each occasions as one (one)}<option>{one}</option>{/each}
       </select>
+      <SectionFilter {view} bind:section />
       <button
         class="button"
         aria-disabled={isBusy}
-        onclick={() => void save('three-armies.zip', FILE_TYPES.zip, zipOf)}
+        onclick={() => void save(`three-armies${fileSuffix(section)}.zip`, FILE_TYPES.zip, zipOf)}
       >
         {m.keep_all_zip()}
       </button>
-      <button class="button" aria-disabled={isBusy} onclick={() => void save('acts.csv', FILE_TYPES.csv, actsCsv)}>
+      <button
+        class="button"
+        aria-disabled={isBusy}
+        onclick={() => void save(`acts${fileSuffix(section)}.csv`, FILE_TYPES.csv, actsCsv)}
+      >
         {m.keep_all_csv()}
       </button>
       {#if model.may('co-instructor')}<SureButton

@@ -27,13 +27,23 @@ export function nameFor({ round, room, session }: PlayedGame): string {
   return safeName(`round-${round}-${room}-${session}`);
 }
 
-/** An unreadable record gives no acts. The server does not send such records. */
-export function actsCsv(protocols: Exported, games: readonly JudgedGame[], students: Students | null): string {
+/** An unreadable record gives no acts. The server does not send such records. `only`: whose acts to keep from the games of the whole class. */
+export function actsCsv(
+  protocols: Exported,
+  games: readonly JudgedGame[],
+  students: Students | null,
+  only: Students | null = null,
+): string {
   return csvOf(
     protocols,
     games.map(({ game, text, verdict, players }) => {
       const read = readRecord(protocols, text);
-      return [{ ...game, ...protocolField(verdict), players }, read.ok ? actRows(read.record, verdict.violations) : []];
+      const rows = read.ok ? actRows(read.record, verdict.violations) : [];
+      const kept =
+        only === null || game.section !== undefined
+          ? rows
+          : rows.filter(({ player }) => only.has(players[player ?? ''] ?? ''));
+      return [{ ...game, ...protocolField(verdict), players }, kept];
     }),
     students,
   );
@@ -44,8 +54,9 @@ export function zipOf(
   protocols: Exported,
   games: readonly JudgedGame[],
   students: Students | null,
+  only: Students | null = null,
 ): Uint8Array<ArrayBuffer> {
-  const files: Zippable = { 'acts.csv': strToU8(actsCsv(protocols, games, students)) };
+  const files: Zippable = { 'acts.csv': strToU8(actsCsv(protocols, games, students, only)) };
   for (const { game, text, verdict } of games) {
     files[`${nameFor(game)}/record.jsonl`] = strToU8(text);
     files[`${nameFor(game)}/verdict.json`] = strToU8(`${JSON.stringify(verdict)}\n`);

@@ -12,6 +12,8 @@
   import { csvText } from '../csv-text.ts';
   import LinkCards, { type LinkCard } from './LinkCards.svelte';
   import { byName } from '../by-name.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { fileSuffix, inSection } from '../sections/sections.ts';
 
   /** Exports and prints the personal links of the whole roster. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -20,6 +22,7 @@
 
   const hosts = $derived(hostsFor(location, view.lan));
   let host = $derived(chosenHost(hosts));
+  let section = $state<string | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   let printed = $state.raw<readonly LinkCard[] | null>(null);
 
@@ -31,7 +34,7 @@
     const linked = await withRetry(() => model.request('links', {}));
     if (!linked.ok) return void (refusal = linked);
     const secrets = new Map(linked.links.map(({ record, link }) => [record, link]));
-    const cards = listed.records.flatMap((student) => {
+    const cards = inSection(listed.records, section).flatMap((student) => {
       const secret = secrets.get(student.record);
       return secret === undefined || student.key === undefined
         ? []
@@ -47,7 +50,11 @@
       id: id ?? '',
       link,
     }));
-    saveFile(`personal-links-${view.code}.csv`, csvText(['name', 'email', 'id', 'link'], rows), FILE_TYPES.csv);
+    saveFile(
+      `personal-links-${view.code}${fileSuffix(section)}.csv`,
+      csvText(['name', 'email', 'id', 'link'], rows),
+      FILE_TYPES.csv,
+    );
   }
 
   async function printCards(cards: readonly LinkCard[]): Promise<void> {
@@ -73,6 +80,7 @@
     {#if isOwnMachine(host)}<p class="fault-text">{m.desk_only_here()}</p>{/if}
     {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
     <div class="wrap-2">
+      <SectionFilter {view} bind:section />
       <button class="button" onclick={() => void withCards(download)}><Icon name="save" />{m.links_export()}</button>
       <button class="button" onclick={() => void withCards(printCards)}><Icon name="slip" />{m.links_print()}</button>
     </div>

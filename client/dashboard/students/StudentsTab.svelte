@@ -23,6 +23,8 @@
   import StudentDialog from './StudentDialog.svelte';
   import StudentRow from './StudentRow.svelte';
   import { campaignOutline } from '../../../shared/game/outline.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import SectionEditor from '../sections/SectionEditor.svelte';
 
   interface Props {
     model: ClassModel;
@@ -44,14 +46,21 @@
   const cardsNow = watchRooms(protocols, () => ({ model, view }));
   const clock = new Ticking(() => Math.floor(performance.now() / 1000));
 
+  let section = $state<string | null>(null);
   let search = $state('');
   let opened = $state.raw<Row | null>(null);
 
   const protocol = $derived(protocolIn(protocols, view.settings.room));
   const since = $derived(Math.max(0, clock.now - Math.ceil(model.seenAt / 1000)));
   const rows = $derived(rowsOf(view, peopleOf(view, cardsNow()), records.all ?? []));
-  const isWhole = $derived(filter === 'all' && search.trim() === '');
-  const found = $derived(isWhole ? rows : rows.filter((row) => FILTERS[filter](row) && fits(row, search)));
+  const isWhole = $derived(filter === 'all' && section === null && search.trim() === '');
+  const found = $derived(
+    isWhole
+      ? rows
+      : rows.filter(
+          (row) => FILTERS[filter](row) && fits(row, search) && (section === null || row.stored?.section === section),
+        ),
+  );
   const groups = $derived(
     groupsOf(protocol.outline, view, found).filter((one) => one.rows.length > 0 || (isWhole && one.room)),
   );
@@ -129,6 +138,7 @@
       <option {value}>{FILTER_WORDS[value as Filter]()} ({rows.filter(passes).length})</option>
     {/each}
   </select>
+  <SectionFilter {view} bind:section />
   <p class="muted no-gap" role="status">
     {#if records.refusal !== null}{refusalWords(records.refusal)}
     {:else if found.length > 0}{isWhole ? '' : m.people_count({ count: found.length })}
@@ -167,6 +177,11 @@
   {/each}
 </div>
 {#if model.may('co-instructor')}<RosterCard {model} {view} />
+  {#if view.sections}
+    <Fold heading={m.section_heading()} beside={String(view.sections.length)}>
+      <SectionEditor {model} {view} records={records.all ?? []} />
+    </Fold>
+  {/if}
   <Fold heading={m.links_heading()} beside={view.linksOnly ? m.links_required() : ''}>
     <PersonalLinks {model} {view} />
   </Fold>{/if}

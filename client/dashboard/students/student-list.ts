@@ -13,6 +13,7 @@ import { needsHelp, type Person } from '../rooms/people.ts';
 import { nameWords, roomWords } from '../rooms/seat-options.ts';
 import { byName } from '../by-name.ts';
 import { fitsSearch } from './search.ts';
+import { isGuest } from '../../../shared/class/state/sittings.ts';
 
 export interface Row {
   /** A student's pseudonym, or the record of someone who is absent. */
@@ -69,7 +70,11 @@ export function fits({ name, stored }: Row, search: string): boolean {
 
 /** Those who wait, then each room in the order of its seats, then those who are absent. */
 export function groupsOf(outline: Outline, view: DeskView, rows: readonly Row[]): readonly Group[] {
-  const at = grouped(rows, ({ present }) => [present === undefined ? 'absent' : (present.place?.room ?? 'waiting')]);
+  const sitting = view.sittings?.at(-1) ?? { section: null };
+  const whyAway = (stored: Row['stored']) => (isGuest(sitting, stored?.section ?? null) ? 'other' : 'absent');
+  const at = grouped(rows, ({ present, stored }) => [
+    present === undefined ? whyAway(stored) : (present.place?.room ?? 'waiting'),
+  ]);
   const taken = new Set(view.students.map(({ place }) => `${place?.room} ${place?.seat}`));
   const rooms = view.rooms.map((code) => {
     const seats = seatsIn(outline, view.settings.room, view.students, code);
@@ -82,5 +87,6 @@ export function groupsOf(outline: Outline, view: DeskView, rows: readonly Row[])
     { heading: m.desk_waiting_room(), rows: at.get('waiting') ?? [] },
     ...rooms,
     { heading: m.students_absent(), rows: at.get('absent') ?? [] },
+    ...(at.has('other') ? [{ heading: m.section_others(), rows: at.get('other') ?? [] }] : []),
   ];
 }

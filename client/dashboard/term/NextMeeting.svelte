@@ -3,10 +3,11 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SureButton from '../../parts/SureButton.svelte';
+  import NextSitting from '../sections/NextSitting.svelte';
 
   interface Props {
-    model: Pick<ClassModel, 'teach'>;
-    view: Pick<DeskView, 'meeting'>;
+    model: Pick<ClassModel, 'teach' | 'may'>;
+    view: DeskView;
     onstarted?: () => void;
   }
   let { model, view, onstarted }: Props = $props();
@@ -18,9 +19,13 @@
   }
 </script>
 
-<div class="card line-1-2 pad-4">
-  <p id={uid} style:flex="1 1 20rem">{m.term_next_words({ meeting: view.meeting })}</p>
-  <SureButton sure={m.term_next_sure({ meeting: view.meeting })} describedby={uid} onsure={() => void start()}>
-    {m.term_next()}
-  </SureButton>
-</div>
+{#if view.sittings}
+  <NextSitting {model} {view} {onstarted} />
+{:else}
+  <div class="card line-1-2 pad-4">
+    <p id={uid} style:flex="1 1 20rem">{m.term_next_words({ meeting: view.meeting })}</p>
+    <SureButton sure={m.term_next_sure({ meeting: view.meeting })} describedby={uid} onsure={() => void start()}>
+      {m.term_next()}
+    </SureButton>
+  </div>
+{/if}

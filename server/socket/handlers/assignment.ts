@@ -1,5 +1,11 @@
 /** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
-import { assignmentIn, attemptWith, isAssignedTo, worksheetWith } from '../../../shared/class/state/assignments.ts';
+import {
+  assignmentIn,
+  attemptWith,
+  isAssignedTo,
+  isTaking,
+  worksheetWith,
+} from '../../../shared/class/state/assignments.ts';
 import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
 import { extensionOf, isSealed } from '../../../shared/class/marks/term-marks.ts';
 import { type Caller } from '../../../shared/host/class/attempts.ts';
@@ -21,14 +27,23 @@ export const ASSIGNMENT = {
     const found = as === undefined ? null : classroom.enrolment.holderOf(as);
     const holder = found === null || 'ok' in found ? null : found;
     const now = classroom.now();
-    const card = assignmentCard(state, number, assignment, now, extensionOf(holder?.record ?? null, number));
-    const isExtended = (one: StudentRecord): boolean => now < (extensionOf(one, number) ?? 0);
+    const card = assignmentCard(
+      state,
+      number,
+      assignment,
+      now,
+      extensionOf(holder?.record ?? null, number),
+      names.sectionOf(holder?.record?.id ?? ''),
+    );
+    const isExtended = (one: StudentRecord): boolean =>
+      isTaking(assignment, now, extensionOf(one, number), names.sectionOf(one.id));
     return {
       ok: true,
       assignment: {
         ...card,
         ...(holder && { name: holder.name }),
         ...(holder && !isAssignedTo(state, number, holder.record) && { notAssigned: true }),
+        ...(!holder && assignment.deadlines && { deadlines: assignment.deadlines }),
         ...(state.linksOnly && { linksOnly: true }),
         ...(!card.open && recordsIn(names.register).some(isExtended) && { extended: true }),
       },

@@ -11,6 +11,7 @@ import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 import { teacherWith } from '../../../shared/class/state/students.ts';
+import { sittingOf } from '../../../shared/class/state/sittings.ts';
 
 export const CLASS = {
   openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, rehearsal }) => {
@@ -52,7 +53,7 @@ export const CLASS = {
     return { ok: true, code, token, ...numberedAs(classroom.names.of(student), name) };
   }),
 
-  enterClass: async (session, { code, token, patches = false, attended }) => {
+  enterClass: async (session, { code, token, patches = false, attended, sitIn }) => {
     const classroom = await session.deps.classes.find(code);
     const who = classroom?.whoHas(hashOf(token)) ?? null;
     if (classroom === null || who === null) return refused('bad-token');
@@ -63,7 +64,8 @@ export const CLASS = {
         return;
       }
       const subscriber = session.enterClass(classroom, who, teacherWith(classroom.state, hashOf(token))?.id);
-      if (attended === undefined || attended === classroom.decided.meeting) classroom.term.welcome(who);
+      if (attended === undefined || attended === sittingOf(classroom.decided).meeting)
+        classroom.term.welcome(who, sitIn);
       const view = classroom.viewFor(subscriber);
       session.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
       const { cursor } = classroom.presence.presenter;

@@ -1,7 +1,7 @@
 /** Handlers for marks: everyone's for the instructor, and their own for a student. */
 import { attemptWith } from '../../../shared/class/state/assignments.ts';
 import { diagnosisOf } from '../../../shared/class/marks/diagnosis.ts';
-import { NO_WORK, workIn } from '../../../shared/class/model/evidence.ts';
+import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/model/evidence.ts';
 import type { Gradebook } from '../../../shared/class/marks/gradebook.ts';
 import { recordsIn } from '../../../shared/class/students/records.ts';
 import type { RecordId } from '../../../shared/class/model/people.ts';
@@ -18,29 +18,37 @@ import { UPLOADS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
+import { storedScopes } from '../../../shared/class/state/sittings.ts';
+import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
 
 export const MARKS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {
     const { protocols } = classroom;
     const visible = <Mark>(all: Readonly<Record<string, Mark>>) =>
       Object.fromEntries(Object.entries(all).filter(([who]) => sees(who)));
-    const sessions = sessionsIn(classroom.state, scope);
+    const stored = storedScopes(classroom.state, scope);
+    const sessions = stored.flatMap((one) => sessionsIn(classroom.state, one));
     await classroom.marker.catchUp(({ session }) => sessions.includes(session));
-    const state = await classroom.archive.recall(scope);
+    const state = await classroom.archive.recallAll(scope);
+    const scopeFor = countedScopes(protocols, state, classroom.names.register, scope);
     const legacy = hasLegacyGrades(state, scope);
     const grades = legacy && 'meeting' in scope && { grades: visible(await classroom.term.legacyGrades()) };
-    const marks = visible(marksIn(protocols, state, scope, (person) => classroom.names.studentOf(person)));
+    const countingIn = (one: Scope) =>
+      Object.entries(marksIn(protocols, state, one, (person) => classroom.names.studentOf(person))).filter(
+        ([who]) => scopeKey(scopeFor(who)) === scopeKey(one),
+      );
+    const marks = visible(Object.fromEntries(stored.flatMap(countingIn)));
     const counted = recordsIn(classroom.names.register).flatMap((record) => {
       const who = countedIn(protocols, state, scope, marks, record);
       return who === null ? [] : [[record.id, who] as const];
     });
-    const work = workIn(state.portfolio, scope);
+    const workOf = (who: string) => workIn(state.portfolio, scopeFor(who)).get(who) ?? NO_WORK;
     const diagnosis = diagnosisOf(
       protocols,
-      counted.map(([record, who]) => [record, work.get(who) ?? NO_WORK]),
+      counted.map(([record, who]) => [record, workOf(who)]),
     );
-    const questions = ownQuestionsIn(state, scope);
-    const evidence = counted.flatMap(([, who]) => work.get(who)?.evidence ?? []);
+    const questions = stored.map((one) => ownQuestionsIn(state, one)).find(({ length }) => length > 0) ?? [];
+    const evidence = counted.flatMap(([, who]) => workOf(who).evidence);
     const own = questions.length > 0 && { own: ownResults(questions, evidence) };
     return { ok: true, marks, counted: Object.fromEntries(counted), diagnosis, ...own, legacy, ...grades, sessions };
   }),
@@ -62,25 +70,27 @@ export const MARKS = {
     const book = await gradebookIn(classroom, version, record.id);
     // A name may be all that this person has shown, so the roster's details stay with the instructor.
     const identity = { name: classroom.names.of(who), id: null, email: null, username: null, aliases: [], merged: [] };
-    const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned, damaged }) => ({
+    const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned, ungraded, damaged }) => ({
       record: record.id,
       ...identity,
       marks,
       adjusted,
       pending,
       ...(unassigned && { unassigned }),
+      ...(ungraded && { ungraded }),
       ...(damaged && { damaged }),
     }));
     return { ok: true, gradebook: { ...book, rows } };
   },
 
-  evidence: async ({ class: place }, { scope, who: handle }) => {
+  evidence: async ({ class: place }, { scope: asked, who: handle }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     const { protocols, names } = classroom;
     const record = names.recordOf(handle);
     const isOwn = record?.pseudonyms.includes(subscriber.who) === true && classroom.enrolment.isTrusted(subscriber.who);
     if (subscriber.who !== INSTRUCTOR && subscriber.who !== handle && !isOwn) return refused('not-instructor');
+    const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle);
     const state = await classroom.archive.recall(scope);
     const isWithheld = 'assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now());
     if (isWithheld && subscriber.who !== INSTRUCTOR) return refused('not-offered');

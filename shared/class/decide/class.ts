@@ -19,15 +19,17 @@ import { digestOf } from '../plan-edits.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { decideQuiz, quizAtStep } from '../questions/quiz.ts';
 import { assignmentIn } from '../state/assignments.ts';
-import { afterEvents } from '../state/evolve.ts';
-import { sessionsIn } from '../state/games.ts';
+import { hasSittingBegun } from '../state/games.ts';
 import { isStudent } from '../state/students.ts';
 import { decideShowSolution, decideWarmUp } from '../steps/warm-up.ts';
 import { decideDiscussion, decideVote } from './discussion.ts';
-import { adoptTickets, correctKey, decideMarking, endMeeting } from './marks.ts';
-import { changeFor, leaveStep, repeatedPlan, setSteps, showSlide, takeStep, roomsForStep } from './plan.ts';
+import { correctKey, decideMarking } from './marks.ts';
+import { changeFor, setSteps, showSlide, takeStep, roomsForStep } from './plan.ts';
 import { deleting, leaving, move, roomsToSeat, seat, swap } from './seats.ts';
 import { outlineInPlay } from '../steps/missions.ts';
+import { sittingOf, ticketSittings } from '../state/sittings.ts';
+import { holdMeeting, nextMeeting } from './meetings.ts';
+import { decideSections } from './sections.ts';
 
 /** Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
@@ -55,7 +57,15 @@ export function decideClass(
     case 'settle':
       return settle(protocols, state, command.settings, context);
     case 'next-meeting':
-      return nextMeeting(protocols, state, command.from);
+      return nextMeeting(protocols, state, command);
+    case 'hold-meeting':
+      return holdMeeting(protocols, state, command, context);
+    case 'add-section':
+    case 'rename-section':
+    case 'move-to-section':
+    case 'label-sitting':
+    case 'set-section-deadline':
+      return decideSections(state, command, context);
     case 'lock':
       return done(...(state.locked === command.on ? [] : [{ type: 'locked', on: command.on } as const]));
     case 'end-rehearsal':
@@ -181,7 +191,7 @@ function settle(
   if (playing.size > 0) return refuse('game-on');
   const settled: ClassEvent = { type: 'settled', settings };
   if (protocolIdOf(settings.room) === protocolIdOf(state.settings.room)) return done(settled);
-  const hasBegun = state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
+  const hasBegun = hasSittingBegun(state) || ticketSittings(state, sittingOf(state).meeting).length > 0;
   if (hasBegun) return refuse('meeting-begun');
   return done(...state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })), settled);
 }
@@ -199,17 +209,6 @@ export function withProtocol(
   if (next === undefined) return refuse('not-offered');
   const settled = settle(protocols, state, { ...state.settings, room: defaultSettings(next.outline) }, context);
   return settled.ok ? done(...settled.events, ...planned.events) : settled;
-}
-
-function nextMeeting(protocols: ClassProtocols, state: ClassState, from: number): ClassDecision {
-  if (from !== state.meeting) return done();
-  const steps = repeatedPlan(state.plan.steps);
-  const closing = leaveStep(meetingProtocol(protocols, state).outline, state);
-  return done(
-    ...closing,
-    ...adoptTickets(state, from + 1),
-    endMeeting(protocols, afterEvents(meetingProtocol(protocols, state), state, closing), steps),
-  );
 }
 
 function assign(

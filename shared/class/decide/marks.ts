@@ -1,17 +1,17 @@
 /** Decides what changes the marks: a marked game, a corrected key, the end of a meeting, and the choices in the gradebook. */
 import type { Outlined } from '../../game/outline.ts';
 import { sameName } from '../../room/names.ts';
-import { currentMarks, meetingMarks } from '../marks/scope-marks.ts';
+import { meetingMarks } from '../marks/scope-marks.ts';
 import type { ChangeUpload, CorrectKey, CountColumn, GradeBy, MarkGame } from '../model/commands.ts';
-import { done, refuse, type ClassDecision } from '../model/decision.ts';
+import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
 import type { EvidenceEvent, MarkingEvent, MeetingEvent } from '../model/events.ts';
 import { scopeKey, workIn } from '../model/evidence.ts';
 import { MOST_UPLOADS, uploadColumn, uploadsIn, type Marking, type Upload } from '../model/marks.ts';
-import type { StoredStep } from '../model/plan.ts';
 import { rightOptions } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { correctedOptions, evolveKeys, ownQuestionsIn } from '../state/answer-keys.ts';
 import { hasLegacyGrades, sessionsIn } from '../state/games.ts';
+import { ticketSittings } from '../state/sittings.ts';
 
 export function decideMarking(
   marking: Marking,
@@ -45,8 +45,24 @@ export function decideUpload(marking: Marking, command: ChangeUpload): ClassDeci
 export function correctKey(
   protocols: Outlined,
   state: ClassState,
-  { seen, ...command }: CorrectKey,
+  command: CorrectKey,
   recalled = state,
+): ClassDecision {
+  const commands =
+    'meeting' in command
+      ? ticketSittings(state, command.meeting).map((meeting) => ({ ...command, meeting }))
+      : [command];
+  const decisions = commands.map((one) => correctStoredKey(protocols, state, one, recalled));
+  if (decisions.length === 0) return refuse('not-offered');
+  return decisions.find(({ ok }) => !ok) ?? done(...decisions.flatMap(eventsOf));
+}
+
+/** Corrects the key in one sitting or homework. */
+function correctStoredKey(
+  protocols: Outlined,
+  state: ClassState,
+  { seen, ...command }: CorrectKey,
+  recalled: ClassState,
 ): ClassDecision {
   const question = ownQuestionsIn(state, command)[command.question];
   if (question?.options.some(({ id }) => id === command.key) !== true) return refuse('not-offered');
@@ -71,8 +87,4 @@ export function adoptTickets(state: ClassState, from = state.meeting): readonly 
   const hasGames = hasLegacyGrades(state, scope) || sessionsIn(state, scope).length > 0;
   const hasBegun = term.began !== null || hasGames || workIn(portfolio, scope).size > 0;
   return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
-}
-
-export function endMeeting(protocols: Outlined, state: ClassState, steps: readonly StoredStep[]): MeetingEvent {
-  return { type: 'meeting-ended', meeting: state.meeting, marks: currentMarks(protocols, state), steps };
 }

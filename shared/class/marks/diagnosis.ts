@@ -6,6 +6,7 @@ import { grouped } from '../collections.ts';
 import { isUnanswered, workIn, type Evidence, type Work } from '../model/evidence.ts';
 import type { ClassState } from '../model/state.ts';
 import { marksOf, outcomeOf } from './marks.ts';
+import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
 
 /** More would be too many to revisit, or to practise at once. */
 const MOST_CONCEPTS = 3;
@@ -44,8 +45,12 @@ export function diagnosisOf(
 }
 
 /** The concepts of the previous meeting's diagnosis that at least a quarter of the students missed. */
-export function conceptsToRevisit(protocols: Outlined, { portfolio, meeting }: ClassState): readonly Concept[] {
-  return diagnosisOf(protocols, workIn(portfolio, { meeting: meeting - 1 }))
+export function conceptsToRevisit(protocols: Outlined, state: ClassState): readonly Concept[] {
+  const { meeting, section } = sittingOf(state);
+  const work = sittingsOf(state, meeting - 1)
+    .filter((sitting) => !isGuest(sittingOf(state, sitting), section))
+    .flatMap((sitting) => [...workIn(state.portfolio, { meeting: sitting })]);
+  return diagnosisOf(protocols, work)
     .filter(({ missedBy, students }) => missedBy.length >= students / 4)
     .map(({ concept }) => concept);
 }

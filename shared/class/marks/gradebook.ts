@@ -8,6 +8,7 @@ import type { Task } from '../model/homework.ts';
 import type { ColumnId, MarkKind, MarkPair, UploadSettings } from '../model/marks.ts';
 import type { Adjustment } from '../students/adjustments.ts';
 import type { RecordView } from '../students/records.ts';
+import type { SectionDeadline } from '../model/sections.ts';
 
 export type GradebookColumn = {
   readonly id: ColumnId;
@@ -33,6 +34,7 @@ export type GradebookColumn = {
       readonly what: { readonly task: Task } | { readonly lesson: Pick<Lesson, 'title'> };
       /** The deadline for everyone without an extension, in milliseconds since 1970. */
       readonly until: number | null;
+      readonly deadlines?: readonly SectionDeadline[];
       /** They may still do it. */
       readonly open?: true;
     }
@@ -53,6 +55,8 @@ export interface GradebookRow extends RecordView {
   >;
   /** The columns whose work is unfinished and not yet due. */
   readonly pending?: readonly ColumnId[];
+  /** The meetings whose exit ticket only other sections have had. */
+  readonly ungraded?: readonly ColumnId[];
   /** The homework that only other students were given. */
   readonly unassigned?: readonly ColumnId[];
 }
@@ -97,7 +101,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   const column = columns[index];
   if (column === undefined) throw new RangeError(`The gradebook has no column ${index}`);
   const { adjustment = {}, computed: marks = row.marks[index] ?? null } = row.adjusted?.[column.id] ?? {};
-  const isUngraded = kind === 'understanding' && 'ungraded' in column;
+  const isUngraded = kind === 'understanding' && ('ungraded' in column || row.ungraded?.includes(column.id) === true);
   const computed = isUngraded ? null : (marks?.[kind] ?? null);
   const cell = (state: CellState, grade: number | null): Cell => ({ state, grade, computed, adjustment });
   const override = adjustment[kind];

@@ -8,6 +8,7 @@ import type { ClassState } from '../model/state.ts';
 import { assignmentIn, isUniform, worksheetsAt } from '../state/assignments.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
 import { gradedMarks, marksOf, ticketMarks } from './marks.ts';
+import { sittingOf, sittingsOf } from '../state/sittings.ts';
 
 /** Everyone's marks in a scope. */
 export function marksIn(
@@ -61,7 +62,7 @@ export function currentMarks(protocols: Outlined, state: ClassState): Meeting['m
   );
 }
 
-/** The ended meetings and the current one, in order. */
+/** The ended sittings and the current one, in order. */
 export function meetingsOf(protocols: Outlined, state: ClassState): readonly Meeting[] {
   const { term, plan } = state;
   return [...term.ended, { began: term.began, marks: currentMarks(protocols, state) }].map((meeting, i): Meeting => {
@@ -108,13 +109,15 @@ function questionScore(protocols: Outlined, state: ClassState, size: number, she
 /** Homework has few questions on each concept, so its diagnosis also rests on the last two meetings. */
 function weakestSince(
   protocols: Outlined,
-  { portfolio, meeting }: ClassState,
+  state: ClassState,
   task: Task,
   homework: Work,
   student: Student | null,
 ): Marks['weakest'] {
+  const { meeting } = sittingOf(state);
   const earlier = [meeting - 1, meeting]
-    .flatMap((number) => workIn(portfolio, { meeting: number }).get(student ?? '')?.evidence ?? [])
+    .flatMap((number) => sittingsOf(state, number))
+    .flatMap((number) => workIn(state.portfolio, { meeting: number }).get(student ?? '')?.evidence ?? [])
     .filter(({ concept }) => concept !== null && contentsOf(task).concepts.includes(concept));
   return marksOf(protocols, { ...homework, evidence: [...earlier, ...homework.evidence] }).weakest;
 }

@@ -1,24 +1,27 @@
 /** Fills the gradebook from the log and the register. */
 import type { Outlined } from '../../game/outline.ts';
-import { memo } from '../collections.ts';
+import { grouped, memo } from '../collections.ts';
 import { hasEvidence, scopeKey, workIn, type Scope } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';
 import { uploadsIn, type LegacyGrades, type MarkPair, type Meeting, type Upload } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
-import { assignmentIn, isAssignedTo, isTaking } from '../state/assignments.ts';
+import { assignmentIn, dueFor, isAssignedTo, isTaking } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { askingIn } from '../state/students.ts';
 import type { Adjustment } from '../students/adjustments.ts';
 import { recordViews, recordsIn, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
 import { homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from './gradebook.ts';
-import { marksIn, meetingsOf, worksheetScore } from './scope-marks.ts';
-import { withSection } from '../students/sections.ts';
+import { marksIn, worksheetScore } from './scope-marks.ts';
+import { sectionOf, sectionsIn, withSection } from '../students/sections.ts';
+import { countedSitting, hasMet, heldSittings, type HeldSitting } from './sitting-marks.ts';
 
 interface Column {
   readonly heading: GradebookColumn;
   readonly marksOf: (record: StudentRecord) => MarkPair | null;
   readonly isPending: (record: StudentRecord, marks: MarkPair | null) => boolean;
+  /** Other sittings of the meeting had an exit ticket, but this student's had none. */
+  readonly lacksTicket?: (record: StudentRecord) => boolean;
   readonly isAssigned?: (record: StudentRecord) => boolean;
 }
 
@@ -47,8 +50,10 @@ export function gradebookOf(
   const isHidden = ({ heading }: Column): boolean =>
     only !== undefined && 'assignment' in heading && isSealed(state, names.register, heading.assignment, now);
   const columns = [
-    ...meetingColumns(protocols, state, earlier.firstMeeting),
-    ...homeworkColumns(protocols, state, earlier, now).map((column) => (isHidden(column) ? sealed(column) : column)),
+    ...meetingColumns(protocols, state, names.register, earlier.firstMeeting),
+    ...homeworkColumns(protocols, state, names.register, earlier, now, only).map((column) =>
+      isHidden(column) ? sealed(column) : column,
+    ),
     ...uploadsIn(state.marking).map(uploadedColumn),
   ].filter(
     ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
@@ -63,6 +68,7 @@ export function gradebookOf(
     records.every((one) => overridden(marksOf(one), one.adjustments[heading.id]) === null);
   const deadlines = [
     ...state.assignments.flatMap(({ until, gone }) => (gone ? [] : (until ?? []))),
+    ...state.assignments.flatMap((one) => one.deadlines?.map(({ until }) => until) ?? []),
     ...records.flatMap(({ adjustments }) => Object.values(adjustments).flatMap(({ until }) => until ?? [])),
   ].filter((until) => until > now);
   return {
@@ -80,7 +86,7 @@ export function gradebookOf(
 function cellsOf(
   record: StudentRecord,
   columns: readonly Column[],
-): Pick<GradebookRow, 'marks' | 'adjusted' | 'pending' | 'unassigned'> {
+): Pick<GradebookRow, 'marks' | 'adjusted' | 'pending' | 'unassigned' | 'ungraded'> {
   const cells = columns.map(({ heading: { id }, marksOf, isPending }) => {
     const computed = marksOf(record);
     return { id, computed, adjustment: record.adjustments[id], isPending: isPending(record, computed) };
@@ -89,12 +95,14 @@ function cellsOf(
     adjustment ? [[id, { adjustment, computed }] as const] : [],
   );
   const pending = cells.filter(({ isPending }) => isPending).map(({ id }) => id);
+  const ungraded = columns.filter(({ lacksTicket }) => lacksTicket?.(record)).map(({ heading }) => heading.id);
   const unassigned = columns
     .filter(({ isAssigned }) => isAssigned?.(record) === false)
     .map(({ heading }) => heading.id);
   return {
     marks: cells.map(({ computed, adjustment }) => overridden(computed, adjustment)),
     ...(adjusted.length > 0 && { adjusted: Object.fromEntries(adjusted) }),
+    ...(ungraded.length > 0 && { ungraded }),
     ...(pending.length > 0 && { pending }),
     ...(unassigned.length > 0 && { unassigned }),
   };
@@ -158,7 +166,8 @@ export function extensionOf(record: StudentRecord | null, assignment: number): n
 export function isSealed(state: ClassState, register: Register, number: number, now: number): boolean {
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment) || assignment.task.kind !== 'own') return false;
-  const mayAnswer = (record: StudentRecord | null): boolean => isTaking(assignment, now, extensionOf(record, number));
+  const mayAnswer = (record: StudentRecord | null): boolean =>
+    isTaking(assignment, now, extensionOf(record, number), record && sectionOf(state, register, record.id));
   return assignment.task.sealed && [null, ...recordsIn(register)].some(mayAnswer);
 }
 
@@ -168,48 +177,82 @@ function sealed(column: Column): Column {
 }
 
 /** A meeting in which nobody was marked has no column. */
-function meetingColumns(protocols: Outlined, state: ClassState, legacy: LegacyGrades): readonly Column[] {
+function meetingColumns(
+  protocols: Outlined,
+  state: ClassState,
+  register: Register,
+  legacy: LegacyGrades,
+): readonly Column[] {
+  const byMeeting = grouped(heldSittings(protocols, state), ({ meeting }) => [meeting]);
   const given = Object.fromEntries(Object.entries(legacy).map(([student, { grade }]) => [student, both(grade)]));
-  return meetingsOf(protocols, state).flatMap(({ began, marks, ticket }, i) => {
-    const column = (heading: GradebookColumn, all: Meeting['marks']): readonly Column[] => {
-      const marksOf = (record: StudentRecord) =>
-        all[countedIn(protocols, state, { meeting: i + 1 }, all, record) ?? ''] ?? null;
-      const isPending: Column['isPending'] = (_, own) => ticket === 'open' && (own === null || 'incomplete' in own);
-      return Object.keys(all).length === 0 ? [] : [{ heading, marksOf, isPending }];
+  const hasLegacy = Object.keys(given).length > 0;
+  const column = (heading: GradebookColumn, sittings: readonly HeldSitting[]): Column => {
+    const sittingFor = ({ id, pseudonyms }: StudentRecord) =>
+      countedSitting(sittings, pseudonyms, sectionOf(state, register, id));
+    const isUngraded = sittings.every(({ ticket }) => ticket === 'none');
+    const lacksTicket = (record: StudentRecord): boolean => !isUngraded && sittingFor(record)?.ticket === 'none';
+    return {
+      heading: { ...heading, ...(isUngraded && { ungraded: true }) },
+      marksOf: (record) => {
+        const { marks = {}, number = 0 } = sittingFor(record) ?? {};
+        return marks[countedIn(protocols, state, { meeting: number }, marks, record) ?? ''] ?? null;
+      },
+      isPending: (record, own) => {
+        const isUnfinished = own === null || 'incomplete' in own;
+        if (isUnfinished && sittingFor(record)?.ticket === 'open') return true;
+        return isUnfinished && !hasMet(sittings, sectionOf(state, register, record.id), sectionsIn(state, register));
+      },
+      lacksTicket,
     };
-    const heading = { id: `meeting_${i + 1}`, meeting: i + 1, began };
-    const own = { ...heading, ...(ticket === 'none' && ({ ungraded: true } as const)) };
-    if (i > 0 || Object.keys(given).length === 0) return column(own, marks);
-    return [
-      ...column({ ...heading, part: 'legacy' }, given),
-      ...column({ ...own, id: `${heading.id}_continued`, part: 'continued' }, marks),
-    ];
-  });
+  };
+  const columns = [...byMeeting]
+    .sort(([a], [b]) => a - b)
+    .map(([meeting, sittings]) => {
+      const heading = { id: `meeting_${meeting}`, meeting, began: sittings[0]?.began ?? null };
+      const isContinued = meeting === 1 && hasLegacy;
+      return column(isContinued ? { ...heading, id: 'meeting_1_continued', part: 'continued' } : heading, sittings);
+    });
+  if (!hasLegacy) return columns;
+  const first = { meeting: 1, began: (state.term.ended[0] ?? state.term).began };
+  const sitting = { ...first, marks: given, section: null, number: 1, isOver: true };
+  return [column({ id: 'meeting_1', ...first, part: 'legacy' }, [sitting]), ...columns];
 }
 
 function homeworkColumns(
   protocols: Outlined,
   state: ClassState,
+  register: Register,
   earlier: EarlierGrades,
   now: number,
+  only: RecordId = '',
 ): readonly Column[] {
   return state.assignments.flatMap((assignment, i): Column[] => {
     if (assignment.gone) return [];
-    const { title, until } = assignment;
+    const { title, deadlines } = assignment;
+    const ownSection = sectionOf(state, register, only);
+    const until = dueFor(assignment, ownSection);
     const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
-    const open = isTaking(assignment, now) && ({ open: true } as const);
+    const open = isTaking(assignment, now, 0, ownSection) && ({ open: true } as const);
     // An earlier release gave one grade, which doesn't say whether the work is finished.
     const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
     const isPending: Column['isPending'] = (record, marks) => {
-      const extension = extensionOf(record, i + 1);
+      const [extension, section] = [extensionOf(record, i + 1), sectionOf(state, register, record.id)];
       // Up to 6bffcfcf, any mark counted at once, even a 0.
       const isEarlier = record.pseudonyms.some((who) => state.earlierWork.get(i + 1)?.has(who));
       if (isEarlier && marks !== null && extension === undefined) return false;
       // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.
-      const waitsForEnd = 'uniform' in assignment || (!isLegacy && (extension ?? until) !== null);
-      return isTaking(assignment, now, extension) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
+      const waitsForEnd = 'uniform' in assignment || (!isLegacy && (extension ?? dueFor(assignment, section)) !== null);
+      return isTaking(assignment, now, extension, section) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
     };
-    const heading = { id: homeworkColumn(i + 1), assignment: i + 1, title, what, until, ...open };
+    const heading = {
+      id: homeworkColumn(i + 1),
+      assignment: i + 1,
+      title,
+      what,
+      until,
+      ...(deadlines && { deadlines }),
+      ...open,
+    };
     const isAssigned = (record: StudentRecord): boolean => isAssignedTo(state, i + 1, record);
     const earlierMarks: Column['marksOf'] = ({ pseudonyms }) => {
       const grade = earlier.homework(i + 1, pseudonyms);

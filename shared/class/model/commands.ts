@@ -9,11 +9,14 @@ import type { Attempting, Beginning, WrittenTask } from './homework.ts';
 import type { ColumnId, MarkKind, Upload } from './marks.ts';
 import type { SeatPlace, Student } from './people.ts';
 import type { Step, StoredStep, HeldScene } from './plan.ts';
+import type { HoldMeeting, Section, SectionCommand } from './sections.ts';
 
 /** Commands from the instructor. */
 export type ClassCommand =
   | { readonly type: 'settle'; readonly settings: ClassSettings }
   | NextMeeting
+  | HoldMeeting
+  | SectionCommand
   | { readonly type: 'lock'; readonly on: boolean }
   /** Does nothing in a real class. */
   | { readonly type: 'end-rehearsal' }
@@ -209,7 +212,11 @@ export type QuizCommand =
   | { readonly type: 'pick'; readonly question: string; readonly option: string };
 
 /** Begins a person's worksheet, or opens it in another browser. */
-export type BeginWorksheet = Beginning & { readonly type: 'begin-worksheet'; readonly extension?: number | undefined };
+export type BeginWorksheet = Beginning & {
+  readonly type: 'begin-worksheet';
+  readonly extension?: number | undefined;
+  readonly section?: Section | null;
+};
 
 /** Hands in a design for a task of the workshop, in its protocol's notation. */
 export interface SubmitDesign {

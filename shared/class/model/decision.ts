@@ -2,6 +2,7 @@
 import type { Opening } from './discussion.ts';
 import type { ClassEvent } from './events.ts';
 import type { ClassState } from './state.ts';
+import type { SectionLookup } from './sections.ts';
 
 export type ClassDecision =
   | { readonly ok: true; readonly events: readonly ClassEvent[] }
@@ -24,6 +25,8 @@ export interface DecisionContext {
   readonly people?: readonly string[];
   /** For `correct-key`: the class with that meeting's shelved answers. */
   readonly recalled?: ClassState;
+  /** For the commands that name a section. */
+  readonly sections?: SectionLookup;
   /** Milliseconds since 1970. */
   readonly now: number;
 }
@@ -41,6 +44,10 @@ export type ClassRefusal =
   | 'changed-meanwhile'
   /** Not in this class. */
   | 'unknown-student'
+  /** The class has no section of this name. */
+  | 'unknown-section'
+  /** The class has the maximum number of sections. */
+  | 'too-many-sections'
   /** Not a room of this class. */
   | 'not-in-class'
   /** Somebody else sits there. */

@@ -13,6 +13,7 @@ import type { Leftovers, Person, SeatPlace, Student } from './people.ts';
 import type { Plan, StoredStep } from './plan.ts';
 import type { ClassQuestion, KeyedOwn, Posed } from './questions.ts';
 import type { Authorship, Colleague } from './team.ts';
+import type { SectionEvent, Sitting } from './sections.ts';
 
 export interface ClassSettings {
   /** The default settings for every room of the class. */
@@ -49,6 +50,7 @@ export type ClassEvent =
   | { readonly type: 'rekeyed'; readonly student: Student; readonly token: string }
   | DepartureEvent
   | MeetingEvent
+  | SectionEvent
   | { readonly type: 'roomed'; readonly room: string }
   | { readonly type: 'unroomed'; readonly room: string }
   /** Null: back in the waiting room. */
@@ -149,6 +151,8 @@ export type MeetingEvent =
       readonly meeting: number;
       readonly marks: Meeting['marks'];
       readonly steps: readonly StoredStep[];
+      /** Missing in a class that holds each meeting once. */
+      readonly next?: Sitting;
     };
 
 export type PlanEvent =

@@ -6,6 +6,7 @@ import type { PuzzleId } from '../../puzzles/puzzles.ts';
 import type { Concept } from '../../questions/concepts.ts';
 import type { Person, RecordId } from './people.ts';
 import type { KeyedOwn, OwnQuestion } from './questions.ts';
+import type { Section, SectionDeadline } from './sections.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
 export const MOST_ASSIGNMENTS = 40;
@@ -69,6 +70,7 @@ export interface AssignmentTerms {
   readonly title: string | null;
   /** The deadline for starting an attempt or working on a worksheet, in milliseconds since 1970. */
   readonly until: number | null;
+  readonly deadlines?: readonly SectionDeadline[];
   readonly open: boolean;
   /** The only students who get it. Missing if it is for the whole class. */
   readonly records?: readonly RecordId[];
@@ -106,6 +108,7 @@ export interface Attempting {
   readonly at: number;
   readonly lesson?: string | undefined;
   readonly extension?: number | undefined;
+  readonly section?: Section | null;
 }
 
 export interface Worksheet {

@@ -4,15 +4,34 @@ import type { RecordId } from './people.ts';
 /** A section is known by its name. */
 export type Section = string;
 
+/** No more can be added by hand. */
+export const MOST_SECTIONS = 100;
+export const LONGEST_SECTION = 100;
+
 /** What instructors have changed about the roster's sections. It is in the log, so no upload undoes it. Null is no section. */
 export interface SectionEdits {
   readonly added: readonly Section[];
   /** By the name on the roster. */
   readonly renamed: ReadonlyMap<string, Section | null>;
   readonly moved: ReadonlyMap<RecordId, Section | null>;
+  /** Increases with every edit, so that a page can tell when to fetch the records again. */
+  readonly changes: number;
 }
 
-export const NO_SECTION_EDITS: SectionEdits = { added: [], renamed: new Map(), moved: new Map() };
+export const NO_SECTION_EDITS: SectionEdits = { added: [], renamed: new Map(), moved: new Map(), changes: 0 };
+
+/** What a decision needs to know from the students' records, which are not in the log. */
+export interface SectionLookup {
+  readonly all: readonly Section[];
+  /** Null if nobody has this pseudonym or record id. */
+  readonly find: (handle: string) => {
+    /** The student's own record, and those merged into it. */
+    readonly records: readonly RecordId[];
+    readonly section: Section | null;
+    /** Where the roster puts them. */
+    readonly listed: Section | null;
+  } | null;
+}
 
 /** One occasion on which a meeting is held. */
 export interface Sitting {
@@ -21,3 +40,46 @@ export interface Sitting {
   /** Null: the whole class. */
   readonly section: Section | null;
 }
+
+/** It replaces the class's deadline for a homework, whether it is earlier or later. */
+export interface SectionDeadline {
+  readonly section: Section;
+  readonly until: number;
+}
+
+/** Ends sitting `from`, unless it has yet to begin, and prepares this one. */
+export type HoldMeeting = Sitting & { readonly type: 'hold-meeting'; readonly from: number };
+
+export type SectionCommand =
+  | { readonly type: 'add-section'; readonly section: Section }
+  /** Another section's name merges the two, and null removes it. */
+  | { readonly type: 'rename-section'; readonly section: Section; readonly to: Section | null }
+  | { readonly type: 'move-to-section'; readonly records: readonly RecordId[]; readonly section: Section | null }
+  /** Corrects who the current sitting is for. */
+  | { readonly type: 'label-sitting'; readonly sitting: number; readonly section: Section | null }
+  /** Null restores the class's deadline. `seen`: the section's deadline as the sender saw it. */
+  | {
+      readonly type: 'set-section-deadline';
+      readonly assignment: number;
+      readonly section: Section;
+      readonly until: number | null;
+      readonly seen?: number | null;
+    };
+
+export type SectionEvent =
+  | { readonly type: 'section-added'; readonly section: Section }
+  | { readonly type: 'section-renamed'; readonly section: Section; readonly to: Section | null }
+  /** The `released` records follow the roster again. */
+  | {
+      readonly type: 'moved-to-section';
+      readonly records: readonly RecordId[];
+      readonly released: readonly RecordId[];
+      readonly section: Section | null;
+    }
+  | { readonly type: 'sitting-labelled'; readonly section: Section | null }
+  | {
+      readonly type: 'section-deadline-set';
+      readonly assignment: number;
+      readonly section: Section;
+      readonly until: number | null;
+    };

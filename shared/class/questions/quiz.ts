@@ -26,6 +26,7 @@ import type { ClassState } from '../model/state.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
 import { blueprint, nextConcept } from './blueprint.ts';
 import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
+import { sittingOf } from '../state/sittings.ts';
 
 /** Whoever has begun a ticket and runs out of time can finish it during this many milliseconds of the wrap-up, or until its key points. */
 const EXTRA_TIME_MS = 10 * 60_000;
@@ -276,7 +277,7 @@ function ticketOf(outline: Outline, state: ClassState, student: Student): Quiz {
     size,
     own,
     blueprint: isGradedByTicket(state, meeting)
-      ? (protocols) => blueprint(protocols, concepts, size - own.length, meeting - 1)
+      ? (protocols) => blueprint(protocols, concepts, size - own.length, sittingOf(state).meeting - 1)
       : null,
   };
 }

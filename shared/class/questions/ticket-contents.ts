@@ -1,10 +1,11 @@
-/** What a meeting's exit ticket asks. It follows the plan until the first answer, and is fixed from then on. */
+/** What a meeting's exit ticket asks. It follows the plan until the first answer, and is then fixed for every section. */
 import type { Outline } from '../../game/outline.ts';
 import { memo } from '../collections.ts';
 import type { Evidence } from '../model/evidence.ts';
 import type { StoredStep } from '../model/plan.ts';
 import { keyedOwn, type KeyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
+import { sittingOf, ticketSittings } from '../state/sittings.ts';
 
 /** An exit ticket has two more generated questions than its step has minutes, within these bounds. */
 const GENERATED = { least: 5, most: 8 };
@@ -18,11 +19,17 @@ interface TicketContents {
 
 const CONTENTS = memo<TicketContents>();
 
-export function ticketContents(outline: Outline, { plan: { steps }, term, meeting }: ClassState): TicketContents {
+export function ticketContents(outline: Outline, state: ClassState): TicketContents {
+  const {
+    plan: { steps },
+    term,
+    meeting,
+  } = state;
   return CONTENTS([steps, term, meeting, outline], () => {
-    const size = term.ticketSizes[meeting];
+    const [first = meeting] = ticketSittings(state, sittingOf(state).meeting);
+    const size = term.ticketSizes[first];
     if (size === undefined) return plannedTicket(outline, steps);
-    return { size, own: term.ticketQuestions[meeting] ?? [], fixed: true };
+    return { size, own: term.ticketQuestions[first] ?? [], fixed: true };
   });
 }
 

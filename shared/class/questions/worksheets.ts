@@ -19,6 +19,7 @@ import { ownQuestionsIn } from '../state/answer-keys.ts';
 import { assignmentIn, isTaking, isUniform, worksheetWith, worksheetsAt } from '../state/assignments.ts';
 import { coveringBlueprint } from './blueprint.ts';
 import { decideQuiz, quizView, type Quiz, type QuizView } from './quiz.ts';
+import type { Section } from '../model/sections.ts';
 
 /** A worksheet as its owner sees it. */
 export interface WorksheetView {
@@ -28,11 +29,11 @@ export interface WorksheetView {
 }
 
 export function decideBeginWorksheet(state: ClassState, command: BeginWorksheet): ClassDecision {
-  const { assignment: number, person, token, at, extension } = command;
+  const { assignment: number, person, token, at, extension, section } = command;
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment)) return { ok: false, code: 'unknown-assignment' };
   if (worksheetWith(state, number, token) !== null) return { ok: true, events: [] };
-  if (!isTaking(assignment, at, extension)) return { ok: false, code: 'assignment-closed' };
+  if (!isTaking(assignment, at, extension, section)) return { ok: false, code: 'assignment-closed' };
   const others = worksheetsAt(state, number).filter((sheet) => sheet.person !== person);
   if (others.length >= MOST_ATTEMPTS) return { ok: false, code: 'attempts-used' };
   return { ok: true, events: [{ type: 'worksheet-begun', assignment: number, person, token, at }] };
@@ -48,12 +49,18 @@ export function decideWorksheet(
     student,
     now,
     extension,
-  }: { readonly student: Student | null; readonly now: number; readonly extension?: number | undefined },
+    section,
+  }: {
+    readonly student: Student | null;
+    readonly now: number;
+    readonly extension?: number | undefined;
+    readonly section?: Section | null;
+  },
 ): ClassDecision {
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || !sheet) return { ok: false, code: 'unknown-assignment' };
-  if (!isTaking(assignment, now, extension)) return { ok: false, code: 'assignment-closed' };
+  if (!isTaking(assignment, now, extension, section)) return { ok: false, code: 'assignment-closed' };
   const { task } = assignment;
   // A shelved worksheet is finished, and its questions are no longer in the state.
   if (workIn(state.portfolio, { assignment: number }).get(person)?.shelved) return { ok: true, events: [] };

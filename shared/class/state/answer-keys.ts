@@ -2,10 +2,10 @@
 import { withEntry } from '../collections.ts';
 import type { Correction, KeyCorrected } from '../model/events.ts';
 import { scopeKey, workIn, type Evidence, type Scope } from '../model/evidence.ts';
-import type { Term } from '../model/marks.ts';
 import type { StoredStep } from '../model/plan.ts';
 import { rightOptions, type KeyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
+import { sittingOf } from './sittings.ts';
 
 /** The options that count as right after a correction, beginning with the key. */
 export function correctedOptions(
@@ -70,9 +70,13 @@ function rekeyTicket(
 }
 
 /** How often a key has been corrected, for each meeting in which one was. */
-export function correctionsIn({ ticketQuestions }: Term): Readonly<Record<number, number>> {
-  const counts = Object.entries(ticketQuestions).map(
-    ([meeting, questions]) => [meeting, questions.reduce((sum, { corrections = 0 }) => sum + corrections, 0)] as const,
+export function correctionsIn(state: ClassState): Readonly<Record<number, number>> {
+  const counts = Object.entries(state.term.ticketQuestions).map(
+    ([sitting, questions]) =>
+      [
+        sittingOf(state, Number(sitting)).meeting,
+        questions.reduce((sum, { corrections = 0 }) => sum + corrections, 0),
+      ] as const,
   );
   return Object.fromEntries(counts.filter(([, count]) => count > 0));
 }

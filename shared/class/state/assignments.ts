@@ -21,6 +21,7 @@ import {
 import type { Person } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import type { StudentRecord } from '../students/records.ts';
+import type { Section } from '../model/sections.ts';
 
 /** A generated set that is long enough to tell a misconception from a slip: about two questions on each lesser concept. */
 export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
@@ -127,22 +128,31 @@ export function attemptWith({ attempts }: Assigning, tokenHash: string): Attempt
 
 /** Whether somebody may still work on it. A student's extension holds even after it was closed by hand. */
 export function isTaking(
-  { open, until }: Pick<AssignmentTerms, 'open' | 'until'>,
+  terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>,
   now: number,
   extension = 0,
+  section: Section | null = null,
 ): boolean {
-  return now < extension || (open && (until === null || now < until));
+  return now < extension || (terms.open && now < (dueFor(terms, section) ?? Infinity));
+}
+
+/** The section's own deadline, or else the class's. */
+export function dueFor(
+  { until, deadlines }: Pick<AssignmentTerms, 'until' | 'deadlines'>,
+  section: Section | null,
+): number | null {
+  return deadlines?.find((one) => one.section === section)?.until ?? until;
 }
 
 /** The reason to refuse this attempt, or null. */
 export function againstAttempt(
   state: Assigning,
-  { assignment: number, role, lesson, at, extension }: Attempting,
+  { assignment: number, role, lesson, at, extension, section }: Attempting,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
   const assignment = assignmentIn(state, number);
   const seats = assignment && seatsAt(assignment, lesson);
   if (assignment === null || seats === null) return 'unknown-assignment';
-  if (!isTaking(assignment, at, extension)) return 'assignment-closed';
+  if (!isTaking(assignment, at, extension, section)) return 'assignment-closed';
   if (!seats.includes(role)) return 'no-such-seat';
   return attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
 }

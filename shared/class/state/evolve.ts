@@ -17,6 +17,7 @@ import { evolveGames, evolveMarking, withoutExpired } from './games.ts';
 import { evolveMeetings, evolvePlan } from './meetings.ts';
 import { seatsIn } from './seating.ts';
 import { evolveDepartures } from './students.ts';
+import { evolveSections } from './sections.ts';
 
 export function evolveClass(protocols: Outlined, state: ClassState, event: ClassEvent): ClassState {
   switch (event.type) {
@@ -69,6 +70,12 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
       return evolveMeetings(state, event);
     case 'meeting-ended':
       return withoutExpired(evolveMeetings(state, event));
+    case 'section-added':
+    case 'section-renamed':
+    case 'moved-to-section':
+    case 'sitting-labelled':
+    case 'section-deadline-set':
+      return evolveSections(state, event);
     case 'roomed':
       return { ...state, rooms: [...state.rooms, event.room] };
     case 'unroomed': {

@@ -109,3 +109,7 @@ export function sessionsIn({ played, marking }: ClassState, scope: Scope): reado
   const key = scopeKey(scope);
   return played.flatMap((game) => (scopeKey(scopeOfGame(marking, game)) === key && !game.gone ? [game.session] : []));
 }
+
+export function hasSittingBegun(state: ClassState): boolean {
+  return state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
+}

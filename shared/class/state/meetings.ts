@@ -8,6 +8,7 @@ import type { Student } from '../model/people.ts';
 import { SLIDES, newPlan, stepId, type Plan } from '../model/plan.ts';
 import { NO_WARM_UP, type ClassState } from '../model/state.ts';
 import { everyStudent } from './students.ts';
+import { sittingOf, sittingsIn } from './sittings.ts';
 
 export function isGradedByTicket({ term: { ticketsFrom } }: ClassState, meeting: number): boolean {
   return ticketsFrom !== null && meeting >= ticketsFrom;
@@ -42,6 +43,10 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       return {
         ...withAbsent(state, [...state.students.keys()]),
         meeting: event.meeting + 1,
+        ...(event.next && {
+          sittings: [...sittingsIn(state), event.next],
+          plans: plansIn(state),
+        }),
         term: {
           ...term,
           ended: [...term.ended, { ...protocolField(state.settings.room), began: term.began, marks: event.marks }],
@@ -54,6 +59,12 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       };
     }
   }
+}
+
+/** The latest plan of each meeting, as far as it is known. */
+export function plansIn(state: ClassState): ReadonlyMap<number, Plan['steps']> {
+  const { previous, steps } = state.plan;
+  return new Map(state.plans ?? (previous && [[state.meeting - 1, previous]])).set(sittingOf(state).meeting, steps);
 }
 
 function withAbsent(state: ClassState, who: readonly Student[]): ClassState {

@@ -10,6 +10,7 @@ import { stepId, type StepBase } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
+import { sittingOf } from '../state/sittings.ts';
 
 export const warmUp: StepRules<StepBase<'warm-up'>> = {
   schema: () => stepSchema('warm-up', {}),
@@ -81,9 +82,12 @@ function isOn({ plan }: ClassState): boolean {
 }
 
 /** Each meeting on a protocol has that protocol's next puzzle. */
-function puzzleOf(outline: Outline, { term }: ClassState): PuzzleId {
+function puzzleOf(outline: Outline, state: ClassState): PuzzleId {
   const puzzles = classPuzzlesOf(outline);
-  const earlier = term.ended.filter((meeting) => protocolIdOf(meeting) === outline.id).length;
+  const subjects = new Map(state.term.ended.map((one, i) => [sittingOf(state, i + 1).meeting, protocolIdOf(one)]));
+  const earlier = [...subjects].filter(
+    ([meeting, id]) => meeting < sittingOf(state).meeting && id === outline.id,
+  ).length;
   const puzzle = puzzles[earlier % puzzles.length];
   if (puzzle === undefined) throw new RangeError(`${outline.id} has no puzzle for a warm-up`);
   return puzzle;

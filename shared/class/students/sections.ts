@@ -1,6 +1,6 @@
 /** Which section each student is in: the one that an instructor moved them to, or else the roster's. */
 import { memo } from '../collections.ts';
-import { NO_SECTION_EDITS, type Section } from '../model/sections.ts';
+import { NO_SECTION_EDITS, type Section, type SectionLookup } from '../model/sections.ts';
 import type { ClassState } from '../model/state.ts';
 import { recordOf, recordsIn, rosterOf, type RecordView, type Register } from './records.ts';
 
@@ -14,7 +14,7 @@ export function sectionOf(state: Edited, register: Register, handle: string): Se
 }
 
 /** The section in which the roster puts a student, under its current name. */
-export function listedSection({ sections }: Edited, register: Register, handle: string): Section | null {
+function listedSection({ sections }: Edited, register: Register, handle: string): Section | null {
   const cell = recordOf(register, handle)?.parts[0].entry?.section;
   if (cell === undefined) return null;
   const { renamed } = sections ?? NO_SECTION_EDITS;
@@ -43,13 +43,26 @@ function firstSections(register: Register): ReadonlyMap<string, string> {
 
 const SECTIONS = memo<readonly Section[]>();
 
-/** The sections that have students or were added by hand, sorted by name. */
+/** The sections that have students, are on the roster or were added by hand, sorted by name. */
 export function sectionsIn(state: Edited, register: Register): readonly Section[] {
   return SECTIONS([register, state.sections], () => {
-    const used = recordsIn(register).flatMap(({ id }) => sectionOf(state, register, id) ?? []);
+    const used = recordsIn(register)
+      .flatMap(({ id, listed }) => [sectionOf(state, register, id), listed && listedSection(state, register, id)])
+      .filter((section) => section !== null);
     const all = new Set([...used, ...(state.sections?.added ?? [])]);
     return [...all].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   });
+}
+
+export function sectionLookup(state: Edited, register: Register): SectionLookup {
+  return {
+    all: sectionsIn(state, register),
+    find: (handle) => {
+      const records = recordOf(register, handle)?.parts.map(({ id }) => id);
+      const [section, listed] = [sectionOf(state, register, handle), listedSection(state, register, handle)];
+      return records === undefined ? null : { records, section, listed };
+    },
+  };
 }
 
 /** The view with the student's section in place of the roster's text. */

@@ -83,7 +83,7 @@ export function decideClass(
         : today.decideClass(protocols, state, command, context);
     case 'next-meeting': {
       const decision = today.decideClass(protocols, state, command, context);
-      if (!decision.ok) return decision;
+      if (!decision.ok || state.sittings !== undefined) return decision;
       const steps = plan.repeatedPlan(withoutRounds(state.plan.steps, command.earlier));
       return done(...decision.events.map((event) => (event.type === 'meeting-ended' ? { ...event, steps } : event)));
     }

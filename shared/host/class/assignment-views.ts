@@ -4,6 +4,7 @@ import {
   attemptsAt,
   hasFinished,
   isAssignedTo,
+  dueFor,
   isTaking,
   questionCount,
   worksheetsAt,
@@ -28,6 +29,8 @@ import type {
   OpenHomework,
   WorksheetResult,
 } from '../../wire/class-view.ts';
+import type { Section } from '../../class/model/sections.ts';
+import { isMeetingOn, isGuest, sittingOf } from '../../class/state/sittings.ts';
 
 interface NamedClass {
   readonly state: ClassState;
@@ -58,8 +61,15 @@ function assignmentView(
   assignment: Assignment,
   number: number,
 ): AssignmentView {
-  const { title, until, open, records } = assignment;
-  const terms = { assignment: number, title, until, open, ...(records && { records }) };
+  const { title, until, open, records, deadlines } = assignment;
+  const terms = {
+    assignment: number,
+    title,
+    until,
+    open,
+    ...(records && { records }),
+    ...(deadlines && { deadlines }),
+  };
   if ('task' in assignment) {
     const { task } = assignment;
     const scores = worksheetsAt(state, number).map((sheet) => worksheetScore(protocols, state, task, sheet));
@@ -86,16 +96,17 @@ export function assignmentCard(
   assignment: Assignment,
   now: number,
   extension?: number,
+  section: Section | null = null,
 ): AssignmentCard {
   const { title } = assignment;
-  const until = deadlineOf(assignment, extension);
+  const until = deadlineOf(assignment, extension, section);
   const terms = {
     assignment: number,
     title,
     until,
-    open: isTaking(assignment, now, extension),
+    open: isTaking(assignment, now, extension, section),
     ...leftOutIn(state, number),
-    ...(isMeetingOn(state, now) && ({ meetingOn: true } as const)),
+    ...(isMeetingOn(state, now) && !isGuest(sittingOf(state), section) && ({ meetingOn: true } as const)),
   };
   return { ...terms, ...('task' in assignment ? { task: assignment.task } : lessonCard(assignment.lesson)) };
 }
@@ -107,34 +118,34 @@ export function lessonCard(lesson: Lesson) {
   return { lesson: { questions: [], ...forPlayers(examOf(lesson)), ...cast }, seats: lesson.seats };
 }
 
-/** From the first step to the wrap-up. Instructors don't always get that far, so a step that is an hour overdue is over too. */
-function isMeetingOn({ plan: { steps, at, since } }: ClassState, now: number): boolean {
-  const step = steps[at];
-  return since !== null && step?.kind !== 'end' && now < since + ((step?.minutes ?? 0) + 60) * 60_000;
-}
-
 function leftOutIn({ marking }: ClassState, number: number): Pick<AssignmentCard, 'leftOut'> {
   return marking.leftOut.includes(homeworkColumn(number)) ? { leftOut: true } : {};
 }
 
 /** An extension never shortens a student's time. */
-function deadlineOf({ open, until }: Assignment, extension: number | undefined): number | null {
+function deadlineOf(assignment: Assignment, extension: number | undefined, section: Section | null): number | null {
+  const until = dueFor(assignment, section);
   if (extension === undefined) return until;
-  return open ? until && Math.max(until, extension) : extension;
+  return assignment.open ? until && Math.max(until, extension) : extension;
 }
 
-export function openHomework(state: ClassState, now: number, record: StudentRecord | null): readonly OpenHomework[] {
+export function openHomework(
+  state: ClassState,
+  now: number,
+  record: StudentRecord | null,
+  section: Section | null,
+): readonly OpenHomework[] {
   return state.assignments.flatMap((assignment, i) => {
     const { title, gone } = assignment;
     const extension = extensionOf(record, i + 1);
-    if (gone || !isTaking(assignment, now, extension) || !isAssignedTo(state, i + 1, record)) return [];
+    if (gone || !isTaking(assignment, now, extension, section) || !isAssignedTo(state, i + 1, record)) return [];
     const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
     const finished = hasFinished(state, i + 1, record) && ({ finished: true } as const);
     return [
       {
         assignment: i + 1,
         title,
-        until: deadlineOf(assignment, extension),
+        until: deadlineOf(assignment, extension, section),
         ...what,
         ...finished,
         ...leftOutIn(state, i + 1),

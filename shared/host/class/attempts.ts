@@ -44,6 +44,7 @@ import { isNamesake } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import { protocolIn } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
+import type { Section } from '../../class/model/sections.ts';
 
 /** Unless `returning` is false, a known name continues that student's work. */
 type Named = Introduction & { readonly returning?: boolean };
@@ -54,6 +55,7 @@ export type Caller = Named | { readonly holder: () => Newcomer | Refused };
 interface Worker extends Newcomer {
   readonly person: Person;
   readonly extension: number | undefined;
+  readonly section: Section | null;
 }
 
 export interface AttemptRequest {
@@ -96,6 +98,7 @@ export class Attempts {
         lesson: request.lesson,
         at: wallTime(),
         extension: expected.extension,
+        section: expected.section,
       };
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Checks in advance, so that a refused request creates no room.
@@ -155,6 +158,7 @@ export class Attempts {
         token,
         at: this.#deps.wallTime(),
         extension: found.extension,
+        section: found.section,
       } as const;
       const refusal = await this.#start(found, command);
       if (refusal !== null) return refusal;
@@ -230,7 +234,12 @@ export class Attempts {
       (record && this.personIn(record, assignment)) ??
       this.#names.partOf(found)?.pseudonyms.find(isFree) ??
       `p${this.#log.decided.people + 1}`;
-    return { ...found, person, extension: extensionOf(record, assignment) };
+    return {
+      ...found,
+      person,
+      extension: extensionOf(record, assignment),
+      section: record && this.#names.sectionOf(record.id),
+    };
   }
 
   #introduced(introduction: Named): Newcomer | Refused {

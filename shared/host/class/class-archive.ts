@@ -22,6 +22,8 @@ import {
   type StoredLog,
   type StoredShelf,
 } from './snapshots.ts';
+import { storedScopes } from '../../class/state/sittings.ts';
+import { withEntry } from '../../class/collections.ts';
 
 /**
  * A snapshot is worth its cost once the log after it has `least` characters and `share` of the last snapshot's. The bar is
@@ -121,6 +123,16 @@ export class ClassArchive {
       if (length === undefined || isAtHand) return state;
       if (shelf !== undefined && shelf.length >= length) return withShelf(state, scope, shelf);
     }
+  }
+
+  /** The state with all the work on a homework, or in every sitting of a meeting. */
+  async recallAll(scope: Scope): Promise<ClassState> {
+    const scopes = storedScopes(this.#log.state, scope);
+    const work = await Promise.all(
+      scopes.map(async (one) => [scopeKey(one), workIn((await this.recall(one)).portfolio, one)] as const),
+    );
+    const { state } = this.#log;
+    return { ...state, portfolio: work.reduce((all, [key, its]) => withEntry(all, key, its), state.portfolio) };
   }
 
   #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {

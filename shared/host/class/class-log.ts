@@ -52,6 +52,7 @@ const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'return',
   'went-home',
   'next-meeting',
+  'hold-meeting',
   'drop-assignment',
   'drop-lesson',
   'drop-sheets',

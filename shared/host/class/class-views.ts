@@ -14,7 +14,7 @@ import { gamesAt, HELD_SCENES, type Activity, type Agenda, type ShownPlan } from
 import { rulesOf } from '../../class/steps/table.ts';
 import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import type { DeskView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
+import type { DeskView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { askingIn } from '../../class/state/students.ts';
 import { isDamaged, nameIn, recordsIn } from '../../class/students/records.ts';
 import { quizAtStep, quizView, ticketHolder, ticketView } from '../../class/questions/quiz.ts';
@@ -25,6 +25,7 @@ import type { ClassPresence } from './class-presence.ts';
 import type { AdmissionRequests } from '../base/admission-requests.ts';
 import { protocolField } from '../../game/protocol-id.ts';
 import { outlineInPlay } from '../../class/steps/missions.ts';
+import { isGuest, sittingOf } from '../../class/state/sittings.ts';
 
 /** What the views are built from. */
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
@@ -64,11 +65,16 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     ...(state.team && {
       team: state.team.map(({ id, role, sections, revoked }) => ({ id, role, sections, revoked, name: names.of(id) })),
     }),
-    meeting: state.meeting,
+    meeting: sittingOf(state).meeting,
+    ...((names.sections.length > 1 || state.sittings || state.team?.some(({ sections }) => sections !== null)) && {
+      sittings: sittingViews(state, names),
+    }),
     absent: [...state.absent.keys()].map((student) => ({ student, ...names.participant(student) })),
     revisit:
       state.plan.since === null
-        ? REVISIT([workIn(state.portfolio, { meeting: state.meeting - 1 })], () => conceptsToRevisit(protocols, state))
+        ? REVISIT([workIn(state.portfolio, { meeting: state.meeting - 1 }), state.sittings], () =>
+            conceptsToRevisit(protocols, state),
+          )
         : [],
     locked: state.locked,
     ...(state.rehearsal && { rehearsal: state.rehearsal }),
@@ -92,7 +98,9 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     ...(damaged.length > 0 && { damaged }),
-    played: PLAYED([state.played, state.unscored], () => playedGames(state)),
+    played: PLAYED([state.played, state.unscored, state.sittings, names.sections.length > 0 && names.sections], () =>
+      playedGames(state, names),
+    ),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
     assignments: assignmentViews(protocols, state),
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
@@ -107,9 +115,9 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     discussion: deskDiscussion(state),
     highlight: highlightedMoment(state),
     agenda: agendaOf(classroom.plan, elapsed),
-    ...(names.sections.length > 0 && { sections: names.sections }),
+    ...((names.sections.length > 0 || state.sections) && { sections: names.sections }),
     roster: names.roster,
-    records: { changes: names.changes, requests: askingIn(state).size, unlisted },
+    records: { changes: names.changes + (state.sections?.changes ?? 0), requests: askingIn(state).size, unlisted },
     linksOnly: state.linksOnly,
     rosterOnly: state.listedOnly,
     recoverable: state.passphrase !== '',
@@ -149,8 +157,39 @@ function activityOf(plan: ShownPlan): Activity {
 }
 
 /** An unfinished or abandoned attempt is listed only with its assignment. */
-function playedGames({ played, unscored, marking }: ClassState): DeskView['played'] {
-  return played.filter(({ room }) => !unscored.has(room)).map((game) => ({ ...game, ...scopeOfGame(marking, game) }));
+function playedGames(state: ClassState, names: ClassNames): DeskView['played'] {
+  return state.played
+    .filter(({ room }) => !state.unscored.has(room))
+    .map((game) => {
+      const scope = scopeOfGame(state.marking, game);
+      const { section, ...occasion } =
+        'meeting' in scope
+          ? sittingOf(state, scope.meeting)
+          : { ...scope, section: names.sectionOf(state.attempts.get(game.room)?.person ?? '') };
+      return { ...game, ...occasion, ...(section !== null && { section }) };
+    });
+}
+
+function sittingViews(state: ClassState, names: ClassNames): readonly SittingView[] {
+  const { term, portfolio, meeting, students } = state;
+  const current = sittingOf(state);
+  const expected = recordsIn(names.register).filter(
+    ({ id, listed, pseudonyms }) =>
+      listed && (names.sectionOf(id) === current.section || pseudonyms.some((who) => students.has(who))),
+  ).length;
+  return [
+    ...term.ended.map(({ began, marks }, i) => ({
+      ...sittingOf(state, i + 1),
+      began,
+      held: Object.keys(marks).length > 0,
+    })),
+    {
+      ...current,
+      began: term.began,
+      held: workIn(portfolio, { meeting }).size > 0,
+      ...(current.section !== null && { expected }),
+    },
+  ];
 }
 
 /** Null if the student is no longer in the class. */
@@ -169,7 +208,11 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   const aliases = names.recordOf(student)?.pseudonyms ?? [];
   const work =
     workIn(state.portfolio, { meeting: state.meeting }).get(ticketHolder(outline, state, student, aliases)) ?? NO_WORK;
-  const quiz = quizAtStep(outline, state, student, classroom.now(), aliases);
+  const [sitting, section] = [sittingOf(state), names.sectionOf(student)];
+  const guestOf = isGuest(sitting, section) ? sitting.section : null;
+  // Their own section may be asked the same questions later.
+  const isOutside = sitting.section !== null && classroom.decided.absent.has(student);
+  const quiz = isOutside ? null : quizAtStep(outline, state, student, classroom.now(), aliases);
   return {
     role: 'student',
     code,
@@ -177,23 +220,24 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     student,
     // A student whose return is being stored is shown as waiting.
     ...(token !== undefined && classroom.decided.absent.has(student) && { absent: true }),
+    ...(guestOf !== null && { guestOf }),
     name: names.of(student),
     ...protocolField(state.settings.room),
-    activity: activityOf(classroom.plan),
+    activity: isOutside ? { kind: 'arrive', games: 'none' } : activityOf(classroom.plan),
     more: state.plan.steps.slice(state.plan.at + 1).some((step) => rulesOf(step).games !== undefined),
     place,
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
     waiting,
     partners: partners.flatMap((other) => names.of(other.student) ?? []),
-    warmUp: ownWarmUp(outline, state, student),
+    warmUp: isOutside ? null : ownWarmUp(outline, state, student),
     quiz: quiz && quizView(protocols, state, quiz),
-    homework: openHomework(state, classroom.now(), names.recordOf(student)),
+    homework: openHomework(state, classroom.now(), names.recordOf(student), section),
     marks: OWN_MARKS([work, state.term, state.meeting], () => ({
-      meeting: state.meeting,
+      meeting: sitting.meeting,
       ...meetingMarks(protocols, state, state.meeting, work),
     })),
-    corrections: CORRECTIONS([state.term], () => correctionsIn(state.term)),
-    discussion: studentDiscussion(state, student),
+    corrections: CORRECTIONS([state.term], () => correctionsIn(state)),
+    discussion: isOutside ? null : studentDiscussion(state, student),
     stalled,
   };
 }

@@ -212,7 +212,12 @@ export class Classroom implements Running {
   /** Runs a command on a worksheet. Repeating one changes nothing, so it needs no id. */
   work(sheet: Worksheet, command: CheckedCommand, answer: Answer): void {
     const extension = extensionOf(this.names.recordOf(sheet.person), sheet.assignment);
-    const context = { student: this.names.studentOf(sheet.person), now: this.now(), extension };
+    const context = {
+      student: this.names.studentOf(sheet.person),
+      now: this.now(),
+      extension,
+      section: this.names.sectionOf(sheet.person),
+    };
     this.#log.run(
       null,
       { who: sheet.person },

@@ -22,6 +22,7 @@ import { GameMarker } from './game-marker.ts';
 import { bestSubject, chosenSubject, shortlistOf } from './discussion-subject.ts';
 import { TermKeeper } from './term-keeper.ts';
 import { payerOf, type ClassLog } from './class-log.ts';
+import { sectionLookup } from '../../class/students/sections.ts';
 
 /** An instructor acts for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };
@@ -60,7 +61,7 @@ export class Teaching {
     const payer = payerOf(command, PAYER);
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
     if (needsUpgrade(this.#log.decided, command)) this.#log.runInternal({ type: 'upgrade' });
-    const endsMeeting = command.type === 'next-meeting' && command.from === this.#log.decided.meeting;
+    const endsMeeting = this.#endsSitting(command);
     const unstored = endsMeeting ? await this.#windUp() : null;
     if (unstored !== null) {
       answer(unstored);
@@ -68,7 +69,7 @@ export class Teaching {
     }
     const rooms = await this.#rooms.all();
     const subject = wantsSubject(this.#log.decided, command) ? { subject: await this.#subject(command, rooms) } : {};
-    const recalled = command.type === 'correct-key' && (await this.#log.archive.recall(command));
+    const recalled = command.type === 'correct-key' && (await this.#log.archive.recallAll(command));
     // Other commands may have run during the await.
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
     this.#term.callRoll();
@@ -83,7 +84,7 @@ export class Teaching {
       for (const room of rooms) room.classControl.end();
     }
     // Decides once in advance, so that a refused command creates no room.
-    const context = decisionContext(rooms, [], this.#deps.wallTime());
+    const context = this.#context(rooms, []);
     const first = decideClass(protocols, this.#log.decided, command, context);
     if (!first.ok) {
       answer(refused(first.code));
@@ -101,7 +102,7 @@ export class Teaching {
     const { gathered } = this.#log;
     const decide = (): StoredDecision => {
       const decision = decideClass(protocols, this.#log.decided, command, {
-        ...decisionContext(rooms, fresh, this.#deps.wallTime()),
+        ...this.#context(rooms, fresh),
         ...subject,
         ...(recalled && { recalled }),
         ...(command.type === 'remove' && { people: this.#peopleOf(command.student) }),
@@ -119,13 +120,29 @@ export class Teaching {
     if (command.type === 'set-steps' && ![null, gamesStep(plan)].includes(gamesStep(before.plan))) {
       for (const room of rooms) room.classControl.end();
     }
-    if (settings !== before.settings) {
+    if (settings !== before.settings && !endsMeeting) {
       this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
       const { outline } = meetingProtocol(protocols, this.#log.decided);
       for (const room of [...rooms, ...fresh])
         room.classControl.settle(settingsFor(outline, this.#log.decided, room.code));
     }
     pauseForPoll(rooms, before, this.#log.decided);
+  }
+
+  #context(rooms: readonly Room[], fresh: readonly Room[]) {
+    return {
+      ...polledGames(rooms),
+      fresh: fresh.map(({ code }) => code),
+      playing: new Set(rooms.filter(({ playing }) => playing).map(({ code }) => code)),
+      sections: sectionLookup(this.#log.decided, this.#names.register),
+      now: this.#deps.wallTime(),
+    };
+  }
+
+  #endsSitting(command: AnyClassCommand): boolean {
+    if (command.type !== 'next-meeting' && command.type !== 'hold-meeting') return false;
+    const decision = decideClass(this.#deps.protocols, this.#log.decided, command, this.#context([], []));
+    return decision.ok && decision.events.some(({ type }) => type === 'meeting-ended');
   }
 
   /** The homework stays if the student is also in the class under another name. */
@@ -166,16 +183,6 @@ export class Teaching {
 async function endGames(rooms: readonly Room[]): Promise<void> {
   for (const room of rooms) room.classControl.end();
   await Promise.all(rooms.map((room) => room.settled()));
-}
-
-/** `now`: in milliseconds since 1970. */
-function decisionContext(rooms: readonly Room[], fresh: readonly Room[], now: number) {
-  return {
-    ...polledGames(rooms),
-    fresh: fresh.map(({ code }) => code),
-    playing: new Set(rooms.filter(({ playing }) => playing).map(({ code }) => code)),
-    now,
-  };
 }
 
 /**

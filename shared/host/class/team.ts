@@ -21,7 +21,8 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import { sittingOf } from '../../class/state/sittings.ts';
+import { isMeetingOn, sittingOf } from '../../class/state/sittings.ts';
+import type { Sitting } from '../../class/model/sections.ts';
 
 type TeamCommand = Requests['team']['command'];
 
@@ -61,6 +62,13 @@ export class Team {
 
   runsMeeting({ sections }: Teacher): boolean {
     return sections === null || sections.includes(sittingOf(this.#log.state).section ?? '');
+  }
+
+  /** An assistant may start their own section's sitting, unless that would cut another one short. */
+  mayHold(teacher: Teacher, { section }: Sitting): boolean {
+    if (teacher.sections === null) return true;
+    const isFree = this.runsMeeting(teacher) || !isMeetingOn(this.#log.state, this.#deps.wallTime());
+    return isFree && section !== null && teacher.sections.includes(section);
   }
 
   /** The rooms know only the owner's main link, so every other token of the team stands in for that. */

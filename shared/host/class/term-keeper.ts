@@ -13,6 +13,7 @@ import type { ClassPresence } from './class-presence.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from './deps.ts';
 import { DAY_MS } from './retention-policy.ts';
+import { isGuest, sittingOf } from '../../class/state/sittings.ts';
 
 export class TermKeeper {
   readonly #log: ClassLog;
@@ -29,9 +30,11 @@ export class TermKeeper {
     this.#deps = deps;
   }
 
-  /** Makes an absent student present. */
-  welcome(student: Student): void {
-    if (this.#log.decided.absent.has(student)) this.#log.runInternal({ type: 'return', student });
+  /** Makes an absent student present. One of another section must ask to sit in, because they may only want their homework. */
+  welcome(student: Student, sitsIn = false): void {
+    const { decided } = this.#log;
+    const isComing = sitsIn || !isGuest(sittingOf(decided), this.#names.sectionOf(student));
+    if (isComing && decided.absent.has(student)) this.#log.runInternal({ type: 'return', student });
   }
 
   /** A meeting can be prepared days ahead, so until its first step those who only looked in become absent again. */

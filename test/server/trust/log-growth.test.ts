@@ -238,6 +238,12 @@ describe('in a class', () => {
       'end-rehearsal': () => teach({ type: 'end-rehearsal' }),
       'require-links': (i) => teach({ type: 'require-links', on: i % 2 === 0 }),
       'drop-sheets': () => teach({ type: 'drop-sheets' }),
+      'add-section': (i) => teach({ type: 'add-section', section: `S${i}` }),
+      'rename-section': (i) => teach({ type: 'rename-section', section: `S${i + 1}`, to: `S${i + 2}` }),
+      'move-to-section': (i) => teach({ type: 'move-to-section', records: ['rs1'], section: i % 2 ? null : 'S0' }),
+      'label-sitting': (i) => teach({ type: 'label-sitting', sitting: 1, section: i % 2 ? null : 'S0' }),
+      'set-section-deadline': (i) => teach({ type: 'set-section-deadline', assignment: 1, section: 'S0', until: i }),
+      'hold-meeting': (i) => teach({ type: 'hold-meeting', from: i + 1, meeting: 2 - (i % 2), section: null }),
       'next-meeting': (i) => teach({ type: 'next-meeting', from: i + 1 }),
       plan: () => teach({ type: 'plan', steps }),
       slide: async (i) => {

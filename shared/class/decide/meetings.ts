@@ -1,0 +1,56 @@
+/** Ends a sitting and prepares the next: another meeting, or the same one for another section. */
+import { protocolIn } from '../../game/protocol-id.ts';
+import { defaultSettings } from '../../room/settings.ts';
+import { currentMarks } from '../marks/scope-marks.ts';
+import type { NextMeeting } from '../model/commands.ts';
+import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
+import type { ClassEvent } from '../model/events.ts';
+import type { HoldMeeting, Sitting } from '../model/sections.ts';
+import type { ClassState } from '../model/state.ts';
+import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
+import { afterEvents } from '../state/evolve.ts';
+import { hasSittingBegun } from '../state/games.ts';
+import { plansIn } from '../state/meetings.ts';
+import { lastMeeting, sittingOf, sittingsOf } from '../state/sittings.ts';
+import { adoptTickets } from './marks.ts';
+import { leaveStep, repeatedPlan } from './plan.ts';
+import { decideSections, isUnknown } from './sections.ts';
+
+export function nextMeeting(protocols: ClassProtocols, state: ClassState, { from }: NextMeeting): ClassDecision {
+  if (from !== sittingOf(state).meeting) return done();
+  return done(...endSitting(protocols, state, { meeting: from + 1, section: null }));
+}
+
+export function holdMeeting(
+  protocols: ClassProtocols,
+  state: ClassState,
+  { from, meeting, section }: HoldMeeting,
+  context: DecisionContext,
+): ClassDecision {
+  const current = sittingOf(state);
+  if (from !== state.meeting)
+    return current.meeting === meeting && current.section === section ? done() : refuse('changed-meanwhile');
+  if (isUnknown(section, context)) return refuse('unknown-section');
+  if (meeting > lastMeeting(state) + 1) return refuse('not-offered');
+  return meeting === current.meeting && !hasSittingBegun(state)
+    ? decideSections(state, { type: 'label-sitting', sitting: from, section }, context)
+    : done(...endSitting(protocols, state, { meeting, section }));
+}
+
+/** A meeting that has been held or prepared before gets its plan and its protocol back. */
+function endSitting(protocols: ClassProtocols, state: ClassState, next: Sitting): readonly ClassEvent[] {
+  const protocol = meetingProtocol(protocols, state);
+  const closing = leaveStep(protocol.outline, state);
+  const marks = currentMarks(protocols, afterEvents(protocol, state, closing));
+  const steps = plansIn(state).get(next.meeting) ?? repeatedPlan(state.plan.steps);
+  const isPlain = state.sittings === undefined && next.section === null && next.meeting === state.meeting + 1;
+  const earlier = state.term.ended[(sittingsOf(state, next.meeting).at(-1) ?? 0) - 1];
+  const { outline } = earlier === undefined ? protocol : protocolIn(protocols, earlier);
+  const settled = { type: 'settled', settings: { ...state.settings, room: defaultSettings(outline) } } as const;
+  return [
+    ...closing,
+    ...adoptTickets(state, state.meeting + 1),
+    { type: 'meeting-ended', meeting: state.meeting, marks, steps, ...(!isPlain && { next }) },
+    ...(outline === protocol.outline ? [] : [settled]),
+  ];
+}

@@ -1,0 +1,69 @@
+/** How the sittings of a meeting make one column: which of them counts for a student, and who isn't due yet. */
+import type { Outlined } from '../../game/outline.ts';
+import type { Scope } from '../model/evidence.ts';
+import type { Meeting } from '../model/marks.ts';
+import type { Section, Sitting } from '../model/sections.ts';
+import type { ClassState } from '../model/state.ts';
+import { sittingOf } from '../state/sittings.ts';
+import { recordOf, type Register } from '../students/records.ts';
+import { sectionOf } from '../students/sections.ts';
+import { meetingsOf } from './scope-marks.ts';
+
+export interface HeldSitting extends Meeting, Sitting {
+  readonly number: number;
+  /** It is too late to come. */
+  readonly isOver: boolean;
+}
+
+/** The sittings in which somebody was marked, in order. */
+export function heldSittings(protocols: Outlined, state: ClassState): readonly HeldSitting[] {
+  const isAtEnd = state.plan.steps[state.plan.at]?.kind === 'end';
+  return meetingsOf(protocols, state).flatMap((one, i) => {
+    const isOver = i + 1 < state.meeting || one.ticket === 'closed' || isAtEnd;
+    return Object.keys(one.marks).length === 0 ? [] : [{ ...one, ...sittingOf(state, i + 1), number: i + 1, isOver }];
+  });
+}
+
+/**
+ * The first sitting in which the student did the exit ticket, so that coming again is no second try. Failing that, the one in
+ * which they took part most, and for an absent student their section's.
+ */
+export function countedSitting(
+  sittings: readonly HeldSitting[],
+  pseudonyms: readonly string[],
+  section: Section | null,
+): HeldSitting | undefined {
+  const visits = sittings.flatMap((sitting) =>
+    pseudonyms.flatMap((who) => sitting.marks[who] ?? []).map((marks) => ({ sitting, marks })),
+  );
+  const visit =
+    visits.find(({ sitting, marks }) => sitting.ticket !== 'none' && !marks.incomplete) ??
+    visits.toSorted((a, b) => b.marks.participation - a.marks.participation)[0];
+  const own = sittings.filter((one) => one.section === null || one.section === section);
+  return visit?.sitting ?? own.find(({ ticket }) => ticket !== 'none') ?? own[0];
+}
+
+/** Whether the student's section has had the meeting. A student without one may still come while any of `all` hasn't. */
+export function hasMet(sittings: readonly HeldSitting[], section: Section | null, all: readonly Section[]): boolean {
+  const isDone = (wanted: Section): boolean =>
+    sittings.some((one) => one.section === null || (one.section === wanted && one.isOver));
+  return section === null ? all.every(isDone) : isDone(section);
+}
+
+/** For a meeting or a homework, a function from a pseudonym or a record's id to the stored scope that counts for that student. */
+export function countedScopes(
+  protocols: Outlined,
+  state: ClassState,
+  register: Register,
+  scope: Scope,
+): (handle: string) => Scope {
+  if ('assignment' in scope || state.sittings === undefined) return () => scope;
+  const sittings = heldSittings(protocols, state).filter(({ meeting }) => meeting === scope.meeting);
+  return (handle) => {
+    const pseudonyms = recordOf(register, handle)?.pseudonyms ?? [handle];
+    // A sitting that is still to come has no questions to give away.
+    return {
+      meeting: countedSitting(sittings, pseudonyms, sectionOf(state, register, handle))?.number ?? state.meeting + 1,
+    };
+  };
+}

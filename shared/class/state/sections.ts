@@ -1,0 +1,66 @@
+/** Folds the instructors' changes to sections. */
+import { NO_SECTION_EDITS, type Section, type SectionEdits, type SectionEvent } from '../model/sections.ts';
+import type { ClassState } from '../model/state.ts';
+import { sittingOf, sittingsIn } from './sittings.ts';
+
+export function evolveSections(state: ClassState, event: SectionEvent): ClassState {
+  const { added, renamed, moved } = state.sections ?? NO_SECTION_EDITS;
+  switch (event.type) {
+    case 'section-added': {
+      // A section that was removed gets the roster's students back.
+      const kept = [...renamed].filter(([listed, name]) => listed !== event.section || name !== null);
+      return edited(state, { added: [...added, event.section], renamed: new Map(kept) });
+    }
+    case 'section-renamed':
+      return withName(state, event.section, event.to);
+    case 'moved-to-section': {
+      const kept = [...moved].filter(([record]) => !event.released.includes(record));
+      return edited(state, { moved: new Map([...kept, ...event.records.map((id) => [id, event.section] as const)]) });
+    }
+    case 'sitting-labelled':
+      return { ...state, sittings: sittingsIn(state).with(-1, { ...sittingOf(state), section: event.section }) };
+    case 'section-deadline-set': {
+      const { section, until } = event;
+      const assignments = state.assignments.map((one, i) => {
+        if (i + 1 !== event.assignment) return one;
+        const others = one.deadlines?.filter((deadline) => deadline.section !== section) ?? [];
+        return { ...one, deadlines: until === null ? others : [...others, { section, until }] };
+      });
+      return { ...state, assignments };
+    }
+  }
+}
+
+function edited(state: ClassState, change: Partial<SectionEdits>): ClassState {
+  const before = state.sections ?? NO_SECTION_EDITS;
+  return { ...state, sections: { ...before, ...change, changes: before.changes + 1 } };
+}
+
+/** Renames a section wherever the class refers to it. */
+function withName(state: ClassState, from: Section, to: Section | null): ClassState {
+  const { sections: { added, renamed, moved } = NO_SECTION_EDITS, sittings, team } = state;
+  const rename = (section: Section | null): Section | null => (section === from ? to : section);
+  const inList = (all: readonly Section[]) => [...new Set(all.flatMap((one) => rename(one) ?? []))];
+  const inMap = (all: SectionEdits['moved']) => [...all].map(([key, section]) => [key, rename(section)] as const);
+  const assignments = state.assignments.map((one) => {
+    if (one.deadlines === undefined) return one;
+    // In a merge, the section that remains keeps its own deadline.
+    const isDropped = to === null || one.deadlines.some(({ section }) => section === to);
+    const deadlines = one.deadlines.flatMap((its) => {
+      if (its.section !== from) return its;
+      return isDropped ? [] : { ...its, section: to };
+    });
+    return { ...one, deadlines };
+  });
+  return {
+    ...edited(state, {
+      added: inList(added),
+      renamed: new Map([[from, to], ...inMap(renamed)]),
+      moved: new Map(inMap(moved)),
+    }),
+    assignments,
+    // A removed section's sittings keep its name, or they would count as the whole class's.
+    ...(sittings && { sittings: sittings.map((one) => ({ ...one, section: rename(one.section) ?? one.section })) }),
+    ...(team && { team: team.map((one) => ({ ...one, sections: one.sections && inList(one.sections) })) }),
+  };
+}
