@@ -2,7 +2,7 @@
 import { getContext, setContext, type Component, type Snippet } from 'svelte';
 import type { Slide } from '../shared/class/model/plan.ts';
 import type { WorkshopId } from '../shared/course/course.ts';
-import type { FullProtocol, Erasable } from '../shared/full-protocol.ts';
+import type { FullProtocol, Erasable, BaseProtocol } from '../shared/full-protocol.ts';
 import type { Move } from '../shared/game/commands.ts';
 import type { Outline } from '../shared/game/outline.ts';
 import type { Protocol } from '../shared/game/protocol.ts';
@@ -50,7 +50,19 @@ export interface WorkshopProps {
   };
 }
 
-interface PageParts<V = Verdict, R = Referee, Settings = object> {
+/** The parts that need no game. */
+interface BaseParts {
+  /** For a protocol with `questions`. */
+  readonly presenter?: Presenter;
+  /** For a protocol with `puzzles`. */
+  readonly puzzleKit?: Kit;
+  /** For a protocol with a `workshop`. It loads when it is shown. */
+  readonly workshopScreen?: () => Promise<{ readonly default: Component<WorkshopProps> }>;
+  /** The picture on a slide of the briefing, after `beat` moves of its story. */
+  readonly slide?: Component<{ slide: Slide; beat: number }>;
+}
+
+interface PageParts<V = Verdict, R = Referee, Settings = object> extends BaseParts {
   /** Without these two, a game gets a plain diagram, replay and ending. */
   readonly diagram?: DiagramPart;
   readonly replay?: Partial<ReplayPart> & ReplayPanels;
@@ -60,16 +72,8 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> {
   readonly settingsFields?: Component<SettingsProps<Settings>>;
   /** For a protocol with `lessons`. */
   readonly ending?: Component<EndingProps<V>>;
-  /** For a protocol with `questions`. */
-  readonly presenter?: Presenter;
-  /** For a protocol with `puzzles`. */
-  readonly puzzleKit?: Kit;
-  /** For a protocol with a `workshop`. It loads when it is shown. */
-  readonly workshopScreen?: () => Promise<{ readonly default: Component<WorkshopProps> }>;
-  /** This and `slide` are for a protocol with `teaching`. */
+  /** For a protocol with `teaching`. */
   readonly dashboard?: DashboardPart;
-  /** The picture on a slide of the briefing, after `beat` moves of its story. */
-  readonly slide?: Component<{ slide: Slide; beat: number }>;
 }
 
 /** Enough to sit down and play. */
@@ -77,6 +81,9 @@ export type TableProtocol = Protocol & TableParts;
 
 /** Everything else too: what comes after a game, the course, and teaching. */
 export type PageProtocol = FullProtocol & TableParts & PageParts;
+
+/** Any protocol on the page, whether or not rooms can play it. */
+export type BasePage = BaseProtocol & Partial<PageProtocol>;
 
 /** These parts may differ from the page's types, so only their members are checked here. */
 type Erased<Parts, Name extends keyof Parts> = Omit<Parts, Name> & {
@@ -99,14 +106,25 @@ export function definePage<V, R, Settings>(
   return { ...protocol, ...table, ...(parts as PageParts) };
 }
 
+export function defineBasePage(protocol: BaseProtocol, parts: Erased<BaseParts, 'presenter' | 'puzzleKit'>): BasePage {
+  return { ...protocol, ...(parts as BaseParts) };
+}
+
 /** A protocol on offer. Its names are at hand, and its code loads when a page needs it. */
 export interface Offered {
   readonly outline: Outline;
   readonly cast: Cast;
+  readonly full: Lazy<BasePage>;
+}
+
+/** One that rooms can play. */
+export interface Playable extends Offered {
   /** A separate download, so that a first game doesn't wait for the rest. */
   readonly table: Lazy<TableProtocol>;
   readonly full: Lazy<PageProtocol>;
 }
+
+export const hasTable = (offered: Offered): offered is Playable => 'table' in offered;
 
 const OFFERED = Symbol('offered protocols');
 const TABLE = Symbol('table protocol');
@@ -134,6 +152,7 @@ function provided<Value>(key: symbol): Value {
 }
 
 export const offeredProtocols = (): readonly Offered[] => provided(OFFERED);
+export const playableProtocols = (): readonly Playable[] => offeredProtocols().filter(hasTable);
 /** The protocol of the nearest `WithProtocol`. */
 export const tableProtocol = (): TableProtocol => provided(TABLE);
 /** The protocol of the nearest `WithProtocol`, which must be `full`. */

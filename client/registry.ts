@@ -1,13 +1,15 @@
 /** The protocols that the page offers. Only the page's entry points import this: everything else is handed what it needs. */
 import { outline as paxos } from '../shared/paxos/outline.ts';
+import { outline as raft } from '../shared/raft/outline.ts';
 import { outline as twoPhaseCommit } from '../shared/two-phase-commit/outline.ts';
 import { Lazy } from './browser/lazy.svelte.ts';
 import { cast as paxosCast } from './paxos/words/cast.ts';
-import type { Offered } from './protocol.ts';
+import type { Offered, Playable } from './protocol.ts';
 import { cast as twoPhaseCommitCast } from './two-phase-commit/cast.ts';
 import { cast as marchCast } from './paxos/march/cast.ts';
+import { defineCast } from './words/protocol-words.ts';
 
-export const OFFERED: readonly Offered[] = [
+export const OFFERED: readonly (Offered | Playable)[] = [
   {
     outline: paxos,
     cast: paxosCast,
@@ -25,5 +27,10 @@ export const OFFERED: readonly Offered[] = [
     cast: marchCast,
     table: new Lazy(() => import('./paxos/march/table.ts')),
     full: new Lazy(() => import('./paxos/march/index.ts')),
+  },
+  {
+    outline: raft,
+    cast: defineCast({ outline: raft, title: () => 'Raft' }),
+    full: new Lazy(() => import('./raft/index.ts')),
   },
 ];

@@ -27,12 +27,12 @@ import { DiskBudget } from './limits/disk-budget.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
 import { createSockets } from './socket/socket-server.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
-import type { Protocols } from '../shared/full-protocol.ts';
+import { isPlayable, type BaseProtocols } from '../shared/full-protocol.ts';
 import { requestSchemas } from '../shared/wire/schemas.ts';
 import { DesignChecks, type JudgeDesign } from './judge/design-checks.ts';
 
 export interface ApplicationOptions {
-  readonly protocols: Protocols;
+  readonly protocols: BaseProtocols;
   /** The folder of the built client. */
   readonly page: string;
   readonly config: Omit<Config, 'port' | 'data' | 'database' | 'logLevel'>;
@@ -102,7 +102,16 @@ export function createApplication(options: ApplicationOptions): Application {
     store,
     classes,
     forks,
-    share: { protocols, store, rooms, classes, limits, wallTime, clock, linkKey: linkKeyIn(store) },
+    share: {
+      protocols: protocols.filter(isPlayable),
+      store,
+      rooms,
+      classes,
+      limits,
+      wallTime,
+      clock,
+      linkKey: linkKeyIn(store),
+    },
     rateLimits,
     disk,
     limits,

@@ -13,7 +13,7 @@ import { memoryStore } from '../shared/host/base/memory-store.ts';
 import { nameOf, openDatabase } from './store/open-postgres.ts';
 import { openFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
-import { PROTOCOLS } from '../shared/registry.ts';
+import { ALL_PROTOCOLS } from '../shared/registry.ts';
 
 const ROOT = packageRoot();
 
@@ -47,7 +47,7 @@ const config = readConfig();
 const { port, host, base } = config;
 const log = newLog(config.logLevel);
 const { http, close } = createApplication({
-  protocols: PROTOCOLS,
+  protocols: ALL_PROTOCOLS,
   page: path.join(ROOT, 'dist', 'client'),
   config,
   store: await openStore(config, log),

@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import type { Teaching } from './class/part.ts';
 import { CALM_VALLEY } from './game/network.ts';
+import type { Outline } from './game/outline.ts';
 import type { Protocol } from './game/protocol.ts';
 import { networkSchemas } from './game/schemas.ts';
 import type { LessonFiles, Lessons } from './lessons/part.ts';
@@ -15,22 +16,32 @@ import type { DealtNight, Forking, Hosting, HostingDefinition } from './room/hos
 import { settingSchemas, withFirstNight } from './room/settings-schema.ts';
 import type { RoomSettings } from './room/settings.ts';
 
-export interface FullProtocol extends Protocol {
-  readonly hosting: Hosting;
-  /** Validates the settings of a room that plays this protocol. */
+/** What a protocol can supply without being playable in a room. */
+export interface BaseProtocol {
+  readonly outline: Outline;
+  /** Validates the settings of a room or a meeting of this protocol. */
   readonly settingsSchema: v.GenericSchema<unknown, RoomSettings>;
-  readonly forking?: Forking;
-  readonly lessons?: Lessons;
-  readonly lessonFiles?: LessonFiles;
   readonly questions?: Questions;
   readonly puzzles?: Model;
   readonly workshop?: Workshop;
+}
+
+export interface FullProtocol extends Protocol, BaseProtocol {
+  readonly hosting: Hosting;
+  readonly forking?: Forking;
+  readonly lessons?: Lessons;
+  readonly lessonFiles?: LessonFiles;
   /** Without it, a class can't play this protocol. */
   readonly teaching?: Teaching;
 }
 
-/** The protocols that an entry point offers. */
+/** The protocols that rooms can play. */
 export type Protocols = readonly FullProtocol[];
+
+/** All the protocols that an entry point offers. */
+export type BaseProtocols = readonly BaseProtocol[];
+
+export const isPlayable = <P extends BaseProtocol>(protocol: P): protocol is P & FullProtocol => 'hosting' in protocol;
 
 /** A part is checked against the protocol's own types where it is written. Here it only needs the right members. */
 export type Erasable<Part> = { readonly [Member in keyof Part]: unknown };
@@ -49,6 +60,18 @@ export function defineFullProtocol(protocol: Protocol, typed: Parts): FullProtoc
     hosting: { dealNight: () => CALM_NIGHT, ...parts.hosting },
     settingsSchema: parts.settingsSchema ?? defaultSettingsSchema(protocol, parts.lessons),
   };
+}
+
+/** For a protocol that is taught but not played. A meeting names its protocol in its room settings, so it still has those. */
+export function defineBaseProtocol(
+  outline: Outline,
+  parts: Pick<Parts, 'questions' | 'puzzles' | 'workshop'>,
+): BaseProtocol {
+  const settingsSchema = v.strictObject({
+    protocol: v.literal(outline.id),
+    ...settingSchemas(outline, networkSchemas([]).valley),
+  });
+  return { outline, settingsSchema, ...(parts as Partial<BaseProtocol>) };
 }
 
 const CALM_NIGHT: DealtNight = { valley: CALM_VALLEY, pace: [3000, 7000], night: 240_000 };

@@ -5,22 +5,22 @@
   import { m } from '../i18n/generated/messages.js';
   import type { Refusal } from '../net/retry-when-busy.ts';
   import Later from '../parts/Later.svelte';
-  import { pageProtocol } from '../protocol.ts';
+  import type { BasePage } from '../protocol.ts';
   import { itemTitle } from '../words/course.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /** A task of the workshop whose winning design goes to the server, which checks it again. */
   interface Props {
     item: Extract<Item, { kind: 'workshop' }>;
+    workshopScreen: BasePage['workshopScreen'];
     owner: string;
     /** The server has passed a design. */
     solved: boolean;
     send: (command: SubmitDesign) => Promise<Refusal | null>;
     leave: Snippet;
   }
-  let { item, owner, solved, send, leave }: Props = $props();
+  let { item, workshopScreen, owner, solved, send, leave }: Props = $props();
 
-  const { workshopScreen } = pageProtocol();
   let sent = $state.raw<{ readonly design: string; readonly refusal: Refusal | null } | null>(null);
 
   async function handIn(design: string): Promise<void> {

@@ -5,7 +5,7 @@
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
 
   /**
    * Announces the student's new seat until they act in it. From the second game on, every student has a different seat.
@@ -20,7 +20,7 @@
   }
   let { of, seat, taken, onclose }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
 
   const { cast, table } = $derived(protocolIn(protocols, of));
   provideCast(() => of);

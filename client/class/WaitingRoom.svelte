@@ -7,13 +7,13 @@
   import Emblem from '../parts/Emblem.svelte';
   import Icon from '../parts/Icon.svelte';
   import Term from '../parts/Term.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import PersonName from '../room/PersonName.svelte';
 
   /** `children`: what the student can do meanwhile. */
   let { view, onmarks, children }: { view: StudentView; onmarks: () => void; children?: Snippet } = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
 
   const ROLES = ['P1', 'A1'] as const;
 

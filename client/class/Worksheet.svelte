@@ -15,7 +15,7 @@
   import { beginAttempt } from '../net/student-requests.ts';
   import Icon from '../parts/Icon.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import { puzzleTitle } from '../words/by-id.ts';
   import { itemKind, itemTitle } from '../words/course.ts';
@@ -120,16 +120,16 @@
   {@const id = opened}
   {@const solved = sheet.solved.includes(id)}
   {@const owner = protocolOfItem(protocols, id)}
-  <WithProtocol of={owner ? { protocol: owner.outline.id } : {}} full>
-    {#snippet children({ puzzleKit: kit })}
+  <WithAnyProtocol of={owner ? { protocol: owner.outline.id } : {}}>
+    {#snippet children({ puzzleKit: kit, workshopScreen })}
       {#if item?.kind === 'workshop'}
         <!-- A draft outlives the tab, so its key has too little of the token to open the worksheet. -->
-        <DesignTask {item} owner={token.slice(0, 6)} {solved} {send} {leave} />
+        <DesignTask {item} {workshopScreen} owner={token.slice(0, 6)} {solved} {send} {leave} />
       {:else if kit !== undefined}
         <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send} {leave} />
       {/if}
     {/snippet}
-  </WithProtocol>
+  </WithAnyProtocol>
 {:else}
   {@const { quiz, solved } = sheet}
   <div class="sheet page-body stack-3">

@@ -1,5 +1,5 @@
 /** The protocols of an instructor's pages. A class can hold meetings and homework of any, so the router loads them all. */
-import { offeredProtocols, type Offered, type PageProtocol } from '../protocol.ts';
+import { playableProtocols, type Offered, type PageProtocol } from '../protocol.ts';
 import { subjectsAmong } from '../../shared/game/outline.ts';
 
 export type ClassProtocol = PageProtocol &
@@ -13,7 +13,7 @@ export const classProtocols = (): ClassProtocols => subjectsAmong(playedProtocol
 
 /** Those that a class's rooms can play. Call it during component initialisation, on the dashboard or the projector. */
 export function playedProtocols(): ClassProtocols {
-  return offeredProtocols().flatMap(({ outline, cast, full: { value } }) => {
+  return playableProtocols().flatMap(({ outline, cast, full: { value } }) => {
     if (value === undefined) throw new Error(`${outline.id} hasn't been loaded. Only an instructor's pages load it.`);
     const { teaching, dashboard } = value;
     return teaching && dashboard ? [{ ...value, teaching, dashboard, cast }] : [];

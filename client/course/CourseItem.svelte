@@ -7,7 +7,7 @@
   import Said from '../lessons/Said.svelte';
   import { starsOf } from '../lessons/stored-progress.ts';
   import Icon from '../parts/Icon.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import Stars from '../puzzles/Stars.svelte';
   import { itemKind, itemTitle } from '../words/course.ts';
   import { roleWords } from '../words/lessons.ts';
@@ -15,7 +15,7 @@
   /** One item on the course page. Core items are stops on a rail, and the story's scenes branch off it. */
   let { item, isNext }: { item: Item; isNext: boolean } = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const { cast, table } = $derived(protocolIn(protocols, protocolOfLesson(item.id)));
 
   const ICONS = { lesson: 'letters', puzzle: 'duel', page: 'notes', workshop: 'attack', sandbox: 'fork' } as const;

@@ -7,7 +7,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Later from '../parts/Later.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import SideBySide from '../replay/SideBySide.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { keptRaid } from './one-raid.ts';
@@ -23,7 +23,7 @@
     [m.compare_veto, m.compare_veto_commit, m.compare_veto_paxos],
   ] as const;
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const titles = $derived(ONE_RAID.map((id) => protocolIn(protocols, protocolOfLesson(id)).cast.title()));
 
   interface Game {

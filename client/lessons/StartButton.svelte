@@ -5,7 +5,7 @@
   import { settingsOf } from '../../shared/lessons/settings-of.ts';
   import { loadWithRetry } from '../browser/late-page.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { readyAlone } from '../net/alone-worker-socket.ts';
   import type { Reply } from '../net/response.ts';
@@ -25,7 +25,7 @@
   }
   let { lesson, role = null, own = false, children }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
 
   let opening = $state(false);
   let refusal = $state.raw<Exclude<Reply<'open'>, { ok: true }> | null>(null);

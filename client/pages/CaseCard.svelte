@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { openRecord, type FullSession } from '../replay/open-session.ts';
   import type { Case } from '../judge/judged-files.svelte.ts';
   import FlawNote from '../judge/FlawNote.svelte';
@@ -12,7 +12,7 @@
 
   let { one, onclose, onreplay }: { one: Case; onclose: () => void; onreplay: (fort?: number) => void } = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const finding = $derived(one.finding);
 
   /** A longer record would freeze the page, so it is told from its verdict alone. */

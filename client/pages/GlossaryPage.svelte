@@ -8,7 +8,7 @@
   import { definitionName, definitionWords } from '../words/definitions.ts';
   import GlossaryTable from '../paxos/lessons/GlossaryTable.svelte';
   import RuleLines from '../lessons/RuleLines.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { subjectsAmong } from '../../shared/game/outline.ts';
 
   type Entries = readonly (readonly [name: () => string, means: () => string])[];
@@ -49,7 +49,7 @@
 
   onMount(showFragment);
 
-  const protocols = subjectsAmong(offeredProtocols());
+  const protocols = subjectsAmong(playableProtocols());
 </script>
 
 {#snippet defined(definitions: readonly Definition[])}

@@ -12,7 +12,7 @@
   import CourseStart from '../course/CourseStart.svelte';
   import Valley from '../home/Valley.svelte';
   import { recallName } from '../net/credentials.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
   import { openRoom, playWithBots } from '../net/join-requests.ts';
@@ -39,7 +39,7 @@
   /** Only a wide page shows the map. The CSS uses the same width. */
   const wide = new MediaQuery('min-width: 1241px', true);
 
-  const offered = offeredProtocols();
+  const offered = playableProtocols();
 
   /** The road of a friend's link. Null without one. The page is prerendered without a router. */
   const linked = new URLSearchParams(location.search).get('road');

@@ -7,7 +7,7 @@
   import { Connection } from '../net/connection.svelte.ts';
   import { openSocket } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { isPersonalLink } from '../net/student-credentials.ts';
   import Dialog from '../parts/Dialog.svelte';
@@ -24,7 +24,7 @@
   let { place, onsignout, onswitch }: { place: Credential; onsignout: () => void; onswitch: () => void } = $props();
 
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openSocket(place.code)), place));
+  const model = untrack(() => new ClassModel(playableProtocols(), new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
   let showsMarks = $state(false);

@@ -15,7 +15,7 @@
   import { Connection } from '../net/connection.svelte.ts';
   import { openDeskSocket } from '../net/patched-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
   import { refusalWords } from '../words/refusals.ts';
@@ -60,7 +60,7 @@
 
   // A different credential creates a new component.
   provideUpload(() => place);
-  const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openDeskSocket(place.code)), place));
+  const model = untrack(() => new ClassModel(playableProtocols(), new Connection(openDeskSocket(place.code)), place));
   const address = new DashboardAddress(untrack(() => place.code));
   provideClassReplays(model);
   onDestroy(() => model.close());

@@ -8,7 +8,7 @@
   import { Connection } from '../net/connection.svelte.ts';
   import { openSocket } from '../net/open-socket.ts';
   import { formatCode, roomCredentials, type Credential } from '../net/credentials.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import HostControls from '../room/HostControls.svelte';
   import LeaveButton from '../room/LeaveButton.svelte';
   import SoundSwitch from '../seat/SoundSwitch.svelte';
@@ -26,7 +26,7 @@
   let { place, onlost, onswitch }: { place: Credential; onlost: () => void; onswitch: () => void } = $props();
 
   // A different credential creates a new component.
-  const model = untrack(() => new RoomModel(offeredProtocols(), new Connection(openSocket(place.code)), place));
+  const model = untrack(() => new RoomModel(playableProtocols(), new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
   const title = $derived(m.room_title({ code: formatCode(place.code) }));

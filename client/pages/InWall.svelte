@@ -4,8 +4,8 @@
   import { classProtocols } from '../class/class-protocols.ts';
   import WallReplay from '../dashboard/wall/WallReplay.svelte';
   import { chosenHost, hostsFor } from '../net/invite-address.ts';
-  import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
+  import { playableProtocols } from '../protocol.ts';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
   import { titleOf, viewsOf } from '../steps/table.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
@@ -33,7 +33,7 @@
 
   const protocols = classProtocols();
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(offeredProtocols(), new Connection(openDeskSocket(place.code)), place));
+  const model = untrack(() => new ClassModel(playableProtocols(), new Connection(openDeskSocket(place.code)), place));
   onDestroy(() => model.close());
 
   const clock = new Ticking(() => performance.now());
@@ -117,9 +117,9 @@
     {:else if meeting !== null && step !== undefined}
       {@const left = timeLeft(view.agenda, clock.now - model.seenAt)}
       {#key step.id}
-        <WithProtocol of={view.settings.room} full>
+        <WithAnyProtocol of={view.settings.room}>
           {@render viewsOf(step).projector({ ...meeting, step, left })}
-        </WithProtocol>
+        </WithAnyProtocol>
       {/key}
     {/if}
     <RehearsalBadge rehearsal={rehearsalOf(view)} />

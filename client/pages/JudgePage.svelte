@@ -15,10 +15,10 @@
   import DropZone from '../judge/DropZone.svelte';
   import ExampleList from '../judge/ExampleList.svelte';
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { recordErrorWords } from '../words/by-id.ts';
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   // Most records are of the default protocol.
   onMount(() => protocolIn(protocols, {}).full.prefetch());
 

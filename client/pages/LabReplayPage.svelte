@@ -2,11 +2,11 @@
   import { BASE } from '../browser/base.ts';
   import { m } from '../i18n/generated/messages.js';
   import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import ReplayNote from '../replay/ReplayNote.svelte';
   import { settingOf, openRecord } from '../replay/open-session.ts';
   import OpenSession from './OpenSession.svelte';
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
 
   /** Only `three-armies check --open` serves this record (server/programs/show-replay.ts). */
   async function open() {

@@ -10,7 +10,7 @@
   import RoomNote from '../parts/RoomNote.svelte';
   import { route } from '../browser/navigation.ts';
   import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { lessonChapterTitle } from '../words/course.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import RoleChoice from '../lessons/RoleChoice.svelte';
@@ -21,7 +21,7 @@
   import Soon from '../parts/Soon.svelte';
 
   const id = $derived(String(route.params.id ?? ''));
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const named = $derived(protocolOfLesson(id));
   const table = $derived(protocolIn(protocols, named).table.value);
   const lesson = $derived(table?.lessons?.builtIn.find((one) => one.id === id) ?? null);

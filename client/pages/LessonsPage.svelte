@@ -8,7 +8,7 @@
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { chapterTitle } from '../words/course.ts';
   import { toPractise } from '../lessons/recommendation.ts';
   import { progress } from '../lessons/progress.svelte.ts';
@@ -18,7 +18,7 @@
 
   const { next, done, count } = $derived(standingOf((id) => progress.isDone(id)));
   const { best, goals } = $derived(progress.finished('exam') ?? {});
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const practise = $derived(toPractise(protocols, progress.kept.mistakes));
   const table = $derived(practise?.protocol.table.value);
   /** The first lesson about the rule to practise. */

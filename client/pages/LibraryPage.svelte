@@ -29,9 +29,9 @@
   import { campaignsIn, gamesIn, hasMistakes, idsOf, isNight, type Campaign, type Game } from '../library/games.ts';
   import { wayBack, type WayBack } from '../library/way-back.ts';
   import Fold from '../parts/Fold.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const intake = new JudgedFiles(judgeInWorker());
 
   /** Null until they are loaded. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { protocolOfPuzzle, allPuzzles } from '../../shared/puzzles/puzzles.ts';
   import { route, searchOf } from '../browser/navigation.ts';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import PuzzlePlay from '../puzzles/PuzzlePlay.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
@@ -13,9 +13,9 @@
 
 {#key `${id} ${atSummary}`}
   {#if id !== undefined && allPuzzles(protocols).includes(id)}
-    <WithProtocol of={{ protocol: protocolOfPuzzle(protocols, id).outline.id }} full>
+    <WithAnyProtocol of={{ protocol: protocolOfPuzzle(protocols, id).outline.id }}>
       {#snippet children({ puzzleKit: kit })}{#if kit}<PuzzlePlay {kit} {id} {atSummary} />{/if}{/snippet}
-    </WithProtocol>
+    </WithAnyProtocol>
   {:else}
     <NotFoundPage />
   {/if}

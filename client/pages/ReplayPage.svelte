@@ -12,13 +12,13 @@
   import Icon from '../parts/Icon.svelte';
   import ShareButton from '../library/ShareButton.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import UnknownSession from '../replay/UnknownSession.svelte';
   import OpenSession from './OpenSession.svelte';
   import { fortBody } from '../replay/forts.ts';
   import type { StoredSession } from '../library/stored-session.ts';
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const id = $derived(route.params.id ?? '');
   const found = $derived(open(id));
 

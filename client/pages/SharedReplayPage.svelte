@@ -6,7 +6,7 @@
   import { settingOf, openSession } from '../replay/open-session.ts';
   import { deadlineWords } from '../words/dates.ts';
   import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import OpenSession from './OpenSession.svelte';
   const ADVICE: Partial<Record<string, () => string>> = {
     'bad-link': m.shared_advice_bad,
@@ -15,7 +15,7 @@
     'game-on': m.shared_advice_on,
   };
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
 
   /** A shared replay. The URL fragment (after the #) holds the data needed to open it. */
   let found = $state.raw(open());

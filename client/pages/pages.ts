@@ -3,9 +3,12 @@ import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { loadWithRetry } from '../browser/late-page.svelte.ts';
 import type { Lazy } from '../browser/lazy.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
+import { hasTable } from '../protocol.ts';
 import { OFFERED } from '../registry.ts';
 
 type Code = Pages['*'];
+
+const PLAYABLE = OFFERED.filter(hasTable);
 
 /** Loads a page, and the protocols that it can't be shown without. */
 function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code> {
@@ -14,12 +17,12 @@ function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code>
 
 /** For a page that learns its protocol from the address or the server. The usual one downloads meanwhile. */
 function pageExpecting(bundle: 'table' | 'full', code: Code): ReturnType<Code> {
-  protocolIn(OFFERED, {})[bundle].prefetch();
+  protocolIn(PLAYABLE, {})[bundle].prefetch();
   return page(code);
 }
 
 /** A class can hold meetings and homework of every protocol. */
-const ALL = OFFERED.map(({ full }) => full);
+const ALL = PLAYABLE.map(({ full }) => full);
 
 /** The router recognises a lazy page by the `import()` in its function's text, so that can't move into a helper. */
 export const PAGES: Pages = {

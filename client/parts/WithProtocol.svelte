@@ -1,7 +1,7 @@
 <script lang="ts" generics="Full extends boolean = false">
   import type { Snippet } from 'svelte';
   import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
-  import { offeredProtocols, type PageProtocol, type TableProtocol } from '../protocol.ts';
+  import { playableProtocols, type PageProtocol, type TableProtocol } from '../protocol.ts';
   import Later from './Later.svelte';
   import ProtocolScope from './ProtocolScope.svelte';
 
@@ -14,7 +14,7 @@
   }
   let { of, full, children }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const offered = $derived(protocolIn(protocols, of));
   const lazy = $derived(full === true ? offered.full : offered.table);
 </script>

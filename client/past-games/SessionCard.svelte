@@ -6,7 +6,7 @@
   import { formatCode } from '../net/credentials.ts';
   import { dateWords } from '../words/dates.ts';
   import Icon from '../parts/Icon.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { countMistakes, type Story } from '../replay/story.ts';
   import ShareButton from '../library/ShareButton.svelte';
   import { hasMistakes, ownLogOf, type Game } from '../library/games.ts';
@@ -20,7 +20,7 @@
   }
   let { card, onsave, ondelete }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const title = $derived(titleOf(protocols, card));
   const friends = $derived(friendsWords([card]));
   const own = $derived(ownLogOf(card));

@@ -1,7 +1,7 @@
 /** Tells a stored game as its dawn did. A card stores no words, so the game is read again. */
 import type { PlayerHeader } from '../../shared/game/header.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
-import type { Offered } from '../protocol.ts';
+import type { Playable } from '../protocol.ts';
 import { sessionFrom } from '../replay/open-session.ts';
 import { replayFor } from '../replay/plan-game.ts';
 import type { Story } from '../replay/story.ts';
@@ -13,7 +13,7 @@ import { library } from '../library/library.ts';
 const LONGEST = 1 << 18;
 
 /** Null if the game has no verdict, or is too long. The result reads the current language. */
-export async function storyOfGame(protocols: readonly Offered[], card: Game): Promise<(() => Story) | null> {
+export async function storyOfGame(protocols: readonly Playable[], card: Game): Promise<(() => Story) | null> {
   const { body } = (await library.find(card.id)) ?? {};
   if (body === undefined) return null;
   const { cast, full } = protocolIn(protocols, card);

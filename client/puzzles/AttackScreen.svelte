@@ -3,7 +3,7 @@
   import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Earned } from '../lessons/stored-progress.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import type { Attempt } from './attempt.svelte.ts';
   import { endingOf } from './ending.ts';
   import type { Hint } from './kit.ts';
@@ -40,7 +40,7 @@
   /** After this many moves a hint is suggested anyway, because some lost games never run out. */
   const LONG = 24;
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const { kit, challenge, position, positions, moves, isWon, isAtStart } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge, positions));
   const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);

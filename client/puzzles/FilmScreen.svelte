@@ -4,7 +4,7 @@
   import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { endingOf } from './ending.ts';
   import type { Kit } from './kit.ts';
   import { narrated, paceOf, QUICK } from './pace.ts';
@@ -67,7 +67,7 @@
     onward,
   }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
 
   /** A stop at the last position is the film's end, so that dawn follows. */
   const stop = $derived(stopAt === positions.length - 1 ? positions.length : stopAt);

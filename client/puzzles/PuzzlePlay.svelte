@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
+  import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import { provideCast } from '../parts/cast.ts';
-  import { pageProtocol } from '../protocol.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { puzzleTitle } from '../words/by-id.ts';
   import type { Kit } from './kit.ts';
   import { PuzzleRun } from './puzzle-run.svelte.ts';
@@ -15,7 +15,8 @@
   /** One puzzle, from its brief to its summary. A different puzzle creates a new component. */
   let { kit, id, atSummary }: { kit: Kit; id: PuzzleId; atSummary: boolean } = $props();
 
-  const { outline } = pageProtocol();
+  const protocols = offeredProtocols();
+  const { outline } = $derived(protocolOfPuzzle(protocols, id));
   provideCast(() => ({ protocol: outline.id }));
 
   const run = untrack(() => new PuzzleRun(kit, id, atSummary));

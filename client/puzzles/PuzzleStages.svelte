@@ -1,8 +1,9 @@
 <script lang="ts">
+  import { protocolOfPuzzle } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../lessons/progress.svelte.ts';
-  import { pageProtocol } from '../protocol.ts';
+  import { offeredProtocols } from '../protocol.ts';
   import { puzzleTitle } from '../words/by-id.ts';
   import { scoreWords } from '../words/puzzles.ts';
   import AttackScreen from './AttackScreen.svelte';
@@ -23,7 +24,8 @@
   const { flaw } = $derived(puzzle);
   const words = $derived(kit.puzzleWords(id));
   const brief = $derived(words.headStart ?? words.brief);
-  const { outline } = pageProtocol();
+  const protocols = offeredProtocols();
+  const { outline } = $derived(protocolOfPuzzle(protocols, id));
   const knowsMoves = $derived(outline.puzzles?.some((one) => progress.isDone(one)));
 
   $effect(() => {

@@ -7,13 +7,13 @@
   import { m } from '../i18n/generated/messages.js';
   import { library } from '../library/library.ts';
   import { keepRecord } from '../library/store-session.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import type { Attempt } from './attempt.svelte.ts';
 
   /** Stores an attack among the past games, and opens it in the replay. `id` names its record. */
   let { attempt, id, title }: { attempt: Attempt<T>; id: string; title: string } = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   let failed = $state(false);
 
   const record = $derived(attempt.kit.model.recordOf?.(attempt.challenge, attempt.positions, id));

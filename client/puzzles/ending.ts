@@ -2,7 +2,7 @@
 import { protocolIn } from '../../shared/game/protocol-id.ts';
 import type { Types } from '../../shared/puzzles/part.ts';
 import type { Battle } from '../board/battle.ts';
-import type { Offered } from '../protocol.ts';
+import type { Playable } from '../protocol.ts';
 import { replayOf } from '../replay/replay-part.ts';
 import { namedCast } from '../words/named-cast.ts';
 import type { Kit } from './kit.ts';
@@ -17,7 +17,7 @@ export interface Ending extends Battle {
 
 /** Undefined without a record, and until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
 export function endingOf<T extends Types>(
-  protocols: readonly Offered[],
+  protocols: readonly Playable[],
   kit: Kit<T>,
   challenge: T['challenge'],
   positions: readonly T['position'][],

@@ -3,8 +3,8 @@
   import { protocolOfTopic } from '../../shared/questions/concepts.ts';
   import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols, type PageProtocol } from '../protocol.ts';
+  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
+  import { offeredProtocols, type BasePage } from '../protocol.ts';
   import PositionBoard from './PositionBoard.svelte';
   import { splitText } from './words.ts';
 
@@ -28,10 +28,10 @@
     {#snippet children(Markdown)}<Markdown {text} rich={isOwn(question) && question.rich} />{/snippet}
   </Later>
 {:else if !isOwn(question)}
-  <WithProtocol of={named} full>
-    {#snippet children({ presenter }: PageProtocol)}
+  <WithAnyProtocol of={named}>
+    {#snippet children({ presenter }: BasePage)}
       {@const picture = presenter?.pictureOf(question)}
       {#if picture}<PositionBoard {picture} />{/if}
     {/snippet}
-  </WithProtocol>
+  </WithAnyProtocol>
 {/if}

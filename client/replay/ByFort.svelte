@@ -4,7 +4,7 @@
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import type { Names } from '../words/named-cast.ts';
   import { fortNames, fortSession } from './forts.ts';
   import { settingOf, type FullSession, type Session } from './open-session.ts';
@@ -26,7 +26,7 @@
     () => settingOf(session),
     () => names,
   );
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const { road } = $derived(session.protocol);
   const forts = $derived(fortNames(session));
 

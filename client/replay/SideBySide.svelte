@@ -11,14 +11,14 @@
   import { m } from '../i18n/generated/messages.js';
   import FlawNote from '../judge/FlawNote.svelte';
   import WithProtocol from '../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { openRecord } from './open-session.ts';
   import ShortReplay from './ShortReplay.svelte';
 
   /** Short games beside each other, or stacked on a phone. Each can be stepped through, and opened in the full replay. */
   let { sides }: { sides: readonly Side[] } = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const id = $props.id();
 </script>
 

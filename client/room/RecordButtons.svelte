@@ -10,7 +10,7 @@
   import { fileNameOf } from '../library/library.ts';
   import { isAlone } from '../net/alone-room-code.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { openReplay } from './open-replay.ts';
 
   interface Props {
@@ -21,7 +21,7 @@
   }
   let { model, view, onlead }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   let error = $state<string | null>(null);
   let released = $state(false);
 

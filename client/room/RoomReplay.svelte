@@ -9,7 +9,7 @@
   import { Ticking } from '../parts/ticking.svelte.ts';
   import WithProtocol from '../parts/WithProtocol.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { offeredProtocols } from '../protocol.ts';
+  import { playableProtocols } from '../protocol.ts';
   import { ReplayedGame } from '../replay/game.svelte.ts';
   import { stampsOf, settingOf, openSession, type Session } from '../replay/open-session.ts';
   import { Playhead } from '../replay/playhead.svelte.ts';
@@ -20,7 +20,7 @@
   /** A night's replay inside the room, so that the player stays present. The model closes it when a night begins. */
   let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt'>; id: string; seq: number } = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const clock = new Ticking(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
 

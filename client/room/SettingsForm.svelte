@@ -6,7 +6,7 @@
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { offeredProtocols, type Offered } from '../protocol.ts';
+  import { playableProtocols, type Offered } from '../protocol.ts';
   import { messageFor } from '../words/by-id.ts';
   import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
   import SettingsFields from './SettingsFields.svelte';
@@ -14,7 +14,7 @@
 
   let { model }: { model: RoomModel } = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
 
   // The model of a room stays the same.
   const draft = new SettingsEditor(protocols, settledRoom(untrack(() => model)));

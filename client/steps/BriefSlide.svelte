@@ -1,9 +1,9 @@
 <script lang="ts">
   import { SLIDES, type SlidePlace } from '../../shared/class/model/plan.ts';
-  import type { PageProtocol } from '../protocol.ts';
+  import type { BasePage } from '../protocol.ts';
 
   /** A slide of a protocol's briefing. It fills a `SlideCanvas`, or runs down a phone's page in one column. */
-  let { protocol, place, phone = false }: { protocol: PageProtocol; place: SlidePlace; phone?: boolean } = $props();
+  let { protocol, place, phone = false }: { protocol: BasePage; place: SlidePlace; phone?: boolean } = $props();
 
   const slide = $derived(SLIDES[place.slide] ?? SLIDES[0]);
   const text = $derived(protocol.dashboard?.lecture.slides[slide]);

@@ -7,7 +7,7 @@
   import PuzzleTask from '../class/PuzzleTask.svelte';
   import Quiz from '../class/Quiz.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
   import VotePhone from './discuss/VotePhone.svelte';
   import PhoneSlide from './PhoneSlide.svelte';
 
@@ -40,13 +40,13 @@
     </h1>
   {:else}
     {@const { discussion } = view}
-    <WithProtocol of={view} full><VotePhone {model} {discussion} /></WithProtocol>
+    <WithAnyProtocol of={view}><VotePhone {model} {discussion} /></WithAnyProtocol>
   {/if}
 {:else if kind === 'warm-up'}
   {@render notices()}
   {#if view.warmUp !== null}
     {@const { puzzle, moves } = view.warmUp}
-    <WithProtocol of={view} full>
+    <WithAnyProtocol of={view}>
       {#snippet children({ puzzleKit: kit })}
         {#if kit !== undefined}
           <PuzzleTask
@@ -59,7 +59,7 @@
           />
         {/if}
       {/snippet}
-    </WithProtocol>
+    </WithAnyProtocol>
   {/if}
 {:else if (kind === 'ticket' || kind === 'end') && view.quiz?.purpose === 'ticket'}
   {@const { quiz } = view}
@@ -67,7 +67,7 @@
   <div class="ticket page-body stack-3">
     <h1 class="eyebrow">{m.plan_ticket()}</h1>
     {#if kind === 'end'}<p role="status">{m.quiz_extra_time()}</p>{/if}
-    <WithProtocol of={view} full><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithProtocol>
+    <WithAnyProtocol of={view}><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithAnyProtocol>
   </div>
 {:else if kind === 'end'}
   {@const hasMarks = view.marks.activities.offered > 0}
@@ -81,7 +81,7 @@
   {#if view.homework.length > 0 && (!showsRoom || view.place)}
     <div class="page-body"><HomeworkList {view} /></div>
   {/if}
-  {#if hasMarks}<WithProtocol of={view} full><MeetingMarks {model} {view} /></WithProtocol>{/if}
+  {#if hasMarks}<WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>{/if}
   {#if showsRoom}{@render room()}{/if}
 {:else}
   {@render room()}

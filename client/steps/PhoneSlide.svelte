@@ -3,7 +3,7 @@
   import { showNewScreen } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
 
   /** The slide that is on the projector, for the back row and for screen readers. */
   let { view }: { view: StudentView } = $props();
@@ -29,7 +29,7 @@
         {/snippet}
       </Later>
     {:else}
-      <WithProtocol of={view} full>
+      <WithAnyProtocol of={view}>
         {#snippet children(protocol)}
           <Later part={() => import('./BriefSlide.svelte')}>
             {#snippet children(BriefSlide)}
@@ -37,7 +37,7 @@
             {/snippet}
           </Later>
         {/snippet}
-      </WithProtocol>
+      </WithAnyProtocol>
     {/if}
   </div>
 </div>

@@ -4,12 +4,12 @@ import { protocolOfItem } from '../../shared/class/course-work.ts';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { channelTo } from '../system/thread-channel.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/registry.ts';
 
 const FUNCTIONS = {
   judgeGame: (text: string) => judgeGame(PROTOCOLS, text),
   judgeDesign: (item: string, design: string) =>
-    protocolOfItem(PROTOCOLS, item)?.workshop?.passes(item, design) === true,
+    protocolOfItem(ALL_PROTOCOLS, item)?.workshop?.passes(item, design) === true,
 };
 export type JudgeThread = typeof FUNCTIONS;
 if (parentPort !== null) createBirpc(FUNCTIONS, channelTo(parentPort));

@@ -9,10 +9,10 @@ import type { Metrics } from '../system/metrics.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';
 import type { ClientOf } from '../system/client-address.ts';
-import type { Protocols } from '../../shared/full-protocol.ts';
+import type { BaseProtocols } from '../../shared/full-protocol.ts';
 
 export interface SocketDeps {
-  readonly protocols: Protocols;
+  readonly protocols: BaseProtocols;
   readonly rooms: Rooms;
   readonly classes: Classes;
   /** The password for opening a class. Null if anyone may open one. */

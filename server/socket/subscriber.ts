@@ -8,6 +8,7 @@ import type { LastViews } from '../../shared/wire/view-patches.ts';
 import {
   MARCH_SINCE,
   PROTOCOLS_SINCE,
+  RAFT_SINCE,
   type ClientToServer,
   type LogFrame,
   type OutReason,
@@ -48,7 +49,7 @@ function forceReconnect({ conn }: Socket): void {
   conn.close();
 }
 
-const KNOWN_SINCE: Readonly<Record<string, number>> = { march: MARCH_SINCE };
+const KNOWN_SINCE: Readonly<Record<string, number>> = { march: MARCH_SINCE, raft: RAFT_SINCE };
 
 /** Whether this client doesn't know the room's protocol, or would take it for Paxos. */
 export function isTooOld({ handshake }: Socket, settings: Named, game: Named = {}): boolean {

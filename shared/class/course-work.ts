@@ -1,13 +1,13 @@
 /** The parts of the course that can be homework: those that the server can judge. */
 import { ITEMS, type Item } from '../course/course.ts';
-import type { Protocols } from '../full-protocol.ts';
+import type { BaseProtocols } from '../full-protocol.ts';
 import type { Outlined } from '../game/outline.ts';
 import { lessonWith } from '../lessons/built-in.ts';
 import { conceptsOf } from '../questions/concepts.ts';
 import type { Task } from './model/homework.ts';
 
 /** The puzzles that can be won, the lessons and the workshop's tasks, in the order of the course. */
-export function solvableItems(protocols: Protocols): readonly string[] {
+export function solvableItems(protocols: BaseProtocols): readonly string[] {
   const isSolvable = ({ kind, id }: Item): boolean => {
     if (kind === 'lesson') return lessonWith(protocols, id) !== null;
     const owner = protocolOfItem(protocols, id);
@@ -17,12 +17,12 @@ export function solvableItems(protocols: Protocols): readonly string[] {
 }
 
 /** Those, and the exams. */
-export function assignableItems(protocols: Protocols): readonly string[] {
+export function assignableItems(protocols: BaseProtocols): readonly string[] {
   return [...solvableItems(protocols), ...protocols.flatMap(({ outline }) => outline.exam ?? [])];
 }
 
 /** The homework for these items of the course. An exam becomes a question on each concept of its protocol. */
-export function courseTask(protocols: Protocols, chosen: readonly string[]): Extract<Task, { kind: 'course' }> {
+export function courseTask(protocols: BaseProtocols, chosen: readonly string[]): Extract<Task, { kind: 'course' }> {
   const examined = protocols.filter(({ outline }) => chosen.some((id) => id === outline.exam));
   return {
     kind: 'course',

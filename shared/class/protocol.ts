@@ -1,16 +1,32 @@
-/** The protocols that a class can play. */
-import type { FullProtocol } from '../full-protocol.ts';
+/** The protocols that a class can teach. */
+import { isPlayable, type FullProtocol, type BaseProtocol } from '../full-protocol.ts';
 import { type Named, protocolIn } from '../game/protocol-id.ts';
 import type { ClassState } from './model/state.ts';
 
-/** A class marks games, opens with a puzzle and closes with generated questions, so it needs all three parts. */
-export type ClassProtocol = FullProtocol & Required<Pick<FullProtocol, 'teaching' | 'questions' | 'puzzles'>>;
+/** A class opens with a puzzle and closes with generated questions. */
+export type ClassProtocol = BaseProtocol &
+  Required<Pick<BaseProtocol, 'questions' | 'puzzles'>> &
+  Pick<FullProtocol, 'lessons' | 'lessonFiles' | 'teaching'>;
+
+/** One whose games a class can also play and mark. */
+export type PlayedProtocol = ClassProtocol & FullProtocol & Required<Pick<FullProtocol, 'teaching'>>;
 
 /** A class meets several: each meeting is about one, and homework may be about any. */
 export type ClassProtocols = readonly ClassProtocol[];
 
-export function isTeachable<P extends FullProtocol>(protocol: P): protocol is P & ClassProtocol {
-  return protocol.teaching !== undefined && protocol.questions !== undefined && protocol.puzzles !== undefined;
+/** A class must be able to mark the games of a protocol that has any. */
+export function isTeachable<P extends BaseProtocol>(protocol: P): protocol is P & ClassProtocol {
+  if (isPlayable(protocol) && protocol.teaching === undefined) return false;
+  return protocol.questions !== undefined && protocol.puzzles !== undefined;
+}
+
+export function isPlayed<P extends BaseProtocol>(protocol: P): protocol is P & PlayedProtocol {
+  return isPlayable(protocol) && isTeachable(protocol);
+}
+
+/** The protocol of one of a class's games or lessons. */
+export function playedIn(protocols: ClassProtocols, game: Named): PlayedProtocol {
+  return protocolIn(protocols.filter(isPlayed), game);
 }
 
 export function meetingProtocol(protocols: ClassProtocols, { settings }: ClassState): ClassProtocol {
@@ -18,10 +34,10 @@ export function meetingProtocol(protocols: ClassProtocols, { settings }: ClassSt
 }
 
 /** The protocol by which a game's moves are marked and discussed. For a game of many instances, that of each instance. */
-export function markedAs(protocols: ClassProtocols, game: Named): ClassProtocol {
-  const protocol = protocolIn(protocols, game);
+export function markedAs(protocols: ClassProtocols, game: Named): PlayedProtocol {
+  const protocol = playedIn(protocols, game);
   const { campaignOf } = protocol.outline;
   return campaignOf === undefined
     ? protocol
-    : { ...protocolIn(protocols, { protocol: campaignOf }), teaching: protocol.teaching };
+    : { ...playedIn(protocols, { protocol: campaignOf }), teaching: protocol.teaching };
 }

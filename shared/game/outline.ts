@@ -6,7 +6,7 @@ import { isMistake, type RuleId, type Severity } from './verdict.ts';
 export interface Outline {
   readonly id: string;
   readonly armies: { readonly least: number; readonly most: number };
-  /** Officers first. */
+  /** Officers first. A protocol that no room can play has none. */
   readonly seats: (armies: number) => readonly Seat[];
   /** No two protocols share a rule's id. */
   readonly rules: readonly { readonly id: RuleId; readonly name: string; readonly severity: Severity }[];
@@ -44,6 +44,8 @@ export interface Outline {
   /** The lengths of its prepared class plans, in minutes. */
   readonly classLengths?: readonly number[];
 }
+
+export const hasSeats = ({ seats, armies }: Outline): boolean => seats(armies.least).length > 0;
 
 /** Three, or the nearest number that the protocol allows. */
 export function defaultArmies({ armies: { least, most } }: Pick<Outline, 'armies'>): number {

@@ -4,6 +4,7 @@
  */
 import { isTeachable } from '../class/protocol.ts';
 import { legacyGradesOf } from '../compat/grades/stored-grades.ts';
+import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';
 import type { Classroom } from './class/classroom.ts';
@@ -32,7 +33,11 @@ export interface Host extends RoomHost {
   readonly stop: () => Promise<void>;
 }
 
-export function createHost(deps: HostDeps): Host {
+export function createHost({
+  protocols,
+  ...rest
+}: Omit<HostDeps, 'protocols'> & { readonly protocols: BaseProtocols }): Host {
+  const deps = { ...rest, protocols: protocols.filter(isPlayable) };
   const { store, clock, wallTime, limits, log } = deps;
   const { rooms, forks, verdicts, roomDeps } = createRoomHost(deps, {
     hasCode: async (code) => (await classes.find(code)) !== null,
@@ -43,7 +48,7 @@ export function createHost(deps: HostDeps): Host {
     },
   });
   const { commit } = roomDeps;
-  const classes: Classes = new Classes({ ...roomDeps, rooms, protocols: deps.protocols.filter(isTeachable) });
+  const classes: Classes = new Classes({ ...roomDeps, rooms, protocols: protocols.filter(isTeachable) });
   return {
     rooms,
     classes,
@@ -66,7 +71,7 @@ export function createHost(deps: HostDeps): Host {
     },
     deleteOld: () =>
       deleteOld({
-        protocols: deps.protocols,
+        protocols,
         store,
         clock,
         limits,

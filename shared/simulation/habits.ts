@@ -1,11 +1,10 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
 import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/model/questions.ts';
-import type { ClassProtocols } from '../class/protocol.ts';
+import { playedIn, type ClassProtocols } from '../class/protocol.ts';
 import type { Move } from '../game/commands.ts';
 import type { Dice } from '../game/dice.ts';
 import type { PlayerView } from '../game/view.ts';
 import { protocolOfTopic, conceptOfRule, type Concept } from '../questions/concepts.ts';
-import { protocolIn } from '../game/protocol-id.ts';
 
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for
@@ -36,7 +35,7 @@ export function optionFor(protocols: ClassProtocols, habit: Habit, question: Pos
   if (isOwn(question)) return guessAt(question, habit, dice);
   const ids = question.options.map(({ id }) => id);
   if ((habit === 'cannot-tell' || habit === 'help-only') && ids.includes('unknown')) return 'unknown';
-  const right = protocolOfTopic(protocols, question.concept).teaching.playing.solve(question);
+  const right = protocolOfTopic(protocols, question.concept).teaching?.playing.solve(question);
   if (right === undefined || isGuessing(habit) || habit === 'help-only') return dice.pick(ids);
   const isWrong = habit === 'slips' ? dice.below(100) < SLIPS.answers : errs(habit, question.concept, dice);
   return isWrong ? dice.pick(ids.filter((id) => id !== right)) : right;
@@ -52,7 +51,7 @@ function guessAt({ options }: PosedOwn, habit: Habit, dice: Dice): string {
 
 /** The first attempt at a move whose correct form is `right`. */
 export function moveFor(protocols: ClassProtocols, habit: Habit, view: PlayerView, right: Move, dice: Dice): Move {
-  const { marking, playing, splitting } = protocolIn(protocols, view.header).teaching;
+  const { marking, playing, splitting } = playedIn(protocols, view.header).teaching;
   const tested = splitting ? splitting.within(view, right) : { view, move: right };
   const concept = tested === null ? undefined : marking.testOf(tested.view, tested.move)?.concept;
   if (concept === undefined || asksForHelp(habit, view)) return right;

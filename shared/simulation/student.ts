@@ -2,13 +2,12 @@
  * A simulated student. It attends a class over the wire and sees only what a student's page is sent. Rehearsals and the
  * teaching benchmark use it. It has no timers: its owner calls `tick` about once a second.
  */
-import type { ClassProtocols } from '../class/protocol.ts';
+import { playedIn, type ClassProtocols } from '../class/protocol.ts';
 import { roundOf } from '../class/state/discussion.ts';
 import type { QuizCommand } from '../class/model/commands.ts';
 import type { QuizView } from '../class/questions/quiz.ts';
 import { answeredBy } from '../class/model/evidence.ts';
 import type { Move } from '../game/commands.ts';
-import { protocolIn } from '../game/protocol-id.ts';
 import type { PlayerEvent, RedEvent } from '../game/redact.ts';
 import type { PlayerView } from '../game/view.ts';
 import { shortestSolution } from '../puzzles/puzzles.ts';
@@ -139,7 +138,7 @@ export class SimulatedStudent {
       this.#game = game &&
         you.seat && {
           session: game.session,
-          view: protocolIn(this.#protocols, game.header).newView(game.header, you.seat),
+          view: playedIn(this.#protocols, game.header).newView(game.header, you.seat),
           events: 0,
         };
       this.#valley = game && you.role === 'red' ? { session: game.session, messengers: new Map(), catches: 0 } : null;
@@ -166,7 +165,7 @@ export class SimulatedStudent {
     if (from !== game.events) this.#game = null;
     else
       for (const event of events)
-        protocolIn(this.#protocols, game.view.header).viewEvent(game.view, event as PlayerEvent);
+        playedIn(this.#protocols, game.view.header).viewEvent(game.view, event as PlayerEvent);
     game.events += events.length;
   }
 
@@ -208,7 +207,7 @@ export class SimulatedStudent {
     if (game === null || room?.game?.session !== game.session || room.phase !== 'playing') return null;
     const { view } = game;
     if (view.ended || !room.game.running || this.#class?.place?.role !== 'player') return null;
-    const { teaching } = protocolIn(this.#protocols, view.header);
+    const { teaching } = playedIn(this.#protocols, view.header);
     const right = teaching.playing.nextMove(view, this.#now - this.#clockOffset);
     if (right === null) return null;
     const key = `${game.session} ${right.type} ${answeredBy(right) ?? view.sent.length}`;
@@ -250,7 +249,7 @@ export class SimulatedStudent {
     if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredBy(right) });
     const command = this.#stopped === key ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
     const isWrong =
-      command !== right && protocolIn(this.#protocols, view.header).teaching.playing.warningOn(view, command) !== null;
+      command !== right && playedIn(this.#protocols, view.header).teaching.playing.warningOn(view, command) !== null;
     if (isWrong && level !== 'exam') {
       this.#stopped = key;
       await this.#arrange({ type: 'stopped', command });

@@ -20,7 +20,7 @@ import type { SeatPlace } from '../class/model/people.ts';
 import { QUESTION_LIMITS } from '../class/model/questions.ts';
 import { ownQuestion } from '../class/steps/step-rules.ts';
 import { column, moment, record, student } from './student-schemas.ts';
-import type { Protocols } from '../full-protocol.ts';
+import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import { LONGEST_SECTION } from '../class/model/sections.ts';
 
 const rawTitle = v.pipe(
@@ -65,7 +65,7 @@ const correction = {
 };
 
 /** `code` validates the code of a room. */
-export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown, string>) {
+export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unknown, string>) {
   const classSettings: v.GenericSchema<unknown, ClassSettings> = v.strictObject({
     room: roomSettings(protocols),
     leftovers: v.picklist(['bots', 'pairs', 'watch']),
@@ -77,7 +77,7 @@ export function classSchemas(protocols: Protocols, code: v.GenericSchema<unknown
   });
 
   /** Stops at a lesson's first fault. The page lists all faults before it sends the lesson. */
-  const soundLesson = v.custom<Lesson>((value) => customLessonIn(protocols, value) !== null);
+  const soundLesson = v.custom<Lesson>((value) => customLessonIn(protocols.filter(isPlayable), value) !== null);
 
   const task = v.variant('kind', [
     v.strictObject({

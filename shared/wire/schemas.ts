@@ -35,7 +35,7 @@ import {
 } from './student-schemas.ts';
 import { REACTIONS } from '../room/events.ts';
 import { classSchemas } from './class-schemas.ts';
-import type { Protocols } from '../full-protocol.ts';
+import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import { COLLEAGUE_ID, COLLEAGUE_ROLES } from '../class/model/team.ts';
 
 const member = v.pipe(v.string(), v.regex(/^m[1-9]\d{0,8}$/));
@@ -157,8 +157,8 @@ const teamCommand = v.pipe(
 export const FIRST_FAULT = { abortEarly: true } as const;
 
 /** Build these once for each server. */
-export function requestSchemas(protocols: Protocols) {
-  const settings = roomSettings(protocols);
+export function requestSchemas(protocols: BaseProtocols) {
+  const settings = roomSettings(protocols.filter(isPlayable));
   const { classSettings, classCommands, studentCommands, worksheetCommands } = classSchemas(protocols, code);
   const classCommand: v.GenericSchema<unknown, AnyClassCommand> = v.variant('type', [
     ...classCommands,

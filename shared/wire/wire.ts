@@ -50,6 +50,8 @@ export const MARK_DETAILS_SINCE = 5;
 export const UPLOADS_SINCE = 7;
 /** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
+/** The first version that knows Raft. */
+export const RAFT_SINCE = 7;
 
 /** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
 export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;

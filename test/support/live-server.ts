@@ -10,7 +10,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { TEST_LIMITS } from './patience.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS } from '../../shared/registry.ts';
 
 export interface LiveServer {
   readonly origin: string;
@@ -67,7 +67,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     host = '127.0.0.1',
   } = options;
   const application = createApplication({
-    protocols: options.protocols ?? PROTOCOLS,
+    protocols: options.protocols ?? ALL_PROTOCOLS,
     page,
     config: {
       host,

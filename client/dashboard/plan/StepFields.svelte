@@ -3,7 +3,7 @@
   import { plainText } from '../../../shared/room/typed-text.ts';
   import { m } from '../../i18n/generated/messages.js';
   import LimitedField from '../../parts/LimitedField.svelte';
-  import WithProtocol from '../../parts/WithProtocol.svelte';
+  import WithAnyProtocol from '../../parts/WithAnyProtocol.svelte';
   import { notesOf, textOf } from '../../steps/step-notes.ts';
   import type { EditorProps } from '../../steps/step-views.ts';
   import { viewsOf } from '../../steps/table.ts';
@@ -47,7 +47,7 @@
     oninput={(text) => onchange({ ...step, minutes: minutesIn((typed = text)) })}
   />
 </div>
-<WithProtocol of={view.settings.room} full>{@render viewsOf(step).editor?.(props)}</WithProtocol>
+<WithAnyProtocol of={view.settings.room}>{@render viewsOf(step).editor?.(props)}</WithAnyProtocol>
 {#each notesOf(step, protocol.dashboard.lecture, view) as notes (notes.slide)}
   <NotesField {notes} value={notes.own ?? textOf(notes.builtIn)} oninput={(text) => onchange(notes.with(text))} />
 {/each}

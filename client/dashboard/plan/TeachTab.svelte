@@ -6,7 +6,7 @@
   import { classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
-  import WithProtocol from '../../parts/WithProtocol.svelte';
+  import WithAnyProtocol from '../../parts/WithAnyProtocol.svelte';
   import type { DashboardProps } from '../../steps/step-views.ts';
   import { titleOf, viewsOf } from '../../steps/table.ts';
   import HelpFirst from '../rooms/HelpFirst.svelte';
@@ -36,10 +36,10 @@
       <button class="button plain" onclick={() => (readsAll = true)}>{m.notes_all()}</button>
     </NotesEditor>
   </Fold>
-  {#key step.id}<WithProtocol of={view.settings.room} full>
+  {#key step.id}<WithAnyProtocol of={view.settings.room}>
       {#if people.some(needsHelp)}<HelpFirst {model} {people} onroom={props.onroom} />{/if}
       <Dashboard {...props} {protocol} {step} />
-    </WithProtocol>{/key}
+    </WithAnyProtocol>{/key}
 {/if}
 {#if readsAll}
   <PlanSheet {view} {lecture} onclose={() => (readsAll = false)} />

@@ -1,6 +1,6 @@
 /** Acts as comma-separated values for a spreadsheet. */
 import type { ActRow, Broken } from '../../../shared/class/marks/acts-spreadsheet.ts';
-import type { ClassProtocol } from '../../../shared/class/protocol.ts';
+import type { PlayedProtocol } from '../../../shared/class/protocol.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { csvText } from '../csv-text.ts';
 import { identifierCells, identifierColumns, type Students } from '../gradebook/students.ts';
@@ -18,7 +18,7 @@ export interface Setting extends Named {
   readonly players: Players;
 }
 
-type Exported = Pick<ClassProtocol, 'outline' | 'teaching'>;
+type Exported = Pick<PlayedProtocol, 'outline' | 'teaching'>;
 
 const COLUMNS = [
   ...['round', 'room', 'session', 'lesson', 'event', 'seconds', 'seat', 'player', 'student', 'name', 'bot', 'act'],

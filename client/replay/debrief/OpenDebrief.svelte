@@ -6,7 +6,7 @@
   import { openRecord, type FullSession } from '../open-session.ts';
   import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
   import WithProtocol from '../../parts/WithProtocol.svelte';
-  import { offeredProtocols } from '../../protocol.ts';
+  import { playableProtocols } from '../../protocol.ts';
 
   /** Fetches the presented game. A different game creates a new component. */
   interface Props {
@@ -19,7 +19,7 @@
   }
   let { debrief, onfort, above, children: present }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   let found = $state.raw(open());
 
   async function open() {

@@ -3,7 +3,7 @@
   import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
-  import { offeredProtocols } from '../../protocol.ts';
+  import { playableProtocols } from '../../protocol.ts';
   import PersonName from '../PersonName.svelte';
   import PinnedBar from '../PinnedBar.svelte';
   import Choice from '../../parts/Choice.svelte';
@@ -29,7 +29,7 @@
   }
   let { model, view, campaign, seconds }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const uid = $props.id();
 
   const stars = $derived(totalStars(campaign.nights));

@@ -8,7 +8,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { castHere } from '../../parts/cast.ts';
   import Later from '../../parts/Later.svelte';
-  import { offeredProtocols } from '../../protocol.ts';
+  import { playableProtocols } from '../../protocol.ts';
   import { openRecord, type FullSession } from '../../replay/open-session.ts';
   import { replayOf } from '../../replay/replay-part.ts';
   import { partOfStory } from './shots.ts';
@@ -22,7 +22,7 @@
   }
   let { model, film, origin }: Props = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   /** The film is laid out at this height and then scaled up, so that it can be read from the back of the room. */
   const HEIGHT = 600;
 

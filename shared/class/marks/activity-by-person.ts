@@ -8,7 +8,7 @@ import { hasActed } from '../../lessons/decisions.ts';
 import type { Member } from '../../room/events.ts';
 import type { Sight } from '../../room/state.ts';
 import type { Student } from '../model/people.ts';
-import type { ClassProtocol } from '../protocol.ts';
+import type { PlayedProtocol } from '../protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
 
 export interface Activity {
@@ -28,7 +28,7 @@ export interface GameActivity {
 
 /** `violations`: the judge's findings for this record. */
 export function activityIn(
-  protocol: ClassProtocol,
+  protocol: PlayedProtocol,
   record: SessionRecord,
   violations: readonly Violation<RuleId>[],
 ): GameActivity {

@@ -13,8 +13,7 @@ import type { Question } from '../../questions/question.ts';
 import type { Aided, Member } from '../../room/events.ts';
 import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
 import type { Decisions, Marking } from '../part.ts';
-import { markedAs, type ClassProtocols, type ClassProtocol } from '../protocol.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
+import { playedIn, markedAs, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
 
 export interface PersonInGame {
   readonly evidence: readonly Evidence[];
@@ -41,7 +40,7 @@ export function evidenceInMeeting(
   }
   const found = new Map<Member, readonly Evidence[]>();
   const routine = new Set<string>();
-  for (const [i, instance] of protocolIn(protocols, record.header).instances(record).entries()) {
+  for (const [i, instance] of playedIn(protocols, record.header).instances(record).entries()) {
     const own = splitting.aidsAt(record, aids, i + 1);
     for (const [member, { evidence }] of evidenceIn(protocol, instance, own, decisions, routine)) {
       found.set(member, [
@@ -55,7 +54,7 @@ export function evidenceInMeeting(
 
 /** Bots' moves count for nobody. The instances of one game share `routine`: the routine moves that have counted. */
 export function evidenceIn(
-  protocol: ClassProtocol,
+  protocol: PlayedProtocol,
   record: SessionRecord,
   aids: readonly Aided[],
   decisions: Decisions,
@@ -84,7 +83,7 @@ export function evidenceIn(
 /** Follows one seat through a game. */
 class SeatAttempts {
   readonly view: PlayerView;
-  readonly #protocol: ClassProtocol;
+  readonly #protocol: PlayedProtocol;
   readonly #header: GameHeader;
   readonly #marking: Marking;
   readonly #decisions: Decisions;
@@ -99,7 +98,7 @@ class SeatAttempts {
   /** The scene's open question. It is generated when it is asked, because its key may depend on the letters so far. */
   #asked: { readonly topic: Topic; readonly question: Question } | null = null;
 
-  constructor(protocol: ClassProtocol, header: GameHeader, seat: Seat, decisions: Decisions, routine: Set<string>) {
+  constructor(protocol: PlayedProtocol, header: GameHeader, seat: Seat, decisions: Decisions, routine: Set<string>) {
     const { newView, playerHeader } = protocol;
     this.#protocol = protocol;
     this.#marking = protocol.teaching.marking;

@@ -2,7 +2,7 @@
 import { personSeated, type GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
 import type { Verdict } from '../../game/verdict.ts';
-import { conceptOfRule, type Concept } from '../../questions/concepts.ts';
+import { conceptsOf, conceptOfRule, type Concept } from '../../questions/concepts.ts';
 import { newQuestion, type Question } from '../../questions/question.ts';
 import type { Member } from '../../room/events.ts';
 import { memo } from '../collections.ts';
@@ -11,7 +11,7 @@ import type { MoveSource } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { isOwn } from '../model/questions.ts';
 import type { Turn, Upset } from '../part.ts';
-import type { ClassProtocol } from '../protocol.ts';
+import type { ClassProtocol, PlayedProtocol } from '../protocol.ts';
 
 export interface FinishedGame {
   readonly session: string;
@@ -42,7 +42,7 @@ export interface RankedSubject extends Subject {
 }
 
 /** Every decision in the game. */
-export function candidatesIn(protocol: ClassProtocol, game: FinishedGame): readonly Candidate[] {
+export function candidatesIn(protocol: PlayedProtocol, game: FinishedGame): readonly Candidate[] {
   const { header, events, verdict, students } = game;
   const { marking, discussing } = protocol.teaching;
   const seatings = events.filter((event) => event.type === 'seated');
@@ -161,7 +161,7 @@ export function mostInstructive(
     .map(({ question, origin, upset, erring }) => ({ question, origin, upset, erring }));
   const used = [...earlier, ...moments].map(({ question }) => question.concept);
   const uses = (concept: Concept): number => used.filter((one) => one === concept).length;
-  const generated = protocol.teaching.discussing.fallbacks
+  const generated = (protocol.teaching?.discussing.fallbacks ?? conceptsOf(protocol.outline))
     .toSorted((a, b) => uses(a) - uses(b))
     .slice(0, Math.max(0, fewest - moments.length))
     .map((concept) => newQuestion([protocol], concept, seedFor(concept)));
@@ -177,7 +177,7 @@ function descending(a: readonly number[], b: readonly number[]): number {
 
 /** Tries a few moves of every kind, from as many rooms as possible. It is lazy, so the caller can pause between tries. */
 export function* questionsOn(
-  protocol: ClassProtocol,
+  protocol: PlayedProtocol,
   candidates: readonly Candidate[],
   earlier: readonly Subject[],
   seedFor: Seeds,
@@ -216,7 +216,7 @@ export function* questionsOn(
 
 /** A mistake or an upset whose own position makes no fair question gets the nearest one that is fair. */
 function subjectOf(
-  protocol: ClassProtocol,
+  protocol: PlayedProtocol,
   candidate: Candidate,
   seedFor: Seeds,
   sameGame: () => readonly Candidate[],

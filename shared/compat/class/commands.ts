@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
 import { PLAN_LIMITS } from '../../class/model/plan.ts';
-import type { Protocols } from '../../full-protocol.ts';
+import type { BaseProtocols } from '../../full-protocol.ts';
 import type { Outlined } from '../../game/outline.ts';
 import { findProtocol } from '../../game/protocol-id.ts';
 import { number, numberOrNone, seat, some } from '../../game/schemas.ts';
@@ -32,7 +32,7 @@ const oldStep: v.GenericSchema<unknown, OldStep> = v.strictObject({
 export const oldSteps = v.pipe(v.array(oldStep), v.minLength(1), v.maxLength(PLAN_LIMITS.steps));
 
 /** `code` validates the code of a room. */
-export function oldClassCommands(protocols: Protocols, code: v.GenericSchema<unknown, string>) {
+export function oldClassCommands(protocols: BaseProtocols, code: v.GenericSchema<unknown, string>) {
   const campaign = v.exactOptional(v.literal(true));
   return [
     v.strictObject({ type: v.literal('step'), from: numberOrNone, to: numberOrNone, campaign }),

@@ -1,6 +1,6 @@
 /** Judges the record of a game for a host. The host does not depend on where this runs. */
 import { ruleBreaksOf, activityIn, type RuleBreak, type GameActivity } from '../../class/marks/activity-by-person.ts';
-import { isTeachable } from '../../class/protocol.ts';
+import { isPlayed } from '../../class/protocol.ts';
 import { protocolIn } from '../../game/protocol-id.ts';
 import { judge, readRecord, type Judged } from '../../judge/judge.ts';
 import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
@@ -29,7 +29,7 @@ export function judgeGame(protocols: Protocols, text: string): JudgedGame {
   const judged = judge(protocols, read);
   if (!read.ok || !judged.ok) return { judged, summary: null };
   const protocol = protocolIn(protocols, read.record.header);
-  if (!isTeachable(protocol)) return { judged, summary: null };
+  if (!isPlayed(protocol)) return { judged, summary: null };
   const { violations } = judged.verdict;
   const { discussing, splitting } = protocol.teaching;
   const split = judged.verdict.outcome === 'broken' ? 'split' : null;

@@ -8,6 +8,7 @@ import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { Attempt, Worksheet } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import type { ClassState } from '../../class/model/state.ts';
+import { isPlayed, playedIn } from '../../class/protocol.ts';
 import {
   againstAttempt,
   assignmentIn,
@@ -42,7 +43,6 @@ import { markScene } from '../../lessons/scene-questions.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
 import { isNamesake } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import type { Section } from '../../class/model/sections.ts';
 
@@ -110,7 +110,7 @@ export class Attempts {
       if (reason !== null || lesson === null) return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
       // A client that has today's built-in lessons must be sent an earlier one like a custom lesson.
-      const protocol = protocolIn(this.#deps.protocols, lesson);
+      const protocol = playedIn(this.#deps.protocols, lesson);
       const settings = settingsOf(
         protocol,
         examOf(withoutScript(lesson, role)),
@@ -321,9 +321,9 @@ export class Attempts {
     if (attempt?.result !== null || session === null || phase !== 'over') return;
     const lesson = lessonOf(this.#log.state, attempt) ?? this.#builtIn(attempt);
     const judged = await verdicts.on(session);
-    const read = readRecord(protocols, await verdicts.record(session));
+    const read = readRecord(protocols.filter(isPlayed), await verdicts.record(session));
     if (lesson === null || judged === null || !read.ok) return;
-    const protocol = protocolIn(this.#deps.protocols, lesson);
+    const protocol = playedIn(this.#deps.protocols, lesson);
     const answers =
       'scene' in lesson
         ? markScene(protocol, read.record, attempt.role)
@@ -345,9 +345,9 @@ export class Attempts {
       if (result === null || result.acted !== undefined || session === null) continue;
       if (findGame(this.#log.state, session) === null) continue;
       // A damaged record must not hide the results of everyone else.
-      const read = readRecord(protocols, await verdicts.record(session).catch(() => ''));
+      const read = readRecord(protocols.filter(isPlayed), await verdicts.record(session).catch(() => ''));
       if (!read.ok) continue;
-      const completed = { ...result, acted: hasActed(protocolIn(protocols, read.record.header), role, read.record) };
+      const completed = { ...result, acted: hasActed(playedIn(protocols, read.record.header), role, read.record) };
       await this.#log.record({ type: 'score', room, result: completed });
     }
   }

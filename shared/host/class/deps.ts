@@ -5,7 +5,7 @@ import type { Rooms } from '../room/rooms.ts';
 import type { GroupCommit } from '../base/group-commit.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
 
-export interface ClassDeps extends HostDeps {
+export interface ClassDeps extends Omit<HostDeps, 'protocols'> {
   readonly protocols: ClassProtocols;
   readonly commit: GroupCommit;
   readonly rooms: Rooms;

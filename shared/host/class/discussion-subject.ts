@@ -1,5 +1,5 @@
 /** Reads the games of the current meeting, and draws up the shortlist of a discussion. */
-import { markedAs, type ClassProtocol, meetingProtocol } from '../../class/protocol.ts';
+import { isPlayed, playedIn, markedAs, type PlayedProtocol, meetingProtocol } from '../../class/protocol.ts';
 import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
 import type { Opening, Subject } from '../../class/model/discussion.ts';
 import { workIn } from '../../class/model/evidence.ts';
@@ -21,7 +21,7 @@ import { highlightedIn, type ShortlistEntry } from '../../class/questions/discus
 import type { ClassState, Played } from '../../class/model/state.ts';
 import type { GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
-import { protocolIn, protocolIdOf } from '../../game/protocol-id.ts';
+import { protocolIdOf } from '../../game/protocol-id.ts';
 import { sightsIn } from '../../room/state.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
@@ -113,18 +113,15 @@ async function search(
   seedFor: (name: string) => string,
   fewest?: number,
 ): Promise<ReturnType<typeof mostInstructive>> {
+  const protocol = meetingProtocol(deps.protocols, state);
+  if (!isPlayed(protocol)) return mostInstructive(protocol, [], earlier, seedFor, fewest);
   const tried: Found[] = [];
-  for (const found of questionsOn(
-    meetingProtocol(deps.protocols, state),
-    await candidatesOfMeeting(deps, state),
-    earlier,
-    seedFor,
-  )) {
+  for (const found of questionsOn(protocol, await candidatesOfMeeting(deps, state), earlier, seedFor)) {
     tried.push(found);
     // Each try folds a game, so other work runs in between.
     await new Promise<void>((resolve) => deps.clock.soon(resolve));
   }
-  return mostInstructive(meetingProtocol(deps.protocols, state), tried, earlier, seedFor, fewest);
+  return mostInstructive(protocol, tried, earlier, seedFor, fewest);
 }
 
 async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<readonly Candidate[]> {
@@ -171,7 +168,7 @@ function logged({ log }: Deps, { code }: ClassState, session: string) {
 }
 
 interface Game extends Omit<FinishedGame, 'students' | 'stopped'> {
-  readonly protocol: ClassProtocol;
+  readonly protocol: PlayedProtocol;
   /** Null outside missions. */
   readonly night: number | null;
 }
@@ -204,7 +201,7 @@ async function finishedGames(
   const { splitting } = protocol.teaching;
   if (splitting === undefined) return [whole];
   const own = splitting.verdictsIn(verdict);
-  return protocolIn(protocols, header)
+  return playedIn(protocols, header)
     .instances(whole)
     .map((record, i) => ({ ...whole, ...record, session: record.header.id, verdict: own[i] }) as Game);
 }

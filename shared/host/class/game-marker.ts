@@ -3,6 +3,7 @@ import { activityByStudent } from '../../class/marks/activity-by-person.ts';
 import { hasEvidence, workIn, type Scope } from '../../class/model/evidence.ts';
 import type { EvidenceEvent } from '../../class/model/events.ts';
 import { evidenceIn, evidenceInMeeting, type PersonInGame } from '../../class/marks/game-evidence.ts';
+import { isPlayed, playedIn } from '../../class/protocol.ts';
 import { isGradedByTicket } from '../../class/state/meetings.ts';
 import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
 import type { SessionRecord } from '../../game/record.ts';
@@ -16,7 +17,6 @@ import { sightsIn, type RoomState, type Sight } from '../../room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
 
 /** The class may move on just after a night has begun. A night that is shorter than this counts against nobody. */
 const SHORTEST_NIGHT_MS = 45_000;
@@ -52,7 +52,7 @@ export class GameMarker {
     const { verdicts } = this.#deps;
     const { session } = game;
     if (!(await verdicts.isOver(session))) return;
-    const read = readRecord(this.#deps.protocols, await verdicts.record(session));
+    const read = readRecord(this.#deps.protocols.filter(isPlayed), await verdicts.record(session));
     const room = await roomAsOfGame(this.#deps, game.room, session);
     if (!read.ok || room === null) return;
     const found =
@@ -113,7 +113,7 @@ export class GameMarker {
     const lesson = attempt && lessonOf(this.#log.decided, attempt);
     if (!attempt || !lesson) return [];
     const { person: who, role } = attempt;
-    const protocol = protocolIn(this.#deps.protocols, lesson);
+    const protocol = playedIn(this.#deps.protocols, lesson);
     const [own = NOBODY] = evidenceIn(protocol, record, room.aids, lesson.decisions ?? []).values();
     const evidence = [...own.evidence, ...gradeReplies(record, role, lesson, room.replies).evidence];
     const acted = hasActed(protocol, role, record);

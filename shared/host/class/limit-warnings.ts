@@ -3,8 +3,8 @@ import { MOST_ASSIGNMENTS, MOST_ATTEMPTS } from '../../class/model/homework.ts';
 import { MOST_LESSONS } from '../../class/decide/class.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { LimitWarning } from '../../wire/class-view.ts';
-import type { HostDeps } from '../base/deps.ts';
 import { assignmentViews } from './assignment-views.ts';
+import type { ClassDeps } from './deps.ts';
 
 const NEAR = 0.8;
 /** A class fills at the start of term and then hardly grows. */
@@ -12,7 +12,7 @@ const NEAR_FOR_STUDENTS = 0.9;
 
 /** `size`: the characters that count against `classLog`. */
 export function limitWarnings(
-  { protocols, limits, diskShare }: Pick<HostDeps, 'protocols' | 'limits' | 'diskShare'>,
+  { protocols, limits, diskShare }: Pick<ClassDeps, 'protocols' | 'limits' | 'diskShare'>,
   state: ClassState,
   size: number,
 ): readonly LimitWarning[] {

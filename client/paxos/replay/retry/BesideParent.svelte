@@ -2,7 +2,7 @@
   import type { Parent } from '../../../../shared/game/header.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { findStored } from '../../../library/find-game.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import { playableProtocols } from '../../../protocol.ts';
   import { fortSession } from '../../../replay/forts.ts';
   import { openSession, type FullSession } from '../../../replay/open-session.ts';
   import Compare from './Compare.svelte';
@@ -10,7 +10,7 @@
   /** Shows a forked game beside its parent game, if this browser has stored the parent. */
   let { session }: { session: FullSession } = $props();
 
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
   const parent = $derived(parentOf(session));
   const found = $derived(parent === null ? null : find(parent));
 

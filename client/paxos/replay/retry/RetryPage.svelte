@@ -9,9 +9,9 @@
   import type { Task } from './retry-session.svelte.ts';
   import RetryDesk from './RetryDesk.svelte';
   import { tasksIn } from './tasks.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import { playableProtocols } from '../../../protocol.ts';
   import { ruleWords } from '../../../words/by-id.ts';
-  const protocols = offeredProtocols();
+  const protocols = playableProtocols();
 
   /** The mistakes of one session. Without an id, the mistakes of every game played in this browser. */
   const id = $derived(route.params.id);

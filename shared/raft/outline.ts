@@ -1,0 +1,26 @@
+/** Raft is taught through puzzles and questions. No room plays it, so it has neither seats nor a referee's rules. */
+import type { Outline } from '../game/outline.ts';
+
+const PUZZLES = [
+  'two-leaders',
+  'march-at-once',
+  'old-leader',
+  'patchwork',
+  'empty-handed',
+  'longest-log',
+  'late-copy',
+  'figure-8',
+  'forgotten-vote',
+  'cleared-vote',
+  'late-vote',
+  'unsaved-log',
+  'blind-march',
+] as const;
+
+export const outline = {
+  id: 'raft',
+  armies: { least: 3, most: 3 },
+  seats: () => [],
+  rules: [],
+  puzzles: PUZZLES,
+} as const satisfies Outline;
