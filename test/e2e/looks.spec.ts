@@ -38,12 +38,19 @@ test('the judge, before and after: nothing sticks out, and axe finds nothing', a
   }
 });
 
-test('axe finds words that are too pale, in a colour that it has met before', async ({ page }) => {
+test('axe finds words that are too pale, in a colour that it has met before, and targets too small for WCAG 2.2', async ({
+  page,
+}) => {
   await page.goto('/lessons/none-such');
   await check(page, 'as it is');
   await page.getByRole('heading', { level: 1 }).evaluate(({ style }) => style.setProperty('color', 'var(--raised)'));
   for (const time of ['first', 'second'])
     expect(await violations(page), time).toMatchObject([{ id: 'color-contrast' }]);
+  await page.getByRole('main').evaluate((main) => {
+    main.insertAdjacentHTML('beforeend', '<p><button>a</button><button>b</button></p>');
+    for (const { style } of main.querySelectorAll('button')) style.cssText = 'width: 12px; height: 12px; padding: 0';
+  });
+  expect((await violations(page)).map(({ id }) => id)).toContain('target-size');
 });
 
 test('a way through a room: first page, lobby, watching, verdict', async ({ page, browser }) => {

@@ -1,4 +1,4 @@
-/** What axe finds on a page, by all of its rules. */
+/** What axe finds on a page, by its default rules and its one rule for WCAG 2.2, which is off by default. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
@@ -29,7 +29,7 @@ function parseColorsOnce(): void {
 /** Axe comes into each document once: reading its source takes as long as half a look. */
 export async function violations(page: Page): Promise<readonly axeCore.Result[]> {
   if (!(await page.evaluate(() => 'axe' in window))) {
-    await page.evaluate(`${SOURCE}; axe.configure({ noHtml: true })`);
+    await page.evaluate(`${SOURCE}; axe.configure({ noHtml: true, rules: [{ id: 'target-size', enabled: true }] })`);
     await page.evaluate(parseColorsOnce);
   }
   return page.evaluate(async () => (await axe.run({ resultTypes: ['violations'] })).violations);
