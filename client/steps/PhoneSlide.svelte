@@ -2,11 +2,14 @@
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { showNewScreen } from '../browser/keep-focus.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
   import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
 
   /** The slide that is on the projector, for the back row and for screen readers. */
   let { view }: { view: StudentView } = $props();
+
+  provideCast(() => view);
 
   const { slide, rich, briefing } = $derived(view.activity);
   /** Changes with the slide, but not with the moves within one. */
@@ -45,5 +48,7 @@
 <style>
   .slides {
     max-width: 42rem;
+    /* Any more, and the board would drop its generals' labels at 360 px. */
+    padding-inline: var(--s-3);
   }
 </style>
