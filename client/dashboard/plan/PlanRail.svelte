@@ -174,7 +174,7 @@
     outline-color: var(--lantern);
   }
   a {
-    min-height: 1.5rem;
+    line-height: 1.5rem;
     color: inherit;
   }
   .rail :global(.toggle) {
