@@ -167,7 +167,7 @@
               {#snippet children(Rehearsal)}<Rehearsal {model} {view} />{/snippet}
             </Later>
           {/if}
-          {#if view.you}<p class="small muted breaks">
+          {#if view.you}<p class="you small muted breaks">
               <bdi>{teacherName(view, view.you.id)}</bdi> · {positionWords(view.you)}
             </p>{/if}
           <DamagedRecords {model} damaged={view.damaged ?? []} />
@@ -255,6 +255,9 @@
     gap: 0 var(--s-4);
     padding: 0 var(--s-4);
     border-bottom: 1px solid var(--edge);
+  }
+  .you {
+    padding: var(--s-2) var(--s-4) 0;
   }
   .counts {
     display: flex;

@@ -105,6 +105,13 @@ const RECORDS: Table<ByType<NonNullable<Requests['records']['command']>>> = {
   'replace-link': MANAGE,
 };
 
+const UPLOADS: Table<ByType<Requests['uploads']['command']>> = {
+  add: ({ marks }) => ({ role: 'marker', students: marks.map(({ record }) => record) }),
+  update: ({ marks }) => ({ role: 'marker', students: marks.map(({ record }) => record) }),
+  set: MANAGE,
+  drop: MANAGE,
+};
+
 const REQUESTS: Table<Requests> = {
   open: 'anyone',
   look: 'anyone',
@@ -144,8 +151,7 @@ const REQUESTS: Table<Requests> = {
 
   records: ({ command }, sender) => (command ? lookUp(RECORDS, command.type, command, sender) : READ),
   evidence: ({ who }, sender) => (sender?.subscriber.teacher ? { ...READ, students: [who] } : 'student'),
-  uploads: ({ command }) =>
-    'marks' in command ? { role: 'marker', students: command.marks.map(({ record }) => record) } : MANAGE,
+  uploads: ({ command }, sender) => lookUp(UPLOADS, command.type, command, sender),
   markHistory: ({ record }) => ({ ...READ, students: [record] }),
   session: ({ session }) => ({ ...READ, game: session }),
   gradebook: READ,

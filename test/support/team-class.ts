@@ -4,7 +4,7 @@ import { newToken } from '../../server/system/random-ids.ts';
 import { LiveInstructor } from './live-class.ts';
 import { accepted, entry, TermClass } from './term-class.ts';
 
-/** Ada (`r1`, `s1`, `p1`) is in Mon, and Zebulon (`r2`, `s2`, `p2`) in Tue. They have marks, and have played in one room. */
+/** Ada (`r1`, `s1`, `p1`) is in Mon, and Zebulon (`r2`, `s2`, `p2`) in Tue. Both have played in Mon's meeting. */
 export async function teamClass() {
   const term = await TermClass.open();
   onTestFinished(() => term.close());
@@ -23,6 +23,7 @@ export async function teamClass() {
   await owner.until(() => owner.desk.played.length > 0, 'the game');
   await term.step('ticket');
   for (const token of tokens) await term.ticket(token, [false]);
+  await term.teach({ type: 'label-sitting', sitting: 1, section: 'Mon' });
 
   /** A connection that has tried to enter the class and the room. */
   async function connect(token: string, origin = term.origin) {

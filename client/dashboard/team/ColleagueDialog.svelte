@@ -96,8 +96,8 @@
           {m.team_may_mark()}
         </label>
         {#if offered.size > 0}
-          <div role="group" aria-labelledby="{uid}-sections">
-            <p id="{uid}-sections">{m.team_sections()}</p>
+          <div class="wrap-0-3" role="group" aria-labelledby="{uid}-sections">
+            <p style:width="100%" id="{uid}-sections">{m.team_sections()}</p>
             {#each offered as section (section)}
               <label class="option breaks">
                 <input class="tick-box" type="checkbox" value={section} bind:group={chosen} /><bdi>{section}</bdi>
