@@ -23,6 +23,9 @@ const entriesOf = (language: Language): readonly Entry[] =>
     JSON.parse(readFileSync(path.join(ROOT, 'messages', `${language}.json`), 'utf8')) as Record<string, string>,
   );
 
+/** The compiled kind of a parameter that selects by a word. Plurals select by a number. */
+const SELECT = 1;
+
 /** A message's parameters, each with its TypeScript type. */
 export function parametersOf(message: string): ReadonlyMap<string, string> {
   const types = new Map<string, string>();
@@ -30,8 +33,8 @@ export function parametersOf(message: string): ReadonlyMap<string, string> {
   const visit = (nodes: unknown): void => {
     if (!Array.isArray(nodes)) return;
     for (const node of nodes.filter(Array.isArray)) {
-      const [name, , branches] = node as [string, number?, object?];
-      types.set(name, branches === undefined ? (types.get(name) ?? '{}') : 'number');
+      const [name, kind, branches] = node as [string, number?, object?];
+      types.set(name, branches === undefined || kind === SELECT ? (types.get(name) ?? '{}') : 'number');
       Object.values(branches ?? {}).forEach(visit);
     }
   };

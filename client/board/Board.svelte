@@ -19,6 +19,8 @@
     near: readonly Seat[];
     /** The viewer is the one seat on the near edge, and their desk stands in for its name. Roads fade into the fog. */
     fog?: boolean;
+    /** For seats that the cast doesn't name. */
+    nameOf?: (seat: Seat) => string | undefined;
     /** Seats that have been raided or cut off. */
     down?: readonly Seat[];
     letters?: readonly F[];
@@ -47,6 +49,7 @@
     far,
     near,
     fog = false,
+    nameOf,
     down = [],
     letters = [],
     apart,
@@ -88,7 +91,8 @@
           <Badge {seat} />
           <span class:hidden={(many || compact) && name === null}>
             <b class:capital={name === null}>
-              {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{cast.label(seat)}
+              {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{nameOf?.(seat) ??
+                cast.label(seat)}
             </b>
             {#if absence !== null}
               <small class="absence" class:hidden={many}>
@@ -96,7 +100,9 @@
               </small>
             {:else if name !== null}<small>{cast.seat(seat)}</small>{/if}
           </span>
-          {#if name === null && !compact && room >= WIDE}<Term of={cast.term(seat)} />{/if}
+          {#if name === null && !compact && room >= WIDE && nameOf?.(seat) === undefined}<Term
+              of={cast.term(seat)}
+            />{/if}
           {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}
         </p>
         {@render camp?.(seat)}
@@ -153,7 +159,7 @@
       {#if !fog}{@render gates(near)}{/if}
     </div>
   </div>
-  {#if !fog}{@render camps(near)}{/if}
+  {#if !fog && near.length > 0}{@render camps(near)}{/if}
 </div>
 
 <style>

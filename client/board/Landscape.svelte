@@ -86,7 +86,9 @@
     </g>
   {/if}
   <g transform="scale({scale})">{@render hills(farCamps, 7)}</g>
-  <g transform="translate({width} {height}) scale({-scale})">{@render hills(nearCamps, 21)}</g>
+  {#if nearCamps > 0}
+    <g transform="translate({width} {height}) scale({-scale})">{@render hills(nearCamps, 21)}</g>
+  {/if}
   {#if ridge > 20}
     {#each [...layout.far, ...layout.near] as seat (seat)}
       {@const { x, y } = gateOf(layout, seat)}

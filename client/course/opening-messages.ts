@@ -42,8 +42,8 @@ export function inValley(messages: readonly Message[], red: string): Scene {
 
   return {
     turn: delivered.length,
-    generals: REPLICAS.map(acceptorOf),
-    officers: CLIENTS.map(proposerOf),
+    far: REPLICAS.map(acceptorOf),
+    near: CLIENTS.map(proposerOf),
     campOf: (seat) =>
       isAcceptor(seat) ? generalCamp(armyOf(seat)) : { lines: [{ label: m.replicas_proposer() }], room: 1 },
     rows: 2,

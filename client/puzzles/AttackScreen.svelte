@@ -6,6 +6,7 @@
   import { playableProtocols } from '../protocol.ts';
   import type { Attempt } from './attempt.svelte.ts';
   import { endingOf } from './ending.ts';
+  import FilmScreen from './FilmScreen.svelte';
   import type { Hint } from './kit.ts';
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
@@ -46,6 +47,9 @@
   const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);
   let screen = $state<ReturnType<typeof Screen>>();
   let text = $state<HTMLElement>();
+
+  /** The student is watching the moves that were made before their first. */
+  let isLookingBack = $state(false);
 
   const search = new Search(untrack(() => kit));
   $effect(() => (unaided === undefined && !isWon ? search.start(challenge, moves) : undefined));
@@ -101,74 +105,95 @@
   });
 </script>
 
-<Screen
-  bind:this={screen}
-  task={task ?? kit.goalWords(challenge, position)}
-  isAttacking
-  isFitted={isWon}
-  heading={isWon ? won.heading : undefined}
-  board={{
-    scene: kit.sceneOf(challenge, positions),
-    onmove: isWon ? undefined : play,
-    hinted: hint?.move && kit.model.moveId(hint.move),
-    ending,
-    stars: won.stars,
-  }}
-  code={isWon && won.faulty
-    ? { plan, active: [won.faulty], faulty: [won.faulty] }
-    : { plan, active: hint?.line === undefined ? kit.linesRun(challenge, position) : [hint.line] }}
->
-  {#snippet status()}<kit.Status {position} />{/snippet}
-  <div class="stack-1" role="status" bind:this={text}>
-    {#if isWon}
-      <Note tone="good">{won.words}</Note>
-    {:else if undo !== null}
-      <Note tone="bad">
-        <b>{m.puzzle_lost()}</b>
-        {kit.lossWords(challenge, positions.slice(0, positions.length - undo + 1))}
-      </Note>
-    {:else if hint !== undefined}
-      <Note>{hint.text}</Note>
-    {:else if search.failed && askedAfter === moves}
-      <Note tone="bad">{m.puzzle_search_failed()}</Note>
-    {:else if isAtStart}
-      <p>{intro}</p>
-    {:else if undoneTo === moves && won.stars !== undefined}
-      <p>{m.puzzle_undo_counts()}</p>
-    {:else}
-      <p>{kit.turnWords(challenge, positions)}</p>
-      {#if hasRunOut && unaided === undefined}<Note>{m.puzzle_run_out()} {m.puzzle_try_hint()}</Note>
-      {:else if remark !== null}<Note>{remark}</Note>
-      {:else if hasRunOut}<Note>{m.puzzle_run_out()}</Note>{/if}
-    {/if}
-  </div>
-  {#snippet actions()}
-    {#if isWon}
-      {@render onward()}
-    {:else}
-      <button class="button" aria-disabled={isAtStart} onclick={takeBack}>
-        {m.puzzle_undo()}
-      </button>
-      {#if onleave && isAtStart}
-        <button class="button" onclick={onleave}>{m.sandbox_back()}</button>
-      {:else}
-        <button class="button" aria-disabled={isAtStart} onclick={() => attempt.undo(moves.length)}>
-          {m.puzzle_restart()}
-        </button>
-      {/if}
-      {#if unaided}
-        {@render unaided()}
+{#if isLookingBack}
+  <FilmScreen
+    {kit}
+    task={task ?? kit.goalWords(challenge, position)}
+    setup={challenge}
+    {positions}
+    intro={m.puzzle_so_far()}
+    isNarrated
+  >
+    {#snippet verdict()}<p>{intro}</p>{/snippet}
+    {#snippet onward()}<button class="button primary" onclick={() => (isLookingBack = false)}>
+        {m.puzzle_begin()}
+      </button>{/snippet}
+  </FilmScreen>
+{:else}
+  <Screen
+    bind:this={screen}
+    task={task ?? kit.goalWords(challenge, position)}
+    isAttacking
+    isFitted={isWon}
+    heading={isWon ? won.heading : undefined}
+    board={{
+      scene: kit.sceneOf(challenge, positions),
+      onmove: isWon ? undefined : play,
+      hinted: hint?.move && kit.model.moveId(hint.move),
+      ending,
+      stars: won.stars,
+    }}
+    code={isWon && won.faulty
+      ? { plan, active: [won.faulty], faulty: [won.faulty] }
+      : { plan, active: hint?.line === undefined ? kit.linesRun(challenge, position) : [hint.line] }}
+  >
+    {#snippet status()}<kit.Status {challenge} {position} />{/snippet}
+    <div class="stack-1" role="status" bind:this={text}>
+      {#if isWon}
+        <Note tone="good">{won.words}</Note>
       {:else if undo !== null}
-        <button class="button primary" onclick={() => attempt.undo(undo)}>{m.puzzle_undo_lost({ count: undo })}</button>
+        <Note tone="bad">
+          <b>{m.puzzle_lost()}</b>
+          {kit.lossWords(challenge, positions.slice(0, positions.length - undo + 1))}
+        </Note>
+      {:else if hint !== undefined}
+        <Note>{hint.text}</Note>
+      {:else if search.failed && askedAfter === moves}
+        <Note tone="bad">{m.puzzle_search_failed()}</Note>
+      {:else if isAtStart}
+        <p>{intro}</p>
+      {:else if undoneTo === moves && won.stars !== undefined}
+        <p>{m.puzzle_undo_counts()}</p>
       {:else}
-        <button class={['button', { primary: hasRunOut || attempt.spent >= LONG }]} onclick={askHint}>
-          {hint === undefined
-            ? m.puzzle_hint()
-            : asked + 1 < hints.length
-              ? m.puzzle_hint_more()
-              : m.puzzle_hint_show()}
-        </button>
+        <p>{kit.turnWords(challenge, positions)}</p>
+        {#if hasRunOut && unaided === undefined}<Note>{m.puzzle_run_out()} {m.puzzle_try_hint()}</Note>
+        {:else if remark !== null}<Note>{remark}</Note>
+        {:else if hasRunOut}<Note>{m.puzzle_run_out()}</Note>{/if}
       {/if}
-    {/if}
-  {/snippet}
-</Screen>
+    </div>
+    {#snippet actions()}
+      {#if isWon}
+        {@render onward()}
+      {:else}
+        <button class="button" aria-disabled={isAtStart} onclick={takeBack}>
+          {m.puzzle_undo()}
+        </button>
+        {#if onleave && isAtStart}
+          <button class="button" onclick={onleave}>{m.sandbox_back()}</button>
+        {:else if isAtStart && positions.length > 1}
+          <!-- The second half of a double tap on Restart would land here. -->
+          <button class="button" onclick={({ detail }) => (isLookingBack = detail < 2)}>{m.puzzle_so_far()}</button>
+        {:else}
+          <button class="button" aria-disabled={isAtStart} onclick={() => attempt.undo(moves.length)}>
+            {m.puzzle_restart()}
+          </button>
+        {/if}
+        {#if unaided}
+          {@render unaided()}
+        {:else if undo !== null}
+          <button class="button primary" onclick={() => attempt.undo(undo)}>
+            {m.puzzle_undo_lost({ count: undo })}
+          </button>
+        {:else}
+          <button class={['button', { primary: hasRunOut || attempt.spent >= LONG }]} onclick={askHint}>
+            {hint === undefined
+              ? m.puzzle_hint()
+              : asked + 1 < hints.length
+                ? m.puzzle_hint_more()
+                : m.puzzle_hint_show()}
+          </button>
+        {/if}
+      {/if}
+    {/snippet}
+  </Screen>
+{/if}

@@ -139,7 +139,7 @@
   }}
   code={{ plan: kit.planOf(setup, shown), added, active }}
 >
-  {#snippet status()}<kit.Status {position} />{/snippet}
+  {#snippet status()}<kit.Status challenge={setup} {position} />{/snippet}
   <div class="stack-1" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
     {#if guess !== undefined && (stop === undefined ? isOver : isStopped)}
       {@const { isRight, outcome } = guess}

@@ -8,7 +8,7 @@
   let { order, scene }: { order: Order; scene: Scene } = $props();
 
   const army = $derived(armyOf(order.seat));
-  const hasOfficer = $derived(scene.officers.includes(proposerOf(army)) && !scene.down?.includes(proposerOf(army)));
+  const hasOfficer = $derived(scene.near.includes(proposerOf(army)) && !scene.down?.includes(proposerOf(army)));
 </script>
 
 <p class="order" aria-hidden="true">

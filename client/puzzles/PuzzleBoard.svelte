@@ -3,21 +3,21 @@
   import { prefersReducedMotion, Tween } from 'svelte/motion';
   import type { Seat } from '../../shared/game/seats.ts';
   import Board from '../board/Board.svelte';
-  import Card from '../board/Card.svelte';
   import Charge from '../board/Charge.svelte';
   import { roadOf } from '../board/layout.ts';
   import Stamp from '../board/Stamp.svelte';
   import { m } from '../i18n/generated/messages.js';
   import type { Earned } from '../lessons/stored-progress.ts';
-  import Badge from '../parts/Badge.svelte';
   import Icon from '../parts/Icon.svelte';
   import CampLines from './CampLines.svelte';
   import { Dawn } from './dawn.svelte.ts';
   import DawnNote from './DawnNote.svelte';
   import type { Ending } from './ending.ts';
+  import Envelope from './Envelope.svelte';
+  import Inbox from './Inbox.svelte';
   import OrderLabel from './OrderLabel.svelte';
   import { leastHeight, rowsIn } from './rows.ts';
-  import type { Action, Scene, Stop } from './scene.ts';
+  import type { Action, Letter, Scene, Stop } from './scene.ts';
 
   /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
   interface Props {
@@ -43,8 +43,8 @@
   let height = $state(0);
   const least = $derived(leastHeight(scene));
   const rows = $derived(rowsIn(scene, Math.max(height, least)));
-  /** Between two generals' roads, so that no letter waits on top of it. */
-  const redAt = $derived(Math.ceil(scene.generals.length / 2) / scene.generals.length);
+  /** Between two camps' roads, so that no letter waits on top of it. */
+  const redAt = $derived(Math.ceil(scene.far.length / 2) / scene.far.length);
 
   const turn = $derived(scene.turn);
   let shown = Number.NaN;
@@ -63,7 +63,7 @@
 
   function placeOf({ from, row }: Stop): number {
     const progress = rows.progress[row] ?? 0;
-    return scene.officers.includes(from) ? progress : 1 - progress;
+    return scene.near.includes(from) ? progress : 1 - progress;
   }
 
   type Piece = Omit<Stop, 'row'> & { readonly key: string; readonly progress: number; readonly text?: string };
@@ -93,6 +93,18 @@
   }
 </script>
 
+{#snippet envelope(letter: Letter, from: Seat)}
+  <Envelope
+    {letter}
+    {from}
+    label={onmove && labelOf(letter)}
+    hinted={letter.id === hinted}
+    sent={isMoving}
+    late={(scene.reply ?? scene.delivered) !== undefined}
+    onpress={onmove && (() => press(letter.id, from))}
+  />
+{/snippet}
+
 {#snippet powers(actions: readonly Action[], seat: Seat)}
   <div class="powers">
     {#each onmove ? actions : [] as action (action.id)}
@@ -110,8 +122,9 @@
 
 <div class="puzzle" style:--valley-height="{least}px" style:--gate-inset="{rows.inset}px" bind:this={board}>
   <Board
-    far={scene.generals}
-    near={scene.officers}
+    far={scene.far}
+    near={scene.near}
+    nameOf={(seat) => scene.campOf(seat).name}
     down={scene.down ?? []}
     letters={dawn.ending ? [] : [...waiting, ...travelling]}
     redAt={dawn.ending ? 0.5 : redAt}
@@ -136,8 +149,13 @@
     {/snippet}
     {#snippet gate(seat)}
       {@const order = dawn.ending?.orders.find((one) => one.seat === seat)}
+      {@const { powers: offered = [], inbox } = scene.campOf(seat)}
       {#if order}<OrderLabel {order} {scene} />
-      {:else}{@render powers(scene.campOf(seat).powers ?? [], seat)}{/if}
+      {:else if inbox === undefined}{@render powers(offered, seat)}
+      {:else if !dawn.ending}
+        <div class:reserved={onmove}>{@render powers(offered, seat)}</div>
+        <Inbox letters={inbox} rows={scene.rows} {turn} {hinted} {envelope} />
+      {/if}
     {/snippet}
     {#snippet ground(layout)}
       {#each dawn.waves as wave (wave.hour)}<Charge battle={wave} {layout} charging={wave.charging} />{/each}
@@ -149,7 +167,7 @@
     {#snippet letter({ from, letter, straggler, power, trace, text }: Piece)}
       {#if straggler}
         <button
-          class={['straggler', { hinted: straggler.id === hinted, narrow: scene.generals.length > 3 }]}
+          class={['straggler', { hinted: straggler.id === hinted, narrow: scene.far.length > 3 }]}
           data-move={straggler.id}
           aria-label={labelOf(straggler)}
           disabled={!onmove}
@@ -160,21 +178,7 @@
       {/if}
       {#if letter}
         {#key `${letter.title} ${letter.detail}`}
-          <div
-            class={['envelope', letter.look, { sent: isMoving, late: scene.reply ?? scene.delivered }]}
-            data-from={from}
-          >
-            <Card
-              move={letter.id}
-              title={letter.title}
-              detail={letter.detail}
-              label={onmove && labelOf(letter)}
-              hinted={letter.id === hinted}
-              onpress={onmove && (() => press(letter.id, from))}
-            />
-            <Badge seat={from} />
-            {#if letter.note}<i>{letter.note}</i>{/if}
-          </div>
+          {@render envelope(letter, from)}
         {/key}
       {:else if power && onmove}
         {@render powers([power], from)}
@@ -184,8 +188,10 @@
         <b class="travelling" aria-hidden="true"><Icon name="slip" />{text}</b>
       {/if}
     {/snippet}
+    {#if dawn.ending && scene.finale}<scene.finale.Picture {...scene.finale.props} />{/if}
     <DawnNote {dawn} {stars} />
   </Board>
+  {#if scene.chart}<scene.chart.Picture {...scene.chart.props} />{/if}
 </div>
 
 <style>
@@ -197,11 +203,15 @@
     --on-bright: #241d14;
     --s-1: 2px;
     --t-charge: calc(1.35 * var(--t-mark));
+    display: grid;
+    grid-template: minmax(min-content, 1fr) auto / minmax(0, 1fr);
     min-width: 0;
+  }
+  .reserved {
+    height: 2rem;
   }
   .camp,
   .powers,
-  .envelope,
   .trace,
   .travelling {
     font-size: var(--size);
@@ -223,53 +233,6 @@
     paint-order: stroke;
     text-anchor: middle;
   }
-  /* The gradients draw the flap. */
-  .envelope {
-    --flap: #e3d6b8;
-    --slip:
-      linear-gradient(to top right, transparent 49%, var(--flap) 51%) 0 0 / 50% 45% no-repeat,
-      linear-gradient(to top left, transparent 49%, var(--flap) 51%) 100% 0 / 50% 45% no-repeat var(--bright);
-    --ink: var(--on-bright);
-    --lift-1: 0 0 14px 2px rgb(244 207 124 / 0.28);
-    --text-1: var(--size);
-    --text-2: calc(1.1 * var(--size));
-    --s-1: 0px;
-    position: relative;
-    display: grid;
-    width: 5.5em;
-    white-space: nowrap;
-  }
-  .ask {
-    --flap: #c9d6ea;
-  }
-  .lost {
-    --slip: var(--valley-deep);
-    --ink: var(--red-on-valley);
-    --edge: var(--red-on-valley);
-    --lift-1: none;
-  }
-  .lost :global(b) {
-    text-decoration: line-through;
-  }
-  .envelope :global(small) {
-    font-weight: 700;
-  }
-  .envelope > :global(.badge) {
-    position: absolute;
-    top: -0.6em;
-    left: -0.25em;
-    width: 1.45em;
-    height: 1.45em;
-    filter: drop-shadow(0 0 1px var(--bright));
-    pointer-events: none;
-  }
-  i {
-    position: absolute;
-    top: 105%;
-    left: 0;
-    color: var(--on-valley);
-    font: var(--slanted) var(--text-2) var(--font-display);
-  }
   /* It stands beside the newer letter, which moves over. Five generals leave no room, so there it covers a corner. */
   .straggler {
     position: absolute;
@@ -289,7 +252,7 @@
     place-content: center;
     translate: 0 -50%;
   }
-  .straggler:not(.narrow) + .envelope {
+  .straggler:not(.narrow) + :global(.envelope) {
     left: -0.7em;
   }
   .straggler:enabled {
@@ -304,16 +267,10 @@
   .narrow span {
     display: none;
   }
-  .sent {
-    animation: sent 280ms var(--ease) backwards;
-  }
-  .sent.late {
-    animation: sent 400ms 200ms var(--ease) backwards;
-  }
-  @keyframes sent {
-    from {
-      transform: translate(var(--from-x), var(--from-y)) scale(0);
-    }
+  /* It passes over the letters that wait at the gates. */
+  .puzzle :global(.letter:has(.travelling)) {
+    z-index: 1;
+    pointer-events: none;
   }
   .travelling,
   .trace {
@@ -367,12 +324,12 @@
     inset: -0.4rem 0;
   }
   .straggler.hinted,
-  :is(.envelope, .powers) :global(.hinted) {
+  .powers .hinted {
     box-shadow: 0 0 0 6px var(--violation);
   }
   @media (forced-colors: active) {
     .chosen,
-    :is(.envelope, .powers) :global(.hinted) {
+    .powers .hinted {
       border: 4px double;
     }
   }

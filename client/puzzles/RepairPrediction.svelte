@@ -20,7 +20,7 @@
   board={{ scene: kit.sceneOf(challenge, shown), hinted: move }}
   code={{ plan: kit.planOf(challenge, shown), added, active: added }}
 >
-  {#snippet status()}<kit.Status position={shown.at(-1) ?? kit.model.opening(challenge)} />{/snippet}
+  {#snippet status()}<kit.Status {challenge} position={shown.at(-1) ?? kit.model.opening(challenge)} />{/snippet}
   <p id="{uid}-question">{question}</p>
   {#snippet actions()}
     <div role="group" aria-labelledby="{uid}-question">

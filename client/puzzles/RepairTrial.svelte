@@ -58,7 +58,8 @@
     {kit}
     task={kit.goalWords(challenge)}
     setup={challenge}
-    positions={kit.model.positionsOf(challenge, search.win)}
+    positions={new Attempt(kit, challenge, search.win).positions}
+    from={kit.model.prologue?.(challenge).length ?? 0}
     {added}
     intro={m.puzzle_new_attack()}
     verdict={failure}

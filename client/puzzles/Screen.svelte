@@ -50,6 +50,7 @@
   /** The charge in words, for a screen reader. */
   const dawnWords = $derived.by(() => {
     if (board?.ending === undefined) return '';
+    if (board.ending.orders.length === 0) return board.ending.words;
     const orders = board.ending.orders.map(({ seat, words }) => m.puzzle_dawn_order({ army: cast.army(seat), words }));
     return m.puzzle_dawn({ orders: listed(orders), outcome: board.ending.words });
   });

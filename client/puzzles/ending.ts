@@ -15,7 +15,7 @@ export interface Ending extends Battle {
   readonly reason: string | null;
 }
 
-/** Undefined without a record, and until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
+/** Undefined until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
 export function endingOf<T extends Types>(
   protocols: readonly Playable[],
   kit: Kit<T>,
@@ -23,7 +23,8 @@ export function endingOf<T extends Types>(
   positions: readonly T['position'][],
 ): Ending | undefined {
   const record = kit.model.recordOf?.(challenge, positions, 'puzzle');
-  if (record === undefined) return undefined;
+  if (record === undefined)
+    return kit.outcomeOf && { ...kit.outcomeOf(challenge, positions), orders: [], reason: null };
   const { full } = protocolIn(protocols, record.header);
   full.prefetch();
   const protocol = full.value;

@@ -46,7 +46,7 @@ export interface Kit<T extends Types = Types> {
   /** Describes the last position of a game. */
   readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => Scene;
   /** A few words beside the heading on how things stand. */
-  readonly Status: Component<{ position: T['position'] }>;
+  readonly Status: Component<{ challenge: T['challenge']; position: T['position'] }>;
 
   /** A plan may leave a line out until one of the game's `positions` has run it. */
   readonly planOf: (challenge: T['challenge'], positions?: readonly T['position'][]) => readonly PlanSection[];
@@ -89,6 +89,11 @@ export interface Kit<T extends Types = Types> {
   readonly remark?: (challenge: T['challenge'], position: T['position'], unaided: boolean) => string | null;
   /** Whether the goal is to stop the armies from deciding, where by default it is to split them. */
   readonly isAboutProgress?: (challenge: T['challenge']) => boolean;
+  /** How a game ends, if the model has no record to tell it from. */
+  readonly outcomeOf?: (
+    challenge: T['challenge'],
+    positions: readonly T['position'][],
+  ) => { won: boolean; words: string };
   /** One sentence on who ordered the armies to attack, where the board doesn't show it. */
   readonly ordersWords?: (record: SessionRecord) => string | null;
   /** Whether the plan has its own idea of what is chosen, so that the referee's would contradict the board. */

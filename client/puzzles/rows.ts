@@ -2,7 +2,7 @@
 import { fanOf, ridgeOf } from '../board/layout.ts';
 import type { Scene } from './scene.ts';
 
-type Rows = Pick<Scene, 'rows' | 'targets' | 'officers'>;
+type Rows = Pick<Scene, 'rows' | 'targets' | 'near'>;
 
 const ROW = 46;
 /** The height of a camp's powers, and of the part of each hill that a letter may not cover. */
@@ -10,16 +10,17 @@ const POWERS = 35;
 const FAR_HILL = 17;
 const NEAR_HILL = 33;
 
-export function leastHeight({ rows, targets }: Rows): number {
+export function leastHeight({ rows, targets, near }: Rows): number {
+  if (near.length === 0) return POWERS + rows * ROW;
   return (targets === undefined ? FAR_HILL : POWERS) + rows * ROW + (targets === 'all' ? POWERS : NEAR_HILL);
 }
 
-/** `inset`: how far the powers stand into the valley. `progress`: a row's place on a road from an officer. */
-export function rowsIn({ rows, targets, officers }: Rows, height: number): { inset: number; progress: number[] } {
+/** `inset`: how far the powers stand into the valley. `progress`: a row's place on a road from the near edge. */
+export function rowsIn({ rows, targets, near }: Rows, height: number): { inset: number; progress: number[] } {
   const ridge = ridgeOf({ height });
   const road = height - 2 * ridge;
   const spareAbove = (y: number, taken: number): number => Math.max(0, y - taken - (rows - 0.5) * ROW);
-  const inLanes = height - ridge - fanOf({ near: officers, height }) * road;
+  const inLanes = height - ridge - fanOf({ near, height }) * road;
   const last = targets === 'all' ? Math.min(inLanes, height - POWERS - ROW / 2) : inLanes;
   const inset = Math.min(ridge - 8, spareAbove(last, POWERS));
   const top = targets === undefined ? ridge - 6 : inset + POWERS;

@@ -1,4 +1,5 @@
 /** A position with nothing hidden, as plain data for `PuzzleBoard`. Each protocol describes its own positions. */
+import type { Component } from 'svelte';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { IconName } from '../parts/drawings.ts';
 import type { Face } from '../words/protocol-words.ts';
@@ -18,10 +19,12 @@ export interface Line {
   readonly badges?: readonly Seat[];
   readonly entry?: string;
   /** A `note` is printed, whereas other entries are handwritten. */
-  readonly look?: 'note' | 'chosen' | 'struck' | 'chosen struck' | 'alarm' | 'known' | undefined;
+  readonly look?: 'note' | 'chosen' | 'struck' | 'chosen struck' | 'alarm' | 'known' | 'strong' | undefined;
 }
 
 export interface Camp {
+  /** Replaces the seat's usual name. */
+  readonly name?: string;
   readonly lines: readonly Line[];
   /** The most lines that it will need. Room is kept for them, so that a letter never moves away from a finger. */
   readonly room: number;
@@ -30,6 +33,8 @@ export interface Camp {
   /** Takes the place of the lines. */
   readonly start?: Action | undefined;
   readonly powers?: readonly Action[];
+  /** Letters that wait at the gate, in a game that has too many for the roads. */
+  readonly inbox?: readonly Posted[];
 }
 
 export interface Road {
@@ -37,14 +42,30 @@ export interface Road {
   readonly to: Seat;
 }
 
-interface Letter extends Action {
+export interface Letter extends Action {
   /** `ask` and `tell` are the two phases. */
   readonly look: 'ask' | 'tell' | 'lost';
   /** Written below it. */
   readonly note?: string | undefined;
 }
 
-/** A place on a road. Rows count from the generals' side, and each holds one thing for each general. */
+export interface Posted extends Letter {
+  readonly from: Seat;
+  /** Delivering it would change nothing. */
+  readonly isIdle: boolean;
+}
+
+/** Something that only the protocol knows how to draw. */
+interface Drawing {
+  readonly Picture: Component<object>;
+  readonly props: object;
+}
+
+export function drawing<Props extends object>(Picture: Component<Props>, props: Props): Drawing {
+  return { Picture: Picture as Component<object>, props };
+}
+
+/** A place on a road. Rows count from the far edge, and each holds one thing for each camp there. */
 export interface Stop extends Road {
   readonly row: number;
   readonly letter?: Letter | undefined;
@@ -58,14 +79,15 @@ export interface Stop extends Road {
 export interface Scene {
   /** The number of moves so far. Letters travel only when it has just gone up by one. */
   readonly turn: number;
-  readonly generals: readonly Seat[];
-  readonly officers: readonly Seat[];
+  /** The camps along each edge of the valley. Peers all stand on the far edge. */
+  readonly far: readonly Seat[];
+  readonly near: readonly Seat[];
   readonly campOf: (seat: Seat) => Camp;
   readonly down?: readonly Seat[];
   /** The camp in which the last move happened. */
   readonly active?: Seat | undefined;
   /** The camps that need room for powers at some time in this game. */
-  readonly targets?: 'generals' | 'all' | undefined;
+  readonly targets?: 'far' | 'all' | undefined;
   readonly rows: number;
   readonly stops: readonly Stop[];
   /** The roads that the last move used. */
@@ -75,4 +97,8 @@ export interface Scene {
   readonly reply?: (Road & { readonly text: string }) | undefined;
   /** Names the red camp. */
   readonly red?: string;
+  /** Stands below the valley. */
+  readonly chart?: Drawing;
+  /** Lies over the valley at dawn. */
+  readonly finale?: Drawing;
 }

@@ -1,5 +1,6 @@
 <script lang="ts" module>
   import { m } from '../i18n/generated/messages.js';
+  import { Attempt } from '../puzzles/attempt.svelte.ts';
   import FilmScreen from '../puzzles/FilmScreen.svelte';
   import Note from '../puzzles/Note.svelte';
   import { puzzleTitle } from '../words/by-id.ts';
@@ -68,7 +69,7 @@
           task={kit.taskWords(id)}
           heading={m.quiz_solution_by({ name: shown.name ?? m.room_nameless() })}
           setup={puzzle}
-          positions={kit.model.positionsOf(puzzle, kit.model.movesNamed(puzzle, moves.split(' ')))}
+          positions={Attempt.after(kit, puzzle, moves.split(' ')).positions}
         >
           {#snippet verdict()}<Note tone="good">{kit.puzzleWords(id).why}</Note>{/snippet}
           {#snippet onward()}{/snippet}

@@ -28,6 +28,15 @@ function rewriter(rules: readonly Rule[], edge = ''): Rewrite {
 /** A protocol's own terms. They come before the common rules, which are written for Paxos. */
 const OWN_TERMS: Readonly<Record<string, Readonly<Record<Language, readonly Rule[]>>>> = {
   paxos: { en: [], zh: [] },
+  raft: {
+    en: [
+      ['generals|armies', 'servers'],
+      ['an army', 'a server'],
+      ['(?<!in )general|(?<!red )army|camp', 'server'],
+      ['a majority (?:hold|of the)|majorit(?:y|ies)|times?|numbers?'],
+    ],
+    zh: [['位将军|支军队', '台服务器'], ['将军们?|军队', '服务器'], ['\\bcommit\\b|时间']],
+  },
   'two-phase-commit': {
     en: [
       ['generals', 'participants'],
@@ -43,7 +52,11 @@ const OWN_TERMS: Readonly<Record<string, Readonly<Record<Language, readonly Rule
 
 /** The protocol whose terms a message uses, by its key. */
 export const protocolOfMessage = (key: string): string =>
-  /^(tpc_|rule_T\d|remark_T\d|want_(generals|notebook_state)$)/.test(key) ? 'two-phase-commit' : 'paxos';
+  /^(tpc_|rule_T\d|remark_T\d|want_(generals|notebook_state)$)/.test(key)
+    ? 'two-phase-commit'
+    : key.startsWith('raft_')
+      ? 'raft'
+      : 'paxos';
 
 const REWRITE = new Map(
   Object.entries(OWN_TERMS).map(([protocol, own]): [string, Record<Language, Rewrite>] => {

@@ -24,7 +24,7 @@ export interface Challenge {
   readonly keepsRequests?: boolean;
   /** The goal is not to part the armies, but to leave an order uncommitted although every letter has arrived. */
   readonly isAboutProgress?: boolean;
-  /** The puzzle that this game belongs to, and the repair that is being tried. The workshop has neither. */
+  /** The puzzle that this game belongs to, and any wrong repair that is being tried. The workshop has neither. */
   readonly puzzle?: string;
   readonly repair?: string;
 }

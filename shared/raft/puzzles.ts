@@ -21,7 +21,8 @@ const WRONG_REPAIRS = {
   stale_by_log: { stale: 'by-log' },
   exact_length: { check: 'exact' },
   not_later: { check: 'not-later' },
-  not_empty: { whom: 'not-empty' },
+  // With `write` as it is, the shortest break would use a later puzzle's flaw.
+  not_empty: { whom: 'not-empty', write: 'conflict' },
   covers_route: { whom: 'marched' },
   last_term: { whom: 'last-term' },
   term_or_length: { whom: 'either' },
@@ -40,7 +41,7 @@ const WRONG_REPAIRS = {
   long_enough: { follow: 'length' },
   current_leader: {},
 } as const satisfies Record<string, Partial<Plan>>;
-export type WrongRepair = keyof typeof WRONG_REPAIRS;
+type WrongRepair = keyof typeof WRONG_REPAIRS;
 
 /** Some wrong repairs take a longer game, or another goal, to show how they fail. */
 const WIDER: Readonly<Partial<Record<WrongRepair, Partial<Challenge>>>> = {
@@ -164,7 +165,6 @@ const EXTRAS = {
 const DRAFTS = { ...LADDER, ...EXTRAS };
 export type PuzzleId = keyof typeof DRAFTS;
 export const RUNGS = Object.keys(LADDER) as readonly PuzzleId[];
-const RIGHT = 'right';
 
 /** The plan once a puzzle is repaired. Of two flaws in one line, the earlier hides the later. */
 function planAfter(id: PuzzleId): Plan {
@@ -172,6 +172,7 @@ function planAfter(id: PuzzleId): Plan {
   return later.reduceRight<Plan>((plan, rung) => ({ ...plan, ...DRAFTS[rung].flaw }), RAFT);
 }
 
+/** The right repair is named after its puzzle. */
 function puzzle(id: PuzzleId): Challenge & { readonly flaw: Flaw } {
   const { flaw, start, wrong, ...limits }: Draft = DRAFTS[id];
   const plan = { ...planAfter(id), ...flaw };
@@ -181,12 +182,12 @@ function puzzle(id: PuzzleId): Challenge & { readonly flaw: Flaw } {
     puzzle: id,
     plan,
     start: game.movesNamed({ plan, start: [], terms: Infinity }, start.split(' ')),
-    flaw: { line, repairs: [RIGHT, ...wrong], right: RIGHT },
+    flaw: { line, repairs: [id, ...wrong], right: id },
   };
 }
 
 function repaired(challenge: Challenge, repair: string): Challenge {
-  if (repair === RIGHT) return { ...challenge, plan: planAfter(challenge.puzzle as PuzzleId) };
+  if (repair === challenge.puzzle) return { ...challenge, plan: planAfter(repair as PuzzleId) };
   const wrong = repair as WrongRepair;
   return { ...challenge, ...WIDER[wrong], repair, plan: { ...challenge.plan, ...WRONG_REPAIRS[wrong] } };
 }

@@ -66,8 +66,8 @@ describe('a page that is opened again', () => {
 describe('who knows', () => {
   /** Every way to play on, as the seats that know after each move. */
   function plays(delivered: Delivered): readonly (readonly string[])[] {
-    const { generals, officers, campOf, stops } = sceneOf(delivered);
-    const knowing = [...officers, ...generals].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
+    const { far, near, campOf, stops } = sceneOf(delivered);
+    const knowing = [...near, ...far].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
     const rests = stops.flatMap(({ letter }) => (letter ? plays(deliver(delivered, Number(letter.id))) : []));
     return rests.length === 0 ? [[knowing]] : rests.map((rest) => [knowing, ...rest]);
   }

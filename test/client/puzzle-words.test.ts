@@ -103,8 +103,8 @@ describe('the rules of two-phase commit', () => {
     (repair) => {
       const challenge = repair === null ? first : game.repaired(first, repair);
       const offeredIn = (position): readonly string[] => {
-        const { generals, officers, campOf, stops } = sceneOf(challenge, [position]);
-        const powers = [...officers, ...generals].flatMap((seat) => campOf(seat).powers ?? []);
+        const { far, near, campOf, stops } = sceneOf(challenge, [position]);
+        const powers = [...near, ...far].flatMap((seat) => campOf(seat).powers ?? []);
         return [...powers, ...stops.flatMap(({ letter, power }) => [letter, power])].flatMap((one) => one?.id ?? []);
       };
       const opening = game.opening(challenge);

@@ -118,9 +118,9 @@ test('under any design, every move is told and every legal move is on the board'
         /undefined|null|NaN|(eneral|fficer) 0/,
       );
       if (ids.includes('number')) expect(ids, `seed ${seed}`).toContain(linesRun(attack.plan, position.last).at(-1));
-      const { generals, officers, campOf, stops } = sceneOf(attack, game);
+      const { far, near, campOf, stops } = sceneOf(attack, game);
       const offered = [
-        ...[...generals, ...officers].map(campOf).flatMap(({ start, powers = [] }) => [start, ...powers]),
+        ...[...far, ...near].map(campOf).flatMap(({ start, powers = [] }) => [start, ...powers]),
         ...stops.flatMap(({ letter, straggler, power }) => [letter, straggler, letter ? undefined : power]),
       ].map((action) => action?.id);
       expect(offered, `seed ${seed}`).toEqual(expect.arrayContaining(legalMoves(attack, position).map(moveId)));

@@ -6,6 +6,9 @@ import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
 import { SENTENCES } from '../../shared/paxos/play/hint.ts';
 import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts';
+import { CHOICES as RAFT_CHOICES } from '../../shared/raft/design.ts';
+import { outline as raft } from '../../shared/raft/outline.ts';
+import { puzzles as raftPuzzles } from '../../shared/raft/puzzles.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { tableOf } from '../../shared/room/settings.ts';
 import { RULES as COMMIT_RULES } from '../../shared/two-phase-commit/outline.ts';
@@ -313,6 +316,17 @@ const FAMILIES: readonly string[] = [
   ...PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ puzzles = [] }) => puzzles)
     .map((id) => `puzzle_${underscored(id)}_title`),
+  ...raft.puzzles.flatMap((id) => [
+    ...['task', 'brief', 'hint', 'why', 'question', 'earned', 'takeaway'].map(
+      (part) => `raft_puzzle_${underscored(id)}_${part}`,
+    ),
+    ...raftPuzzles
+      .puzzle(id)
+      .flaw.repairs.flatMap((fix) => (fix === id ? [] : [`raft_fix_${fix}`, `raft_fix_${fix}_verdict`])),
+  ]),
+  ...Object.entries({ ...RAFT_CHOICES, clear: ['new-term', 'any-letter'], count: ['this-term', 'any-term'] }).flatMap(
+    ([line, choices]) => choices.map((choice) => `raft_rule_${line}_${underscored(choice)}`),
+  ),
   ...STEP_KINDS.map((kind) => `plan_${underscored(kind)}`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
   ...Object.keys(REFUSALS).map((code) => `refusal_${underscored(code)}`),

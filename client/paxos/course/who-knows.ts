@@ -55,8 +55,8 @@ export function sceneOf(delivered: Delivered): Scene {
   }));
   return {
     turn: arrived.length,
-    generals: GENERALS.map(acceptorOf),
-    officers: ['P1', 'P2'],
+    far: GENERALS.map(acceptorOf),
+    near: ['P1', 'P2'],
     campOf: (seat) => campOf(delivered, seat),
     active: road?.to,
     rows: 2,

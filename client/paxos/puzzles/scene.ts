@@ -31,11 +31,11 @@ export function sceneOf(setup: Setup, positions: readonly Position[]): Scene {
   const stop = move?.officer && move.general ? stopOf(game, move.officer, move.general) : undefined;
   return {
     turn: positions.length - 1,
-    generals: armiesOf(generals).map(acceptorOf),
-    officers: armiesOf(officers).map(proposerOf),
+    far: armiesOf(generals).map(acceptorOf),
+    near: armiesOf(officers).map(proposerOf),
     campOf: (seat) => (isAcceptor(seat) ? generalCamp : officerCamp)(game, armyOf(seat)),
     active: move?.general === undefined ? undefined : acceptorOf(move.general),
-    targets: cut + timeout + restart > 0 ? 'all' : raid > 0 ? 'generals' : undefined,
+    targets: cut + timeout + restart > 0 ? 'all' : raid > 0 ? 'far' : undefined,
     rows: officers,
     stops: armiesOf(officers).flatMap((officer) => armiesOf(generals).map((general) => stopOf(game, officer, general))),
     used: stop ? [stop] : [],

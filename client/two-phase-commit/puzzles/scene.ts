@@ -56,8 +56,8 @@ export function sceneOf(challenge: Challenge, positions: readonly Position[]): S
   const delivered = isVote ? voteFrom(move.camp) : move?.kind === 'deliver' ? letterTo(move.camp) : undefined;
   return {
     turn: positions.length - 1,
-    generals: generalsIn(position).map(seatAt),
-    officers: [seatAt(0)],
+    far: generalsIn(position).map(seatAt),
+    near: [seatAt(0)],
     campOf: (seat) => campOf(isAcceptor(seat) ? armyOf(seat) : 0),
     down: position.camps.flatMap(({ isDown }, camp) => (isDown ? [seatAt(camp)] : [])),
     active: move === null ? undefined : (delivered?.to ?? seatAt(move.camp)),

@@ -1,0 +1,22 @@
+import { expect, test } from './fixtures.ts';
+
+test.use({ locale: 'en-US', viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
+
+test('Figure 8 is broken without scrolling, repaired, and set beside the paper’s', async ({ page }) => {
+  const press = (name) => page.getByRole('button', { name, exact: true }).click();
+  await page.goto('/puzzles/figure-8');
+  for (const name of ['How we got here', 'Skip to the result', 'Attack this plan']) await press(name);
+  for (const id of ['vAB3', 'aAB3-1', 'tC', 'vCB4', 'aCB4-1']) {
+    for (const part of await page.locator('[data-move], table').all())
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    await page.locator(`[data-move=${id}]`).click();
+  }
+  await expect(page.getByText('The armies part at step 1').first()).toBeVisible();
+  await press('Repair the plan');
+  await page.locator('[data-choice=figure-8]').click();
+  await press('No');
+  await expect(page.getByText('You predicted it!')).toBeVisible();
+  await press('Continue');
+  await press('(d)');
+  await expect(page.getByRole('row', { name: /^S1/ })).toContainText('term 3');
+});
