@@ -9,7 +9,7 @@ import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts'
 import { CHOICES as RAFT_CHOICES } from '../../shared/raft/design.ts';
 import { outline as raft } from '../../shared/raft/outline.ts';
 import { puzzles as raftPuzzles } from '../../shared/raft/puzzles.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/registry.ts';
 import { tableOf } from '../../shared/room/settings.ts';
 import { RULES as COMMIT_RULES } from '../../shared/two-phase-commit/outline.ts';
 import type { OwnRefusal } from '../../client/net/response.ts';
@@ -313,7 +313,7 @@ const FAMILIES: readonly string[] = [
   ...PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ syllabus }) => syllabus?.concepts ?? [])
     .map((concept) => `concept_${concept}`),
-  ...PROTOCOLS.map(({ outline }) => outline)
+  ...ALL_PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ puzzles = [] }) => puzzles)
     .map((id) => `puzzle_${underscored(id)}_title`),
   ...raft.puzzles.flatMap((id) => [

@@ -7,7 +7,7 @@ import { OFFERED } from '../../../client/registry.ts';
 export * from '@testing-library/svelte';
 export { OFFERED };
 
-await Promise.all(OFFERED.flatMap(({ table, full }) => [table.load(), full.load()]));
+await Promise.all(OFFERED.flatMap(({ table, full }) => [table?.load(), full.load()]));
 
 export const [paxos, twoPhaseCommit, march] = OFFERED.map(({ full }) => full.value);
 
