@@ -60,7 +60,7 @@ export interface StudentOfClass {
 export interface SittingView extends Sitting {
   /** When its first step was taken, in milliseconds since 1970. */
   readonly began: number | null;
-  /** Somebody was marked in it. */
+  /** It was more than prepared: it was taught to its end, or somebody was marked in it. */
   readonly held: boolean;
   /** For a section's current sitting: its students on the roster, and those from the roster who are sitting in. */
   readonly expected?: number;

@@ -41,7 +41,7 @@ describe('titles, totals and row numbers', () => {
     [
       'details of the course',
       'Name:,Dr Wu / Students, / Name,Group / Ida Moss,a / Raj Rao,b',
-      NAMES,
+      'Ida Moss §a; Raj Rao §b',
       '1 no-student; 2 no-student',
     ],
     [

@@ -38,7 +38,7 @@
 <div class="card stack-2 pad-4 breaks">
   <p id={uid}>
     <b>{m.sitting_next()}</b>
-    {#if current?.held}{m.sitting_next_words({ sitting: sittingWords(current) })}{/if}
+    {#if current?.began}{m.sitting_next_words({ sitting: sittingWords(current) })}{/if}
   </p>
   <div class="line-2">
     <SittingFields {view} sitting={next} onchange={(sitting) => (chosen = sitting)} />
@@ -46,7 +46,7 @@
       {m.term_next()}
     </SureButton>
   </div>
-  {#if current?.held && model.may('co-instructor')}
+  {#if current?.began && model.may('co-instructor')}
     <details>
       <summary class="small">{m.sitting_wrong()}</summary>
       <p class="line-2">

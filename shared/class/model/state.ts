@@ -66,7 +66,7 @@ export interface ClassState {
   readonly meeting: number;
   /** Every sitting up to the current one. Missing while each meeting has been held once, for the whole class. */
   readonly sittings?: readonly Sitting[];
-  /** In a class with `sittings`, the plan with which each meeting was last left, for the sections still to come. */
+  /** In a class with `sittings`, the plan with which each recent meeting was last left, for the sections still to come. */
   readonly plans?: ReadonlyMap<number, Plan['steps']>;
   readonly term: Term;
   /** Everyone who has come to the current meeting, in order of arrival. */

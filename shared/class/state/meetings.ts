@@ -10,6 +10,9 @@ import { NO_WARM_UP, type ClassState } from '../model/state.ts';
 import { everyStudent } from './students.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
 
+/** A section may be this many meetings behind. A plan that is kept also keeps its pictures from being deleted. */
+const KEPT_PLANS = 8;
+
 export function isGradedByTicket({ term: { ticketsFrom } }: ClassState, meeting: number): boolean {
   return ticketsFrom !== null && meeting >= ticketsFrom;
 }
@@ -45,7 +48,7 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
         meeting: event.meeting + 1,
         ...(event.next && {
           sittings: [...sittingsIn(state), event.next],
-          plans: plansIn(state),
+          plans: new Map([...plansIn(state)].slice(-KEPT_PLANS)),
         }),
         term: {
           ...term,

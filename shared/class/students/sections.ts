@@ -41,6 +41,9 @@ function firstSections(register: Register): ReadonlyMap<string, string> {
   });
 }
 
+/** Puts Lab 2 before Lab 10. */
+const sortKey = (name: Section): string => name.toLowerCase().replaceAll(/\d+/g, (digits) => digits.padStart(9, '0'));
+
 const SECTIONS = memo<readonly Section[]>();
 
 /** The sections that have students, are on the roster or were added by hand, sorted by name. */
@@ -50,7 +53,7 @@ export function sectionsIn(state: Edited, register: Register): readonly Section[
       .flatMap(({ id, listed }) => [sectionOf(state, register, id), listed && listedSection(state, register, id)])
       .filter((section) => section !== null);
     const all = new Set([...used, ...(state.sections?.added ?? [])]);
-    return [...all].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    return [...all].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   });
 }
 

@@ -171,7 +171,7 @@ function playedGames(state: ClassState, names: ClassNames): DeskView['played'] {
 }
 
 function sittingViews(state: ClassState, names: ClassNames): readonly SittingView[] {
-  const { term, portfolio, meeting, students } = state;
+  const { term, plan, portfolio, meeting, students } = state;
   const current = sittingOf(state);
   const expected = recordsIn(names.register).filter(
     ({ id, listed, pseudonyms }) =>
@@ -181,12 +181,12 @@ function sittingViews(state: ClassState, names: ClassNames): readonly SittingVie
     ...term.ended.map(({ began, marks }, i) => ({
       ...sittingOf(state, i + 1),
       began,
-      held: Object.keys(marks).length > 0,
+      held: began !== null || Object.keys(marks).length > 0,
     })),
     {
       ...current,
       began: term.began,
-      held: workIn(portfolio, { meeting }).size > 0,
+      held: plan.steps[plan.at]?.kind === 'end' || workIn(portfolio, { meeting }).size > 0,
       ...(current.section !== null && { expected }),
     },
   ];

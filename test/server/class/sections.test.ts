@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { gradeFile } from '../../../client/dashboard/gradebook/grade-files.ts';
 import { suggestedSitting } from '../../../client/dashboard/sections/sections.ts';
+import { parseRoster } from '../../../client/dashboard/roster.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../support/term-class.ts';
@@ -56,6 +57,27 @@ test('a student in several sections is in the first, and a name that only looks 
     'add',
   );
   expect((await sectionsOf()).slice(4)).toEqual(['B', 'A', 'Tue, 10:00', 'A and Lab 1', '__proto__']);
+});
+
+test('Moodle’s groups are sections', async () => {
+  const file =
+    'First name,Last name,Email address,Groups\nCy,Ng,cy@x.edu,Lab 10\nDi,Wu,di@x.edu,Lab 2\nEd,Li,ed@x.edu,';
+  await term.upload(parseRoster(file).students, 'add');
+  expect((await term.desk()).sections).toEqual(['A', 'B', 'Lab 2', 'Lab 10']);
+});
+
+test('a later section gets the meeting’s protocol and warm-up, and the plan that was prepared meanwhile is kept', async () => {
+  await plan({ kind: 'warm-up' });
+  await meet(1, 'A', {});
+  const first = await term.desk();
+  await term.hold(2, 'A');
+  await term.teach({ type: 'set-steps', protocol: 'two-phase-commit', steps: [{ kind: 'arrive', minutes: 7 }] });
+  const second = await term.desk();
+  const taught = ({ settings, warmUp, agenda }) => [settings.room.protocol, warmUp.puzzle, agenda.steps];
+  await term.hold(1, 'B');
+  expect(taught(await term.desk())).toEqual(taught(first));
+  await term.hold(2, 'A');
+  expect(taught(await term.desk())).toEqual(taught(second));
 });
 
 test('moves and new names outlast an upload, and a student who is moved back follows the roster again', async () => {
