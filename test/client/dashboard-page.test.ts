@@ -48,7 +48,7 @@ test('the address that was chosen counts, as long as there is one like it', () =
 });
 
 test('the address to type and the QR code lead to the same place', () => {
-  render(Arrive, { view: deskView(), access: () => undefined });
+  render(Arrive, { model: { may: () => true }, view: deskView(), access: () => undefined });
   const link = joinLink(location.host, 'K7Q4MX');
   expect(link).toMatch(/\/class\/K7Q4MX$/);
   expect(screen.getByRole('img', { name: `QR code: ${link}` })).toBeTruthy();

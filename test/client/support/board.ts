@@ -105,6 +105,6 @@ export function fakeClass(rooms: readonly DeskRoom[], rest: Partial<DeskView> = 
   const view = deskView({ rooms: rooms.map(({ code }) => code), ...rest });
   const teach = vi.fn(() => Promise.resolve(null));
   const request = vi.fn(() => Promise.resolve({ ok: true }));
-  const model = { view, rooms: new Map(rooms.map((room) => [room.code, room.model])), teach, request };
+  const model = { may: () => true, view, rooms: new Map(rooms.map((room) => [room.code, room.model])), teach, request };
   return { model: model as unknown as ClassModel, view, teach, request };
 }
