@@ -98,6 +98,7 @@ function keeper(...rooms: readonly RoomView[]): ClassModel {
   return {
     view: desk(),
     status: { state: 'online' },
+    may: () => true,
     request: request as ClassModel['request'],
     teach: (command) => {
       taught.push(command);
