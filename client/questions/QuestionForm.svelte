@@ -35,13 +35,13 @@
   let isLeft = $state(untrack(() => question.text !== ''));
   const isChecked = $derived(checked || isLeft);
 
-  const { text, options, answer, explanation = '' } = $derived(question);
+  const { text, options, answer, explanation = '', rich } = $derived(question);
   const asked = $derived(keyedOwn(protocolIn(protocols, of).outline, question));
   const faults = $derived(faultsOf(question));
   const answerFault = $derived(isChecked ? faults.answer : null);
 
   function setConcept(id: string): void {
-    const { concept: _replaced, ...rest } = question;
+    const rest = { text, options, answer, ...(explanation !== '' && { explanation }), ...(rich && { rich }) };
     const concept = conceptsOf(protocolIn(protocols, of).outline).find((one) => one === id);
     onchange(concept === undefined ? rest : { ...rest, concept });
   }
@@ -64,7 +64,7 @@
 
 <div class="form" bind:this={form} {onfocusout}>
   <div class="stack-3">
-    <RichFields rich={question.rich} onrich={() => onchange({ ...question, rich: true })}>
+    <RichFields {rich} onrich={() => onchange({ ...question, rich: true })}>
       <LimitedField
         label={m.own_question_text()}
         value={text}

@@ -22,6 +22,7 @@
 
   const upload = uploadHere();
   let fields = $state<HTMLElement>();
+  /** The last one that was clicked or typed in. Focus won't do, because Tab passes through the others on its way. */
   let lastField: Field | null = null;
   let isSending = $state(false);
   let fault = $state<string | null>(null);
@@ -90,7 +91,8 @@
     class="stack-3"
     role="presentation"
     bind:this={fields}
-    onfocusin={noteField}
+    oninput={noteField}
+    onpointerdown={noteField}
     onpaste={(event) => take(event, event.clipboardData)}
     ondrop={(event) => take(event, event.dataTransfer)}
     ondragover={(event) => {

@@ -46,13 +46,18 @@
           most={SLIDE_LIMITS.text}
           placeholder={m.slides_example()}
           value={text}
-          oninput={(typed) => onchange(spliced(at, 1, typed))}
+          oninput={(typed: string) => onchange(spliced(at, 1, typed))}
         />
       </RichFields>
       <div class="stack-1">
         <span class="muted small">{m.slides_preview()}</span>
         <div inert>
-          <OwnSlide preview {rich} text={text.slice(0, SLIDE_LIMITS.text)} onfit={(fits) => (readable[at] = fits)} />
+          <OwnSlide
+            preview
+            {rich}
+            text={text.slice(0, SLIDE_LIMITS.text)}
+            onfit={(fits: boolean) => (readable[at] = fits)}
+          />
         </div>
         <p class="fault-text small no-gap" role="status">{readable[at] === false ? m.slides_too_small() : ''}</p>
         {#if slides.length > 1}

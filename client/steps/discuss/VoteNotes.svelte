@@ -148,7 +148,7 @@
         {#if isSettled}<p class="soft-good pad-4" role="status">{m.discuss_settled({ count: right })}</p>{/if}
         {#if usual !== undefined}<p class="bold">{m.discuss_usual({ letter: optionLetter(question, usual) })}</p>{/if}
         <OptionStamps {question} {key} lettered>
-          {#snippet below(id)}
+          {#snippet below(id: string)}
             {@const belief = explanation.misconceptions[id]}
             <div class="small breaks">
               {#if belief !== undefined}

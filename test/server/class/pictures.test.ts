@@ -107,10 +107,11 @@ test('a full class drops unused pictures after a day, and keeps those of its pla
   const { upload, has, owner } = await serve({ wallTime: () => now, limits: { classPictureBytes: 80_000 } });
   const question = (shade) => ({ text: 'Which?', options: [shown(shade), 'Neither'], answer: 0, rich: true });
   for (const shade of [1, 2, 3, 4]) await upload(png(shade));
-  const voting = (shade) => [slides(shade), { kind: 'vote', minutes: 1, question: question(2) }];
-  await owner.rule({ type: 'set-steps', steps: voting(4) });
-  await owner.rule({ type: 'go', from: 0, to: 1 });
-  await owner.rule({ type: 'set-steps', steps: [slides(1), { kind: 'end', minutes: 1 }] });
+  const vote = { id: 'v', kind: 'vote', minutes: 1, question: question(2) };
+  const end = { id: 'e', kind: 'end', minutes: 1 };
+  await owner.rule({ type: 'set-steps', steps: [slides(4), vote, end] });
+  for (const to of [1, 2]) await owner.rule({ type: 'go', from: to - 1, to });
+  await owner.rule({ type: 'set-steps', steps: [slides(1), end] });
   await owner.rule({
     type: 'assign',
     task: { kind: 'own', questions: [question(3)], sealed: false },
