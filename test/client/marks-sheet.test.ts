@@ -49,6 +49,7 @@ describe.each([[['acceptor']], [['acceptor', 'proposer']]])('the file of `grade`
   test('Canvas’s id decides, or else its shortened name', () => {
     const text = graded(['vanholtmara_4410_991_a.py', 'odellzoe_LATE_4411_992_a.py', '4413_993_a.py']);
     expect(outcome(text)).toBe('mara 100, zoe 80, wei2 60');
+    expect(outcome(text.replace(/.*/, (head) => head.toUpperCase()))).toBe(outcome(text));
     const students = STUDENTS.map((one) => ({ ...one, canvasId: undefined }));
     expect(outcome(text, { students })).toBe('mara 100, zoe 80, stranger');
   });
@@ -112,6 +113,11 @@ test('duplicates count once if they agree, and otherwise need a choice', () => {
   const text = 'login,mark\nzoe,70\nzoe,70\nzoe,\nmara,10\nMARA,20';
   expect(outcome(text)).toBe('zoe 70, repeated, blank, conflict, conflict');
   expect(outcome(text, { picked: new Map([[6, 'mara']]) })).toBe('zoe 70, repeated, blank, repeated, mara 20');
+});
+
+test('a username that looks like a total is still a student’s', () => {
+  const students = [{ ...STUDENTS[0], username: 'sum2' }];
+  expect(outcome('login,mark\nsum2,70\nSum,70', { students })).toBe('mara 70');
 });
 
 test('an unquoted decimal comma is not cut off', () => {

@@ -278,6 +278,11 @@
     .tools {
       --touch: 2.25rem;
     }
+    /* The tools must fit one line, or a class of usual size no longer fits the screen. */
+    .tools > .button {
+      padding-inline: var(--s-2);
+      font-size: var(--text-1);
+    }
   }
   section {
     grid-template-columns: minmax(0, 1fr);

@@ -109,7 +109,9 @@
   .scrolls {
     position: relative;
     height: max-content;
-    max-height: 20rem;
+    max-height: 70vh;
+    padding-inline: var(--s-2);
+    border: 1px solid var(--edge);
   }
   table {
     width: 100%;
@@ -122,6 +124,9 @@
     border-bottom: 1px solid var(--edge);
     text-align: start;
     vertical-align: top;
+  }
+  td > b {
+    margin-inline-start: var(--s-2);
   }
   button,
   select {

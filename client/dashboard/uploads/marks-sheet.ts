@@ -55,19 +55,18 @@ function markIn(written: string, outOf: number): MarkLine['mark'] {
   return share < 0 || share > 1 ? 'out-of-range' : Math.round(share * 10_000) / 100;
 }
 
+export const labelOf = (cells: Cells): string => cells.find((cell) => cell !== '') ?? '';
+
 export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
   const rows = splitText(text);
   const at = headingRow(rows.map(({ cells }) => cells));
-  const head = rows[at]?.cells.map(plainText) ?? null;
-  const labelOf = (cells: Cells): string => cells.find((cell) => cell !== '') ?? '';
+  const head = rows[at]?.cells.map((cell) => plainText(cell).toLowerCase()) ?? null;
   const below = rows.slice(at + 1);
-  const maxima = below.find(
-    ({ cells }) => isSummary(labelOf(cells)) && /possible|max points|满分/i.test(labelOf(cells)),
-  );
-  const body = below.filter(({ cells }) => !isSummary(labelOf(cells)) && cells.join() !== rows[at]?.cells.join());
-  const grid = body.map(({ cells }) => cells);
+  const maxima = below.find(({ cells }) => /^(points possible|max points|满分)$/i.test(labelOf(cells)));
+  const body = below.filter(({ cells }) => cells.join() !== rows[at]?.cells.join());
+  const grid = body.map(({ cells }) => cells).filter((cells) => !isSummary(labelOf(cells)));
   const width = head?.length ?? Math.max(0, ...grid.map(({ length }) => length));
-  const labels = Array.from({ length: width }, (_, i) => (head ?? grid[0])?.[i] ?? '');
+  const labels = Array.from({ length: width }, (_, i) => (rows[at]?.cells ?? grid[0])?.[i] ?? '');
 
   const markColumn = chosen.markColumn ?? guessMarkColumn(head ?? labels.map(() => ''), grid);
   const maxColumn = head?.findIndex((heading) => MAXIMUM.test(heading)) ?? -1;
@@ -81,7 +80,7 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
 
   const others = grid.map((cells) => cells.map((cell, i) => (i === markColumn || i === maxColumn ? '' : cell)));
   const submission = head?.includes('total') && head.includes('max') ? head.indexOf('submission') : -1;
-  const roles = submission === -1 ? guessRoles(head, others, text.includes('\t')) : gradeRoles(labels);
+  const roles = submission === -1 ? guessRoles(head, others, text.includes('\t')) : gradeRoles(head ?? []);
   const layout = layoutOf(head, limitedTo(roles, chosen.studentColumn), new Map());
   const lines = body.map((row): MarkLine => {
     const { cells } = row;
@@ -91,7 +90,7 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
     const line = withLmsId(lineOf(row, layout), cells[submission] ?? '');
     return { ...line, written, mark: isShifted ? 'shifted' : markIn(written, maximumOf(cells) ?? 100) };
   });
-  const plain = lines.map(({ written }) => decimalIn(written)).filter(Number.isFinite);
+  const plain = grid.map((cells) => decimalIn(cells[markColumn] ?? '')).filter(Number.isFinite);
   const isScaleDoubtful = maximumOf() === undefined && plain.length > 0 && Math.max(...plain) <= 50;
   return { labels, markColumn, outOf: maximumOf() ?? 100, isScaleDoubtful, lines, tooLong: rows.length > MOST_ROWS };
 }

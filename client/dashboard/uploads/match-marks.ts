@@ -5,8 +5,8 @@ import { looseKeys } from '../../../shared/class/students/identify.ts';
 import type { RecordView } from '../../../shared/class/students/records.ts';
 import { identifierKey, IDENTIFIERS, identifiersOf } from '../../../shared/class/students/roster.ts';
 import { nameKey, withoutNumber } from '../../../shared/room/names.ts';
-import type { Line } from '../roster.ts';
-import type { MarkFault, MarkLine } from './marks-sheet.ts';
+import { isSummary, type Line } from '../roster.ts';
+import { labelOf, type MarkFault, type MarkLine } from './marks-sheet.ts';
 
 /** `mismatch`: the row's name and identifiers don't belong to one student. */
 type Unmatched = 'stranger' | 'ambiguous' | 'mismatch';
@@ -26,8 +26,10 @@ export function matchMarks(
   picked: ReadonlyMap<number, RecordId> = new Map(),
 ): readonly Match[] {
   const find = finderOf(students);
-  const matches = lines.map((line): Match => {
+  const matches = lines.flatMap((line): Match | [] => {
     const found = students.find(({ record }) => record === picked.get(line.line)) ?? find(line);
+    // A username such as `sum2` looks like the label of a total, so this is asked only of strangers.
+    if (found === 'stranger' && isSummary(labelOf(line.cells))) return [];
     if (typeof found === 'string') return { ...line, student: null, problem: found };
     return { ...line, student: found, problem: typeof line.mark === 'number' ? null : line.mark };
   });
