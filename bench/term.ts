@@ -12,7 +12,8 @@ import { SimulatedTerm } from './support/simulated-term.ts';
 
 const STUDENTS = Number(process.argv[2] ?? 400);
 const WEEKS = Number(process.argv[3] ?? 15);
-/** The other classes shrink with the term's. */
+const SECTIONS = Math.min(4, STUDENTS);
+/** The other classes meet as a whole, and shrink with the term's. */
 const scaled = (students: number): number => Math.max(1, Math.round((students * STUDENTS) / 400));
 /** Part of any game: a move came just after the game ended or the messenger arrived, or a seat was still being stored. */
 const RACES = ['act after-end', 'act no-messenger', 'enter moved'];
@@ -29,8 +30,8 @@ const rounded = (number: number): number => Number(number.toFixed(2));
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((all, one) => all + one, 0);
 const megabytes = (bytes: number): number => rounded(bytes / 1e6);
 
-async function teachWeeks(students: number, weeks: number) {
-  const term = new SimulatedTerm(students, 'coarse');
+async function teachWeeks(students: number, weeks: number, sections = 1) {
+  const term = new SimulatedTerm(students, 'coarse', sections);
   const frozen: Week[] = [];
   await term.open();
   for (let week = 1; week <= weeks; week += 1) {
@@ -121,7 +122,7 @@ console.table(
 const large = (await teachWeeks(scaled(300), 1)).last;
 const small = (await teachWeeks(scaled(30), 1)).last;
 const openByStudents = await compareOpenings('by students', large, small);
-const { term, first, last } = await teachWeeks(STUDENTS, WEEKS);
+const { term, first, last } = await teachWeeks(STUDENTS, WEEKS, SECTIONS);
 const full = await fullRows(term);
 const openByMeetings = await compareOpenings('by meetings', last, first);
 const { refusals } = term.server;
@@ -131,6 +132,7 @@ console.log(
   JSON.stringify({
     students: STUDENTS,
     weeks: WEEKS,
+    sections: SECTIONS,
     fullRows: full,
     refused: sum(refusals.values()) - races,
     races,

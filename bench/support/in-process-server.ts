@@ -7,6 +7,7 @@ import { DesignChecks } from '../../server/judge/design-checks.ts';
 import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
+import { uploadPicture } from '../../server/http/pictures.ts';
 import { DiskBudget } from '../../server/limits/disk-budget.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newRateLimits } from '../../server/limits/rate-limiters.ts';
@@ -122,6 +123,13 @@ export class InProcessServer {
     const line = new Line(this.#running.deps, this.refusals);
     this.#lines.push(line);
     return line;
+  }
+
+  /** `POST /pictures`, which returns the picture's id. The term cannot go on after a refusal. */
+  async addPicture(place: { readonly code: string; readonly token: string }, file: Buffer): Promise<string> {
+    const answer = await uploadPicture({ ...place, data: file.toString('base64') }, ADDRESS, this.#running.deps);
+    if (!('id' in answer)) throw new Error(`A picture was refused: ${answer.code}`);
+    return answer.id;
   }
 
   /** Lets commits and frames go through while the clock stands still. */

@@ -1,4 +1,4 @@
-/** One class of simulated students, week after week: a 50-minute meeting, a homework, and a restart of the server. */
+/** One class of simulated students, week after week: a 50-minute meeting for each section, and a homework. */
 import { createHash } from 'node:crypto';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
@@ -19,6 +19,7 @@ import type { Requests } from '../../shared/wire/schemas.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
 import { frozenClass, type FrozenClass } from './frozen-class.ts';
 import { InProcessServer } from './in-process-server.ts';
+import { photo } from './photo.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
 import { PROTOCOLS } from '../../shared/registry.ts';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
@@ -41,6 +42,8 @@ const RHYTHMS = {
 } as const satisfies Record<string, Rhythm>;
 /** Half of the students understand, and the others have one misconception each. Nobody is idle. */
 const HABITS: readonly Habit[] = CONCEPTS.flatMap((concept) => ['correct', concept] as const);
+/** Each meeting has new pictures, one on each slide. They take their minutes from the briefing. */
+const SLIDES = { pictures: 10, minutes: 3 };
 const QUESTIONS_PER_DISCUSSION = 2;
 /** Every fifth homework is a lesson, which opens a room for each student. */
 const LESSON = { every: 5, id: 'one-officer', role: 'P1' } as const;
@@ -58,16 +61,19 @@ export class SimulatedTerm {
   readonly #seed: string;
   readonly #names: readonly string[];
   readonly #rhythm: Rhythm;
+  /** Null stands for the whole class. */
+  readonly #sections: readonly (string | null)[];
   #code = '';
   #desk: SimulatedDashboard | null = null;
   #pages: Page[] = [];
   #commands = 0;
   #steps = 0;
 
-  constructor(students: number, rhythm: keyof typeof RHYTHMS) {
+  constructor(students: number, rhythm: keyof typeof RHYTHMS, sections = 1) {
     this.#seed = `term of ${students}`;
     this.#rhythm = RHYTHMS[rhythm];
     this.#names = Array.from({ length: students }, (_, i) => `Simulated Student ${i + 1}`);
+    this.#sections = sections === 1 ? [null] : Array.from({ length: sections }, (_, i) => `Section ${i + 1}`);
     this.server = new InProcessServer(this.#seed);
   }
 
@@ -87,6 +93,7 @@ export class SimulatedTerm {
       id: `2027${String(i).padStart(5, '0')}`,
       email: `student${i}@students.example.edu`,
       username: `student${i}`,
+      section: this.#sectionOf(i) ?? '',
     }));
     await this.desk.ask('roster', { students, only: true });
   }
@@ -96,15 +103,15 @@ export class SimulatedTerm {
     await this.#desk.enter();
   }
 
-  /** Takes every step of the plan. The students arrive one by one during the first. */
+  /** Holds the week's meeting for each section, with a day and a restart between them. */
   async meet(): Promise<void> {
     await this.openDashboard();
-    const { agenda, meeting } = this.desk.view;
-    for (const [index, { kind, minutes }] of agenda.steps.entries()) {
-      const seconds = 60 * (minutes ?? 0);
-      if (index === 0) this.#attend(`meeting ${meeting}`, seconds - 10);
-      else await this.#teach({ type: 'go', from: index - 1, to: index });
-      await (kind === 'discuss' ? this.#discuss(seconds) : this.#pass(seconds));
+    const { meeting } = this.desk.view;
+    for (const [i, section] of this.#sections.entries()) {
+      if (i > 0) await this.#rest(1);
+      await this.#prepare(meeting, section);
+      if (i === 0) await this.#addSlides(meeting);
+      await this.#takeSteps(section);
     }
   }
 
@@ -125,13 +132,10 @@ export class SimulatedTerm {
     for (let seconds = 0; seconds < HOMEWORK_SECONDS && !isDone(); seconds += 10) await this.#pass(10, false);
   }
 
-  /** A week passes, in which the server restarts and deletes what has expired. Then the next meeting is prepared. */
+  /** The rest of the week passes, and the next meeting is prepared. */
   async nextWeek(): Promise<void> {
-    await this.#restart();
-    this.server.clock.advance(7 * DAY_MS);
-    await this.server.host.deleteOld();
-    await this.openDashboard();
-    await this.#teach({ type: 'next-meeting', from: this.desk.view.meeting });
+    await this.#rest(8 - this.#sections.length);
+    await this.#prepare(this.desk.view.meeting + 1, this.#sectionOf(0));
   }
 
   /** Restarts the server, and keeps the class as it is stored now. */
@@ -159,6 +163,55 @@ export class SimulatedTerm {
     await this.server.restart();
   }
 
+  /** Days pass, in which the server restarts and deletes what has expired. */
+  async #rest(days: number): Promise<void> {
+    await this.#restart();
+    this.server.clock.advance(days * DAY_MS);
+    await this.server.host.deleteOld();
+    await this.openDashboard();
+  }
+
+  #sectionOf(student: number): string | null {
+    return this.#sections[Math.floor((student * this.#sections.length) / this.#names.length)] ?? null;
+  }
+
+  #prepare(meeting: number, section: string | null): Promise<void> {
+    const { view } = this.desk;
+    return this.#teach({ type: 'hold-meeting', from: view.sittings?.length ?? view.meeting, meeting, section });
+  }
+
+  async #addSlides(meeting: number): Promise<void> {
+    const slides: string[] = [];
+    for (let i = 1; i <= SLIDES.pictures; i += 1) {
+      const id = await this.server.addPicture(this.#place, photo(`${meeting} ${i}`));
+      slides.push(`![Figure ${i}](picture:${id})`);
+    }
+    const own = { kind: 'slides', minutes: SLIDES.minutes, slides, rich: true } as const;
+    const steps = PLANS[50].flatMap((step) =>
+      step.kind === 'brief' ? [{ ...step, minutes: (step.minutes ?? 0) - own.minutes }, own] : [step],
+    );
+    await this.#teach({ type: 'set-steps', steps: steps.map((step) => ({ ...step, id: step.kind })) });
+  }
+
+  /** The section's students arrive one by one during the first step. */
+  async #takeSteps(section: string | null): Promise<void> {
+    const { agenda, meeting } = this.desk.view;
+    for (const [index, { kind, minutes }] of agenda.steps.entries()) {
+      const seconds = 60 * (minutes ?? 0);
+      if (index === 0) this.#attend(`meeting ${meeting}`, seconds - 10, section);
+      else await this.#teach({ type: 'go', from: index - 1, to: index });
+      if (kind === 'slides') await this.#showSlides(seconds);
+      else await (kind === 'discuss' ? this.#discuss(seconds) : this.#pass(seconds));
+    }
+  }
+
+  async #showSlides(seconds: number): Promise<void> {
+    for (let slide = 0; slide < SLIDES.pictures; slide += 1) {
+      await this.#teach({ type: 'slide', slide });
+      await this.#pass(seconds / SLIDES.pictures);
+    }
+  }
+
   async #teach(command: Requests['teach']['command']): Promise<void> {
     this.#commands += 1;
     await this.desk.ask('teach', { id: `command-${this.#commands}`, command });
@@ -167,9 +220,10 @@ export class SimulatedTerm {
   }
 
   /** Each student opens the class at some time within these seconds. */
-  #attend(occasion: string, seconds: number): void {
+  #attend(occasion: string, seconds: number, section: string | null = null): void {
     const dice = new Dice(`${this.#seed} ${occasion}`);
-    this.#pages = this.#names.map((name, i) => {
+    this.#pages = this.#names.flatMap((name, i): Page | [] => {
+      if (section !== null && section !== this.#sectionOf(i)) return [];
       const from = this.server.clock.now() + dice.below(1000 * seconds);
       const student = new SimulatedStudent(PROTOCOLS.filter(isTeachable), this.server.connect() as StudentSocket, {
         ...{ code: this.#code, name, token: this.#tokenOf(name), habit: HABITS[i % HABITS.length] ?? 'correct' },
