@@ -16,7 +16,7 @@ import { instructorAt, LiveStudent, type LiveInstructor } from './live-class.ts'
 import { startServer, type LiveServer } from './live-server.ts';
 
 export const DAY = 86_400_000;
-const STEPS = (['arrive', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 3 }));
+export const STEPS = (['arrive', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 3 }));
 const LIMITS = { requestsAtOnce: 1e6, roomsPerConnection: 1e6, passphrasesPerAddress: 1e6 };
 
 export type Said = Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>;

@@ -1,14 +1,18 @@
 /** Whatever happens to a class, no mark is lost, doubled or given to someone else, and every export agrees with the gradebook. */
 import Papa from 'papaparse';
 import { expect, test, vi } from 'vitest';
-import { gradeFile, itemTitle } from '../../../client/dashboard/gradebook/grade-files.ts';
+import { columnTitle, gradeFile, itemTitle } from '../../../client/dashboard/gradebook/grade-files.ts';
+import { readMarks } from '../../../client/dashboard/uploads/marks-sheet.ts';
+import { matchMarks } from '../../../client/dashboard/uploads/match-marks.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/marks/gradebook.ts';
 import { Dice } from '../../../shared/game/dice.ts';
+import { LiveInstructor } from '../../support/live-class.ts';
 import { isLong, seedsFrom } from '../../support/seeds.ts';
-import { accepted, DAY, entry, TermClass, type Said } from '../../support/term-class.ts';
+import { accepted, DAY, entry, STEPS, TermClass, type Said } from '../../support/term-class.ts';
 
 const NAMES = ['王伟', '王伟', "Sean O'Dell", 'Sean O’Dell', 'Ann Wu', '=Bo Lee', 'Points Possible'];
+const SECTIONS = ['A', 'B'];
 
 interface Student {
   readonly id: string;
@@ -16,7 +20,7 @@ interface Student {
   token: string | null;
 }
 
-/** Honest students and a careless instructor, who undoes every wrong merge. */
+/** Honest students in two sections, an assistant, and a careless instructor who undoes every wrong merge. */
 class Model {
   readonly students: Student[] = NAMES.map((name, i) => ({ id: `70${i}`, name, token: null }));
   /** Whose pseudonym each one really is. */
@@ -25,9 +29,17 @@ class Model {
   readonly earned = new Map<string, Map<string, number>>();
   /** The overrides that were given, by student and column. */
   readonly overrides = new Map<Student, Map<string, number>>();
+  /** The uploaded marks, by column and student. */
+  readonly labs = new Map<string, Map<Student, number>>();
+  /** Whose records they went to. Such a record outlasts its line on the roster, even without a pseudonym. */
+  readonly holders = new Map<string, Student>();
+  readonly assistant = newToken();
+  /** The sections that have had this week's meeting. The last is having it now. */
+  met: string[] = [];
   meeting = 1;
   homework = 1;
   nicknames = 0;
+  edits = 0;
 
   constructor(
     readonly term: TermClass,
@@ -39,6 +51,7 @@ class Model {
       const { term } = this;
       student.token ??= await this.#join(student);
       if (student.token === null) return;
+      accepted(await term.phone.request('enterClass', { code: term.code, token: student.token, sitIn: true }));
       const who = (await term.enter(student.token)).student;
       this.#claim(who, student);
       await term.ticket(student.token, this.#answers(5));
@@ -91,7 +104,8 @@ class Model {
       const entries = chosen.map(({ id, name }) =>
         entry(name, id, this.dice.pick([null, `${id}@x.edu`, Number(id) % 2 ? 'office@x.edu' : null])),
       );
-      await this.term.upload(entries, this.dice.pick(['add', 'replace'] as const));
+      const listed = entries.map((one) => ({ ...one, section: this.dice.pick(SECTIONS) }));
+      await this.term.upload(listed, this.dice.pick(['add', 'replace'] as const));
     },
     override: async (student: Student) => {
       const rows = await this.#rowsOf(student);
@@ -101,18 +115,97 @@ class Model {
       await this.term.records({ type: 'adjust', record: row.record, columns: [column], adjustment: { understanding } });
       this.overrides.set(student, new Map(this.overrides.get(student)).set(column, understanding));
     },
+    move: async (student: Student) => {
+      const records = (await this.#rowsOf(student)).map(({ record }) => record);
+      if (records.length > 0)
+        await this.term.teach({ type: 'move-to-section', records, section: this.dice.pick(SECTIONS) });
+    },
+    lab: async () => {
+      const { term, dice } = this;
+      const { rows } = await term.book();
+      // Those who aren't in the class are the sheet's strangers.
+      const graded = dice
+        .shuffled(this.students)
+        .slice(2)
+        .map((student) => ({ student, own: rows.filter((row) => this.#isOf(student, row)), points: dice.below(20) }))
+        .filter(({ own }) => own.length < 2);
+      const lines = graded.map(({ student, points }) => `${student.id};${points},5`);
+      const picked = new Map(graded.flatMap(({ own: [row] }, i) => (row && !row.key ? [[i + 2, row.record]] : [])));
+      const sheet = readMarks(['Student ID;Mark /20', ...lines, lines[0]].join('\n'));
+      const marks = matchMarks(sheet.lines, rows, picked).flatMap(({ problem, student, mark }) =>
+        problem ? [] : [{ record: student.record, mark }],
+      );
+      const known = dice.pick([null, ...this.labs.keys()]);
+      const column = await term.uploads(
+        known ? { type: 'update', column: known, marks } : { type: 'add', title: this.#nickname(), marks },
+      );
+      this.labs.set(column, new Map(this.labs.get(column)));
+      for (const {
+        student,
+        own: [row],
+        points,
+      } of graded.filter(({ own }) => own.length === 1)) {
+        this.labs.get(column).set(student, 5 * points + 2.5);
+        this.holders.set(row.record, student);
+      }
+    },
+    /** Both upload or override the same cell at once. The one who loses a conflict is told so. */
+    twoEditors: async (student: Student) => {
+      const { term, dice } = this;
+      const [row, ...others] = await this.#rowsOf(student);
+      if (row === undefined || others.length > 0 || this.labs.size === 0) return;
+      const [{ record }, column] = [row, dice.pick([...this.labs.keys()])];
+      const assistant = Object.assign(new LiveInstructor(term.origin, 'assistant'), { code: term.code });
+      accepted(await assistant.enterClass(this.assistant));
+      const upload = async (editor, mark) => {
+        const marks = [{ record, mark, seen: this.labs.get(column).get(student) ?? null }];
+        const { ok, code } = await editor.request('uploads', { command: { type: 'update', column, marks } });
+        if (ok) this.labs.get(column).set(student, mark);
+        return code;
+      };
+      const override = async (editor, understanding) => {
+        const cells = [{ column, seen: row.adjusted?.[column]?.adjustment ?? {}, changes: { understanding } }];
+        const { ok, code } = await editor.request('records', { command: { type: 'edit', record, cells } });
+        if (ok) this.overrides.set(student, new Map(this.overrides.get(student)).set(column, understanding));
+        return code;
+      };
+      const [first, second] = [dice.pick([upload, override]), dice.pick([upload, override])];
+      const codes = await Promise.all([
+        first(term.instructor, (this.edits += 1)),
+        second(assistant, (this.edits += 1)),
+      ]);
+      assistant.close();
+      const conflict = first === second ? ['changed-meanwhile'] : [];
+      expect(codes.filter(Boolean)).toEqual(row.section === 'A' ? conflict : ['other-section']);
+      this.holders.set(record, student);
+    },
+    wrongSplit: async (student: Student) => {
+      const [row] = await this.#rowsOf(student);
+      if (!row?.aliases.length) return;
+      const { who } = this.dice.pick(row.aliases);
+      const records = await this.term.records({ type: 'split', who });
+      const from = records.find(({ aliases }) => aliases.some((alias) => alias.who === who)).record;
+      await this.term.records({ type: 'merge', from, into: row.record });
+      student.token = null;
+    },
     delete: async (student: Student) => {
       for (const { record } of await this.#rowsOf(student)) await this.term.records({ type: 'delete', record });
       for (const [who, owner] of this.owners) if (owner === student) this.owners.delete(who);
       this.overrides.delete(student);
+      for (const marks of this.labs.values()) marks.delete(student);
       student.token = null;
     },
-    nextWeek: async () => {
-      await this.term.nextMeeting();
+    nextSitting: async () => {
+      if (this.met.length === SECTIONS.length) {
+        await this.term.assign(this.term.now + DAY);
+        this.meeting += 1;
+        this.homework += 1;
+        this.met = [];
+      }
+      this.met.push(this.dice.pick(SECTIONS.filter((section) => !this.met.includes(section))));
+      await this.term.hold(this.meeting, this.met.at(-1));
+      await this.term.teach({ type: 'plan', steps: STEPS });
       await this.term.step('ticket');
-      await this.term.assign(this.term.now + DAY);
-      this.meeting += 1;
-      this.homework += 1;
     },
     restart: () => this.term.restart(),
   };
@@ -124,15 +217,31 @@ class Model {
     for (const row of book.rows) {
       const ids = new Set([
         ...row.aliases.map(({ who }) => this.owners.get(who)?.id),
+        ...(this.holders.has(row.record) ? [this.holders.get(row.record).id] : []),
         ...(row.id === null ? [] : [row.id]),
       ]);
       expect(ids.size, `${row.name} is one student`).toBe(1);
       for (const [i, { id }] of book.columns.entries()) {
+        if (this.labs.has(id)) continue;
+        if (id === `meeting_${this.meeting}` && row.section !== undefined && !this.met.includes(row.section))
+          expect(cellOf(book, row, i, 'participation').state, 'before their section has met').not.toBe('missing');
         const own = row.aliases.flatMap(({ who }) => this.earned.get(id)?.get(who) ?? []);
         const computed = (row.adjusted?.[id] ? row.adjusted[id].computed : row.marks[i])?.understanding;
         // A student who was present for a ticket has a 0 without having answered anything.
         expect(own.length > 0 ? own : [undefined, 0], `${row.name} in ${id}`).toContain(computed);
       }
+    }
+    for (const [column, given] of this.labs) {
+      const i = book.columns.findIndex(({ id }) => id === column);
+      const found = book.rows
+        .map((row) => [
+          this.students.find((one) => this.#isOf(one, row))?.id,
+          cellOf(book, row, i, 'understanding').computed,
+        ])
+        .filter(([, mark]) => mark !== null);
+      expect(found.sort(), `each mark of ${column} is in one row`).toEqual(
+        [...given].map(([{ id }, mark]) => [id, mark]).sort(),
+      );
     }
     for (const [student, given] of this.overrides) {
       for (const [column, mark] of given) {
@@ -147,8 +256,12 @@ class Model {
     return book;
   }
 
-  #isOf(student: Student, { id, aliases }: GradebookRow): boolean {
-    return id === student.id || aliases.some(({ who }) => this.owners.get(who) === student);
+  #isOf(student: Student, { id, record, aliases }: GradebookRow): boolean {
+    return (
+      this.holders.get(record) === student ||
+      id === student.id ||
+      aliases.some(({ who }) => this.owners.get(who) === student)
+    );
   }
 
   async #rowsOf(student: Student): Promise<GradebookRow[]> {
@@ -199,10 +312,10 @@ class Model {
 
 function expectExportsToAgree(book: Gradebook): void {
   const columns = book.columns.map(({ id }) => id);
-  const titles = columns.map((id) => itemTitle('K7Q4MX', id, null));
+  const titles = [itemTitle('K7Q4MX', 'average', null), ...book.columns.map((one) => columnTitle('K7Q4MX', one, null))];
   const grades = (row: GradebookRow) => columns.map((_, i) => cellOf(book, row, i, book.gradeBy).grade ?? '');
   const file = (format: 'spreadsheet' | 'moodle' | 'canvas', fields: (mapBy?: string) => readonly string[]) => {
-    const { text, mapBy } = gradeFile(book, { format, code: 'K7Q4MX', columns });
+    const { text, mapBy } = gradeFile(book, { format, code: 'K7Q4MX', columns, withAverage: true });
     const { data } = Papa.parse<Record<string, string>>(text, { header: true, delimiter: ',', skipEmptyLines: true });
     return data
       .map((line) =>
@@ -213,8 +326,8 @@ function expectExportsToAgree(book: Gradebook): void {
       .sort();
   };
   const all = book.rows.map((row) => [row.id, averageOf(book, row, book.gradeBy), ...grades(row)].join());
-  const listed = book.rows.filter(({ key }) => key !== undefined).map((row) => [row.id, ...grades(row)].join());
-  const maximum = ['', ...columns.map(() => 100)].join();
+  const listed = all.filter((_, i) => book.rows[i].key !== undefined);
+  const maximum = ['', ...titles.map(() => 100)].join();
   expect(file('spreadsheet', () => ['id', 'grade', ...columns])).toEqual(all.sort());
   expect(file('canvas', () => ['SIS User ID', ...titles])).toEqual([maximum, ...listed].sort());
   // Moodle's file has one kind of identifier, and an address that only one student happens to have is as good as an id.
@@ -223,7 +336,17 @@ function expectExportsToAgree(book: Gradebook): void {
   expect(moodle.sort()).toEqual(listed.sort());
 }
 
-const COMMON = ['ticket', 'homework', 'merge', 'upload', 'ticket', 'homework'] as const;
+const COMMON = [
+  'ticket',
+  'homework',
+  'merge',
+  'upload',
+  'ticket',
+  'homework',
+  'lab',
+  'twoEditors',
+  'nextSitting',
+] as const;
 
 const SEEDS = isLong ? seedsFrom(1, 40) : [1];
 
@@ -235,15 +358,19 @@ test.each(SEEDS)('a random term keeps every mark with its student: seed %i', asy
   const kinds = [...COMMON, ...(Object.keys(model.actions) as (keyof Model['actions'])[])];
   const story: string[] = [];
   try {
-    await term.step('ticket');
+    for (const section of SECTIONS) await term.teach({ type: 'add-section', section });
+    const invite = { type: 'invite', token: model.assistant, name: 'Tam', role: 'marker', sections: ['A'] };
+    accepted(await term.instructor.request('team', { command: invite }));
+    await model.actions.nextSitting();
     await term.assign();
-    for (let i = 0; i < 70; i += 1) {
+    for (let i = 0; i < 100; i += 1) {
       const [kind, student] = [dice.pick(kinds), dice.pick(model.students)];
       story.push(`${kind} ${student.id}`);
       await model.actions[kind](student);
       expectExportsToAgree(await model.check());
     }
     expect(model.earned.size).toBeGreaterThan(1);
+    expect(model.holders.size).toBeGreaterThan(0);
   } catch (error) {
     throw new Error(`After ${story.join(', ')}`, { cause: error });
   } finally {
