@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { PLANS } from '../../shared/class/model/plan.ts';
+import { PLANS, type Step } from '../../shared/class/model/plan.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
@@ -187,7 +187,7 @@ export class SimulatedTerm {
       slides.push(`![Figure ${i}](picture:${id})`);
     }
     const own = { kind: 'slides', minutes: SLIDES.minutes, slides, rich: true } as const;
-    const steps = PLANS[50].flatMap((step) =>
+    const steps = PLANS[50].flatMap((step): Step[] =>
       step.kind === 'brief' ? [{ ...step, minutes: (step.minutes ?? 0) - own.minutes }, own] : [step],
     );
     await this.#teach({ type: 'set-steps', steps: steps.map((step) => ({ ...step, id: step.kind })) });
