@@ -48,7 +48,7 @@ test('two meetings and a homework, from the home page to the gradebook @journey'
     await expect(ada.getByText(/^You got \d of 5 questions right/)).toBeVisible();
     await instructor.tab('Marks');
     await page.getByText('Assign homework', { exact: true }).click();
-    await page.getByRole('radio', { name: /questions/i }).check();
+    await page.getByRole('radio', { name: 'Generated questions' }).check();
     await page.getByRole('button', { name: 'Assign', exact: true }).click();
     await ada.getByRole('link', { name: /questions$/ }).click();
     await ada.getByRole('button', { name: 'Open homework' }).click();
