@@ -105,6 +105,10 @@ export function showInSandbox(search: Readonly<Record<string, string>>): Promise
   return router.navigate('/sandbox', { search, replace: true, scrollToTop: false });
 }
 
+export function showTrack(track: string): Promise<unknown> {
+  return router.navigate('/lessons', { search: { track }, replace: true, scrollToTop: false });
+}
+
 export function goToOwnLesson(key: string): Promise<unknown> {
   return router.navigate('/lessons/edit/:id', { params: { id: key } });
 }

@@ -1,14 +1,17 @@
 <script lang="ts">
-  import type { Item } from '../../shared/course/course.ts';
+  import { trackOf, type Item } from '../../shared/course/course.ts';
+  import { askedTrack } from '../browser/asked-track.ts';
   import { m } from '../i18n/generated/messages.js';
   import CoursePlace from '../parts/CoursePlace.svelte';
 
   /** The header's link to the course, above the place of the item on this page. `item` is null outside the course. */
   let { item }: { item: Item | null } = $props();
+
+  const query = $derived(item === null ? '' : `?track=${trackOf(item, askedTrack()).id}`);
 </script>
 
 <div>
-  <a class="bold" href="/lessons">{m.course_title()}</a>
+  <a class="bold" href="/lessons{query}">{m.course_title()}</a>
   {#if item !== null}<CoursePlace {item} />{/if}
 </div>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { addressOf, FINALE, STORY, type Item } from '../../shared/course/course.ts';
+  import { addressOn, FINALE, STORY, type Item, type Track } from '../../shared/course/course.ts';
   import { protocolOfLesson, roleInLesson } from '../../shared/course/lesson-outlines.ts';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -13,7 +13,7 @@
   import { roleWords } from '../words/lessons.ts';
 
   /** One item on the course page. Core items are stops on a rail, and the story's scenes branch off it. */
-  let { item, isNext }: { item: Item; isNext: boolean } = $props();
+  let { item, track, isNext }: { item: Item; track: Track; isNext: boolean } = $props();
 
   const protocols = playableProtocols();
   const { cast, table } = $derived(protocolIn(protocols, protocolOfLesson(item.id)));
@@ -36,14 +36,24 @@
 </script>
 
 <li
-  class={['no-outline', { optional: !item.core, scene: scene > 0, boss: item === FINALE, next: isNext, done }]}
+  class={[
+    'no-outline',
+    {
+      lesson: item.kind === 'lesson',
+      optional: !item.core,
+      scene: scene > 0,
+      boss: item === FINALE,
+      next: isNext,
+      done,
+    },
+  ]}
   id={item.id}
   tabindex="-1"
 >
   <span class="stop"><Icon name={done ? 'check' : item === FINALE ? 'attack' : ICONS[item.kind]} /></span>
   <div class="about">
     {#if scene > 0}<p class="small bold">{m.course_scene({ number: scene })}</p>{/if}
-    <h4><a href={addressOf(item)}>{itemTitle(item)}</a></h4>
+    <h4><a href={addressOn(track, item)}>{itemTitle(item)}</a></h4>
     {#if item === FINALE}<p>{m.course_finale_words()}</p>{/if}
     {#if idea !== undefined}<p class="muted"><Said text={idea} /></p>{/if}
     <p class="facts muted small line-0">
@@ -100,7 +110,7 @@
     padding: var(--s-1) var(--s-2);
     border-radius: var(--r-paper);
   }
-  :is(.optional, .boss) .about {
+  :is(.optional, .lesson, .boss) .about {
     display: grid;
     justify-content: stretch;
   }

@@ -1,31 +1,35 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { addressOf, standingOf } from '../../shared/course/course.ts';
+  import { addressOn, FIRST_TRACK, standingOf, type Track } from '../../shared/course/course.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
-  import { itemTitle } from '../words/course.ts';
+  import { itemTitle, trackTitle } from '../words/course.ts';
 
   /**
    * The way into the course: Start, or Continue with the student's progress. Both take the same space, because the
    * prerendered home page always shows Start.
    */
   interface Props {
+    /** By default, the one that the student is on. */
+    track?: Track;
     /** False if the page has a more important action. */
     primary?: boolean;
     /** A link beside the progress. */
     children?: Snippet;
   }
-  let { primary = true, children }: Props = $props();
+  let { track: given, primary = true, children }: Props = $props();
 
-  const { next, started, done, count, minutesLeft } = $derived(standingOf((id) => progress.isDone(id)));
+  const track = $derived(given ?? progress.track);
+  const name = $derived({ track: trackTitle(track) });
+  const { next, started, done, count, minutesLeft } = $derived(standingOf(track, (id) => progress.isDone(id)));
 </script>
 
 <div class="start">
   {#if next !== null}
-    <a class="button main-button" class:primary href={addressOf(next)}>
+    <a class="button main-button" class:primary href={addressOn(track, next)}>
       <Icon name="play" />
-      {#if !started}{m.course_start()}
+      {#if !started}{track === FIRST_TRACK ? m.course_start() : m.course_start_track(name)}
       {:else if next.core}{m.course_continue_with({ title: itemTitle(next) })}
       {:else}{m.course_explore({ title: itemTitle(next) })}{/if}
     </a>
@@ -35,7 +39,7 @@
     <span>
       {#if !started}{m.course_length({ minutes: minutesLeft })}
       {:else if done < count}{m.course_standing({ done, count, minutes: minutesLeft })}
-      {:else}{m.course_complete()}{/if}
+      {:else}{m.course_complete(name)}{/if}
     </span>
     {@render children?.()}
   </p>

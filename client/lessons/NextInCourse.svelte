@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { addressOf, standingOf, STORY, type Item } from '../../shared/course/course.ts';
+  import { addressOf, addressOn, STORY, type Item } from '../../shared/course/course.ts';
   import { after } from '../../shared/course/paths.ts';
+  import { askedTrack } from '../browser/asked-track.ts';
   import { m } from '../i18n/generated/messages.js';
   import { isFromExam } from './from-exam.ts';
   import { progress } from './progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
-  import { finishedWords, itemTitle } from '../words/course.ts';
+  import { finishedWords, itemTitle, trackTitle } from '../words/course.ts';
 
   /** Closes a finished chapter, and links to the next item of the course and to at most one alternative. */
   interface Props {
@@ -17,14 +18,16 @@
   let { after: id, primary = true }: Props = $props();
 
   const isDone = (other: string): boolean => progress.isDone(other);
-  const { next, way, finished, scene, again } = $derived(after(id, isDone));
+  const { next, track, way, finished, scene, again } = $derived(after(id, isDone, askedTrack()));
 
   function linkWords(item: Item): string {
     const title = itemTitle(item);
     if (way === 'ahead') return m.course_next({ title });
     if (way === 'back') return m.course_next_skipped({ title });
     if (!item.core) return m.course_explore({ title });
-    return standingOf(isDone).done === 0 ? m.course_next_paxos() : m.course_next_core();
+    return way === 'new-track'
+      ? m.course_next_track({ track: trackTitle(track) })
+      : m.course_next_core({ track: trackTitle(track) });
   }
 </script>
 
@@ -33,7 +36,7 @@
     <a class="button primary" href="/course/exam">{m.exam_back()}</a>
   {:else}
     {#if finished !== null}<p class="finished"><Icon name="check" />{finishedWords(finished)}</p>{/if}
-    <a class={['button', primary && 'primary main-button']} href={next === null ? '/lessons' : addressOf(next)}>
+    <a class={['button', primary && 'primary main-button']} href={next === null ? '/lessons' : addressOn(track, next)}>
       {next === null ? m.course_back() : linkWords(next)}<Icon name="forward" />
     </a>
     {#if scene !== null}

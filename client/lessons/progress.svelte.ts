@@ -3,9 +3,21 @@
  * written to it.
  */
 import { untrack } from 'svelte';
-import { FORMER_IDS, itemWith } from '../../shared/course/course.ts';
+import {
+  FIRST_TRACK,
+  FORMER_IDS,
+  itemWith,
+  lessonItem,
+  standingOf,
+  trackOf,
+  trackWith,
+  type Item,
+  type Track,
+} from '../../shared/course/course.ts';
+import { nextTrack } from '../../shared/course/paths.ts';
 import type { RuleId } from '../../shared/game/verdict.ts';
 import type { Concept } from '../../shared/questions/concepts.ts';
+import { askedTrack } from '../browser/asked-track.ts';
 import { saveText } from '../browser/save-file.ts';
 import { askToPersist, forget, onStored, recall, remember } from '../browser/storage.ts';
 import { unsaved } from '../browser/unsaved.svelte.ts';
@@ -25,6 +37,7 @@ import {
 } from './stored-progress.ts';
 
 const KEY = 'progress';
+const TRACK_KEY = 'track';
 /** After this many correct commands in a row, a player needs no more help with that kind. */
 export const ENOUGH = 2;
 
@@ -40,6 +53,10 @@ export interface Result {
   readonly stopped: number | null;
 }
 
+function rememberTrack(item: Item | null): void {
+  if (item !== null) remember(TRACK_KEY, trackOf(item, askedTrack()).id);
+}
+
 export class LearnerProgress {
   /** The stored text that this page last saw. If the storage still matches it, the page's own copy is the newest. */
   #seen = recall(KEY);
@@ -47,6 +64,13 @@ export class LearnerProgress {
 
   get kept(): Progress {
     return this.#kept;
+  }
+
+  /** The track to continue: the one on which the learner last finished something, until nothing is left of it. */
+  get track(): Track {
+    const isDone = (id: string): boolean => this.isDone(id);
+    const last = trackWith(recall(TRACK_KEY)) ?? FIRST_TRACK;
+    return standingOf(last, isDone).next === null ? (nextTrack(isDone)?.track ?? last) : last;
   }
 
   /** False while the latest change exists only in this page. */
@@ -73,6 +97,7 @@ export class LearnerProgress {
   /** Marks a puzzle or course page as done, keeping its best result. An effect may call this without depending on it. */
   finish(id: string, result: Finished = {}): void {
     if (itemWith(id)?.kind === 'puzzle') askToPersist();
+    untrack(() => rememberTrack(itemWith(id)));
     untrack(() =>
       this.#change((kept) => ({ ...kept, items: { ...kept.items, [id]: bestOf(result, kept.items?.[id] ?? {}) } })),
     );
@@ -84,6 +109,7 @@ export class LearnerProgress {
    */
   note({ lesson, session, reached, goals, broken, stopped }: Result): void {
     askToPersist();
+    rememberTrack(lessonItem(lesson));
     this.#change((kept) => {
       const before = kept.lessons[lesson];
       const played = { best: reached, goals };
@@ -178,6 +204,7 @@ export class LearnerProgress {
   clear(): void {
     this.#kept = NO_PROGRESS;
     forget(KEY);
+    forget(TRACK_KEY);
     this.#seen = recall(KEY);
   }
 

@@ -1,22 +1,27 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { CHAPTERS, standingOf, STORY, type Item } from '../../shared/course/course.ts';
-  import { showFragment } from '../browser/navigation.ts';
+  import { itemWith, standingOf, STORY, trackOf, type Item, type Track } from '../../shared/course/course.ts';
+  import { askedTrack } from '../browser/asked-track.ts';
+  import { showFragment, showTrack } from '../browser/navigation.ts';
   import CourseItem from '../course/CourseItem.svelte';
   import CourseStart from '../course/CourseStart.svelte';
+  import TrackChoice from '../course/TrackChoice.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { chapterTitle } from '../words/course.ts';
+  import { chapterTitle, trackTitle, trackWords } from '../words/course.ts';
   import { toPractise } from '../lessons/recommendation.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import ProgressFile from '../lessons/ProgressFile.svelte';
   import Said from '../lessons/Said.svelte';
   import { ruleWords } from '../words/by-id.ts';
 
-  const { next, done, count } = $derived(standingOf((id) => progress.isDone(id)));
+  const linked = itemWith(location.hash.slice(1));
+  let track = $state.raw(linked === null ? (askedTrack() ?? progress.track) : trackOf(linked, askedTrack()));
+
+  const { next, done, count } = $derived(standingOf(track, (id) => progress.isDone(id)));
   const { best, goals } = $derived(progress.finished('exam') ?? {});
   const protocols = playableProtocols();
   const practise = $derived(toPractise(protocols, progress.kept.mistakes));
@@ -29,14 +34,22 @@
 
   const isOnPath = (item: Item): boolean => item.core || STORY.includes(item);
   const chaptersWith = (isListed: (item: Item) => boolean) =>
-    CHAPTERS.map(({ id, items }) => ({ id, items: items.filter(isListed) })).filter(({ items }) => items.length > 0);
+    track.chapters
+      .map(({ id, items }) => ({ id, items: items.filter(isListed) }))
+      .filter(({ items }) => items.length > 0);
+  const extras = $derived(chaptersWith((item) => !isOnPath(item)));
+
+  function choose(chosen: Track): void {
+    track = chosen;
+    void showTrack(chosen.id);
+  }
 
   onMount(showFragment);
 </script>
 
 {#snippet list(items: readonly Item[])}
   <ol>
-    {#each items as item (item.id)}<CourseItem {item} isNext={item === next} />{/each}
+    {#each items as item (item.id)}<CourseItem {item} {track} isNext={item === next} />{/each}
   </ol>
 {/snippet}
 
@@ -45,19 +58,20 @@
   <div class="course page-body stack-5">
     <header class="stack-3">
       <h1 class="heading-6">{m.course_title()}</h1>
+      <TrackChoice chosen={track} onchoose={choose} />
       {#if done === count}
         <section class="finish card pad-4" aria-labelledby="finish-heading">
           <Icon name="dawn" />
           <div class="stack-1">
-            <h2 class="heading-5" id="finish-heading">{m.course_complete()}</h2>
-            <p>{m.course_complete_words()}</p>
-            {#if best !== undefined && goals !== undefined}
+            <h2 class="heading-5" id="finish-heading">{m.course_complete({ track: trackTitle(track) })}</h2>
+            <p>{trackWords(track, 'end')}</p>
+            {#if best !== undefined && goals !== undefined && track.items.some(({ id }) => id === 'exam')}
               <p class="bold">{m.course_exam_result({ best, goals })}</p>
             {/if}
           </div>
         </section>
-      {:else}<p class="large">{m.course_words()}</p>{/if}
-      <CourseStart><a href="/practice">{m.practice_link()}</a></CourseStart>
+      {:else}<p class="large">{trackWords(track, 'about')}</p>{/if}
+      <CourseStart {track}><a href="/practice">{m.practice_link()}</a></CourseStart>
     </header>
     {#if practise !== null}
       <section class="card stack-2 pad-4" aria-labelledby="practise-heading">
@@ -82,20 +96,22 @@
         </div>
       {/each}
     </section>
-    <section class="extras stack-2" aria-labelledby="more-heading">
-      <h2 class="heading-5" id="more-heading">{m.course_more()}</h2>
-      {#each chaptersWith((item) => !isOnPath(item)) as chapter (chapter.id)}
-        {@const { items } = chapter}
-        <Fold
-          heading={chapterTitle(chapter)}
-          beside="{items.filter(({ id }) => progress.isDone(id)).length}/{items.length}"
-          open={items.some((item) => item === next || location.hash === `#${item.id}`)}
-          kept
-        >
-          {@render list(items)}
-        </Fold>
-      {/each}
-    </section>
+    {#if extras.length > 0}
+      <section class="extras stack-2" aria-labelledby="more-heading">
+        <h2 class="heading-5" id="more-heading">{m.course_more()}</h2>
+        {#each extras as chapter (chapter.id)}
+          {@const { items } = chapter}
+          <Fold
+            heading={chapterTitle(chapter)}
+            beside="{items.filter(({ id }) => progress.isDone(id)).length}/{items.length}"
+            open={items.some((item) => item === next || location.hash === `#${item.id}`)}
+            kept
+          >
+            {@render list(items)}
+          </Fold>
+        {/each}
+      </section>
+    {/if}
     <p class="wrap-2">
       <a class="button" href="/lab">{m.lab_title()}</a>
       <a class="button" href="/lessons/edit"><Icon name="slip" />{m.own_lessons_link()}</a>

@@ -1,13 +1,14 @@
 <script lang="ts">
   import type { Item } from '../../shared/course/course.ts';
   import { placeOf } from '../../shared/course/paths.ts';
+  import { askedTrack } from '../browser/asked-track.ts';
   import { m } from '../i18n/generated/messages.js';
   import { pathNames } from '../words/course.ts';
 
-  /** One line of a header, such as "6 of 13 · Core path". A header that has this line stays on screen. */
+  /** One line of a header, such as "6 of 13 · Paxos". A header that has this line stays on screen. */
   let { item }: { item: Item } = $props();
 
-  const { path, number, count } = $derived(placeOf(item));
+  const { path, number, count } = $derived(placeOf(item, askedTrack()));
 </script>
 
 <p class="course-place small muted" data-cuts>

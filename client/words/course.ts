@@ -1,10 +1,16 @@
 /** The names of the course's chapters and items, in the reader's language. */
-import { chapterOfLesson, type Chapter, type Item } from '../../shared/course/course.ts';
+import { chapterOfLesson, type Chapter, type Item, type Track } from '../../shared/course/course.ts';
 import { outlineOf } from '../../shared/course/lesson-outlines.ts';
 import type { Path } from '../../shared/course/paths.ts';
 import { m } from '../i18n/generated/messages.js';
 import { localized } from './lesson-texts.ts';
 import { puzzleTitle } from './by-id.ts';
+
+const TRACK_WORDS = {
+  paxos: { title: m.protocol_paxos, about: m.course_about_paxos, end: m.course_end_paxos },
+  raft: { title: m.term_raft, about: m.course_about_raft, end: m.course_end_raft },
+  'two-phase-commit': { title: m.course_chapter_commit, about: m.course_about_commit, end: m.course_end_commit },
+};
 
 const CHAPTER_TITLES = {
   choosing: m.course_chapter_choosing,
@@ -12,6 +18,9 @@ const CHAPTER_TITLES = {
   knowing: m.course_chapter_knowing,
   systems: m.course_chapter_systems,
   finale: m.course_chapter_finale,
+  leaders: m.course_chapter_leaders,
+  logs: m.course_chapter_logs,
+  building: m.course_chapter_building,
   commit: m.course_chapter_commit,
 };
 
@@ -46,18 +55,24 @@ export function itemTitle(item: Item): string {
   return item.kind === 'puzzle' ? puzzleTitle(item.id) : PAGE_TITLES[item.id]();
 }
 
+export const trackTitle = ({ id }: Track): string => TRACK_WORDS[id].title();
+
+/** What a student will do on a track, or has done by its end. */
+export const trackWords = ({ id }: Track, part: 'about' | 'end'): string => TRACK_WORDS[id][part]();
+
 export function chapterTitle({ id }: Chapter): string {
   return CHAPTER_TITLES[id]();
 }
 
 /** What a header calls a path, with the most useful name first. */
 export function pathNames(path: Path): readonly string[] {
-  if (!('chapter' in path)) return [path.kind === 'core' ? m.course_path() : m.course_story()];
-  return [...(path.kind === 'extras' ? [m.course_extras()] : []), chapterTitle(path.chapter)];
+  if (!('chapter' in path)) return [path.kind === 'core' ? trackTitle(path.track) : m.course_story()];
+  return [m.course_extras(), chapterTitle(path.chapter)];
 }
 
 export function finishedWords(path: Path): string {
-  if (!('chapter' in path)) return path.kind === 'core' ? m.course_finished_core() : m.course_finished_story();
+  if (path.kind === 'core') return m.course_complete({ track: trackTitle(path.track) });
+  if (!('chapter' in path)) return m.course_finished_story();
   const title = chapterTitle(path.chapter);
   return path.kind === 'extras' ? m.course_finished_extras({ title }) : m.course_finished_chapter({ title });
 }

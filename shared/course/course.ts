@@ -1,6 +1,6 @@
 /**
- * The course: chapters of lessons, puzzles and pages, in teaching order. On the core path, which is complete in itself,
- * the student breaks and repairs plans, and finally builds one. Every other item is optional.
+ * The course: a track for each protocol, with chapters of lessons, puzzles and pages in teaching order. On a track's core
+ * path, which is complete in itself, the student breaks and repairs plans. Every other item is optional.
  */
 import { CORE_COUNTS } from './core-counts.ts';
 import { minutesFor } from './duration.ts';
@@ -10,7 +10,16 @@ import type { PuzzleId } from '../puzzles/puzzles.ts';
 export type PageId = 'replicas' | 'who-knows' | 'why-highest' | 'replicated-log' | 'exam' | 'side-by-side';
 /** The finale, and its challenges. */
 export type WorkshopId = 'workshop' | 'one-acceptance' | 'never-raise' | 'trust-first';
-export type ChapterId = 'choosing' | 'promises' | 'knowing' | 'systems' | 'finale' | 'commit';
+export type ChapterId =
+  | 'choosing'
+  | 'promises'
+  | 'knowing'
+  | 'systems'
+  | 'finale'
+  | 'leaders'
+  | 'logs'
+  | 'building'
+  | 'commit';
 
 export type Item = (
   | { readonly kind: 'lesson'; readonly id: LessonId }
@@ -19,7 +28,7 @@ export type Item = (
   | { readonly kind: 'workshop'; readonly id: WorkshopId }
   | { readonly kind: 'sandbox'; readonly id: 'sandbox' }
 ) & {
-  /** For a first attempt. A core item's are computed from its counts, and the others' are a guess. */
+  /** For a first attempt. They are computed from the item's counts if it has any, and are otherwise a guess. */
   readonly minutes: number;
   readonly core: boolean;
 };
@@ -29,13 +38,19 @@ export interface Chapter {
   readonly items: readonly Item[];
 }
 
+export interface Track {
+  readonly id: 'paxos' | 'raft' | 'two-phase-commit';
+  readonly chapters: readonly Chapter[];
+  readonly items: readonly Item[];
+}
+
 const lesson = (id: LessonId): Item => ({ kind: 'lesson', id, minutes: outlineOf(id).minutes, core: false });
 const puzzle = (id: PuzzleId): Item => ({ kind: 'puzzle', id, minutes: 4, core: false });
 const page = (id: PageId): Item => ({ kind: 'page', id, minutes: 4, core: false });
 const workshop = (id: WorkshopId): Item => ({ kind: 'workshop', id, minutes: 3, core: false });
 const sandbox: Item = { kind: 'sandbox', id: 'sandbox', minutes: 5, core: false };
 
-/** A new core item keeps its guess until the benchmark has walked it. */
+/** A core item keeps its guess until the benchmark has walked it. */
 function core(item: Item): Item {
   const counts = CORE_COUNTS[item.id];
   return { ...item, minutes: counts === undefined ? item.minutes : minutesFor(counts), core: true };
@@ -49,11 +64,19 @@ const SECOND_SCENE = lesson('crossing');
 /** The two scenes of the story that the game tells. They are the only optional items that the core path offers. */
 export const STORY: readonly Item[] = [FIRST_SCENE, SECOND_SCENE];
 
-export const CHAPTERS: readonly Chapter[] = [
+/** The only item that is on more than one track. */
+const OPENING = core(page('replicas'));
+
+function defineTrack(id: Track['id'], chapters: readonly Chapter[]): Track {
+  return { id, chapters, items: chapters.flatMap(({ items }) => items) };
+}
+
+/** The track with which the course starts. */
+export const FIRST_TRACK = defineTrack('paxos', [
   {
     id: 'choosing',
     items: [
-      core(page('replicas')),
+      OPENING,
       lesson('two-armies'),
       core(puzzle('accept-everything')),
       core(puzzle('first-order-wins')),
@@ -115,6 +138,36 @@ export const CHAPTERS: readonly Chapter[] = [
       sandbox,
     ],
   },
+]);
+
+const RAFT_TRACK = defineTrack('raft', [
+  {
+    id: 'leaders',
+    items: [OPENING, core(puzzle('two-leaders')), core(puzzle('march-at-once')), core(puzzle('old-leader'))],
+  },
+  {
+    id: 'logs',
+    items: [
+      puzzle('patchwork'),
+      puzzle('empty-handed'),
+      puzzle('longest-log'),
+      puzzle('late-copy'),
+      puzzle('figure-8'),
+    ].map(core),
+  },
+  {
+    id: 'building',
+    items: [
+      puzzle('forgotten-vote'),
+      puzzle('cleared-vote'),
+      puzzle('late-vote'),
+      puzzle('unsaved-log'),
+      puzzle('blind-march'),
+    ],
+  },
+]);
+
+const COMMIT_TRACK = defineTrack('two-phase-commit', [
   {
     id: 'commit',
     items: [
@@ -125,13 +178,24 @@ export const CHAPTERS: readonly Chapter[] = [
       lesson('the-notebook'),
       ...ONE_RAID.map(lesson),
       page('side-by-side'),
-    ],
+    ].map(core),
   },
-];
+]);
 
-export const ITEMS: readonly Item[] = CHAPTERS.flatMap(({ items }) => items);
+export const TRACKS: readonly Track[] = [FIRST_TRACK, RAFT_TRACK, COMMIT_TRACK];
+export const CHAPTERS: readonly Chapter[] = TRACKS.flatMap(({ chapters }) => chapters);
+export const ITEMS: readonly Item[] = [...new Set(TRACKS.flatMap(({ items }) => items))];
 
-/** The boss fight, with which the core path ends. */
+export function trackWith(id: string | null): Track | undefined {
+  return TRACKS.find((track) => track.id === id);
+}
+
+/** The `preferred` track if it has this item, or else the first that does. */
+export function trackOf(item: Item, preferred = FIRST_TRACK): Track {
+  return [preferred, ...TRACKS].find(({ items }) => items.includes(item)) ?? preferred;
+}
+
+/** The boss fight, with which Paxos's core path ends. */
 export const FINALE = ITEMS.find((item) => item.core && item.kind === 'workshop');
 
 /** Links and stored progress may know an item by an older id. */
@@ -165,6 +229,11 @@ export function addressOf({ kind, id }: Item): string {
   return `/${{ lesson: 'lessons', puzzle: 'puzzles', page: 'course', workshop: 'course' }[kind]}/${id}`;
 }
 
+/** The address names the track only where the item alone would suggest another. */
+export function addressOn(track: Track, item: Item): string {
+  return addressOf(item) + (track === trackOf(item) ? '' : `?track=${track.id}`);
+}
+
 function minutesOf(items: readonly Item[]): number {
   return items.reduce((sum, { minutes }) => sum + minutes, 0);
 }
@@ -180,14 +249,14 @@ export interface Standing {
   readonly minutesLeft: number;
 }
 
-/** How far a student is along the core path. */
-export function standingOf(isDone: (id: string) => boolean): Standing {
-  const unfinished = ITEMS.filter(({ id }) => !isDone(id));
+/** How far a student is along a track's core path. */
+export function standingOf({ items }: Track, isDone: (id: string) => boolean): Standing {
+  const unfinished = items.filter(({ id }) => !isDone(id));
   const left = unfinished.filter((item) => item.core);
-  const count = ITEMS.filter((item) => item.core).length;
+  const count = items.filter((item) => item.core).length;
   return {
     next: left[0] ?? unfinished[0] ?? null,
-    started: unfinished.length < ITEMS.length,
+    started: unfinished.length < items.length,
     done: count - left.length,
     count,
     minutesLeft: minutesOf(left),

@@ -1,23 +1,35 @@
 /** The paths through the course: where an item stands on its path, and where a student goes after it. */
-import { CHAPTERS, ITEMS, itemWith, STORY, type Chapter, type Item } from './course.ts';
+import {
+  FIRST_TRACK,
+  itemWith,
+  standingOf,
+  STORY,
+  trackOf,
+  TRACKS,
+  type Chapter,
+  type Item,
+  type Track,
+} from './course.ts';
 
-/** Items that a student takes one after another. Every item is on exactly one path. */
-export type Path = { readonly items: readonly Item[] } & (
+/** Items that a student takes one after another. Every item of a track is on exactly one of its paths. */
+export type Path = { readonly track: Track; readonly items: readonly Item[] } & (
   | { readonly kind: 'core' | 'story' }
-  /** `extras`: the optional items of a chapter of the core path. `chapter`: a whole chapter that stands alone. */
+  /** `extras`: the optional items of a chapter. `chapter`: its stretch of the core path. */
   | { readonly kind: 'extras' | 'chapter'; readonly chapter: Chapter }
 );
 
-const CORE_PATH: Path = { kind: 'core', items: ITEMS.filter((item) => item.core) };
+const coreOf = ({ items }: Track | Chapter): readonly Item[] => items.filter((item) => item.core);
 
-export const PATHS: readonly Path[] = [
-  CORE_PATH,
-  { kind: 'story', items: STORY },
-  ...CHAPTERS.map((chapter): Path => {
-    const items = chapter.items.filter((item) => !item.core && !STORY.includes(item));
-    return { kind: items.length < chapter.items.length ? 'extras' : 'chapter', chapter, items };
-  }),
-];
+function chapterOf(item: Item, { chapters }: Track): Chapter | undefined {
+  return chapters.find(({ items }) => items.includes(item));
+}
+
+function pathOf(item: Item, track: Track): Path {
+  const chapter = chapterOf(item, track);
+  if (item.core || chapter === undefined) return { kind: 'core', track, items: coreOf(track) };
+  if (STORY.includes(item)) return { kind: 'story', track, items: STORY };
+  return { kind: 'extras', track, chapter, items: chapter.items.filter((one) => !one.core && !STORY.includes(one)) };
+}
 
 interface Place {
   readonly path: Path;
@@ -26,16 +38,18 @@ interface Place {
   readonly count: number;
 }
 
-export function placeOf(item: Item): Place {
-  const path = PATHS.find(({ items }) => items.includes(item)) ?? CORE_PATH;
+export function placeOf(item: Item, preferred?: Track): Place {
+  const path = pathOf(item, trackOf(item, preferred));
   return { path, number: path.items.indexOf(item) + 1, count: path.items.length };
 }
 
 export interface Onward {
   /** An unfinished item. Null when there is none, and outside the course. */
   readonly next: Item | null;
-  /** How `next` is reached: further along the same path, back to a skipped item, or by changing paths. */
-  readonly way: 'ahead' | 'back' | 'elsewhere';
+  /** The track on which `next` is taken. */
+  readonly track: Track;
+  /** How `next` is reached: further along the same path, back to a skipped item, or by changing paths or tracks. */
+  readonly way: 'ahead' | 'back' | 'elsewhere' | 'new-track';
   /** The path, or the chapter of the core path, that the student has finished and is leaving. */
   readonly finished: Path | null;
   /** An unfinished scene of the story that `next` passes. */
@@ -44,41 +58,44 @@ export interface Onward {
   readonly again: Item | null;
 }
 
-const NOWHERE: Onward = { next: null, way: 'elsewhere', finished: null, scene: null, again: null };
-
-const isBefore = (a: Item, b: Item): boolean => ITEMS.indexOf(a) < ITEMS.indexOf(b);
+const NOWHERE: Onward = { next: null, track: FIRST_TRACK, way: 'elsewhere', finished: null, scene: null, again: null };
 
 /**
  * Where a student goes after an item. They stay on its path until all of it is done, first going ahead and then back to
- * what they skipped. Then the core path comes first, and any other path after that.
+ * what they skipped. Then the track's core path comes first, its other paths after that, and other tracks last.
  */
-export function after(id: string | null, isDone: (id: string) => boolean): Onward {
+export function after(id: string | null, isDone: (id: string) => boolean, preferred?: Track): Onward {
   const item = itemWith(id);
   if (item === null) return NOWHERE;
-  const { path, number } = placeOf(item);
+  const { path, number } = placeOf(item, preferred);
+  const { track } = path;
+  const isBefore = (a: Item, b: Item): boolean => track.items.indexOf(a) < track.items.indexOf(b);
   const isAllDone = ({ items }: Path): boolean => items.every((one) => isDone(one.id));
   const left = (items: readonly Item[]): readonly Item[] => items.filter((one) => one !== item && !isDone(one.id));
   const nextOf = (items: readonly Item[]): Item | undefined =>
     left(items).find((one) => isBefore(item, one)) ?? left(items)[0];
 
-  const [coreGap] = left(CORE_PATH.items);
+  const [coreGap] = left(coreOf(track));
   // A scene that was taken where the core path offers it is only a detour.
-  const isDetour = path.kind === 'story' && coreGap === CORE_PATH.items.find((one) => isBefore(item, one));
+  const isDetour = path.kind === 'story' && coreGap === coreOf(track).find((one) => isBefore(item, one));
   const next = isDetour ? undefined : nextOf(path.items);
   if (next === undefined) {
-    const other = nextOf(ITEMS);
+    const other = coreGap ?? nextOf(track.items);
     return {
       ...NOWHERE,
-      next: coreGap ?? (other && left(placeOf(other).path.items)[0]) ?? null,
+      ...(other === undefined
+        ? nextTrack((one) => one === item.id || isDone(one))
+        : { track, next: left(pathOf(other, track).items)[0] ?? other }),
       finished: isAllDone(path) ? path : null,
       again: isAllDone(path) && !isDetour ? (path.items[number] ?? null) : null,
     };
   }
 
-  const chapter = item.core ? coreChapterOf(item) : null;
+  const chapter = item.core ? coreChapterOf(item, track) : null;
   return {
     ...NOWHERE,
     next,
+    track,
     way: isBefore(item, next) ? 'ahead' : 'back',
     finished: chapter !== null && isAllDone(chapter) ? chapter : null,
     scene: left(STORY).find((scene) => isBefore(item, scene) && isBefore(scene, next)) ?? null,
@@ -86,7 +103,13 @@ export function after(id: string | null, isDone: (id: string) => boolean): Onwar
 }
 
 /** The stretch of the core path that lies in this item's chapter. */
-function coreChapterOf(item: Item): Path | null {
-  const chapter = CHAPTERS.find(({ items }) => items.includes(item));
-  return chapter === undefined ? null : { kind: 'chapter', chapter, items: chapter.items.filter((one) => one.core) };
+function coreChapterOf(item: Item, track: Track): Path | null {
+  const chapter = chapterOf(item, track);
+  return chapter === undefined ? null : { kind: 'chapter', track, chapter, items: coreOf(chapter) };
+}
+
+/** The first track whose core path is unfinished, or else the first with anything left. */
+export function nextTrack(isDone: (id: string) => boolean): Pick<Onward, 'track' | 'next' | 'way'> | undefined {
+  const ways = TRACKS.map((track) => ({ track, next: standingOf(track, isDone).next, way: 'new-track' as const }));
+  return ways.find(({ next }) => next?.core === true) ?? ways.find(({ next }) => next !== null);
 }

@@ -47,7 +47,7 @@
   let isEarly = $state(false);
   let taskHeight = $state(0);
   const attack = $derived(attackOn(bench.design));
-  const isCourseDone = $derived(standingOf((other) => progress.isDone(other)).next?.core !== true);
+  const isCourseDone = $derived(standingOf(progress.track, (other) => progress.isDone(other)).next?.core !== true);
 
   const firstBlankWords = $derived.by(() => {
     const [line] = bench.blanks;
