@@ -1,4 +1,5 @@
 <script lang="ts" module>
+  import { untrack } from 'svelte';
   import { grouped } from '../../shared/class/collections.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import RehearseButton from '../dashboard/rehearsal/RehearseButton.svelte';
@@ -12,6 +13,7 @@
   import { conceptWords } from '../words/by-id.ts';
   import { allStudents, attendanceOf, rollOf } from '../words/identities.ts';
   import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import { watchRecords } from '../dashboard/students/records.svelte.ts';
 
   export const info: StepInfo<'arrive'> = {
     about: m.plan_about_arrive,
@@ -36,20 +38,27 @@
   const { steps, at, finished, games } = $derived(view.agenda);
   const missions = $derived(steps.findIndex(({ kind }) => kind === 'missions'));
 
+  const section = $derived(view.sittings?.at(-1)?.section ?? null);
+  const records = untrack(() => watchRecords(model, () => section !== null));
+  /** The records begin with the roster, in its order. */
+  const isExpected = (line: number): boolean => section === null || records.all?.[line]?.section === section;
+
   /** Students who have joined, and roster entries still missing. Names keep their position, so gaps stand out. */
   const people = $derived.by(() => {
     const isHere = (some: DeskView['absent']): boolean => some.some((one) => 'is' in one && one.is === 'here');
-    const listed = rollOf(view).map(({ label, students }) => ({
-      name: label,
-      here: isHere(students),
-      stranger: false,
-    }));
+    const listed = rollOf(view)
+      .filter(({ students }, line) => isExpected(line) || isHere(students))
+      .map(({ label, students }) => ({
+        name: label,
+        here: isHere(students),
+        stranger: false,
+      }));
     // Without a roster, the students of earlier meetings are the ones expected.
-    const rest = listed.length > 0 ? view.students.filter((one) => !one.listed) : allStudents(view);
+    const rest = view.roster.length > 0 ? view.students.filter((one) => !one.listed) : allStudents(view);
     const others = [...grouped(rest, ({ record }) => [record]).values()].map((students) => ({
       name: students[0]?.name ?? m.room_nameless(),
       here: isHere(students),
-      stranger: listed.length > 0,
+      stranger: view.roster.length > 0,
     }));
     return [...listed, ...others].sort((a, b) => a.name.localeCompare(b.name));
   });

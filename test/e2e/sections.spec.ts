@@ -45,9 +45,9 @@ test('a meeting is held for one section, with a guest from the other', async ({ 
   await section.selectOption('Thursday');
   await expect(page.getByRole('row', { name: 'Absent' })).toHaveCount(0);
   await page.getByRole('heading', { name: /^Homework 1/ }).click();
-  await page.getByLabel('Due date for this section only').fill('2099-01-01T12:00');
+  await page.getByLabel('Deadline for this section only').fill('2099-01-01T12:00');
   await instructor.button('Set for this section').click();
-  await expect(instructor.button('Use the class’s date')).toBeVisible();
+  await expect(instructor.button('Use the class’s deadline')).toBeVisible();
   await look(page, 'sections-marks', 'laptop');
   await instructor.button('Start next meeting').click();
   await instructor.button('Yes, start meeting 1').click();

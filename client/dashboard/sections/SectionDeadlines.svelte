@@ -49,7 +49,7 @@
 {#each deadlines as { section, until }, i (section)}
   <p class="line-2">
     <span id="{uid}-{i}">{m.section_due({ section, time: deadlineWords(until) })}</span>
-    <button class="button plain" aria-describedby="{uid}-{i}" onclick={() => set(section, null)}>
+    <button class="button" aria-describedby="{uid}-{i}" onclick={() => set(section, null)}>
       {m.section_deadline_remove()}
     </button>
   </p>
