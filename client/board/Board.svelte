@@ -156,7 +156,7 @@
     <div class="over">
       {@render gates(far)}
       <div class="notes">{@render children?.()}</div>
-      {#if !fog}{@render gates(near)}{/if}
+      {#if !fog && near.length > 0}{@render gates(near)}{/if}
     </div>
   </div>
   {#if !fog && near.length > 0}{@render camps(near)}{/if}

@@ -6,13 +6,15 @@
 
   /** The letters at a camp's gate, two abreast. Those that don't fit are folded away, the idle ones first. */
   interface Props {
+    /** The camp's name. */
+    name: string;
     letters: readonly Posted[];
     rows: number;
     turn: number;
     hinted: string | undefined;
     envelope: Snippet<[Letter, Seat]>;
   }
-  let { letters, rows, turn, hinted, envelope }: Props = $props();
+  let { name, letters, rows, turn, hinted, envelope }: Props = $props();
 
   /** Unfolded, the letters cover the valley until the next move or hint. */
   let isOpen = $derived.by(() => {
@@ -26,7 +28,8 @@
   );
 </script>
 
-<div class="inbox" class:open={isOpen}>
+<div class="inbox" class:open={isOpen} class:tray={letters.length > 0}>
+  {#if isOpen}<p>{m.puzzle_letters_to({ name })}</p>{/if}
   {#each letters.filter((letter) => !folded.includes(letter)) as letter (letter.id)}
     <div class:idle={rank(letter) > 0}>{@render envelope(letter, letter.from)}</div>
   {/each}
@@ -45,6 +48,13 @@
     gap: 2px;
     font-size: var(--size);
   }
+  /* Shows where one camp's letters end and the next one's begin. */
+  .tray {
+    margin-inline: 4px;
+    border-radius: var(--r-paper);
+    background: var(--valley-line);
+    box-shadow: 0 0 0 2px var(--valley-line);
+  }
   .inbox > * {
     width: calc(50% - 1px);
   }
@@ -52,6 +62,7 @@
     position: absolute;
     z-index: 2;
     inset: 0;
+    margin: 0;
     padding: var(--s-2);
     overflow-y: auto;
     background: var(--valley-deep);
@@ -59,6 +70,16 @@
   }
   .open > * {
     width: 5em;
+  }
+  .open > p {
+    width: 100%;
+    color: var(--on-valley);
+    text-align: center;
+  }
+  .inbox div :global(.envelope small) {
+    font-weight: 400;
+    line-height: 1.1;
+    letter-spacing: -0.04em;
   }
   .inbox div :global(.envelope) {
     --text-1: calc(0.88 * var(--size));

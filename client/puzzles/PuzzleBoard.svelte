@@ -149,12 +149,12 @@
     {/snippet}
     {#snippet gate(seat)}
       {@const order = dawn.ending?.orders.find((one) => one.seat === seat)}
-      {@const { powers: offered = [], inbox } = scene.campOf(seat)}
+      {@const { powers: offered = [], inbox, name = '' } = scene.campOf(seat)}
       {#if order}<OrderLabel {order} {scene} />
       {:else if inbox === undefined}{@render powers(offered, seat)}
       {:else if !dawn.ending}
         <div class:reserved={onmove}>{@render powers(offered, seat)}</div>
-        <Inbox letters={inbox} rows={scene.rows} {turn} {hinted} {envelope} />
+        <Inbox {name} letters={inbox} rows={scene.rows} {turn} {hinted} {envelope} />
       {/if}
     {/snippet}
     {#snippet ground(layout)}
@@ -209,6 +209,7 @@
   }
   .reserved {
     height: 2rem;
+    margin-top: -2px;
   }
   .camp,
   .powers,

@@ -159,7 +159,7 @@
   }
   .fitted .board {
     flex: 1 1 0;
-    min-height: auto;
+    min-height: min-content;
     max-height: var(--usual);
   }
   .playing .say,

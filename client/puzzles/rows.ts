@@ -9,9 +9,11 @@ const ROW = 46;
 const POWERS = 35;
 const FAR_HILL = 17;
 const NEAR_HILL = 33;
+/** The margin that the board keeps for notes. */
+const NOTES = 7;
 
 export function leastHeight({ rows, targets, near }: Rows): number {
-  if (near.length === 0) return POWERS + rows * ROW;
+  if (near.length === 0) return POWERS + rows * ROW + NOTES;
   return (targets === undefined ? FAR_HILL : POWERS) + rows * ROW + (targets === 'all' ? POWERS : NEAR_HILL);
 }
 

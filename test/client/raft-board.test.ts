@@ -38,7 +38,9 @@ async function playOnBoard(challenge, ids) {
 
 async function expectToPart(challenge, attack) {
   await playOnBoard(challenge, attack.map(model.moveId));
-  expect(new Set([...document.querySelectorAll('.parted')].map((cell) => cell.textContent)).size).toBe(2);
+  expect(
+    new Set([...document.querySelectorAll('.parted')].map((cell) => cell.textContent.split('went to')[1])).size,
+  ).toBe(2);
 }
 
 test('searched and stored attacks on a sample of designs play on the board', async () => {

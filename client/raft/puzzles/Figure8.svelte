@@ -8,6 +8,8 @@
   let { children }: { children: Snippet } = $props();
 
   const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
+  /** By term. The rival entries name the same places as in the puzzle. */
+  const PLACES = [4, 0, 1, 2];
   /** Each log is the terms of its entries. */
   const PANELS = [
     { name: 'a', leader: 0, logs: [[1, 2], [1, 2], [1], [1], [1]], words: m.raft_figure_a },
@@ -21,7 +23,7 @@
   const { leader, logs, words } = $derived(PANELS[shown] ?? PANELS[0]);
   const generals = $derived(
     logs.map((terms, id) => ({
-      log: terms.map((term, index) => ({ term, step: index + 1, place: term - 1, twins: 0 })),
+      log: terms.map((term, index) => ({ term, step: index + 1, place: PLACES[term - 1] ?? 0, twins: 0 })),
       ...(id === leader && { role: 'leader' as const }),
     })),
   );

@@ -42,7 +42,7 @@
             {/key}
             {#if route}
               <p class={['route', reached && ['reached', { parted: index + 1 === parting }]]}>
-                {#if reached}{m.raft_board_marched({ place: placeName(reached) })}{/if}
+                {#if reached}{m.raft_board_marched({ who: names[id] ?? '', place: placeName(reached) })}{/if}
               </p>
             {/if}
           </td>
@@ -58,9 +58,11 @@
     border-collapse: separate;
     border-spacing: 3px 1px;
     font-size: var(--size, 0.875em);
-    line-height: 1.1;
     table-layout: fixed;
     text-align: center;
+  }
+  table * {
+    line-height: 1.1;
   }
   th,
   td {
@@ -87,7 +89,7 @@
     align-items: center;
     justify-content: center;
     gap: 0 0.35em;
-    min-height: 1.7em;
+    min-height: 1.55em;
   }
   th b :global(.badge) {
     width: 1.5em;
@@ -118,7 +120,7 @@
     border-radius: 0 1em 1em 0;
     background: var(--chosen);
     color: #241d14;
-    font-weight: 600;
+    letter-spacing: -0.03em;
     animation: written var(--t-mark) var(--ease);
   }
   .parted {

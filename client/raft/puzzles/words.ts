@@ -22,7 +22,7 @@ export function placeName({ place }: Pick<Entry, 'place'>): string {
 
 const placesIn = (log: Log): string => listed(log.map(placeName));
 
-export const sentences = (all: readonly string[]): string =>
+const sentences = (all: readonly string[]): string =>
   all
     .filter(Boolean)
     .reduce((first, second) => m.puzzle_sentences({ first, second }), '')
@@ -131,7 +131,9 @@ function answerWords(turn: Turn, letter: Delivery): string {
   const held = after.generals[letter.to].log.slice(checked, letter.step);
   const isKept = held[0]?.place === log[checked]?.place;
   return sentences([
-    isKept ? m.raft_turn_holds({ ...facts, place: placesIn(held) }) : m.raft_turn_writes(facts),
+    isKept
+      ? m.raft_turn_holds({ ...facts, place: placesIn(held) })
+      : m.raft_turn_writes({ ...facts, term: lastTermOf(held) }),
     unchecked,
   ]);
 }
