@@ -1,57 +1,106 @@
-/** What only a browser shows: scaling a photo, and typesetting under the content security policy. */
-import { readFileSync } from 'node:fs';
-import { EXECUTABLE, png, SCRIPTED_SVG } from '../support/pictures.ts';
+/** Plays a class up to the moment that the README and the manual show. `npm run screens -- pictures` saves the pictures. */
+import path from 'node:path';
+import type { Browser, Page } from '@playwright/test';
+import { PLANS } from '../../shared/class/model/plan.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import { nextMove } from '../../shared/paxos/march/bots.ts';
+import { CLASS_DEFAULTS } from '../support/class-state.ts';
+import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { instructorAt } from './table/class.ts';
+import { openInstructorLink } from './table/class.ts';
+import { Person } from './table/person.ts';
+import { IPHONE } from './table/table.ts';
 
-async function pastePhoto(field: HTMLElement): Promise<void> {
-  const canvas = new OffscreenCanvas(4032, 3024);
-  const context = canvas.getContext('2d');
-  for (let i = 0; i < 7500; i += 1) {
-    context.fillStyle = `hsl(${(i * i) % 359} 50% 60%)`;
-    context.fillRect((i % 100) * 41, Math.floor(i / 100) * 41, 41, 41);
-  }
-  const clipboardData = new DataTransfer();
-  clipboardData.items.add(new File([await canvas.convertToBlob({ type: 'image/jpeg' })], 'photo.jpg'));
-  field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+const NAMES = `Ann Bo Cem Dara Eli Fay Gus Hana Ivo Jun Kai Lena Mei Nia Omar Pia Quinn Ravi Sam Tara Uma Vik Wen Yara`;
+const LOOK = { locale: 'en-US', colorScheme: 'light', reducedMotion: 'reduce', deviceScaleFactor: 1.5 } as const;
+
+test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1180, height: 760 }, deviceScaleFactor: 1.5 });
+
+/** These students play by the rules until the condition holds. */
+async function playUntil(students: readonly LiveStudent[], holds: () => boolean | Promise<boolean>): Promise<void> {
+  const step = async () => {
+    for (const student of students) {
+      const move = nextMove(student.view, student.view.at);
+      if (move !== null) await student.act(move);
+    }
+    return holds();
+  };
+  await expect.poll(step, { intervals: [100] }).toBe(true);
 }
 
-test('a slide takes a formula and a pasted photo, refuses bad files, and is saved with its picture', async ({
+async function onPhone(student: LiveStudent, code: string, browser: Browser, baseURL: string): Promise<Person> {
+  student.close();
+  const person = await Person.arrive(browser, student.name, { ...IPHONE, ...LOOK, baseURL });
+  await person.page.addInitScript(([key, token]) => localStorage.setItem(key, token), [
+    `class/${code}`,
+    student.token,
+  ] as const);
+  await person.page.goto(`/class/${code}`);
+  await person.button('That’s me').click();
+  await expect(person.desk).toBeVisible();
+  return person;
+}
+
+/** Saves screenshots side by side, at one height. */
+async function savePicture(page: Page, name: string, height: number, screens: readonly Buffer[]): Promise<void> {
+  await page.setContent(`<style>
+    main { display: flex; gap: 16px; width: max-content; padding: 16px; background: #ded0b3; }
+    img { height: ${height}px; border-radius: 10px; box-shadow: 0 2px 10px #0005; }
+  </style><main>${screens.map((png) => `<img src="data:image/png;base64,${png.toString('base64')}">`).join('')}</main>`);
+  const file = path.join(import.meta.dirname, '../../docs/screens', `${name}.jpg`);
+  await page.locator('main').screenshot({ path: file, quality: 75 });
+}
+
+test('an officer, a general and their instructor see the first night of a class', async ({
   page,
+  browser,
+  baseURL: origin,
 }) => {
-  const fetched = [];
-  page.on('request', (request) => fetched.push(request.url()));
-  const instructor = await instructorAt(page);
-  const editor = page.getByRole('dialog', { name: 'Edit plan' });
-  await instructor.button(/^Edit$/).click();
-  await instructor.button('Add a step').click();
-  await editor.getByRole('button', { name: /^Your slides/ }).click();
-  const slide = editor.getByRole('textbox', { name: 'Slide 1' });
-  await slide.fill('$5 and $10');
-  for (const [buffer, words] of [
-    [SCRIPTED_SVG, 'isn’t a picture'],
-    [png(1).subarray(0, 50), 'incomplete'],
-    [EXECUTABLE, 'isn’t a picture'],
-    [png(1, 50_000), 'too large'],
-  ]) {
-    await editor.locator('[accept="image/*"]').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer });
-    await expect(editor.getByRole('alert')).toContainText(words);
+  const baseURL = origin ?? '';
+  const instructor = new LiveInstructor(baseURL, 'instructor');
+  const code = await instructor.openClass(CLASS_DEFAULTS);
+  const students = NAMES.split(' ').map((name) => new LiveStudent(baseURL, name));
+  for (const student of students) await student.attend(code, student.name);
+  await openInstructorLink(page, `/desk/${code}#${instructor.token}`);
+  await instructor.rule({ type: 'set-steps', steps: [...PLANS[50]] });
+  await instructor.rule({ type: 'go', from: 0, to: PLANS[50].findIndex(({ kind }) => kind === 'missions') });
+  for (const student of students) {
+    await student.enterRoom();
+    await student.until(() => student.room?.phase === 'playing', 'the first night');
+    await student.enter(true);
   }
-  await expect(slide).toHaveValue('$5 and $10');
-  expect(fetched.join()).not.toMatch(/katex|typeset/i);
 
-  await slide.fill('# Quorums\n\n$$|Q| > \\frac{n}{2} + \\sqrt{\\vec v}$$');
-  await expect(editor.locator('.katex')).toHaveCSS('font-family', /KaTeX_Main/);
-  await slide.evaluate(pastePhoto);
-  await editor.getByLabel('Describe the picture').fill('The whiteboard');
-  await page.keyboard.press('Enter');
-  await expect(editor.getByAltText('The whiteboard')).toHaveJSProperty('naturalWidth', 1920);
+  const [first, second, third, fourth] = instructor.desk.rooms.map((room) =>
+    students.filter((one) => one.code === room),
+  );
+  const at = (seat: Seat) => first.find((one) => one.room?.you.seat === seat);
+  const hasOrder =
+    ([one]: readonly LiveStudent[], fort: number) =>
+    () =>
+      one.view.pages[fort - 1].order !== null;
+  const without = (room: readonly LiveStudent[], seat: Seat) => room.filter((one) => one.room?.you.seat !== seat);
+  const [officer, general] = await Promise.all([
+    onPhone(at('P1'), code, browser, baseURL),
+    onPhone(at('A3'), code, browser, baseURL),
+    playUntil(second, hasOrder(second, 3)),
+    playUntil(without(third, 'P2'), hasOrder(third, 3)),
+    playUntil(without(fourth, 'P3'), hasOrder(fourth, 2)),
+  ]);
+  await officer.press(officer.button('All generals'));
+  await officer.move(officer.button('Ask #4'));
+  const promises = officer.desk.getByRole('button', { name: /^promise/ });
+  await playUntil([at('A1'), at('A2')], async () => (await promises.count()) === 2);
+  for (const card of await promises.all()) await officer.press(card);
+  await general.press(general.button('Write down #4'));
+  await expect(page.getByRole('listitem', { name: 'Room 2' })).toContainText('Night 1');
 
-  const saved = page.waitForEvent('download');
-  await instructor.button('Save to a file').click();
-  const file = await (await saved).path();
-  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8')).pictures)).toHaveLength(1);
-  const uploaded = page.waitForResponse(/pictures\?/);
-  await editor.locator('input[type=file]').first().setInputFiles(file);
-  expect((await uploaded).ok()).toBe(true);
+  if (process.env['SCREENS'] === '1') {
+    const phones = [await officer.page.screenshot(), await general.page.screenshot()];
+    const dashboard = await page.screenshot();
+    const canvas = await browser.newPage({ viewport: { width: 2000, height: 800 }, deviceScaleFactor: 1 });
+    await savePicture(canvas, 'class', 620, [...phones, dashboard]);
+    await savePicture(canvas, 'phones', 560, phones);
+    await savePicture(canvas, 'dashboard', 620, [dashboard]);
+  }
+  for (const one of [instructor, ...students]) one.close();
 });

@@ -1,0 +1,57 @@
+/** What only a browser shows: scaling a photo, and typesetting under the content security policy. */
+import { readFileSync } from 'node:fs';
+import { EXECUTABLE, png, SCRIPTED_SVG } from '../support/pictures.ts';
+import { expect, test } from './fixtures.ts';
+import { instructorAt } from './table/class.ts';
+
+async function pastePhoto(field: HTMLElement): Promise<void> {
+  const canvas = new OffscreenCanvas(4032, 3024);
+  const context = canvas.getContext('2d');
+  for (let i = 0; i < 7500; i += 1) {
+    context.fillStyle = `hsl(${(i * i) % 359} 50% 60%)`;
+    context.fillRect((i % 100) * 41, Math.floor(i / 100) * 41, 41, 41);
+  }
+  const clipboardData = new DataTransfer();
+  clipboardData.items.add(new File([await canvas.convertToBlob({ type: 'image/jpeg' })], 'photo.jpg'));
+  field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+}
+
+test('a slide takes a formula and a pasted photo, refuses bad files, and is saved with its picture', async ({
+  page,
+}) => {
+  const fetched = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  const instructor = await instructorAt(page);
+  const editor = page.getByRole('dialog', { name: 'Edit plan' });
+  await instructor.button(/^Edit$/).click();
+  await instructor.button('Add a step').click();
+  await editor.getByRole('button', { name: /^Your slides/ }).click();
+  const slide = editor.getByRole('textbox', { name: 'Slide 1' });
+  await slide.fill('$5 and $10');
+  for (const [buffer, words] of [
+    [SCRIPTED_SVG, 'isn’t a picture'],
+    [png(1).subarray(0, 50), 'incomplete'],
+    [EXECUTABLE, 'isn’t a picture'],
+    [png(1, 50_000), 'too large'],
+  ]) {
+    await editor.locator('[accept="image/*"]').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer });
+    await expect(editor.getByRole('alert')).toContainText(words);
+  }
+  await expect(slide).toHaveValue('$5 and $10');
+  expect(fetched.join()).not.toMatch(/katex|typeset/i);
+
+  await slide.fill('# Quorums\n\n$$|Q| > \\frac{n}{2} + \\sqrt{\\vec v}$$');
+  await expect(editor.locator('.katex')).toHaveCSS('font-family', /KaTeX_Main/);
+  await slide.evaluate(pastePhoto);
+  await editor.getByLabel('Describe the picture').fill('The whiteboard');
+  await page.keyboard.press('Enter');
+  await expect(editor.getByAltText('The whiteboard')).toHaveJSProperty('naturalWidth', 1920);
+
+  const saved = page.waitForEvent('download');
+  await instructor.button('Save to a file').click();
+  const file = await (await saved).path();
+  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8')).pictures)).toHaveLength(1);
+  const uploaded = page.waitForResponse(/pictures\?/);
+  await editor.locator('input[type=file]').first().setInputFiles(file);
+  expect((await uploaded).ok()).toBe(true);
+});
