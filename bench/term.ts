@@ -5,7 +5,7 @@
  * keep its dashboard up to date. Prints tables, then one line of JSON. docs/benchmarks.md explains the figures.
  */
 import { constants, createDeflateRaw } from 'node:zlib';
-import { COMPRESSION } from '../server/socket/batching-websocket.ts';
+import { COMPRESSIBLE, COMPRESSION } from '../server/socket/batching-websocket.ts';
 import type { FrozenClass } from './support/frozen-class.ts';
 import type { Message } from './support/in-process-server.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';
@@ -75,17 +75,18 @@ async function bytesOf(messages: readonly Message[]) {
   deflate.on('data', ({ length }: Buffer) => (deflated += length));
   const framed = (bytes: number): number => bytes + (bytes < 126 ? 2 : bytes < 2 ** 16 ? 4 : 10);
   const kinds = new Map<string, { json: number; sent: number }>();
-  for (const { name, isFrame, text } of messages) {
+  for (const { name, text } of messages) {
+    const isCompressed = COMPRESSIBLE.test(text);
     // RFC 7692 leaves out the last four bytes of each flush.
     deflated = -4;
-    if (isFrame) {
+    if (isCompressed) {
       deflate.write(text);
       await new Promise<void>((resolve) => deflate.flush(constants.Z_SYNC_FLUSH, resolve));
     }
     const kind = name === 'patch' ? (/^42\["patch",\{"number":\d+,"room"/.test(text) ? 'room' : 'class') : name;
     const { json = 0, sent = 0 } = kinds.get(kind) ?? {};
     const bytes = Buffer.byteLength(text);
-    kinds.set(kind, { json: json + bytes, sent: sent + framed(isFrame ? deflated : bytes) });
+    kinds.set(kind, { json: json + bytes, sent: sent + framed(isCompressed ? deflated : bytes) });
   }
   return kinds;
 }

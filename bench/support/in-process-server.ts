@@ -34,7 +34,6 @@ const ADDRESS = '192.0.2.1';
 /** A frame, or the response to a request of this name, as Socket.IO encodes it. */
 export interface Message {
   readonly name: string;
-  readonly isFrame: boolean;
   readonly text: string;
 }
 
@@ -90,7 +89,7 @@ export class Line {
 
   #carry(name: string, isFrame: boolean, args: readonly unknown[]): readonly unknown[] {
     const texts = args.map(jsonOf);
-    this.received?.push({ name, isFrame, text: `${isFrame ? `42["${name}",` : '43999['}${texts.join(',')}]` });
+    this.received?.push({ name, text: `${isFrame ? `42["${name}",` : '43999['}${texts.join(',')}]` });
     return texts.map((text): unknown => JSON.parse(text));
   }
 }

@@ -10,8 +10,12 @@ type Callback = (error?: Error) => void;
 
 /** In characters. `bufferedAmount` does not include the batch, so this limits the uncounted data. */
 const LONGEST_BATCH = 16 * 1024;
-/** How Socket.IO begins an event, as opposed to an acknowledgement. */
-const FRAME = '42';
+
+/**
+ * Frames, and the response to `enter`, which holds only what frames do. Any other response may hold a secret beside text
+ * that others chose, and its compressed size would leak it.
+ */
+export const COMPRESSIBLE = /^42|^43\d+\[\{"ok":true,"room":\{/;
 
 /** A small window keeps zlib at about 60 kB for each connection that asks for compression. */
 export const COMPRESSION = { serverMaxWindowBits: 13, clientMaxWindowBits: 10, zlibDeflateOptions: { memLevel: 5 } };
@@ -35,8 +39,7 @@ class BatchingWebSocket extends WebSocket {
       if (this.#batch.length > LONGEST_BATCH) this.writeBatch();
     } else {
       this.writeBatch();
-      // Only frames are compressed. A response may hold a secret beside text that others chose, and its size would leak it.
-      super.send(data as string, { compress: typeof data === 'string' && data.startsWith(FRAME) });
+      super.send(data as string, { compress: typeof data === 'string' && COMPRESSIBLE.test(data) });
       callback?.();
     }
   }
