@@ -131,7 +131,7 @@ describe('between nights', () => {
 
   test('a room on the old ladder shows only its mission and countdown', () => {
     afterNight(2, 'Bo', {}, { campaign: null, ...counting(2) });
-    expect(document.body.textContent.replaceAll(/\s+/g, ' ').trim()).toBe('Mission 3 Starts in 30 s');
+    expect(document.body.textContent.replaceAll(/\s+/g, ' ').trim()).toBe('Night 3 Starts in 30 s');
   });
 });
 

@@ -41,7 +41,7 @@ describe('Back', () => {
     [1, 'Arrival'],
     [2, 'Briefing'],
     [3, 'Warm-up'],
-    [4, 'Missions'],
+    [4, 'Nights'],
     [5, 'Discussion'],
     [6, 'Exit ticket'],
   ])('leads from step %i to "%s"', async (at, name) => {

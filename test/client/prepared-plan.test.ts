@@ -35,7 +35,7 @@ test('the notes follow the slide, and any slide is one press away', async () => 
 
 test('the arrival offers to skip to the first missions', async () => {
   const taught = teachAt(0, 0, PLANS[90]);
-  await fireEvent.click(await screen.findByRole('button', { name: 'Skip to missions' }));
+  await fireEvent.click(await screen.findByRole('button', { name: 'Skip to the nights' }));
   expect(taught).toEqual([{ type: 'go', from: 0, to: 3 }]);
 });
 

@@ -1,4 +1,4 @@
-/** The steps in which the rooms play: Missions and Everyone plays. */
+/** The steps in which the rooms play: Nights and Everyone plays. */
 import { paxos } from './support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen } from './support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';

@@ -90,13 +90,13 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await instructor.button(/^Edit$/).click();
   await page
     .getByRole('dialog')
-    .getByRole('button', { name: /Missions/ })
+    .getByRole('button', { name: /Nights/ })
     .first()
     .click();
   await page.getByText('No clock', { exact: true }).click();
   await look(page, 'march', 'pace');
   await instructor.button('Save plan').click();
-  await instructor.button('Skip to missions').click();
+  await instructor.button('Skip to the nights').click();
   const card = page.getByRole('listitem', { name: 'Room 1' });
   await expect(card).toContainText('of 4 forts');
   await setSpeed(page, 8);

@@ -242,7 +242,7 @@ test('the prepared plan: every slide and step, with its notes on the dashboard a
   const current = page.locator('.strip b');
   for (const [state, name] of [
     ['warm-up', /Warm-up|热身/],
-    ['missions', /Missions|任务/],
+    ['missions', /Nights|夜战/],
     ['discuss', /Discussion|讨论/],
   ] as const) {
     await expect(current).toHaveText(name);

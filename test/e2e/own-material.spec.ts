@@ -11,7 +11,7 @@ const STEPS = [
   'Vote',
   'Briefing',
   'Warm-up',
-  'Missions',
+  'Nights',
   'Discussion',
   'Exit ticket',
   'Wrap-up',
@@ -96,7 +96,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   await page.getByRole('button', { name: /^Slide 6 / }).click();
   await expect(instructor.next('Start warm-up')).toBeVisible();
   await reach('Warm-up');
-  await reach('Missions');
+  await reach('Nights');
   await reach('Discussion', () => expect(instructor.button('Play on')).toBeVisible());
   await expect(back).toHaveAccessibleDescription('Back can’t resume the games that have ended.');
   await instructor.next('Discuss this one').click();

@@ -84,6 +84,6 @@ test('one press prepares a class on two-phase commit, and its rehearsal plays th
   await expect(page.getByRole('button', { name: '20 min' })).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Rehearse' }).click();
   await expect(page.getByText('Student 11', { exact: true })).toBeVisible();
-  await page.getByRole('button', { name: 'Skip to missions' }).click();
+  await page.getByRole('button', { name: 'Skip to the nights' }).click();
   await expect(page.getByRole('button', { name: /^Open room \d.* in doubt/ }).first()).toBeVisible();
 });

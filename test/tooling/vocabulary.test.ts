@@ -21,6 +21,7 @@ const RETIRED = {
     'stay in camp':
       /\barmy (to |will )?holds?\b|\b(ordered to|empty to|otherwise,|but) h[oe]ld\b|^holds$|^hold until|^stays$/i,
     duel: /\bcontest\b/i,
+    night: /\bmissions?\b|\brounds? of (play|games)\b/i,
     mistake: /\b(violations?|slips?|wrong moves?)\b/i,
     'time out': /\bpatience\b|time-out/i,
     'standard English': /\b(anew|whoever|mend(s|ed)?|hand(ed)? (in|out)|desk|wall|sessions?)\b/i,
@@ -40,6 +41,7 @@ const RETIRED = {
     收到通告: /被告知/,
     席位: /座位|同席/,
     天亮: /黎明/,
+    夜: /回合|开始任务|^任务( …)?$/,
   },
 };
 
