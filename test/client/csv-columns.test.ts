@@ -1,4 +1,4 @@
-/** docs/grades.md describes every column of every CSV export. */
+/** docs/exports.md describes every column of every CSV export. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
@@ -12,7 +12,7 @@ import { BYTE_ORDER_MARK } from '../../shared/files/csv.ts';
 import { deskView } from './support/dashboard.ts';
 import { bookOf, homework, meeting, row } from './support/gradebook.ts';
 
-const docs = readFileSync(path.join(import.meta.dirname, '../../docs/grades.md'), 'utf8');
+const docs = readFileSync(path.join(import.meta.dirname, '../../docs/exports.md'), 'utf8');
 /** The columns of each table that explains an export. */
 const tables = docs
   .split('| Column | Description |\n')

@@ -1,4 +1,4 @@
-/** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/grades.md lists the columns. */
+/** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/exports.md lists the columns. */
 import type { SheetView } from '../../../shared/compat/sheets/sheets.ts';
 import { subjectsAmong, type Outlined } from '../../../shared/game/outline.ts';
 import { csvText } from '../../dashboard/csv-text.ts';

@@ -1,6 +1,6 @@
 /**
  * The exporter: turns chosen columns of the gradebook into a file. Every grade in it comes from `cellOf`. Column names
- * are not translated, so that a later import finds the same grade items. docs/grades.md describes the formats.
+ * are not translated, so that a later import finds the same grade items. docs/exports.md describes the formats.
  */
 import Papa from 'papaparse';
 import { grouped } from '../../../shared/class/collections.ts';

@@ -1,4 +1,4 @@
-/** Exports an assignment's attempts as CSV, one per row. docs/grades.md describes the columns. */
+/** Exports an assignment's attempts as CSV, one per row. docs/exports.md describes the columns. */
 import type { Goal } from '../../../shared/lessons/lesson.ts';
 import type { LessonAssignmentView, AttemptView } from '../../../shared/wire/class-view.ts';
 import { csvText } from '../csv-text.ts';

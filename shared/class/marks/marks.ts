@@ -1,4 +1,4 @@
-/** A student's two marks, computed from their stored work. docs/grades.md explains the rule to instructors. */
+/** A student's two marks, computed from their stored work. docs/marking.md explains the rule to instructors. */
 import type { Outlined } from '../../game/outline.ts';
 import { allConcepts, type Concept } from '../../questions/concepts.ts';
 import { memo } from '../collections.ts';
