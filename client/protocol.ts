@@ -13,7 +13,7 @@ import type { Lesson } from '../shared/lessons/lesson.ts';
 import type { Lessons } from '../shared/lessons/part.ts';
 import type { PlayerLog } from '../shared/replay/perspective.ts';
 import type { Lazy } from './browser/lazy.svelte.ts';
-import type { ClassWords, DashboardPart } from './class/protocol-parts.ts';
+import type { ClassWords, DashboardPart, Lecture } from './class/protocol-parts.ts';
 import type { DiagramPart } from './diagram/diagram-part.ts';
 import type { Kit } from './puzzles/kit.ts';
 import type { Presenter } from './questions/presenter.ts';
@@ -58,6 +58,8 @@ interface BaseParts {
   readonly puzzleKit?: Kit;
   /** For a protocol with a `workshop`. It loads when it is shown. */
   readonly workshopScreen?: () => Promise<{ readonly default: Component<WorkshopProps> }>;
+  /** For a protocol that a meeting can be about. */
+  readonly lecture?: Lecture;
   /** The picture on a slide of the briefing, after `beat` moves of its story. */
   readonly slide?: Component<{ slide: Slide; beat: number }>;
 }

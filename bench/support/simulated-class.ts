@@ -23,7 +23,7 @@ import type { MarksView } from '../../shared/wire/marks-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/registry.ts';
 
 /** The time that a student takes for a move or an answer, in milliseconds. */
 const PACE = [8000, 25_000] as const;
@@ -65,7 +65,7 @@ async function startServer(seed: string) {
   async function listen(port: number) {
     const write = (line: string) => errors.push(line) && process.stderr.write(line);
     const application = createApplication({
-      protocols: PROTOCOLS,
+      protocols: ALL_PROTOCOLS,
       page: '/nowhere',
       config: configFrom({ HOST: '127.0.0.1' }, '/'),
       store,
@@ -135,7 +135,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       name,
       habit,
       socket,
-      student: new SimulatedStudent(PROTOCOLS.filter(isTeachable), socket as StudentSocket, options),
+      student: new SimulatedStudent(ALL_PROTOCOLS.filter(isTeachable), socket as StudentSocket, options),
       idle: new Stretch(),
       moveless: new Stretch(),
     };

@@ -23,7 +23,7 @@
   let error = $state<string | null>(null);
 
   const { rule, stopped, warned, held, seq, session } = $derived(source);
-  const picture = $derived(held && presenterOf(protocols, concept)?.pictureOfMove(source, held));
+  const picture = $derived(held && presenterOf(protocols, concept)?.pictureOfMove?.(source, held));
   const open = $derived(replays(session));
   const made = $derived(
     rule !== null && !isMistakeIn(outline, rule) ? m.marks_safe : warned ? m.marks_sent_anyway : m.marks_broke,

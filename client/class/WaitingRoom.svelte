@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { findProtocol } from '../../shared/game/protocol-id.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';
@@ -17,9 +17,10 @@
 
   const ROLES = ['P1', 'A1'] as const;
 
-  const { cast, table } = $derived(protocolIn(protocols, view));
-  const words = $derived(table.value?.classWords);
-  $effect(() => table.prefetch());
+  /** Undefined if the meeting has no games. */
+  const played = $derived(findProtocol(protocols, view));
+  const words = $derived(played?.table.value?.classWords);
+  $effect(() => played?.table.prefetch());
 </script>
 
 <section class="stack-3">
@@ -28,24 +29,27 @@
   <p class="eyebrow">{m.class_title({ code: formatCode(view.code) })}</p>
   <div class="card stack-2 pad-4">
     <p>{m.class_waiting_as()} <b class="name"><PersonName name={view.name} /></b></p>
-    <p role="status">
-      {view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}
-    </p>
+    {#if played}<p role="status">
+        {view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}
+      </p>{/if}
   </div>
   {@render children?.()}
   <p class="wrap-2">
     <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
     <a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a>
   </p>
-  <p class="muted large">{m.class_waiting_words()}</p>
-  <section class="stack-1">
-    <h2 class="heading-4">{m.class_waiting_game()}</h2>
-    <p>{words?.task()} {m.class_waiting_captured()}</p>
-    {#each ROLES as seat (seat)}
-      <p class="capital"><b>{cast.role(seat)}</b><Term of={cast.term(seat)} />: {words?.role(seat)}</p>
-    {/each}
-    {#if view.marks.graded}<p>{m.marks_games_are_free()}</p>{/if}
-  </section>
+  <p class="muted large">{played ? m.class_waiting_words() : m.class_waiting_brief()}</p>
+  {#if played}
+    {@const { cast } = played}
+    <section class="stack-1">
+      <h2 class="heading-4">{m.class_waiting_game()}</h2>
+      <p>{words?.task()} {m.class_waiting_captured()}</p>
+      {#each ROLES as seat (seat)}
+        <p class="capital"><b>{cast.role(seat)}</b><Term of={cast.term(seat)} />: {words?.role(seat)}</p>
+      {/each}
+      {#if view.marks.graded}<p>{m.marks_games_are_free()}</p>{/if}
+    </section>
+  {/if}
 </section>
 
 <style>

@@ -1,7 +1,7 @@
 /** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
 import type { Component } from 'svelte';
 import type { MoveSource } from '../../shared/class/model/evidence.ts';
-import type { Slide } from '../../shared/class/model/plan.ts';
+import type { Slide, StepKind } from '../../shared/class/model/plan.ts';
 import type { WatchedGame } from '../../shared/diagram/watched-game.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
@@ -42,12 +42,12 @@ export interface SlideText {
 /** What the instructor says and the projector shows during a meeting. */
 export interface Lecture {
   readonly slides: Readonly<Record<Slide, SlideText>>;
-  /** The notes for the other steps suit every protocol. */
-  readonly notes: Readonly<Record<'warm-up' | 'missions' | 'end' | 'play', Notes>>;
+  /** These replace the general notes of a kind of step, if it has any. */
+  readonly notes: Readonly<Partial<Record<StepKind, Notes>>>;
   /** On the projector while the rooms play. The first line is the heading. */
-  readonly task: (armies: number) => readonly string[];
+  readonly task?: (armies: number) => readonly string[];
   /** Advice while a room has yet to finish two missions, and once all have. */
-  readonly missions: Readonly<Record<'wait' | 'may', Text>>;
+  readonly missions?: Readonly<Record<'wait' | 'may', Text>>;
   /** Maps the story's words to the textbook's. It states no rule, because students see it while they answer questions. */
   readonly terms: { readonly heading: Text; readonly rows: readonly (readonly [story: Text, textbook: Text])[] };
   readonly takeaways: readonly Text[];
@@ -128,7 +128,6 @@ export interface Rooms<Own = Reading> {
 
 /** The `dashboard` part, which the projector uses too. */
 export interface DashboardPart<Own = Reading> {
-  readonly lecture: Lecture;
   readonly rooms: Rooms<Own>;
   /** Names each of a verdict's outcomes, in a table of attempts. */
   readonly outcomes: Readonly<Record<string, Text>>;

@@ -6,7 +6,7 @@ import { clockOf, isRoomGoalMet } from '../../shared/lessons/goals.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import type { Account } from '../../shared/replay/account.ts';
 import { BEGINNING, type DebriefPlace } from '../../shared/wire/debrief.ts';
-import type { ClassProtocol } from '../class/class-protocols.ts';
+import type { PlayedProtocol } from '../class/class-protocols.ts';
 import { replayOf } from '../replay/replay-part.ts';
 import type { Reader, Story } from '../replay/story.ts';
 import { namedCast } from '../words/named-cast.ts';
@@ -25,7 +25,7 @@ export interface Review {
 
 /** `goals` are those of the game's lesson. */
 export function reviewOf(
-  protocol: ClassProtocol,
+  protocol: PlayedProtocol,
   record: SessionRecord,
   verdict: Verdict,
   goals: readonly Goal[],

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { classProtocols } from '../class/class-protocols.ts';
+  import { meetingProtocol, classProtocols } from '../class/class-protocols.ts';
   import WallReplay from '../dashboard/wall/WallReplay.svelte';
   import { chosenHost, hostsFor } from '../net/invite-address.ts';
   import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
@@ -42,7 +41,7 @@
   provideCast(() => view?.settings.room ?? {});
   const cursor = $derived(model.debrief.cursor);
   const step = $derived(view?.agenda.steps[view.agenda.at]);
-  const meeting = $derived(view && { model, view, protocol: protocolIn(protocols, view.settings.room) });
+  const meeting = $derived(view && { model, view, protocol: meetingProtocol(protocols, view.settings.room) });
   const pace = new Pace(model, () => meeting);
 
   /** Clickers differ in the keys that they send. */

@@ -5,7 +5,7 @@
   import { showNewScreen } from '../browser/keep-focus.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { offeredProtocols } from '../protocol.ts';
+  import { hasTable, offeredProtocols } from '../protocol.ts';
   import Phone from '../steps/Phone.svelte';
   import { formatCode } from '../net/credentials.ts';
   import { stepName } from '../words/by-id.ts';
@@ -47,7 +47,7 @@
   });
 
   const placed = $derived.by(() => {
-    if (view.place === null) return m.class_placed_nowhere();
+    if (view.place === null) return hasTable(protocolIn(protocols, view)) ? m.class_placed_nowhere() : '';
     const { seat, role } = view.place;
     const number = view.roomNumber ?? 0;
     if (role === 'red') return m.class_placed_red({ number });

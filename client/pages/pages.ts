@@ -21,7 +21,7 @@ function pageExpecting(bundle: 'table' | 'full', code: Code): ReturnType<Code> {
   return page(code);
 }
 
-/** A class can hold meetings and homework of every protocol. */
+/** A class can hold games of every playable protocol. */
 const ALL = PLAYABLE.map(({ full }) => full);
 
 /** The router recognises a lazy page by the `import()` in its function's text, so that can't move into a helper. */

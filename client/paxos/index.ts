@@ -3,6 +3,7 @@ import { paxos } from '../../shared/paxos/index.ts';
 import { definePage } from '../protocol.ts';
 import state from './boards/state.ts';
 import dashboard from './class/dashboard.ts';
+import { lecture } from './class/lecture.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
 import ending from './judge/LessonDebrief.svelte';
@@ -16,6 +17,7 @@ export default definePage(paxos, table, {
   diagram,
   replay,
   dashboard,
+  lecture,
   slide,
   presenter,
   puzzleKit,

@@ -30,8 +30,8 @@
 {:else if !isOwn(question)}
   <WithAnyProtocol of={named}>
     {#snippet children({ presenter }: BasePage)}
-      {@const picture = presenter?.pictureOf(question)}
-      {#if picture}<PositionBoard {picture} />{/if}
+      {@const picture = presenter?.pictureOf?.(question)}
+      {#if picture}<PositionBoard {picture} />{:else if presenter?.Position}<presenter.Position {question} />{/if}
     {/snippet}
   </WithAnyProtocol>
 {/if}

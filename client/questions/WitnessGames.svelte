@@ -15,4 +15,4 @@
   provideCast(() => (generated ? { protocol: protocolOfTopic(protocols, generated.concept).outline.id } : {}));
 </script>
 
-{#if presenter && generated?.explanation.witnesses}<presenter.WitnessGames question={generated} />{/if}
+{#if presenter?.WitnessGames && generated?.explanation.witnesses}<presenter.WitnessGames question={generated} />{/if}

@@ -9,12 +9,14 @@ import type { Face } from '../words/protocol-words.ts';
 /** How a protocol shows its generated questions. */
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
   /** Null for a question that has no position. */
-  readonly pictureOf: (question: Posed) => Picture | null;
+  readonly pictureOf?: (question: Posed) => Picture | null;
+  /** Draws a position that isn't one seat's view. */
+  readonly Position?: Component<{ question: Posed }>;
   /** What a player held when they made a move in a game, with that move. */
-  readonly pictureOfMove: (move: MoveSource, held: Held) => Picture;
+  readonly pictureOfMove?: (move: MoveSource, held: Held) => Picture;
   readonly optionFace: (question: Posed, option: Posed['options'][number]) => OptionFace;
   /** Shown only for a question that has witnesses. */
-  readonly WitnessGames: Component<{ question: Keyed }>;
+  readonly WitnessGames?: Component<{ question: Keyed }>;
   readonly questionWords: (question: Posed) => string;
   readonly explanationWords: (question: Keyed) => string;
   readonly misconceptionWords: (misconception: Belief) => string;

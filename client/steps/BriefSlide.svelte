@@ -6,7 +6,7 @@
   let { protocol, place, phone = false }: { protocol: BasePage; place: SlidePlace; phone?: boolean } = $props();
 
   const slide = $derived(SLIDES[place.slide] ?? SLIDES[0]);
-  const text = $derived(protocol.dashboard?.lecture.slides[slide]);
+  const text = $derived(protocol.lecture?.slides[slide]);
 </script>
 
 {#if text !== undefined}

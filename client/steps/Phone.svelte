@@ -49,14 +49,14 @@
     <WithAnyProtocol of={view}>
       {#snippet children({ puzzleKit: kit })}
         {#if kit !== undefined}
-          <PuzzleTask
-            {kit}
-            id={puzzle}
-            owner="{view.code}/{view.student}"
-            eyebrow={m.plan_warm_up()}
-            solved={moves !== null}
-            send={model.study}
-          />
+          {#key puzzle}<PuzzleTask
+              {kit}
+              id={puzzle}
+              owner="{view.code}/{view.student}"
+              eyebrow={m.plan_warm_up()}
+              solved={moves !== null}
+              send={model.study}
+            />{/key}
         {/if}
       {/snippet}
     </WithAnyProtocol>

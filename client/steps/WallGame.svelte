@@ -18,10 +18,10 @@
   const { games } = $derived(view.agenda);
   const [heading = '', ...lines] = $derived(
     games === 'on'
-      ? played.dashboard.lecture.task(armies)
+      ? (played.lecture?.task?.(armies) ?? [])
       : [games === 'paused' ? m.wall_games_paused() : m.wall_games_idle()],
   );
-  const { tally } = $derived(protocol.dashboard.rooms);
+  const tally = $derived(protocol.dashboard?.rooms.tally);
 
   // Reading every game is costly, and only a tally needs it.
   const cardsNow = watchRooms(protocols, () => ({

@@ -18,7 +18,7 @@
   /** Where one click leads. Undefined beyond either end of the briefing. */
   function placeBeside({ view: { agenda }, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>, by: 1 | -1) {
     const places = SLIDES.flatMap((name, slide) => {
-      const { story, title } = protocol.dashboard.lecture.slides[name];
+      const { story, title } = protocol.lecture?.slides[name] ?? {};
       const beats = story?.moves.length ?? 0;
       return Array.from({ length: beats + 1 }, (_, beat) => ({ slide, beat, beats, title }));
     });
@@ -34,7 +34,7 @@
       name: isMove
         ? m.plan_next_move({ number: beat, count: beats })
         : m.plan_next_slide({ number: slide + 1, count: SLIDES.length }),
-      hint: title(),
+      hint: title?.() ?? '',
       command: { type: 'slide', slide, ...(beat > 0 && { beat }) },
     };
   }
@@ -45,7 +45,7 @@
 <script lang="ts">
   let { model, view, protocol }: DashboardProps<'brief'> = $props();
 
-  const { slides } = $derived(protocol.dashboard.lecture);
+  const slides = $derived(protocol.lecture?.slides);
   const next = $derived(placeBeside({ view, protocol }, 1));
 </script>
 
@@ -62,12 +62,13 @@
 </div>
 <div class="wrap-2" role="group" aria-label={m.plan_wall_brief()}>
   {#each SLIDES as name, slide (name)}
+    {@const title = slides?.[name].title() ?? ''}
     <button
       class="button square"
       class:primary={slide === view.agenda.slide}
       aria-pressed={slide === view.agenda.slide}
-      aria-label={m.plan_slide({ number: slide + 1, title: slides[name].title() })}
-      title={slides[name].title()}
+      aria-label={m.plan_slide({ number: slide + 1, title })}
+      {title}
       onclick={() => void model.teach({ type: 'slide', slide })}
     >
       {slide + 1}

@@ -18,7 +18,6 @@
     about: m.plan_about_end,
     summary: () => m.plan_end_words(),
     blank: () => ({ kind: 'end', minutes: 3 }),
-    notes: ({ notes }) => notes.end,
     start: m.plan_next_end,
     next({ view }) {
       const count = finishing(view);
@@ -45,8 +44,8 @@
 {#snippet projector({ model, view, protocol }: ProjectorProps<'end'>)}
   {#if finishing(view) > 0}
     {@render ticketProjector({ model, view, protocol, left: null })}
-  {:else}
-    {@const { lecture } = protocol.dashboard}
+  {:else if protocol.lecture}
+    {@const { lecture } = protocol}
     {@const last = view.played.findLast(({ meeting }) => meeting === view.meeting)}
     <!-- A meeting without missions gets the key points of its last lesson. -->
     {@const hasMissions = view.agenda.steps.some(({ kind }) => kind === 'missions')}

@@ -13,7 +13,6 @@
     about: m.plan_about_missions,
     summary: () => m.plan_missions_words(),
     blank: () => ({ kind: 'missions', minutes: 10 }),
-    notes: ({ notes }) => notes.missions,
     start: m.plan_next_missions,
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_stops() : ''),
     backWarning,
@@ -26,8 +25,8 @@
 <script lang="ts">
   let { model, view, protocol, step, onroom }: DashboardProps<'missions'> = $props();
 
-  const own = $derived(protocol.dashboard.lecture.missions);
-  const words = $derived({ may: own.may, time: m.now_missions_time, done: m.now_missions_done });
+  const own = $derived(protocol.lecture?.missions);
+  const words = $derived({ may: own?.may, time: m.now_missions_time, done: m.now_missions_done });
 
   const clock = new Ticking(() => performance.now());
   const began = $derived(model.seenAt - (view.agenda.elapsed ?? 0));
@@ -39,8 +38,8 @@
 <RoomsBoard {model} {view} {onroom} {progress}>
   {#if progress.length > 0}
     <p class="large" class:bold={advice.kind === 'time' || advice.kind === 'done'} role="status">
-      {#if advice.kind !== 'wait'}{words[advice.kind]()}
-      {:else if advice.behind.length === progress.length}{own.wait()}
+      {#if advice.kind !== 'wait'}{words[advice.kind]?.()}
+      {:else if advice.behind.length === progress.length}{own?.wait()}
       {:else if advice.behind.length > 5}{m.now_missions_many({ count: advice.behind.length })}
       {:else}{m.now_missions_behind({ count: advice.behind.length, rooms: listed(advice.behind.map(String)) })}{/if}
     </p>

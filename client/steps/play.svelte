@@ -15,7 +15,6 @@
       return lesson === null ? m.plan_play_all() : titleWith([protocol], lesson, lessons);
     },
     blank: () => ({ kind: 'play', minutes: 10, lesson: null }),
-    notes: ({ notes }) => notes.play,
     start: m.plan_next_play,
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
     backWarning,

@@ -53,7 +53,10 @@ export interface StepInfo<Kind extends StepKind> {
   readonly outline?: (step: StepOf<Kind>) => readonly string[];
   /** The step as the editor adds it. */
   readonly blank: () => StepOf<Kind>;
-  readonly notes: (lecture: Lecture, view: DeskView) => Notes | null;
+  /** Unless the protocol has its own. */
+  readonly notes?: (lecture: Lecture, view: DeskView) => Notes | null;
+  /** The step's name, if it has a better one than its kind's. */
+  readonly name?: (step: StepOf<Kind>) => string | undefined;
   /** What Next says when it leads to this step. */
   readonly start: () => string;
   /** The presses within the step. Without one, Next and Back go to the neighbouring steps. */

@@ -36,5 +36,5 @@ export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }
 
 /** The instructor's title for a step, or else the name of its kind. */
 export function titleOf(step: Step): string {
-  return step.title?.trim() || stepName(step.kind);
+  return step.title?.trim() || (viewsOf(step).name?.(step) ?? stepName(step.kind));
 }

@@ -47,7 +47,7 @@
       <p>{m.wall_ticket()}</p>
       <p class="bold" role="status">{m.quiz_finished({ count: ticket.finished, all: ticket.students })}</p>
     </div>
-    <div class="terms">{@render termsTable(protocol.dashboard.lecture)}</div>
+    {#if protocol.lecture}<div class="terms">{@render termsTable(protocol.lecture)}</div>{/if}
   </div>
 {/snippet}
 

@@ -1,21 +1,22 @@
 <script lang="ts" module>
+  import { classPuzzlesOf } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import { Attempt } from '../puzzles/attempt.svelte.ts';
   import FilmScreen from '../puzzles/FilmScreen.svelte';
   import Note from '../puzzles/Note.svelte';
   import { puzzleTitle } from '../words/by-id.ts';
-  import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { DashboardProps, ProjectorProps, StepInfo, EditorProps } from './step-views.ts';
 
   export const info: StepInfo<'warm-up'> = {
     about: m.plan_about_warm_up,
     summary: () => m.plan_warm_up_words(),
     blank: () => ({ kind: 'warm-up', minutes: 5 }),
-    notes: ({ notes }) => notes['warm-up'],
+    name: ({ puzzle }) => puzzle && puzzleTitle(puzzle),
     start: m.plan_next_warm_up,
     backWarning: ({ view }) => (view.warmUp.solved > 0 ? m.plan_back_warm_up() : ''),
   };
 
-  export { projector };
+  export { editor, projector };
 </script>
 
 <script lang="ts">
@@ -39,8 +40,22 @@
   </p>
 </section>
 
+{#snippet editor({ protocol, step: { puzzle, ...step }, onchange }: EditorProps<'warm-up'>)}
+  <label class="stack-1">
+    <span class="muted small">{m.plan_puzzle()}</span>
+    <select
+      class="select wide-select"
+      value={puzzle ?? ''}
+      onchange={({ currentTarget: { value } }) => onchange(value === '' ? step : { ...step, puzzle: value })}
+    >
+      <option value="">{m.plan_puzzle_next()}</option>
+      {#each classPuzzlesOf(protocol.outline) as id (id)}<option value={id}>{puzzleTitle(id)}</option>{/each}
+    </select>
+  </label>
+{/snippet}
+
 <!-- How many have solved the warm-up. When the instructor asks for it, a student's solution plays instead. -->
-{#snippet projector({ view, protocol }: ProjectorProps<'warm-up'>)}
+{#snippet projector({ view, protocol, step }: ProjectorProps<'warm-up'>)}
   {@const kit = protocol.puzzleKit}
   {#if kit !== undefined}
     {@const id = view.warmUp.puzzle}
@@ -52,7 +67,7 @@
     {#if shown === null}
       <div class="alone">
         <div class="count">
-          <h1>{m.plan_warm_up()}</h1>
+          <h1>{info.name?.(step) ?? m.plan_warm_up()}</h1>
           <p role="status">{m.quiz_solved({ count: solved, all })}</p>
           <div class="bar" aria-hidden="true"><div style:width="{(100 * solved) / Math.max(1, all)}%"></div></div>
         </div>
@@ -63,7 +78,7 @@
       </div>
     {:else}
       <div class="film">
-        <h1 class="hidden">{m.plan_warm_up()}</h1>
+        <h1 class="hidden">{info.name?.(step) ?? m.plan_warm_up()}</h1>
         <FilmScreen
           {kit}
           task={kit.taskWords(id)}

@@ -2,6 +2,7 @@
 import { twoPhaseCommit } from '../../shared/two-phase-commit/index.ts';
 import { definePage } from '../protocol.ts';
 import dashboard from './class/dashboard.ts';
+import { lecture } from './class/lecture.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
 import puzzleKit from './puzzles/kit.ts';
@@ -18,6 +19,7 @@ export default definePage(twoPhaseCommit, table, {
   diagram,
   replay,
   dashboard,
+  lecture,
   slide,
   state: { StatePanel, standing: standingOf },
   ending,

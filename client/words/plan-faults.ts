@@ -11,6 +11,8 @@ const SENTENCES: Readonly<Record<PlanFault['code'], (params: { number: number })
   'cut-short': () => m.plan_fault_cut_short(),
   'not-json': m.plan_fault_not_json,
   newer: () => m.plan_fault_newer(),
+  'no-rooms': () => m.refusal_no_rooms(),
+  'other-puzzle': () => m.refusal_other_puzzle(),
   'unknown-protocol': () => m.plan_fault_unknown_protocol(),
   'no-steps': () => m.plan_fault_no_steps(),
   'too-many-steps': m.plan_fault_too_many_steps,

@@ -13,7 +13,7 @@ type Rewrite = (text: string) => string;
 
 /** Messages that keep the story's words: they are about the story, or they span two vocabularies or protocols. */
 export const EXEMPT =
-  /^(title$|page_title$|map_label$|term_|glossary_|compare_|terms_(?!phase_)|(tpc_)?(slide|notes)_(problem|roles|purpose|ticket|end)_|tpc_wall_(officer|general|notebook|raid|attack|home)$|replicas_|log_|flaw_(wrong_way|reply_unfit)$)/;
+  /^(title$|page_title$|map_label$|term_|glossary_|compare_|terms_(?!phase_)|(tpc_)?(slide|notes)_(problem|roles|purpose|ticket|end)_|tpc_wall_(officer|general|notebook|raid|attack|home)$|raft_wall_general$|replicas_|log_|flaw_(wrong_way|reply_unfit)$)/;
 
 function rewriter(rules: readonly Rule[], edge = ''): Rewrite {
   const any = new RegExp(rules.map(([pattern]) => `(${edge}(?:${pattern}))`).join('|'), 'gi');

@@ -9,7 +9,7 @@ import type { Verdict, RuleId } from '../game/verdict.ts';
 import type { PlayerView } from '../game/view.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Concept } from '../questions/concepts.ts';
-import type { PosedQuestion, Question } from '../questions/question.ts';
+import type { Question } from '../questions/question.ts';
 import type { Aided } from '../room/events.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
@@ -87,15 +87,13 @@ export interface Discussing<Command = Move, Event = GameEvent, Header = GameHead
 }
 
 /** How a simulated student plays. */
-export interface Playing<View = PlayerView, Command = Move, Posed = PosedQuestion> {
+export interface Playing<View = PlayerView, Command = Move> {
   /** The next correct move, or null while the player should wait. `now` is game time. */
   readonly nextMove: (view: View, now: number) => Command | null;
   /** Other ways to fill in the same form. Some of them may be correct too. */
   readonly variantsOf: (view: View, move: Command) => readonly Command[];
   /** The rule that the page warns of before this move. */
   readonly warningOn: (view: View, move: Command) => RuleId | null;
-  /** Works out the id of the right option from what the page shows, without the key. */
-  readonly solve: (question: Posed) => string | undefined;
 }
 
 /** The protocol's own columns in the spreadsheet of moves. */

@@ -5,9 +5,9 @@ import { decodeFile, sizeFault, type FileFault } from '../files/text-file.ts';
 import { customLessonIn, lessonWith } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { FullProtocol } from '../full-protocol.ts';
-import { protocolIdOf, findProtocol, type Named } from '../game/protocol-id.ts';
+import { protocolIn, protocolIdOf, findProtocol, type Named } from '../game/protocol-id.ts';
 import { PLAN_LIMITS, type Step } from './model/plan.ts';
-import { planSteps, rulesOf } from './steps/table.ts';
+import { misfitOf, planSteps, rulesOf } from './steps/table.ts';
 import { picturesIn } from '../files/picture.ts';
 import { readPicture } from './pictures.ts';
 import type { Markup } from './model/questions.ts';
@@ -36,6 +36,8 @@ export interface PlanFault {
     | 'not-json'
     | 'newer'
     | 'unknown-protocol'
+    | 'no-rooms'
+    | 'other-puzzle'
     | 'no-steps'
     | 'too-many-steps'
     | 'too-big'
@@ -169,6 +171,8 @@ export function faultInPlan(
   const [issue] = v.safeParse(planSteps(protocols), steps, { abortEarly: true }).issues ?? [];
   if (issue !== undefined) return faultOf(issue);
   for (const [at, step] of steps.entries()) {
+    const misfit = misfitOf(protocolIn(protocols, { protocol }).outline, step);
+    if (misfit) return fault(misfit, 0, [at]);
     const { lesson, settings } = playsOf(step);
     if (settings !== undefined && protocolIdOf(settings) !== protocol) return fault('other-protocol', 0, [at]);
     if (typeof lesson !== 'string') continue;

@@ -41,6 +41,8 @@ export interface Outline {
   /** The ids in the course of its workshop's tasks, and of its exam. Homework can include them. */
   readonly workshops?: readonly string[];
   readonly exam?: string;
+  /** For a protocol without seats: the puzzles of its prepared class, one for each core concept. The last is the hardest. */
+  readonly keyPuzzles?: readonly [string, string, string];
   /** The lengths of its prepared class plans, in minutes. */
   readonly classLengths?: readonly number[];
 }

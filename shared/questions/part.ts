@@ -1,13 +1,11 @@
 /** What a protocol supplies for generated questions. A question is plain JSON without prose: the page puts it into words. */
-import type { Seat } from '../game/seats.ts';
 import type { PlayerView } from '../game/view.ts';
 
 /** The part of a question that a student may see before answering. A protocol adds its own fields at every level. */
 export interface Posed<Concept extends string> {
   readonly concept: Concept;
   readonly prompt: { readonly form: string };
-  /** What one seat sees. */
-  readonly position: { readonly armies: number; readonly seat: Seat };
+  readonly position: object;
   /** An id is derived from what the option says, so it does not reveal the key. */
   readonly options: readonly { readonly id: string; readonly kind: string }[];
 }
@@ -31,6 +29,8 @@ export interface Questions {
    * (ADR 39). Only a topic about the player's own game needs the view.
    */
   readonly generate: (topic: string, seed: string, view?: PlayerView) => Keyed<string, string>;
+  /** For simulated students: works out the id of the right option from what the page is sent, without the key. */
+  readonly solve: (question: Posed<string>) => string | undefined;
   /** Version 2 and later. New questions come from the last one, except in scenes. It must cover every concept. */
   readonly revisions?: readonly ((topic: string, seed: string) => Keyed<string, string>)[];
 }

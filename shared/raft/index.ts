@@ -2,5 +2,6 @@
 import { defineBaseProtocol } from '../full-protocol.ts';
 import { outline } from './outline.ts';
 import { puzzles } from './puzzles.ts';
+import { questions } from './questions/generate.ts';
 
-export const raft = defineBaseProtocol(outline, { puzzles });
+export const raft = defineBaseProtocol(outline, { questions, puzzles });

@@ -1,5 +1,6 @@
 /** Raft is taught through puzzles and questions. No room plays it, so it has neither seats nor a referee's rules. */
 import type { Outline } from '../game/outline.ts';
+import { CONCEPTS, MISCONCEPTIONS } from './concepts.ts';
 
 const PUZZLES = [
   'two-leaders',
@@ -22,5 +23,15 @@ export const outline = {
   armies: { least: 3, most: 3 },
   seats: () => [],
   rules: [],
+  syllabus: {
+    concepts: CONCEPTS,
+    core: ['voting', 'leading', 'committing'],
+    topics: CONCEPTS,
+    ownGameTopics: [],
+    misconceptions: MISCONCEPTIONS,
+    ruleConcepts: {},
+  },
   puzzles: PUZZLES,
+  classPuzzles: PUZZLES,
+  keyPuzzles: ['two-leaders', 'empty-handed', 'figure-8'],
 } as const satisfies Outline;

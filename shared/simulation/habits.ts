@@ -35,7 +35,7 @@ export function optionFor(protocols: ClassProtocols, habit: Habit, question: Pos
   if (isOwn(question)) return guessAt(question, habit, dice);
   const ids = question.options.map(({ id }) => id);
   if ((habit === 'cannot-tell' || habit === 'help-only') && ids.includes('unknown')) return 'unknown';
-  const right = protocolOfTopic(protocols, question.concept).teaching?.playing.solve(question);
+  const right = protocolOfTopic(protocols, question.concept).questions.solve(question);
   if (right === undefined || isGuessing(habit) || habit === 'help-only') return dice.pick(ids);
   const isWrong = habit === 'slips' ? dice.below(100) < SLIPS.answers : errs(habit, question.concept, dice);
   return isWrong ? dice.pick(ids.filter((id) => id !== right)) : right;

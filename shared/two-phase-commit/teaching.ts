@@ -3,7 +3,7 @@ import { isMistakeIn } from '../game/outline.ts';
 import { isMistake } from '../game/verdict.ts';
 import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../class/part.ts';
 import { isRain } from '../game/events.ts';
-import { acceptorsOf, isAcceptor, quorumOf } from '../game/seats.ts';
+import { acceptorsOf } from '../game/seats.ts';
 import type { RuleId as AnyRuleId } from '../game/verdict.ts';
 import { indexRecord } from '../replay/session-index.ts';
 import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
@@ -11,17 +11,15 @@ import type { GameHeader } from './header.ts';
 import { accountOf } from './account.ts';
 import { hintsOn, nextMove } from './help.ts';
 import type { Verdict } from './judge.ts';
-import { isDecision, REPLIES, statesOf, decisionIn, STATE_OF } from './letters.ts';
+import { isDecision, REPLIES, statesOf } from './letters.ts';
 import { notation } from './notation.ts';
 import { OFFICER, RULES } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 import { advance, newReferee } from './referee.ts';
-import { isInDoubt, findingOn, newSeatState, noteLetter, noteRaid, type Effect } from './rules.ts';
+import { isInDoubt } from './rules.ts';
 import type { PlayerView } from './view.ts';
 import { protocol } from './protocol.ts';
 import { questionBefore } from './questions/from-game.ts';
-import { conclusionOn } from './questions/knowledge.ts';
-import type { PosedQuestion, Statement } from './questions/question.ts';
 
 /** Marks also count a safe move that makes others wait. */
 const isMarkedWrong = (rule: AnyRuleId): boolean => RULES.some(({ id, severity }) => id === rule && severity !== 'odd');
@@ -135,42 +133,10 @@ function variantsOf({ seat, header, received }: PlayerView, move: PlayerCommand)
   return [...writes, { type: 'send', kind: 'commit', to }, { type: 'send', kind: 'abort', to }];
 }
 
-/** Reasons from the position alone, as a student who knows the rules would. */
-function solve({ prompt, position, options }: PosedQuestion): string | undefined {
-  const { armies, seat, history, notebook, down } = position;
-  const player = newSeatState(seat);
-  for (const entry of history) {
-    if (entry.type === 'received') noteLetter(player, { id: '', to: seat, re: '', ...entry });
-    if (entry.type === 'raid') noteRaid(player);
-  }
-  const promised = history.some((entry) => entry.type === 'sent' && entry.kind === 'yes');
-  Object.assign(player, { notebook: { state: notebook }, duty: { promised, decision: decisionIn(notebook) } });
-  const allows = (effect: Effect): boolean => findingOn(player, effect, armies) === null;
-  const allowed = (['commit', 'abort'] as const).filter((decision) =>
-    allows({ state: STATE_OF[decision], sends: null }),
-  );
-  return options.find((option) => {
-    switch (option.kind) {
-      case 'move':
-        return allows(option);
-      case 'decisions':
-        return option.decisions.join() === allowed.join();
-      case 'verdict':
-        return option.verdict === conclusionOn(prompt as Statement, position).verdict;
-      case 'protocols':
-        return (
-          option.commit === allowed.length > 0 &&
-          option.paxos === armies - down.filter(isAcceptor).length >= quorumOf(armies)
-        );
-    }
-  })?.id;
-}
-
-const playing: Playing<PlayerView, PlayerCommand, PosedQuestion> = {
+const playing: Playing<PlayerView, PlayerCommand> = {
   nextMove,
   variantsOf,
   warningOn: (view, move) => hintsOn(view, move)[0]?.rule ?? null,
-  solve,
 };
 
 const columns: Columns<GameEvent> = {

@@ -11,7 +11,7 @@ import type { Concept } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { Question } from '../../shared/paxos/questions/question.ts';
 import { protocolOfTopic } from '../../shared/questions/concepts.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '../../shared/registry.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -112,7 +112,7 @@ describe('the Practice page', () => {
     await press(/Promising/);
     expect(await screen.findByText('Question 1 of 5 · Promising')).toBeTruthy();
     await press('Stop');
-    expect(screen.getAllByText('not tried')).toHaveLength(14);
+    expect(screen.getAllByText('not tried')).toHaveLength(19);
   });
 
   test.each([

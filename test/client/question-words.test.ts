@@ -12,7 +12,7 @@ import { pictureOf } from '../../client/paxos/questions/picture.ts';
 import { OFFERED } from '../../client/registry.ts';
 import { allConcepts } from '../../shared/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../shared/questions/question.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '../../shared/registry.ts';
 import { isLong } from '../support/seeds.ts';
 
 afterEach(() => {

@@ -7,12 +7,13 @@ import { describe, expect, test } from 'vitest';
 import { protocolIn } from '../../shared/game/protocol-id.ts';
 import { conceptOfRule, conceptsOf, protocolOfTopic, allTopics } from '../../shared/questions/concepts.ts';
 import { generateQuestion } from '../../shared/questions/question.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '../../shared/registry.ts';
 import { questionAbout } from '../../shared/two-phase-commit/questions/generate.ts';
 import type { Statement } from '../../shared/two-phase-commit/questions/question.ts';
 import { seedsFrom } from '../support/seeds.ts';
 import * as commit from './commit-keys.ts';
 import * as paxos from './paxos-keys.ts';
+import * as raft from './raft-keys.ts';
 import { subjectsAmong } from '../../shared/game/outline.ts';
 
 /**
@@ -22,6 +23,7 @@ import { subjectsAmong } from '../../shared/game/outline.ts';
 const CHECKS = {
   paxos: { rightOptions: paxos.rightOptions, inGames: paxos.QUESTIONS_IN_GAMES, digest: 'b868a765e98159c0' },
   'two-phase-commit': { rightOptions: commit.rightOptions, inGames: [], digest: 'd1db9372192883a3' },
+  raft: { rightOptions: raft.rightOptions, inGames: [], digest: '41142373bbb093a1' },
 };
 
 const OUTLINES = subjectsAmong(PROTOCOLS).map(({ outline }) => outline);
@@ -86,6 +88,15 @@ test('no two protocols share a topic, a misconception or a puzzle', () => {
     expect(new Set(ids).size).toBe(ids.length);
   }
 });
+
+test.each(conceptsOf(protocolIn(PROTOCOLS, { protocol: 'raft' }).outline))(
+  'in Raft, questions on %s vary, and no key is right much more than half the time',
+  (concept) => {
+    const asked = Array.from({ length: 100 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed)));
+    expect(groupsOf(asked, ({ position }) => position.moves.join()).size).toBeGreaterThan(85);
+    for (const same of groupsOf(asked, ({ key }) => key).values()) expect(same.length).toBeLessThan(55);
+  },
+);
 
 function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
   const keys = [...new Set(items.map(keyOf))];

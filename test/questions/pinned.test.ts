@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { evolve, newGame, newRedactor } from '../../shared/game/evolve.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';
 import { generateQuestion } from '../../shared/questions/question.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '../../shared/registry.ts';
 import { AnyGame, headerOf, player } from '../support/any-game.ts';
 import { expectPinned, PINNED, pinnedText, seedsOf } from '../support/pinned-questions.ts';
 import { subjectsAmong } from '../../shared/game/outline.ts';

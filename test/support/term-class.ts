@@ -205,7 +205,7 @@ export class TermClass {
 function pick(quiz: QuizView | null, isRight: boolean) {
   if (quiz?.current?.answer !== null) return null;
   const { id, question } = quiz.current;
-  const key = protocolIn(PROTOCOLS, {}).teaching.playing.solve(question);
+  const key = protocolIn(PROTOCOLS, {}).questions.solve(question);
   const option = question.options.find((one) => (one.id === key) === isRight)?.id ?? '';
   return { type: 'pick', question: id, option } as const;
 }

@@ -310,7 +310,7 @@ const FAMILIES: readonly string[] = [
     .flatMap(({ rules }) => rules)
     .flatMap(({ id }) => ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`)),
   ...[...SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
-  ...PROTOCOLS.map(({ outline }) => outline)
+  ...ALL_PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ syllabus }) => syllabus?.concepts ?? [])
     .map((concept) => `concept_${concept}`),
   ...ALL_PROTOCOLS.map(({ outline }) => outline)

@@ -92,7 +92,7 @@
               {#if result === null}{m.assign_unfinished()}{:else}
                 {@const rules = result.broken.flatMap(({ rule }) => (isMistakeIn(outline, rule) ? [rule] : []))}
                 {m.assign_goals({ count: result.goals.filter(Boolean).length, all: result.goals.length })} ·
-                {dashboard.outcomes[result.outcome]?.()} ·
+                {dashboard?.outcomes[result.outcome]?.()} ·
                 {rules.length === 0 ? m.verdict_mistakes({ count: 0 }) : m.board_slips({ rules: namedRules(rules) })}
               {/if}
             </p>

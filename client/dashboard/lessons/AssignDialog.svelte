@@ -63,7 +63,7 @@
   let kind = $state(practice ? 'questions' : (kinds[0]?.[0] ?? 'lesson'));
   let concepts = $state(practice?.map(({ concept }) => concept) ?? [...conceptsOf(protocol.outline)]);
   let puzzles = $state(classPuzzlesOf(protocol.outline).slice(0, 3));
-  let lesson = $state(choicesOf([protocol], [])[0]?.value);
+  let lesson = $state(choicesOf([protocol, ...protocols], [])[0]?.value);
   let items = $state.raw<readonly string[]>([]);
   const draft = untrack(() => homeworkDraft(view.code));
   const questions = $derived(draft.value ?? [BLANK_QUESTION]);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { digestOf } from '../../../shared/class/plan-edits.ts';
-  import { PLANS, preparedLengths, type Step } from '../../../shared/class/model/plan.ts';
+  import { minutesOf, preparedPlans, PLANS, type Step } from '../../../shared/class/model/plan.ts';
   import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -15,7 +15,9 @@
   const protocols = classProtocols();
   const { steps, previous } = $derived(view.agenda);
   const protocol = $derived(protocolIdOf(view.settings.room));
-  const lengths = $derived([...preparedLengths(protocolIn(protocols, { protocol }).outline), 'free'] as const);
+  const plansOf = (id: string) => preparedPlans(protocolIn(protocols, { protocol: id }).outline);
+  const plans = $derived(plansOf(protocol));
+  const longest = $derived(Math.max(...plans.map(minutesOf)));
   /** The choice that waits for confirmation. */
   let asked = $state.raw<(() => void) | null>(null);
 
@@ -32,16 +34,16 @@
       const fresh = plan.map((step) => ({ ...step, id: newId() }));
       void model.teach({ type: 'set-steps', steps: fresh, replaces, ...(id !== protocol && { protocol: id }) });
     }
-    const kept = new Set(Object.values(PLANS).flat().map(contentOf));
+    const kept = new Set([...Object.values(PLANS), ...plans].flat().map(contentOf));
     if (steps.every((step) => kept.has(contentOf(step)))) replace();
     else asked = replace;
   }
 
   /** Takes the other protocol's plan of the same length, or else its shortest. */
   function chooseProtocol(id: string): void {
-    const offered = preparedLengths(protocolIn(protocols, { protocol: id }).outline);
-    const length = [...offered, 'free' as const].find((one) => isCurrent(PLANS[one])) ?? offered[0] ?? 'free';
-    if (id !== protocol) choose(PLANS[length], id);
+    const offered = plansOf(id);
+    const plan = offered.find((one) => minutesOf(one) === minutesOf(steps)) ?? offered[0];
+    if (id !== protocol && plan !== undefined) choose(plan, id);
   }
 </script>
 
@@ -55,9 +57,10 @@
   {/each}
 </div>
 <div class="wrap-0-3" role="group" aria-label={m.plan_length()}>
-  {#each lengths as length (length)}
-    {@const minutes = length === lengths.at(-2) ? m.lesson_minutes({ minutes: length }) : `${length}`}
-    {@render option(length === 'free' ? m.plan_free() : minutes, isCurrent(PLANS[length]), () => choose(PLANS[length]))}
+  {#each plans as plan (plan)}
+    {@const length = minutesOf(plan)}
+    {@const minutes = length === longest ? m.lesson_minutes({ minutes: length }) : `${length}`}
+    {@render option(length === 0 ? m.plan_free() : minutes, isCurrent(plan), () => choose(plan))}
   {/each}
   {#if previous !== null}{@render option(m.plan_previous(), isCurrent(previous), () => choose(previous))}{/if}
 </div>

@@ -2,11 +2,12 @@
   import { onMount, tick, untrack } from 'svelte';
   import { keyOf } from '../../../shared/class/plan-edits.ts';
   import { minutesOf, PLAN_LIMITS, type StepKind } from '../../../shared/class/model/plan.ts';
-  import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
+  import { misfitOf } from '../../../shared/class/steps/table.ts';
+  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
   import { defaultSettings } from '../../../shared/room/settings.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { meetingProtocol, classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { newId } from '../../net/new-id.ts';
   import Dialog from '../../parts/Dialog.svelte';
@@ -30,7 +31,8 @@
   const stored = untrack(() => storedEdits(view.code));
   const draft = $derived(draftOf(protocols, stored, view));
   const { steps, lessons } = $derived(draft);
-  const protocol = $derived(protocolIn(protocols, draft));
+  const protocol = $derived(meetingProtocol(protocols, draft));
+  const kinds = $derived(OFFERED_KINDS.filter((kind) => !misfitOf(protocol.outline, viewsOf({ kind }).blank())));
   const isSwitched = $derived(draft.protocol !== protocolIdOf(view.settings.room));
   /** The class as it will be once the draft is saved. */
   const planned = $derived({
@@ -130,7 +132,7 @@
             {/each}
           </select>
         </label>
-        {#each OFFERED_KINDS as kind (kind)}
+        {#each kinds as kind (kind)}
           <button class="button entry" type="button" onclick={({ detail }) => detail > 1 || add(kind)}>
             {stepName(kind)} <small class="muted">{viewsOf({ kind }).about()}</small>
           </button>

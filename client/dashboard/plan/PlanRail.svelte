@@ -1,9 +1,8 @@
 <script lang="ts">
   import { HELD_SCENES, type Agenda } from '../../../shared/class/model/plan.ts';
-  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { meetingProtocol, classProtocols } from '../../class/class-protocols.ts';
   import { formatMinutes, startTimes, timeLeft } from '../../class/step-times.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { language } from '../../i18n/language.svelte.ts';
@@ -30,7 +29,7 @@
   const SCENES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
 
   const protocols = classProtocols();
-  const meeting = $derived({ model, view, protocol: protocolIn(protocols, view.settings.room) });
+  const meeting = $derived({ model, view, protocol: meetingProtocol(protocols, view.settings.room) });
   const draft = $derived(storedEdits(view.code));
   let edits = $state(false);
   let unfolded = $state(false);

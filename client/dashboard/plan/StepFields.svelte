@@ -48,7 +48,7 @@
   />
 </div>
 <WithAnyProtocol of={view.settings.room}>{@render viewsOf(step).editor?.(props)}</WithAnyProtocol>
-{#each notesOf(step, protocol.dashboard.lecture, view) as notes (notes.slide)}
+{#each protocol.lecture ? notesOf(step, protocol.lecture, view) : [] as notes (notes.slide)}
   <NotesField {notes} value={notes.own ?? textOf(notes.builtIn)} oninput={(text) => onchange(notes.with(text))} />
 {/each}
 

@@ -1,9 +1,8 @@
 <script lang="ts">
   import type { StepKind } from '../../../shared/class/model/plan.ts';
   import { rulesOf } from '../../../shared/class/steps/table.ts';
-  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import { tabMemory } from '../../browser/storage.ts';
-  import { classProtocols } from '../../class/class-protocols.ts';
+  import { meetingProtocol, classProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import WithAnyProtocol from '../../parts/WithAnyProtocol.svelte';
@@ -19,8 +18,8 @@
 
   const protocols = classProtocols();
   const { model, view } = $derived(props);
-  const protocol = $derived(protocolIn(protocols, view.settings.room));
-  const { lecture } = $derived(protocol.dashboard);
+  const protocol = $derived(meetingProtocol(protocols, view.settings.room));
+  const { lecture } = $derived(protocol);
   const step = $derived(view.agenda.steps[view.agenda.at]);
   /** A step with games has the list among its rooms. Hiding the outcomes there hides it here too. */
   const listsHelp = $derived(step && rulesOf(step).games === undefined && tabMemory.recall('outcomes') !== 'hidden');
@@ -32,15 +31,15 @@
 {#if step !== undefined}
   {@const { Dashboard } = viewsOf(step)}
   <Fold level={2} heading={m.notes_heading()} beside={titleOf(step)} bind:open>
-    <NotesEditor {model} {view} {lecture}>
-      <button class="button plain" onclick={() => (readsAll = true)}>{m.notes_all()}</button>
-    </NotesEditor>
+    {#if lecture}<NotesEditor {model} {view} {lecture}>
+        <button class="button plain" onclick={() => (readsAll = true)}>{m.notes_all()}</button>
+      </NotesEditor>{/if}
   </Fold>
   {#key step.id}<WithAnyProtocol of={view.settings.room}>
       {#if people.some(needsHelp)}<HelpFirst {model} {people} onroom={props.onroom} />{/if}
       <Dashboard {...props} {protocol} {step} />
     </WithAnyProtocol>{/key}
 {/if}
-{#if readsAll}
+{#if readsAll && lecture}
   <PlanSheet {view} {lecture} onclose={() => (readsAll = false)} />
 {/if}

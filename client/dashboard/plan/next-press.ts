@@ -4,6 +4,7 @@ import type { ClassModel } from '../../class/class-model.svelte.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Press, AtStep } from '../../steps/step-views.ts';
 import { titleOf, viewsOf } from '../../steps/table.ts';
+import { stepName } from '../../words/by-id.ts';
 
 /** The class, whichever step it is at. */
 export type Meeting = Omit<AtStep<StepKind>, 'step'>;
@@ -54,7 +55,11 @@ export function pressTo(meeting: Meeting, to: number): Press | null {
   const resumes = to === gamesAt && isPlaying(model);
   const isNew = to !== gamesAt && !finished.includes(target.id);
   return {
-    name: resumes ? m.plan_next_resume() : isNew && !target.title ? viewsOf(target).start() : titleOf(target),
+    name: resumes
+      ? m.plan_next_resume()
+      : isNew && titleOf(target) === stepName(target.kind)
+        ? viewsOf(target).start()
+        : titleOf(target),
     hint: isNew ? viewsOf(target).summary(target, view, protocol) : m.plan_next_again(),
     warning: views.nextWarning?.(here) || (endsGames(meeting, command) ? m.plan_next_ends() : ''),
     command,

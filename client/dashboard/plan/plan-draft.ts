@@ -2,7 +2,7 @@
 import { digestOf, isSame, keyOf, mergeSteps, withCurrent, withIds } from '../../../shared/class/plan-edits.ts';
 import { faultInPlan, playedIn, type PlanFault, type PlanFile } from '../../../shared/class/plan-file.ts';
 import type { Agenda } from '../../../shared/class/model/plan.ts';
-import type { Protocols } from '../../../shared/full-protocol.ts';
+import type { BaseProtocols } from '../../../shared/full-protocol.ts';
 import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
@@ -14,7 +14,7 @@ import { newId } from '../../net/new-id.ts';
 type Steps = Agenda['steps'];
 
 /** The stored edits on top of the class's plan as it is now. */
-export function draftOf(protocols: Protocols, stored: StoredDraft<Edits>, view: DeskView) {
+export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, view: DeskView) {
   const { agenda } = view;
   const { base, steps: mine, file } = stored.value ?? { base: agenda.steps, steps: agenda.steps };
   const { steps: merged, conflicts } = mergeSteps(base, mine, agenda.steps);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIdOf, protocolIn } from '../../../shared/game/protocol-id.ts';
+  import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
   import { isTeachable } from '../../../shared/class/protocol.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { Habit } from '../../../shared/simulation/habits.ts';
@@ -8,7 +8,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { goHome, goToDesk } from '../../browser/navigation.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { playedProtocols } from '../../class/class-protocols.ts';
+  import { meetingProtocol, classProtocols, playedProtocols } from '../../class/class-protocols.ts';
   import RehearsalBadge from '../../class/RehearsalBadge.svelte';
   import { bringBack } from '../../class/unsaved-plan.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -19,7 +19,7 @@
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
-  const protocols = playedProtocols();
+  const [played, protocols] = [playedProtocols(), classProtocols()];
 
   /** Full rooms, less the seat that is left for the instructor's own phone. A number is the place of a misunderstood concept. */
   const HABITS = ['correct', 4, 'correct', 2, 'guesser', 6, 4, 'correct', 3, 'help-only', 1] as const;
@@ -48,11 +48,13 @@
 
   // The instructor may still change the protocol, and the same students then return.
   $effect(() => {
-    if (!isOn) return undefined;
-    const concepts = conceptsOf(protocolIn(protocols, { protocol }).outline);
+    const taught = meetingProtocol(protocols, { protocol });
+    if (!isOn || !isTeachable(taught)) return undefined;
+    const concepts = conceptsOf(taught.outline);
     const habits = HABITS.map((one): Habit =>
       typeof one === 'number' ? (concepts[one % concepts.length] ?? 'correct') : one,
     );
+    const known = [taught, ...played.filter(isTeachable)];
     const sockets: ClientSocket[] = [];
     const students: SimulatedStudent[] = [];
 
@@ -63,7 +65,7 @@
       const token = `rehearsal-${code}-${number}`.padEnd(32, '-');
       sockets.push(socket);
       students.push(
-        new SimulatedStudent(protocols.filter(isTeachable), socket, {
+        new SimulatedStudent(known, socket, {
           code,
           token,
           name: m.rehearsal_student({ number }),

@@ -21,7 +21,7 @@ const DOES: Readonly<Record<Doing, () => string>> = {
 export function troubleWords({ dashboard, cast }: ClassProtocol, trouble: Trouble): string {
   switch (trouble.kind) {
     case 'task':
-      return dashboard.rooms.undone[trouble.todo]?.[1]() ?? '';
+      return dashboard?.rooms.undone[trouble.todo]?.[1]() ?? '';
     case 'away':
       return trouble.missed ? m.people_stuck_missed() : m.people_stuck_away();
     case 'outbids':
@@ -64,7 +64,7 @@ export function missedWords({ attempts, skipped }: Struggle): string {
 export function doingWords({ dashboard, cast }: ClassProtocol, { doing, trouble }: Person): string {
   switch (trouble?.kind) {
     case 'task':
-      return dashboard.rooms.undone[trouble.todo]?.[0]() ?? '';
+      return dashboard?.rooms.undone[trouble.todo]?.[0]() ?? '';
     case 'outbids':
       return m.people_short_outbids({ who: cast.label(trouble.over) });
     case 'errs':

@@ -12,7 +12,7 @@ import { seatingAt } from '../../../shared/replay/account.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
-import type { ClassProtocols, ClassProtocol } from '../../class/class-protocols.ts';
+import type { PlayedProtocols, PlayedProtocol } from '../../class/class-protocols.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { lessonPlayed } from '../../play/room-view.ts';
 import { commanderOf, peopleIn } from '../../room/players-of.ts';
@@ -62,7 +62,7 @@ export class RoomCardModel {
   readonly reminded = new SvelteMap<string, number>();
   /** The room was shown in full, so its card takes the focus back. */
   wasOpen = false;
-  readonly #protocols: ClassProtocols;
+  readonly #protocols: PlayedProtocols;
   #trace: SummaryFold = newTrace();
   #watched: WatchedGame | null = null;
   /** What `review` and `isGoalMet` were last worked out from: the verdict, or a running game that has decided. */
@@ -71,14 +71,14 @@ export class RoomCardModel {
   #drawAgain = 0;
   #gone: readonly (readonly [seat: Seat, since: number])[] = [];
 
-  constructor(protocols: ClassProtocols, code: string, model: RoomModel) {
+  constructor(protocols: PlayedProtocols, code: string, model: RoomModel) {
     this.#protocols = protocols;
     this.code = code;
     this.model = model;
   }
 
   /** The protocol of the room's game. */
-  get protocol(): ClassProtocol {
+  get protocol(): PlayedProtocol {
     return protocolIn(this.#protocols, this.summary ?? this.#trace.settings);
   }
 
@@ -175,7 +175,7 @@ const CARDS = new WeakMap<RoomModel, RoomCardModel>();
 
 /** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */
 export function watchRooms(
-  protocols: ClassProtocols,
+  protocols: PlayedProtocols,
   of: () => { readonly model: Pick<ClassModel, 'rooms'>; readonly view: DeskView },
 ) {
   let cards = $state.raw<readonly RoomCardModel[]>([]);

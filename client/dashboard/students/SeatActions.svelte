@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+  import { hasSeats } from '../../../shared/game/outline.ts';
   import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -43,9 +44,16 @@
   }
 </script>
 
-<p class="bold capital">{placeWords(cast, view, one.place)}</p>
-<PickForm label={m.desk_move_to()} button={m.desk_move()} groups={movesFor(cast, view, one)} onpick={teach} />
-<PickForm label={m.desk_swap_places_with()} button={m.desk_swap()} groups={swapsFor(cast, view, one)} onpick={teach} />
+{#if hasSeats(cast.outline)}
+  <p class="bold capital">{placeWords(cast, view, one.place)}</p>
+  <PickForm label={m.desk_move_to()} button={m.desk_move()} groups={movesFor(cast, view, one)} onpick={teach} />
+  <PickForm
+    label={m.desk_swap_places_with()}
+    button={m.desk_swap()}
+    groups={swapsFor(cast, view, one)}
+    onpick={teach}
+  />
+{/if}
 {#if model.may('co-instructor')}<form class="stack-2" onsubmit={rename}>
     <TextField id={uid} label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
     <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>

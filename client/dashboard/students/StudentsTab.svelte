@@ -6,7 +6,7 @@
   import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { playedProtocols } from '../../class/class-protocols.ts';
+  import { classProtocols, playedProtocols } from '../../class/class-protocols.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -22,7 +22,7 @@
   import { FILTERS, fits, groupsOf, rowsOf, type Filter, type Row } from './student-list.ts';
   import StudentDialog from './StudentDialog.svelte';
   import StudentRow from './StudentRow.svelte';
-  import { campaignOutline } from '../../../shared/game/outline.ts';
+  import { hasSeats, campaignOutline } from '../../../shared/game/outline.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import SectionEditor from '../sections/SectionEditor.svelte';
 
@@ -42,6 +42,7 @@
 
   const uid = $props.id();
   const protocols = playedProtocols();
+  const subjects = classProtocols();
   const records = untrack(() => watchRecords(model));
   const cardsNow = watchRooms(protocols, () => ({ model, view }));
   const clock = new Ticking(() => Math.floor(performance.now() / 1000));
@@ -50,7 +51,7 @@
   let search = $state('');
   let opened = $state.raw<Row | null>(null);
 
-  const protocol = $derived(protocolIn(protocols, view.settings.room));
+  const protocol = $derived(protocolIn(subjects, view.settings.room));
   const since = $derived(Math.max(0, clock.now - Math.ceil(model.seenAt / 1000)));
   const rows = $derived(rowsOf(view, peopleOf(view, cardsNow()), records.all ?? []));
   const isWhole = $derived(filter === 'all' && section === null && search.trim() === '');
@@ -82,7 +83,7 @@
 
 <h2 class="hidden">{m.desk_tab_students()}</h2>
 {#if !view.otherSection}<div class="line-2" role="group" aria-label={m.desk_seating()}>
-    {#if waiting > 0}
+    {#if waiting > 0 && hasSeats(protocol.outline)}
       <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>
         {m.desk_seat_waiting({ count: waiting })}
       </button>
@@ -92,7 +93,7 @@
         {m.desk_seat_all()}
       </SureButton>
     {/if}
-    {#if protocol.outline.seating === undefined}
+    {#if hasSeats(protocol.outline) && protocol.outline.seating === undefined}
       <select
         class="select"
         aria-label={m.desk_armies_legend()}

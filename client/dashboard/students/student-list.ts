@@ -2,7 +2,7 @@
 import type { RecordId } from '../../../shared/class/model/people.ts';
 import type { RecordView } from '../../../shared/class/students/records.ts';
 import { seatsIn } from '../../../shared/class/state/seating.ts';
-import type { Outline } from '../../../shared/game/outline.ts';
+import { hasSeats, type Outline } from '../../../shared/game/outline.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { grouped } from '../../../shared/class/collections.ts';
@@ -84,7 +84,7 @@ export function groupsOf(outline: Outline, view: DeskView, rows: readonly Row[])
     return { heading: roomWords(view, code), room, rows: (at.get(code) ?? []).toSorted((a, b) => rank(a) - rank(b)) };
   });
   return [
-    { heading: m.desk_waiting_room(), rows: at.get('waiting') ?? [] },
+    { heading: hasSeats(outline) ? m.desk_waiting_room() : m.students_joined(), rows: at.get('waiting') ?? [] },
     ...rooms,
     { heading: m.students_absent(), rows: at.get('absent') ?? [] },
     ...(at.has('other') ? [{ heading: m.section_others(), rows: at.get('other') ?? [] }] : []),

@@ -5,11 +5,9 @@ import { m } from '../../i18n/generated/messages.js';
 import { formatGameTime } from '../../words/events.ts';
 import { seatLabel } from '../../words/seats.ts';
 import { capitalised, listed } from '../../words/text.ts';
-import { lecture } from './lecture.ts';
 import { newReader, type Reading } from './room-reader.ts';
 
 const dashboard: DashboardPart<Reading> = {
-  lecture,
   outcomes: { consensus: m.quadrant_sound, undecided: m.quadrant_stuck, broken: m.quadrant_fatal },
   rooms: {
     newReader,

@@ -22,7 +22,7 @@ export function placeName({ place }: Pick<Entry, 'place'>): string {
 
 const placesIn = (log: Log): string => listed(log.map(placeName));
 
-const sentences = (all: readonly string[]): string =>
+export const sentences = (all: readonly string[]): string =>
   all
     .filter(Boolean)
     .reduce((first, second) => m.puzzle_sentences({ first, second }), '')

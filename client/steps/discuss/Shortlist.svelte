@@ -1,6 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { highlightedIn, type ShortlistEntry } from '../../../shared/class/questions/discussion-views.ts';
+  import { isPlayable } from '../../../shared/full-protocol.ts';
+  import { protocolIn } from '../../../shared/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -8,7 +10,7 @@
   import type { Reply } from '../../net/response.ts';
   import { replayOf } from '../../replay/replay-part.ts';
   import { namedCast } from '../../words/named-cast.ts';
-  import type { ClassProtocol } from '../../class/class-protocols.ts';
+  import { playedProtocols, type ClassProtocol } from '../../class/class-protocols.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
@@ -21,6 +23,7 @@
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
   let { model, view, protocol }: { model: ClassModel; view: DeskView; protocol: ClassProtocol } = $props();
 
+  const played = playedProtocols();
   const protocols = offeredProtocols();
   let reply = $state.raw<Reply<'shortlist'> | null>(null);
   let requests = 0;
@@ -84,10 +87,10 @@
             onchange={() => void model.teach({ type: 'show-shortlist', after: 0, moment: id })}
           />
           <span>
-            <b>{reasonWords(entry)}</b>
-            <span class="muted small">
-              {[placeWords(entry), ...(question.concept ? [conceptWords(question.concept)] : [])].join(' · ')}
-            </span>
+            {#if isPlayable(protocol)}<b>{reasonWords(entry)}</b>
+              <span class="muted small">
+                {[placeWords(entry), ...(question.concept ? [conceptWords(question.concept)] : [])].join(' · ')}
+              </span>{:else if question.concept}<b>{conceptWords(question.concept)}</b>{/if}
             {#if asked !== null && (asked.voters > 0 || asked.stage === 'revealed')}
               <span class="small">
                 {(asked.stage === 'revealed' ? m.discuss_done : m.discuss_begun)({ count: asked.voters })}
@@ -109,7 +112,7 @@
     {@const { question, origin, game } = chosen}
     <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
       {#if game !== null}
-        {@const part = replayOf(protocol)}
+        {@const part = replayOf(protocolIn(played, view.settings.room))}
         {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
         <p class="bold">{placeWords(chosen)} · {outcome}</p>
       {/if}

@@ -3,7 +3,6 @@ import type { Seat } from '../../../shared/game/seats.ts';
 import type { DashboardPart } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { listed } from '../../words/text.ts';
-import { lecture } from './lecture.ts';
 import { newReader, type Reading, type Todo } from './room-reader.ts';
 import { cast } from '../cast.ts';
 
@@ -26,7 +25,6 @@ const UNDONE: Readonly<Record<Todo, readonly [() => string, () => string]>> = {
 };
 
 const dashboard: DashboardPart<Reading> = {
-  lecture,
   outcomes: OUTCOMES,
   rooms: {
     newReader,

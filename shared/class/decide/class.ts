@@ -1,6 +1,6 @@
 /** Turns a command from the instructor or a student into events of the class's log, or a refusal code. */
 import { subjectsAmong, type Outline, type Outlined } from '../../game/outline.ts';
-import { protocolIdOf, findProtocol } from '../../game/protocol-id.ts';
+import { protocolIn, protocolIdOf, findProtocol } from '../../game/protocol-id.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import { allClassPuzzles } from '../../puzzles/puzzles.ts';
 import { allConcepts } from '../../questions/concepts.ts';
@@ -12,7 +12,7 @@ import { done, refuse, type ClassDecision, type DecisionContext } from '../model
 import type { ClassEvent, ClassSettings } from '../model/events.ts';
 import { contentsOf, MOST_ASSIGNMENTS, type Homework, type WrittenTask } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
-import { withIds } from '../model/plan.ts';
+import { withIds, type StoredStep } from '../model/plan.ts';
 import { keyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
@@ -21,6 +21,7 @@ import { decideQuiz, quizAtStep } from '../questions/quiz.ts';
 import { assignmentIn } from '../state/assignments.ts';
 import { hasSittingBegun } from '../state/games.ts';
 import { isStudent } from '../state/students.ts';
+import { misfitIn } from '../steps/table.ts';
 import { decideShowSolution, decideWarmUp } from '../steps/warm-up.ts';
 import { decideDiscussion, decideVote } from './discussion.ts';
 import { correctKey, decideMarking } from './marks.ts';
@@ -123,7 +124,7 @@ export function decideClass(
     case 'set-steps':
       if (command.replaces !== undefined && command.replaces !== digestOf(withIds(state.plan.steps)))
         return refuse('unknown-step');
-      return withProtocol(protocols, state, command.protocol, setSteps(protocol, state, command.steps), context);
+      return withProtocol(protocols, state, command, setSteps(protocol, state, command.steps), context);
     case 'go': {
       if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
       const change = changeFor(protocols, state, command, context);
@@ -183,8 +184,10 @@ function settle(
   state: ClassState,
   settings: ClassSettings,
   { playing }: DecisionContext,
+  steps = state.plan.steps,
 ): ClassDecision {
-  if (findProtocol(subjectsAmong(protocols), settings.room) === undefined) return refuse('not-offered');
+  const next = findProtocol(subjectsAmong(protocols), settings.room);
+  if (next === undefined) return refuse('not-offered');
   const { campaignOf, armies } = outlineInPlay(protocols, { ...state, settings });
   const fits = armies.least <= settings.room.armies && settings.room.armies <= armies.most;
   if (campaignOf !== undefined && !fits) return refuse('not-offered');
@@ -193,6 +196,8 @@ function settle(
   if (protocolIdOf(settings.room) === protocolIdOf(state.settings.room)) return done(settled);
   const hasBegun = hasSittingBegun(state) || ticketSittings(state, sittingOf(state).meeting).length > 0;
   if (hasBegun) return refuse('meeting-begun');
+  const misfit = misfitIn(next.outline, steps);
+  if (misfit) return refuse(misfit);
   return done(...state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })), settled);
 }
 
@@ -200,14 +205,19 @@ function settle(
 export function withProtocol(
   protocols: Outlined,
   state: ClassState,
-  protocol: string | undefined,
+  { protocol, steps }: { readonly protocol?: string; readonly steps: readonly StoredStep[] },
   planned: ClassDecision,
   context: DecisionContext,
 ): ClassDecision {
-  if (!planned.ok || protocol === undefined || protocol === protocolIdOf(state.settings.room)) return planned;
+  if (!planned.ok) return planned;
+  const { outline } = protocolIn(protocols, state.settings.room);
+  if (protocol === undefined || protocol === outline.id) {
+    const misfit = misfitIn(outline, steps);
+    return misfit ? refuse(misfit) : planned;
+  }
   const next = findProtocol(subjectsAmong(protocols), { protocol });
   if (next === undefined) return refuse('not-offered');
-  const settled = settle(protocols, state, { ...state.settings, room: defaultSettings(next.outline) }, context);
+  const settled = settle(protocols, state, { ...state.settings, room: defaultSettings(next.outline) }, context, steps);
   return settled.ok ? done(...settled.events, ...planned.events) : settled;
 }
 

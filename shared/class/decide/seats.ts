@@ -1,5 +1,5 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
-import type { Outline } from '../../game/outline.ts';
+import { hasSeats, type Outline } from '../../game/outline.ts';
 import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
@@ -37,6 +37,7 @@ export function arrive(
 
 /** How many new rooms it takes to seat the waiting students, or `all` of them. */
 export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): number {
+  if (!hasSeats(outline)) return 0;
   const [waiting, boards] = [toSeat(state, all).length, boardsOf(outline, state, all)];
   if (!isSeatedByCompany(outline, state.settings.room)) return newRooms(waiting, boards, seatingRules(outline, state));
   if (waiting < FEWEST_IN_NEW_ROOM && boards.length > 0) return 0;
@@ -73,6 +74,7 @@ export function seat(
   all: boolean,
   { fresh, playing }: DecisionContext,
 ): ClassDecision {
+  if (!hasSeats(outline)) return refuse('no-rooms');
   if (all && playing.size > 0) return refuse('game-on');
   const students = toSeat(state, all);
   if (students.length === 0) return refuse('nobody-waits');

@@ -74,6 +74,10 @@ export type ClassRefusal =
   | 'answer-hidden'
   /** The meeting has begun, so its protocol can't change. */
   | 'meeting-begun'
+  /** The meeting's protocol isn't played in rooms. */
+  | 'no-rooms'
+  /** A step names a puzzle of another protocol. */
+  | 'other-puzzle'
   /** The plan has no such step. */
   | 'unknown-step'
   /** The new plan lacks the step that the class is at. */

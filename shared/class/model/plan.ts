@@ -24,6 +24,11 @@ export interface SlidesStep extends StepBase<'slides'>, Markup {
   readonly slides: readonly string[];
 }
 
+export interface WarmUpStep extends StepBase<'warm-up'> {
+  /** Without it, each meeting has its protocol's next puzzle. */
+  readonly puzzle?: string;
+}
+
 export interface MissionsStep extends StepBase<'missions'> {
   /** The pace of a march, as the room setting of that name. */
   readonly clock?: (typeof CLOCKS)[number];
@@ -50,7 +55,7 @@ export type Step =
   | StepBase<'arrive'>
   | BriefStep
   | SlidesStep
-  | StepBase<'warm-up'>
+  | WarmUpStep
   | MissionsStep
   | PlayStep
   | StepBase<'discuss'>
@@ -176,9 +181,15 @@ export const FIRST_STEPS: readonly StoredStep[] = [
   { kind: 'end', minutes: 4 },
 ];
 
-/** The lengths of the plans that are prepared for this protocol, shortest first. */
-export function preparedLengths({ classLengths = [] }: Outline): readonly Exclude<keyof typeof PLANS, 'free'>[] {
-  return ([20, 50, 90] as const).filter((minutes) => classLengths.includes(minutes));
+/** The plans that are prepared for this protocol, shortest first, and then any that has no time limits. */
+export function preparedPlans({ classLengths = [], keyPuzzles }: Outline): readonly (readonly Step[])[] {
+  if (keyPuzzles === undefined)
+    return Object.values(PLANS).filter((plan) => plan === PLANS.free || classLengths.includes(minutesOf(plan)));
+  const rounds = keyPuzzles.flatMap((puzzle): Step[] => [
+    { kind: 'warm-up', minutes: puzzle === keyPuzzles.at(-1) ? 8 : 5, puzzle },
+    { kind: 'discuss', minutes: 4 },
+  ]);
+  return [[...stepsOf(['arrive', 2], ['brief', 9]), ...rounds, ...stepsOf(['ticket', 7], ['end', 2])]];
 }
 
 export function minutesOf(steps: readonly Pick<Step, 'minutes'>[]): number {
@@ -193,6 +204,12 @@ export function newPlan(steps: readonly StoredStep[], round = 1, previous: Plan[
 /** A step keeps its id when the plan is edited. One that has none is known by its index. */
 export function stepId({ steps, at }: Pick<Plan, 'steps' | 'at'>, index = at): string {
   return steps[index]?.id ?? String(index);
+}
+
+/** The puzzle that the current step names, if any. */
+export function namedPuzzle({ steps, at }: Plan): string | undefined {
+  const step = steps[at];
+  return step?.kind === 'warm-up' ? step.puzzle : undefined;
 }
 
 export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {

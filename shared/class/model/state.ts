@@ -8,7 +8,7 @@ import type { Portfolio } from './evidence.ts';
 import type { Assignment, Attempt, Worksheet } from './homework.ts';
 import { NO_MARKING, NO_TERM, type ColumnId, type Marking, type Term } from './marks.ts';
 import type { Person, SeatPlace, Student } from './people.ts';
-import { FIRST_STEPS, newPlan, type Plan } from './plan.ts';
+import { namedPuzzle, FIRST_STEPS, newPlan, type Plan } from './plan.ts';
 import type { Quizzes } from './questions.ts';
 import type { SectionEdits, Sitting } from './sections.ts';
 import type { Authorship, Colleague } from './team.ts';
@@ -42,6 +42,11 @@ export interface WarmUp {
 }
 
 export const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
+
+export function currentWarmUp({ plan, warmUp, namedWarmUps }: ClassState): WarmUp {
+  const puzzle = namedPuzzle(plan);
+  return puzzle === undefined ? warmUp : (namedWarmUps?.get(puzzle) ?? NO_WARM_UP);
+}
 
 export interface ClassState {
   readonly code: string;
@@ -106,6 +111,8 @@ export interface ClassState {
   readonly earlierWork: ReadonlyMap<number, ReadonlyMap<Person, true>>;
   readonly quizzes: Quizzes;
   readonly warmUp: WarmUp;
+  /** The same for each puzzle that a step of this meeting names. */
+  readonly namedWarmUps?: ReadonlyMap<string, WarmUp> | undefined;
   /** The number of people who ever began an attempt or a worksheet. It determines the next pseudonym. */
   readonly people: number;
   /** The evidence behind the marks. */

@@ -161,7 +161,8 @@ export function mostInstructive(
     .map(({ question, origin, upset, erring }) => ({ question, origin, upset, erring }));
   const used = [...earlier, ...moments].map(({ question }) => question.concept);
   const uses = (concept: Concept): number => used.filter((one) => one === concept).length;
-  const generated = (protocol.teaching?.discussing.fallbacks ?? conceptsOf(protocol.outline))
+  const coreFirst = new Set([...(protocol.outline.syllabus?.core ?? []), ...conceptsOf(protocol.outline)]);
+  const generated = (protocol.teaching?.discussing.fallbacks ?? [...coreFirst])
     .toSorted((a, b) => uses(a) - uses(b))
     .slice(0, Math.max(0, fewest - moments.length))
     .map((concept) => newQuestion([protocol], concept, seedFor(concept)));

@@ -7,8 +7,9 @@ import { withEntry, withoutEntry } from '../collections.ts';
 import type { ClassEvent, EvidenceEvent, QuizEvent, WarmUpEvent } from '../model/events.ts';
 import { NO_WORK, firstAttempts, scopeKey, workIn, type Portfolio } from '../model/evidence.ts';
 import type { AssignmentTerms } from '../model/homework.ts';
+import { namedPuzzle } from '../model/plan.ts';
 import type { Quizzes } from '../model/questions.ts';
-import type { ClassState, WarmUp } from '../model/state.ts';
+import { currentWarmUp, type ClassState, type WarmUp } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { evolveKeys } from './answer-keys.ts';
 import { evolveAttempts, evolveWorksheets } from './assignments.ts';
@@ -138,7 +139,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
       return { ...state, quizzes: evolveQuizzes(state.quizzes, event) };
     case 'warmed-up':
     case 'solution-shown':
-      return { ...state, warmUp: evolveWarmUp(state.warmUp, event) };
+      return withWarmUp(state, evolveWarmUp(currentWarmUp(state), event));
     case 'observed':
     case 'participated':
       // A game may end after one of its players was deleted.
@@ -237,6 +238,12 @@ export function evolvePortfolio(portfolio: Portfolio, event: EvidenceEvent): Por
 export function evolveQuizzes(quizzes: Quizzes, event: QuizEvent): Quizzes {
   const posed = 'own' in event ? { own: event.own } : { concept: event.concept, seed: event.seed };
   return withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), posed]);
+}
+
+function withWarmUp(state: ClassState, warmUp: WarmUp): ClassState {
+  const puzzle = namedPuzzle(state.plan);
+  if (puzzle === undefined) return { ...state, warmUp };
+  return { ...state, namedWarmUps: new Map(state.namedWarmUps).set(puzzle, warmUp) };
 }
 
 export function evolveWarmUp({ solutions, shown }: WarmUp, event: WarmUpEvent): WarmUp {

@@ -57,6 +57,7 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
         },
         rooms: [],
         warmUp: NO_WARM_UP,
+        ...(state.namedWarmUps && { namedWarmUps: new Map() }),
         round,
         plan: newPlan(event.steps, round, state.plan.steps),
       };

@@ -3,7 +3,7 @@ import { withEntry, withoutEntry } from '../collections.ts';
 import type { DepartureEvent } from '../model/events.ts';
 import { scopeKey, workIn } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState, WarmUp } from '../model/state.ts';
 import { OWNER, type Teacher } from '../model/team.ts';
 
 export function evolveDepartures(state: ClassState, event: DepartureEvent): ClassState {
@@ -51,7 +51,11 @@ function withoutStudent(state: ClassState, student: Student): ClassState {
 
 /** Games in meetings belong to everyone who played, so they stay. */
 function withoutWork(state: ClassState, who: readonly string[]): ClassState {
-  const { term, warmUp } = state;
+  const { term, warmUp, namedWarmUps } = state;
+  const unsolved = ({ solutions, shown }: WarmUp): WarmUp => ({
+    solutions: without(solutions, who),
+    shown: who.includes(shown?.student ?? '') ? null : shown,
+  });
   const rooms = [...state.attempts.values()].filter(({ person }) => who.includes(person)).map(({ room }) => room);
   const others = <Value>(all: Readonly<Record<string, Value>>) =>
     Object.fromEntries(Object.entries(all).filter(([one]) => !who.includes(one)));
@@ -71,10 +75,8 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
       second: without(second, who),
       origin: origin && { ...origin, students: origin.students.filter((one) => !who.includes(one)) },
     })),
-    warmUp: {
-      solutions: without(warmUp.solutions, who),
-      shown: who.includes(warmUp.shown?.student ?? '') ? null : warmUp.shown,
-    },
+    warmUp: unsolved(warmUp),
+    ...(namedWarmUps && { namedWarmUps: new Map([...namedWarmUps].map(([id, one]) => [id, unsolved(one)])) }),
     played: state.played.filter(({ room }) => !rooms.includes(room)),
     term: {
       ...term,

@@ -1,5 +1,7 @@
 /** The rules of every kind of step. To add a kind, list it in `Step`; the compiler then asks for its rules and its views. */
 import * as v from 'valibot';
+import { hasSeats, type Outline } from '../../game/outline.ts';
+import { classPuzzlesOf } from '../../puzzles/puzzles.ts';
 import {
   PLAN_LIMITS,
   stepId,
@@ -46,6 +48,15 @@ export function rulesOf(step: StoredStep | undefined): Partial<StepRules<StoredS
   const kind = STEP_KINDS.find((one) => one === step?.kind);
   return kind === undefined ? {} : STEP_RULES[kind];
 }
+
+/** Why a meeting on this protocol can't have this step, if it can't. */
+export function misfitOf(outline: Outline, step: StoredStep): 'no-rooms' | 'other-puzzle' | undefined {
+  if (rulesOf(step).games !== undefined && !hasSeats(outline)) return 'no-rooms';
+  return 'puzzle' in step && !classPuzzlesOf(outline).includes(step.puzzle) ? 'other-puzzle' : undefined;
+}
+
+export const misfitIn = (outline: Outline, steps: readonly StoredStep[]): ReturnType<typeof misfitOf> =>
+  steps.map((step) => misfitOf(outline, step)).find(Boolean);
 
 const knownKind = v.looseObject({ kind: v.picklist(STEP_KINDS) });
 

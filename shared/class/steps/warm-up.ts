@@ -1,19 +1,20 @@
-/** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
+/** The warm-up: every student solves a puzzle alone, and the instructor shows the shortest solution. */
+import * as v from 'valibot';
 import type { Outline } from '../../game/outline.ts';
 import { protocolIdOf } from '../../game/protocol-id.ts';
-import { classPuzzlesOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
+import { allClassPuzzles, classPuzzlesOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
 import type { ShowSolution, Solve } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { Student } from '../model/people.ts';
-import { stepId, type StepBase } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
+import { namedPuzzle, stepId, type WarmUpStep } from '../model/plan.ts';
+import { currentWarmUp, type ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { sittingOf } from '../state/sittings.ts';
 
-export const warmUp: StepRules<StepBase<'warm-up'>> = {
-  schema: () => stepSchema('warm-up', {}),
+export const warmUp: StepRules<WarmUpStep> = {
+  schema: (protocols) => stepSchema('warm-up', { puzzle: v.exactOptional(v.picklist(allClassPuzzles(protocols))) }),
   leave: (_outline, state) => closeWarmUp(state),
 };
 
@@ -38,12 +39,13 @@ export function decideWarmUp(
 ): ClassDecision {
   if (!isOn(state) || puzzle !== puzzleOf(protocol.outline, state)) return { ok: false, code: 'not-offered' };
   if (!solves([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
-  const best = state.warmUp.solutions.get(student);
+  const best = currentWarmUp(state).solutions.get(student);
   if (best !== undefined && best.length <= moves.length) return { ok: true, events: [] };
   return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, [student], true)] };
 }
 
-export function decideShowSolution({ warmUp: { solutions, shown } }: ClassState, { on }: ShowSolution): ClassDecision {
+export function decideShowSolution(state: ClassState, { on }: ShowSolution): ClassDecision {
+  const { solutions, shown } = currentWarmUp(state);
   if (on === (shown !== null)) return { ok: true, events: [] };
   const [shortest] = [...solutions].toSorted(([, a], [, b]) => a.length - b.length);
   if (shortest === undefined) return { ok: false, code: 'not-solved' };
@@ -55,7 +57,7 @@ export function decideShowSolution({ warmUp: { solutions, shown } }: ClassState,
  * through it again must not count against those who came later.
  */
 function closeWarmUp(state: ClassState): readonly ClassEvent[] {
-  const counts = state.warmUp.solutions.size > 0 && !state.plan.finished.includes(stepId(state.plan));
+  const counts = currentWarmUp(state).solutions.size > 0 && !state.plan.finished.includes(stepId(state.plan));
   return counts ? [participation(state, [...state.students.keys()], false)] : [];
 }
 
@@ -64,7 +66,7 @@ export function warmUpView(
   state: ClassState,
   nameOf: (student: Student) => string | null,
 ): WarmUpView {
-  const { solutions, shown } = state.warmUp;
+  const { solutions, shown } = currentWarmUp(state);
   return {
     puzzle: puzzleOf(outline, state),
     solved: [...solutions.keys()].filter((student) => state.students.has(student)).length,
@@ -74,25 +76,28 @@ export function warmUpView(
 
 /** Null outside the warm-up step. */
 export function ownWarmUp(outline: Outline, state: ClassState, student: Student): OwnWarmUp | null {
-  return isOn(state) ? { puzzle: puzzleOf(outline, state), moves: state.warmUp.solutions.get(student) ?? null } : null;
+  return isOn(state)
+    ? { puzzle: puzzleOf(outline, state), moves: currentWarmUp(state).solutions.get(student) ?? null }
+    : null;
 }
 
 function isOn({ plan }: ClassState): boolean {
   return plan.steps[plan.at]?.kind === 'warm-up';
 }
 
-/** Each meeting on a protocol has that protocol's next puzzle. */
+/** Unless the step names one, each meeting on a protocol has that protocol's next puzzle. */
 function puzzleOf(outline: Outline, state: ClassState): PuzzleId {
   const puzzles = classPuzzlesOf(outline);
   const subjects = new Map(state.term.ended.map((one, i) => [sittingOf(state, i + 1).meeting, protocolIdOf(one)]));
   const earlier = [...subjects].filter(
     ([meeting, id]) => meeting < sittingOf(state).meeting && id === outline.id,
   ).length;
-  const puzzle = puzzles[earlier % puzzles.length];
+  const puzzle = namedPuzzle(state.plan) ?? puzzles[earlier % puzzles.length];
   if (puzzle === undefined) throw new RangeError(`${outline.id} has no puzzle for a warm-up`);
   return puzzle;
 }
 
-function participation({ meeting }: ClassState, who: readonly Student[], done: boolean): ClassEvent {
-  return { type: 'participated', scope: { meeting }, who, activity: 'warm-up', done };
+function participation({ meeting, plan }: ClassState, who: readonly Student[], done: boolean): ClassEvent {
+  const puzzle = namedPuzzle(plan);
+  return { type: 'participated', scope: { meeting }, who, activity: puzzle ? `warm-up ${puzzle}` : 'warm-up', done };
 }

@@ -39,7 +39,7 @@ export function decideClass(
     case 'plan': {
       if (!(state.plan.at in command.steps)) return refuse('unknown-step');
       const events = [{ type: 'planned', steps: command.steps }] as const;
-      return today.withProtocol(protocols, state, command.protocol, { ok: true, events }, context);
+      return today.withProtocol(protocols, state, command, { ok: true, events }, context);
     }
     case 'next-round':
       if (context.playing.size > 0) return refuse('game-on');

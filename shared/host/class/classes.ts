@@ -1,10 +1,11 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
+import { misfitIn } from '../../class/steps/table.ts';
 import { findProtocol } from '../../game/protocol-id.ts';
 import { defaultSettings } from '../../room/settings.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { ClassSettings } from '../../class/model/events.ts';
-import type { StoredStep } from '../../class/model/plan.ts';
+import { preparedPlans, type StoredStep } from '../../class/model/plan.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';
@@ -13,7 +14,7 @@ import { readNames } from './class-names.ts';
 import { Classroom, type ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
-import { subjectsAmong } from '../../game/outline.ts';
+import { hasSeats, subjectsAmong } from '../../game/outline.ts';
 import type { Pass } from '../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './class-removal.ts';
 import { scopesOf } from '../../class/shelves.ts';
@@ -48,9 +49,13 @@ export class Classes extends Registry<Classroom> {
   ): Promise<Classroom | Refused> {
     const protocol = findProtocol(subjectsAmong(this.#deps.protocols), chosen?.room ?? {});
     if (protocol === undefined) return refused('not-offered');
+    // The default plan has games.
+    const steps = plan ?? (hasSeats(protocol.outline) ? undefined : preparedPlans(protocol.outline)[0]);
+    const misfit = misfitIn(protocol.outline, steps ?? []);
+    if (misfit) return refused(misfit);
     const settings = chosen ?? { room: defaultSettings(protocol.outline), leftovers: 'bots' };
     const opened = await this.#opened.once(link, async () =>
-      this.#openNew({ link, passphrase: await passphrase(), settings, plan, rehearsal }),
+      this.#openNew({ link, passphrase: await passphrase(), settings, plan: steps, rehearsal }),
     );
     return 'ok' in opened ? opened : ((await this.find(opened.code)) ?? refused('unknown-class', opened));
   }

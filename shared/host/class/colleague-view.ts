@@ -1,6 +1,6 @@
 /** Narrows the owner's view of a class to what a colleague may see. */
 import { hasRole, type Teacher } from '../../class/model/team.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import { currentWarmUp, type ClassState } from '../../class/model/state.ts';
 import { recordsIn } from '../../class/students/records.ts';
 import type { DeskView } from '../../wire/class-view.ts';
 import type { ClassNames } from './class-names.ts';
@@ -34,7 +34,7 @@ export function colleagueView(whole: DeskView, teacher: Teacher, { state, names,
     assignments: view.assignments.map((one) => (one.records ? { ...one, records: one.records.filter(sees) } : one)),
     warmUp: {
       ...view.warmUp,
-      shown: shown && !sees(state.warmUp.shown?.student ?? '') ? { ...shown, name: null } : shown,
+      shown: shown && !sees(currentWarmUp(state).shown?.student ?? '') ? { ...shown, name: null } : shown,
     },
     ...(!team.runsMeeting(teacher) && {
       otherSection: true,

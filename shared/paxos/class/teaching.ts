@@ -6,19 +6,17 @@ import { generalBot } from '../play/bots/general-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../play/help.ts';
 import type { PlayerView } from '../play/view.ts';
-import { TIMES, type PosedQuestion } from '../questions/question.ts';
+import { TIMES } from '../questions/question.ts';
 import { discussing } from './discussing.ts';
 import { marking } from './marking.ts';
-import { solve } from './solve.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
 
-const playing: Playing<PlayerView, PlayerCommand, PosedQuestion> = {
+const playing: Playing<PlayerView, PlayerCommand> = {
   nextMove(view, now) {
     return isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, now, true);
   },
   variantsOf,
   warningOn: (view, move) => hintsOn(view, move)[0]?.rule ?? null,
-  solve: (question) => solve(question)?.id,
 };
 
 const columns: Columns<GameEvent> = {

@@ -4,7 +4,6 @@ import type { Aided } from '../../room/events.ts';
 import { teaching as paxos } from '../class/teaching.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
-import type { PosedQuestion } from '../questions/question.ts';
 import { nextMove, USUAL } from './bots.ts';
 import { fortOf, fortOfLetter, type MarchEvent, type MarchMove } from './events.ts';
 import { atFort } from './header.ts';
@@ -63,7 +62,7 @@ const discussing: typeof paxos.discussing = {
     verdict.outcome === 'broken' ? paxos.discussing.upsetIn(header, events, verdict) : null,
 };
 
-const playing: Playing<MarchView, MarchMove, PosedQuestion> = {
+const playing: Playing<MarchView, MarchMove> = {
   // Bots give people a head start at the citadel. Students race for it.
   nextMove: (view, now) => nextMove(view, now, { ...USUAL, races: true }),
   variantsOf(view, move) {
@@ -77,7 +76,6 @@ const playing: Playing<MarchView, MarchMove, PosedQuestion> = {
     const own = within(view, move);
     return own && paxos.playing.warningOn(own.view, own.move);
   },
-  solve: paxos.playing.solve,
 };
 
 const columns: Columns<MarchEvent> = {

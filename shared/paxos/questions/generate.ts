@@ -26,8 +26,9 @@ import {
   singleReport,
   votesNeeded,
 } from './officer-forms.ts';
-import type { Position, Question } from './question.ts';
+import type { Position, Question, PosedQuestion } from './question.ts';
 import { Dice } from '../../game/dice.ts';
+import { solve } from './solve.ts';
 
 /** A form that is listed twice is drawn twice as often. */
 const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
@@ -73,6 +74,7 @@ export const questions: Questions = {
     if (view === undefined && isAboutOwnGame(topic)) throw new RangeError(`a question on ${topic} needs a game`);
     return questionOn(topic as Topic, seed, view as PlayerView);
   },
+  solve: (question) => solve(question as PosedQuestion)?.id,
 };
 
 /** The key is the Two Generals theorem, which holds however many letters have arrived. */

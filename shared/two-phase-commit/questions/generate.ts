@@ -20,7 +20,8 @@ import {
   type Draft,
   type Form,
 } from './forms.ts';
-import type { Choice, Question } from './question.ts';
+import type { Choice, Question, PosedQuestion } from './question.ts';
+import { solve } from './solve.ts';
 
 /** A form that is listed twice is drawn twice as often. Classes store seeds, so a released list must not change. */
 const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
@@ -42,7 +43,10 @@ export function questionOf(concept: Concept, draft: Draft, dice: Dice): Question
   return { concept, prompt, position, options, key, explanation: { reason, misconceptions, witnesses } };
 }
 
-export const questions: Questions = { generate: (topic, seed) => questionAbout(topic as Concept, seed) };
+export const questions: Questions = {
+  generate: (topic, seed) => questionAbout(topic as Concept, seed),
+  solve: (question) => solve(question as PosedQuestion),
+};
 
 function idOf(choice: Choice): string {
   switch (choice.kind) {

@@ -167,7 +167,7 @@ describe('the exit ticket', () => {
   /** Without an option, it gives a generated question's right answer. */
   async function answer(student: LiveStudent, option?: string): Promise<void> {
     const { id, question } = await pose(student);
-    const picked = option ?? protocolIn(PROTOCOLS, {}).teaching.playing.solve(question as never) ?? '';
+    const picked = option ?? protocolIn(PROTOCOLS, {}).questions.solve(question as never) ?? '';
     await study(student, { type: 'pick', question: id, option: picked });
     await student.until(() => student.desk.quiz?.current?.answer === picked, 'the mark');
   }

@@ -10,7 +10,6 @@ import { newReader, type Reading } from './room-reader.ts';
 
 const dashboard: DashboardPart<Reading> = {
   ...paxos,
-  lecture: { ...paxos.lecture, task: () => [m.wall_march(), m.wall_march_rule()] },
   rooms: {
     newReader,
     picture,

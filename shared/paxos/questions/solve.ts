@@ -2,8 +2,8 @@
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { armyOf, quorumOf } from '../../game/seats.ts';
-import { hasAccepted, isChosen, isOpen, votesSeen } from '../questions/knowledge.ts';
-import type { Option, PosedQuestion, Position, Prompt } from '../questions/question.ts';
+import { hasAccepted, isChosen, isOpen, votesSeen } from './knowledge.ts';
+import type { Option, PosedQuestion, Position, Prompt } from './question.ts';
 import type { Verdict } from '../../questions/candidates.ts';
 
 type Test = (option: Option) => boolean;
