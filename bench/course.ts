@@ -1,19 +1,35 @@
 /**
- * npm run --silent bench -- course [--write] [--text]
+ * npm run --silent bench -- course [--track raft] [--write] [--text]
  *
- * Walks the course's core path, and counts the presses, words and seconds of film in each item. Prints a table, then one
+ * Walks a track's core path, and counts the presses, words and seconds of film in each item. Prints a table, then one
  * line of JSON. `--write` stores the counts and updates the minutes in the docs. `--text` first lists what was read.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
+import { CORE_COUNTS } from '../shared/course/core-counts.ts';
+import { FIRST_TRACK, trackOf, ITEMS, TRACKS } from '../shared/course/course.ts';
 import { minutesFor } from '../shared/course/duration.ts';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { PHONE, walkCourse } from './support/course-walk.ts';
 import { ServerProcess } from './support/server-process.ts';
 
-const { values: options } = parseArgs({ options: { write: { type: 'boolean' }, text: { type: 'boolean' } } });
+const { values: options } = parseArgs({
+  options: {
+    track: { type: 'string', default: FIRST_TRACK.id },
+    write: { type: 'boolean' },
+    text: { type: 'boolean' },
+  },
+});
+
+// The walk can't play a lesson.
+const walkable = TRACKS.filter(({ items }) => !items.some(({ core, kind }) => core && kind === 'lesson'));
+const track = walkable.find(({ id }) => id === options.track);
+if (track === undefined) {
+  console.error(`--track must be ${walkable.map(({ id }) => id).join(' or ')}.`);
+  process.exit(1);
+}
 
 const executablePath = chromiumPath();
 if (executablePath === null) {
@@ -27,7 +43,7 @@ const server = await ServerProcess.start({
   env: { DATA: ':memory:', LOG_LEVEL: 'warn' },
 });
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
-const visits = await walkCourse(await browser.newPage(PHONE), `http://127.0.0.1:${server.port}/`);
+const visits = await walkCourse(await browser.newPage(PHONE), `http://127.0.0.1:${server.port}/`, track);
 await browser.close();
 await server.stop();
 
@@ -48,13 +64,19 @@ function rewrite(file: string, part: RegExp, text: string): void {
 }
 
 if (options.write === true) {
-  const lines = rows.map(([id, { presses, words, filmSeconds }]) => {
+  const lines = ITEMS.flatMap((item) => {
+    const { id } = item;
+    const counts = trackOf(item) === track ? visits.get(id) : CORE_COUNTS[id];
+    if (counts === undefined) return [];
+    const { presses, words, filmSeconds } = counts;
     const key = id.includes('-') ? `'${id}'` : id;
     return `  ${key}: { presses: ${presses}, words: ${words}, filmSeconds: ${filmSeconds} },\n`;
   });
   rewrite('shared/course/core-counts.ts', /(?<= = \{\n)[^]*(?=^\})/m, lines.join(''));
-  for (const file of ['README.md', 'README.zh.md', 'docs/course.md']) {
-    rewrite(file, /(?<=core path (?:of|takes) about |主线约 )\d+/, String(total.minutes));
+  const minutes = String(total.minutes);
+  rewrite('docs/course.md', new RegExp(`(?<=track=${track.id}\` \\| )\\d+`), minutes);
+  for (const file of track === FIRST_TRACK ? ['README.md', 'README.zh.md'] : []) {
+    rewrite(file, /(?<=core path of about |主线约 )\d+/, minutes);
   }
 }
 

@@ -1,14 +1,11 @@
-/** The course's core path, as a student who makes no mistakes takes it on a phone. */
+/** A track's core path, as a student who makes no mistakes takes it on a phone. */
 import type { Page } from '@playwright/test';
 import { examQuestions } from '../../client/paxos/course/exam-questions.ts';
-import { addressOf, ITEMS, type Item } from '../../shared/course/course.ts';
-import type { Challenge } from '../../shared/paxos/puzzles/challenge.ts';
+import { addressOn, FIRST_TRACK, type Item } from '../../shared/course/course.ts';
 import { CHOICES } from '../../shared/paxos/puzzles/design.ts';
-import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
-import { moveId } from '../../shared/paxos/puzzles/moves.ts';
-import type { Move } from '../../shared/paxos/puzzles/position.ts';
 import { HEAD_STARTS } from '../../shared/paxos/puzzles/puzzles.ts';
-import { finish, search } from '../../shared/puzzles/search.ts';
+import { modelOf, shortestSolution } from '../../shared/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '../../shared/registry.ts';
 import { Reader, type Visit } from './reader.ts';
 
 export const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US' };
@@ -16,6 +13,7 @@ export const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US' };
 const START = '.start a.primary:not([inert] *)';
 const NEXT = '.next a.primary';
 const ONWARD = '.actions button.primary';
+const SUGGESTED = '[data-move].hinted';
 /** A general in the grid of numbers. */
 const ASK = 'td button[aria-pressed]';
 /** A general in the picture of two majorities. */
@@ -24,11 +22,6 @@ const PICK = '.picture button[aria-pressed]';
 const EXAM = { seed: 'walk', short: true, answers: [] };
 /** More than any item needs. */
 const MOST_PRESSES = 40;
-
-function shortestWin(challenge: Challenge): readonly Move[] | null {
-  const found = finish(search(model, challenge));
-  return found.kind === 'win' ? found.moves : null;
-}
 
 /** Presses the last of these controls, again and again, until `goal` is on the page. */
 async function pressUntil(reader: Reader, controls: string, goal: string): Promise<void> {
@@ -43,10 +36,11 @@ async function pressUntil(reader: Reader, controls: string, goal: string): Promi
 
 async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   const { page } = reader;
+  const model = modelOf(ALL_PROTOCOLS, id);
   const puzzle = model.puzzle(id);
-  const moves = puzzle.repeats === undefined ? (shortestWin(puzzle) ?? []) : [];
-  for (const move of moves.slice(HEAD_STARTS[id]?.length))
-    await reader.press(page.locator(`[data-move=${moveId(move)}]`));
+  if ((model.prologue?.(puzzle) ?? []).length > 0) await pressUntil(reader, ONWARD, 'button[data-move]');
+  const moves = puzzle.repeats === undefined ? shortestSolution(ALL_PROTOCOLS, id) : [];
+  for (const move of moves.slice(HEAD_STARTS[id]?.length)) await reader.press(page.locator(`[data-move=${move}]`));
   if (puzzle.flaw !== null) {
     await reader.press(page.locator(ONWARD));
     await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));
@@ -78,18 +72,18 @@ function complete(reader: Reader, item: Item): Promise<void> {
   if (item.kind === 'puzzle') return solvePuzzle(reader, item.id);
   if (item.kind === 'workshop') return writePaxos(reader);
   if (item.id === 'exam') return takeExam(reader);
-  return pressUntil(reader, 'main article button:enabled', NEXT);
+  return pressUntil(reader, `main article button:enabled, ${SUGGESTED}, ${ONWARD}`, NEXT);
 }
 
 /** `page` is a new visitor's. A press that leads to an item counts towards that item. */
-export async function walkCourse(page: Page, home: string): Promise<ReadonlyMap<string, Visit>> {
+export async function walkCourse(page: Page, home: string, track = FIRST_TRACK): Promise<ReadonlyMap<string, Visit>> {
   await page.addInitScript(`localStorage.setItem('exam', ${JSON.stringify(JSON.stringify(EXAM))})`);
-  const reader = await Reader.at(page, home, START);
+  const reader = await Reader.at(page, track === FIRST_TRACK ? home : `${home}lessons?track=${track.id}`, START);
   const visits = new Map<string, Visit>();
-  for (const item of ITEMS.filter(({ core }) => core)) {
+  for (const item of track.items.filter(({ core }) => core)) {
     const link = page.locator(visits.size === 0 ? START : NEXT);
     const address = await link.getAttribute('href');
-    if (address !== addressOf(item)) throw new Error(`The way to ${item.id} leads to ${address}`);
+    if (address !== addressOn(track, item)) throw new Error(`The way to ${item.id} leads to ${address}`);
     await reader.click(link);
     await page.locator(`a.primary[href="${address}"]`).waitFor({ state: 'detached' });
     if (visits.size === 0) await reader.startReading();

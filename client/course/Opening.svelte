@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { FIRST_TRACK } from '../../shared/course/course.ts';
   import { quorumOf } from '../../shared/game/seats.ts';
+  import { askedTrack } from '../browser/asked-track.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
@@ -20,7 +22,10 @@
     disagree: { heading: m.replicas_disagree_heading, words: m.replicas_disagree },
     cast: { heading: m.replicas_cast_heading, words: m.replicas_cast },
     choose: { heading: m.replicas_choose_heading, words: m.replicas_choose },
-    chosen: { heading: m.replicas_chosen_heading, words: m.replicas_chosen },
+    chosen: {
+      heading: m.replicas_chosen_heading,
+      words: (askedTrack() ?? FIRST_TRACK) === FIRST_TRACK ? m.replicas_chosen : m.replicas_onward,
+    },
   };
   type Step = keyof typeof CAPTIONS;
 

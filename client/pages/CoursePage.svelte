@@ -15,6 +15,8 @@
     'why-highest': () => import('../paxos/course/WhyHighest.svelte'),
     'replicated-log': () => import('../paxos/course/ReplicatedLog.svelte'),
     exam: () => import('../paxos/course/PaxosExam.svelte'),
+    'quiet-term': () => import('../raft/course/QuietTerm.svelte'),
+    'raft-and-paxos': () => import('../raft/course/RaftAndPaxos.svelte'),
     'side-by-side': () => import('../course/OneRaid.svelte'),
   };
 

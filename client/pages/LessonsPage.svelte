@@ -71,7 +71,7 @@
           </div>
         </section>
       {:else}<p class="large">{trackWords(track, 'about')}</p>{/if}
-      <CourseStart {track}><a href="/practice">{m.practice_link()}</a></CourseStart>
+      <CourseStart {track}><a href="/practice?track={track.id}">{m.practice_link()}</a></CourseStart>
     </header>
     {#if practise !== null}
       <section class="card stack-2 pad-4" aria-labelledby="practise-heading">

@@ -23,7 +23,9 @@
   const protocols = offeredProtocols().filter(({ outline }) => outline.syllabus !== undefined);
 
   /** The protocol of the latest set. A set never mixes protocols. */
-  let latest = $state.raw(protocolIn(protocols, {}));
+  let latest = $state.raw(
+    protocols.find(({ outline }) => outline.id === searchOf('track')) ?? protocolIn(protocols, {}),
+  );
   let failed = $state(false);
   let questions = $state.raw<readonly Question[] | null>(null);
   let results = $state.raw<readonly boolean[]>([]);

@@ -35,6 +35,8 @@ const PAGE_TITLES = {
   'why-highest': m.course_item_why_highest,
   'replicated-log': m.course_item_replicated_log,
   exam: m.course_item_exam,
+  'quiet-term': m.course_item_quiet_term,
+  'raft-and-paxos': m.course_item_raft_and_paxos,
   'side-by-side': m.course_item_side_by_side,
 };
 

@@ -7,7 +7,15 @@ import { minutesFor } from './duration.ts';
 import { outlineOf, type LessonId } from './lesson-outlines.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
 
-export type PageId = 'replicas' | 'who-knows' | 'why-highest' | 'replicated-log' | 'exam' | 'side-by-side';
+export type PageId =
+  | 'replicas'
+  | 'who-knows'
+  | 'why-highest'
+  | 'replicated-log'
+  | 'exam'
+  | 'quiet-term'
+  | 'raft-and-paxos'
+  | 'side-by-side';
 /** The finale, and its challenges. */
 export type WorkshopId = 'workshop' | 'one-acceptance' | 'never-raise' | 'trust-first';
 export type ChapterId =
@@ -143,7 +151,13 @@ export const FIRST_TRACK = defineTrack('paxos', [
 const RAFT_TRACK = defineTrack('raft', [
   {
     id: 'leaders',
-    items: [OPENING, core(puzzle('two-leaders')), core(puzzle('march-at-once')), core(puzzle('old-leader'))],
+    items: [
+      OPENING,
+      core(page('quiet-term')),
+      core(puzzle('two-leaders')),
+      core(puzzle('march-at-once')),
+      core(puzzle('old-leader')),
+    ],
   },
   {
     id: 'logs',
@@ -153,6 +167,7 @@ const RAFT_TRACK = defineTrack('raft', [
       puzzle('longest-log'),
       puzzle('late-copy'),
       puzzle('figure-8'),
+      page('raft-and-paxos'),
     ].map(core),
   },
   {

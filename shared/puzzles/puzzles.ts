@@ -23,7 +23,7 @@ export function protocolOfPuzzle<P extends Outlined[number]>(protocols: readonly
   return owner;
 }
 
-function modelOf(protocols: PuzzleSources, id: PuzzleId): Model {
+export function modelOf(protocols: PuzzleSources, id: PuzzleId): Model {
   const { outline, puzzles } = protocolOfPuzzle(protocols, id);
   if (puzzles === undefined) throw new RangeError(`${outline.id} lists puzzles but has no model of them`);
   return puzzles;

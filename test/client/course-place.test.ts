@@ -31,12 +31,13 @@ async function open(Page, id: string) {
 }
 
 test.each([
-  ['replicas', CoursePage, '1 of 13 · Core path'],
-  ['exam', CoursePage, '12 of 13 · Core path'],
-  ['workshop', CoursePage, '13 of 13 · Core path'],
-  ['no-promise', PuzzlePage, '6 of 13 · Core path'],
+  ['replicas', CoursePage, '1 of 13 · Paxos'],
+  ['exam', CoursePage, '12 of 13 · Paxos'],
+  ['workshop', CoursePage, '13 of 13 · Paxos'],
+  ['no-promise', PuzzlePage, '6 of 13 · Paxos'],
   ['crossing', LessonPage, '2 of 2 · The story'],
   ['one-officer', LessonPage, '2 of 5 · Extras · Promises and reports'],
+  ['quiet-term', CoursePage, '2 of 11 · Raft'],
   ['leave-after-yes', PuzzlePage, '3 of 8 · Two-phase commit'],
 ])('the header of %s counts within its own path', async (id, Page, words) => {
   await open(Page, id);
@@ -67,7 +68,7 @@ test.each([
   expect(place()).toBe(words);
 });
 
-test('a chapter’s end says that it is finished before it offers Paxos, and a skipped item is named as one', () => {
+test('a track’s end says that it is finished before it offers Paxos, and a skipped item is named as one', () => {
   const commit = CHAPTERS.find(({ id }) => id === 'commit').items.map(({ id }) => id);
   const shown = (done: readonly string[]) => {
     cleanup();
@@ -75,7 +76,6 @@ test('a chapter’s end says that it is finished before it offers Paxos, and a s
     const { container } = render(NextInCourse, { after: 'side-by-side' });
     return [...container.querySelectorAll('p, a')].map(({ textContent }) => textContent.trim());
   };
-  expect(shown(commit)).toEqual(['Chapter finished: Two-phase commit', 'Start the Paxos course']);
-  expect(shown([...commit, 'replicas'])[1]).toBe('Back to the core path');
+  expect(shown(commit)).toEqual(['Two-phase commit track complete', 'Next track: Paxos']);
   expect(shown(commit.slice(1))).toEqual(['Still to do: Two out of three']);
 });

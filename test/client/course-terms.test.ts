@@ -4,10 +4,13 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import GlossaryPage from '../../client/pages/GlossaryPage.svelte';
 import en from '../../messages/en.json' with { type: 'json' };
-import { ITEMS, type Item } from '../../shared/course/course.ts';
+import { FIRST_TRACK, trackWith, type Item } from '../../shared/course/course.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
 
 afterEach(cleanup);
+
+/** Raft's track has terms of its own. */
+const ITEMS = [...FIRST_TRACK.items, ...trackWith('two-phase-commit').items];
 
 /** How the keys of each page's messages begin. */
 const KEYS = {
@@ -69,7 +72,7 @@ const TERMS = [
 ] as const;
 
 describe.each([
-  ['the core path', ITEMS.filter(({ core }) => core)],
+  ['the core path', FIRST_TRACK.items.filter(({ core }) => core)],
   ['the whole course', ITEMS],
 ])('%s', (_, items) => {
   test('introduces each term where it first uses it', () => {

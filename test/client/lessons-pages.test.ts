@@ -7,7 +7,7 @@ import GlossaryPage from '../../client/pages/GlossaryPage.svelte';
 import LabPage from '../../client/pages/LabPage.svelte';
 import LessonsPage from '../../client/pages/LessonsPage.svelte';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import { addressOf, FINALE, ITEMS, STORY } from '../../shared/course/course.ts';
+import { addressOf, FINALE, FIRST_TRACK, STORY } from '../../shared/course/course.ts';
 import { DEFINITIONS } from '../../shared/lessons/lesson.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
 
@@ -17,6 +17,8 @@ beforeEach(() => {
   language.choose('en');
 });
 afterEach(cleanup);
+
+const ITEMS = FIRST_TRACK.items;
 
 const done = (lesson: string, session: string) =>
   progress.note({ lesson, session, reached: 1, goals: 1, broken: ['O1'], stopped: null });
@@ -48,7 +50,7 @@ describe('the course page', () => {
       else progress.finish(id, id === 'exam' ? { best: 7, goals: 9 } : {});
     }
     render(LessonsPage);
-    expect(screen.getByRole('region', { name: 'Course complete' }).textContent).toContain('7 of 9 correct');
+    expect(screen.getByRole('region', { name: 'Paxos track complete' }).textContent).toContain('7 of 9 correct');
     expect(hrefOf('Explore further: Two armies')).toBe('/lessons/two-armies');
   });
 

@@ -2,19 +2,19 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CORE_COUNTS } from '../../shared/course/core-counts.ts';
 import { minutesFor } from '../../shared/course/duration.ts';
-import { chapterOfLesson, CHAPTERS, ITEMS, standingOf, type Item } from '../../shared/course/course.ts';
+import { chapterOfLesson, FIRST_TRACK, ITEMS, standingOf, TRACKS, type Item } from '../../shared/course/course.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
 import { roleInLesson } from '../../shared/course/lesson-outlines.ts';
 import { allPuzzles } from '../../shared/puzzles/puzzles.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS } from '../../shared/registry.ts';
 
 const idsOf = (items: readonly Pick<Item, 'id'>[]) => items.map(({ id }) => id);
-const CORE = ITEMS.filter(({ core }) => core);
+const CORE = FIRST_TRACK.items.filter(({ core }) => core);
 
 describe('the course', () => {
   test('has every puzzle and lesson, each under an id of its own', () => {
     expect(new Set(idsOf(ITEMS)).size).toBe(ITEMS.length);
-    expect(new Set(idsOf(ITEMS.filter(({ kind }) => kind === 'puzzle')))).toEqual(new Set(allPuzzles(PROTOCOLS)));
+    expect(new Set(idsOf(ITEMS.filter(({ kind }) => kind === 'puzzle')))).toEqual(new Set(allPuzzles(ALL_PROTOCOLS)));
     expect(ALL_LESSONS.map(({ id }) => id).slice(0, -2)).toEqual(idsOf(ITEMS.filter(({ kind }) => kind === 'lesson')));
   });
 
@@ -22,8 +22,8 @@ describe('the course', () => {
     for (const { id, seats } of ALL_LESSONS.slice(0, -2)) expect(roleInLesson(id), id).toBe(seats[0]);
   });
 
-  test('keeps the core path short', () => {
-    expect(standingOf(() => false).minutesLeft).toBeLessThanOrEqual(45);
+  test('keeps each core path short', () => {
+    for (const track of TRACKS) expect(standingOf(track, () => false).minutesLeft).toBeLessThanOrEqual(45);
   });
 
   test('gives only lessons a chapter title', () => {
@@ -36,9 +36,10 @@ describe('the course', () => {
 });
 
 describe('the minutes', () => {
-  test('of every core item come from its counts', () => {
+  test('of every core item of Paxos and Raft come from its counts', () => {
     const computed = Object.entries(CORE_COUNTS).map(([id, counts]) => [id, counts && minutesFor(counts)]);
-    expect(CORE.map(({ id, minutes }) => [id, minutes])).toEqual(computed);
+    const walked = ITEMS.filter((item) => item.core && !TRACKS.at(-1).items.includes(item));
+    expect(walked.map(({ id, minutes }) => [id, minutes])).toEqual(computed);
   });
 
   test('allow for reading, thinking, films and wrong turns', () => {
@@ -47,13 +48,14 @@ describe('the minutes', () => {
   });
 
   test('are the same in the docs', () => {
-    const { minutesLeft } = standingOf(() => false);
-    const commit = CHAPTERS.at(-1)?.items.reduce((sum, { minutes }) => sum + minutes, 0);
+    const { minutesLeft } = standingOf(FIRST_TRACK, () => false);
     for (const [file, words] of [
       ['README.md', `core path of about ${minutesLeft} minutes`],
       ['README.zh.md', `主线约 ${minutesLeft} 分钟`],
-      ['docs/course.md', `core path takes about ${minutesLeft} minutes`],
-      ['docs/course.md', `an estimated ${commit} minutes`],
+      ...TRACKS.map((track) => [
+        'docs/course.md',
+        `track=${track.id}\` | ${standingOf(track, () => false).minutesLeft} |`,
+      ]),
     ] as const) {
       expect(readFileSync(file, 'utf8').includes(words), `${file} says "${words}"`).toBe(true);
     }
@@ -61,9 +63,17 @@ describe('the minutes', () => {
 });
 
 test('Continue leads to the first gap in the core path, then to optional items, then nowhere', () => {
-  expect(standingOf(() => false)).toMatchObject({ next: { id: 'replicas' }, started: false, done: 0 });
-  expect(standingOf((id) => id === 'duel')).toMatchObject({ next: { id: 'replicas' }, started: true, done: 0 });
-  expect(standingOf((id) => id !== 'two-armies' && id !== 'exam').next?.id).toBe('exam');
-  expect(standingOf((id) => id !== 'duel')).toMatchObject({ next: { id: 'duel' }, done: CORE.length, minutesLeft: 0 });
-  expect(standingOf(() => true).next).toBeNull();
+  expect(standingOf(FIRST_TRACK, () => false)).toMatchObject({ next: { id: 'replicas' }, started: false, done: 0 });
+  expect(standingOf(FIRST_TRACK, (id) => id === 'duel')).toMatchObject({
+    next: { id: 'replicas' },
+    started: true,
+    done: 0,
+  });
+  expect(standingOf(FIRST_TRACK, (id) => id !== 'two-armies' && id !== 'exam').next?.id).toBe('exam');
+  expect(standingOf(FIRST_TRACK, (id) => id !== 'duel')).toMatchObject({
+    next: { id: 'duel' },
+    done: CORE.length,
+    minutesLeft: 0,
+  });
+  expect(standingOf(FIRST_TRACK, () => true).next).toBeNull();
 });

@@ -1,23 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { ITEMS, type Item } from '../../shared/course/course.ts';
-import { after, PATHS, placeOf } from '../../shared/course/paths.ts';
+import { ITEMS, itemWith, TRACKS, type Item } from '../../shared/course/course.ts';
+import { after, placeOf } from '../../shared/course/paths.ts';
 
 const idsOf = (items: readonly Item[]): string[] => items.map(({ id }) => id);
 const doneOf =
   (...done: readonly string[]) =>
   (id: string) =>
     done.includes(id);
-const pathOf = (id: string) => idsOf(PATHS.find(({ items }) => idsOf(items).includes(id)).items);
+const pathOf = (id: string) => idsOf(placeOf(itemWith(id)).path.items);
+const PLACES = TRACKS.flatMap((track) => track.items.map((item) => placeOf(item, track)));
+const PATHS = PLACES.filter(({ number }) => number === 1).map(({ path }) => path);
 const CORE = pathOf('replicas');
 const COMMIT = pathOf('all-or-none');
 const coreBefore = (id: string) => CORE.slice(0, CORE.indexOf(id));
 const NAMED = PATHS.map((path) => [path.items[0].id, path] as const);
 
-test('every item has one place, on one path', () => {
-  expect(PATHS.flatMap(({ items }) => idsOf(items)).sort()).toEqual(idsOf(ITEMS).sort());
+test('every item has one place on its track', () => {
+  expect(PATHS.flatMap(({ items }) => idsOf(items)).sort()).toEqual(['replicas', ...idsOf(ITEMS)].sort());
   for (const path of PATHS) {
     const count = path.items.length;
-    expect(path.items.map(placeOf)).toEqual(path.items.map((_, at) => ({ path, number: at + 1, count })));
+    expect(path.items.map((item) => placeOf(item, path.track))).toEqual(
+      path.items.map((_, at) => ({ path, number: at + 1, count })),
+    );
   }
 });
 
@@ -26,24 +30,33 @@ describe('Next', () => {
     const ids = idsOf(path.items);
     for (const [at, start] of ids.entries()) {
       const visited = [start];
-      let onward = after(start, doneOf(start));
-      while (onward.way !== 'elsewhere') {
-        expect(onward.finished).not.toBe(path);
+      let onward = after(start, doneOf(start), path.track);
+      while (['ahead', 'back'].includes(onward.way)) {
+        expect(onward.finished).not.toEqual(path);
         expect(onward.way).toBe(onward.next.id === ids[0] ? 'back' : 'ahead');
         visited.push(onward.next.id);
-        onward = after(onward.next.id, doneOf(...visited));
+        onward = after(onward.next.id, doneOf(...visited), path.track);
       }
       expect(visited).toEqual([...ids.slice(at), ...ids.slice(0, at)]);
-      expect(onward.finished).toBe(path);
+      expect(onward.finished).toEqual(path);
     }
   });
 
   test('closes two-phase commit, and then offers Paxos where the student left it', () => {
-    const closed = { finished: { chapter: { id: 'commit' } }, way: 'elsewhere', again: null };
+    const closed = { finished: { kind: 'core', track: { id: 'two-phase-commit' } }, again: null };
     expect(after('side-by-side', doneOf(...COMMIT))).toMatchObject({ ...closed, next: { id: 'replicas' } });
     expect(after('side-by-side', doneOf(...COMMIT, ...coreBefore('exam'))).next.id).toBe('exam');
-    expect(after('side-by-side', doneOf(...COMMIT, ...CORE)).next.id).toBe('two-armies');
+    expect(after('side-by-side', doneOf(...COMMIT, ...CORE)).next.id).toBe('quiet-term');
+    expect(after('side-by-side', (id) => itemWith(id).core).next.id).toBe('two-armies');
     expect(after('side-by-side', () => true)).toMatchObject({ ...closed, next: null });
+  });
+
+  test('offers Raft’s extras at its end, although Paxos is unfinished', () => {
+    expect(after('raft-and-paxos', doneOf(...pathOf('figure-8')))).toMatchObject({
+      finished: { kind: 'core' },
+      track: { id: 'raft' },
+      next: { core: false },
+    });
   });
 
   test('closes each chapter of the core path, and offers each scene of the story once', () => {

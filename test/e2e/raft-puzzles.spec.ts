@@ -16,7 +16,7 @@ test('Figure 8 is broken without scrolling, repaired, and set beside the paperâ€
   await page.locator('[data-choice=figure-8]').click();
   await press('No');
   await expect(page.getByText('You predicted it!')).toBeVisible();
-  await press('Continue');
+  await page.getByRole('link', { name: /^Next/ }).click();
   await press('(d)');
   await expect(page.getByRole('row', { name: /^S1/ })).toContainText('term 3');
 });

@@ -26,7 +26,6 @@
   const SYSTEMS = [
     ['Multi-Paxos', m.log_systems_paxos],
     ['Paxos', m.log_systems_cassandra],
-    ['Raft', m.log_systems_raft],
     ['Zab', m.log_systems_zab],
   ] as const;
 
@@ -130,6 +129,10 @@
           <dd>{users()}</dd>
         </div>
       {/each}
+      <div>
+        <dt class="bold">{m.term_raft()}</dt>
+        <dd><a href="/lessons?track=raft">{m.log_systems_raft()}</a></dd>
+      </div>
     </dl>
   {:else}
     <LogTable {log} {nameOf} unseen={isRecovering ? 1 : undefined} onpick={isRecovering ? place : undefined} />

@@ -13,7 +13,6 @@ import { m } from '../../i18n/generated/messages.js';
 import type { Hint, Kit, Prediction } from '../../puzzles/kit.ts';
 import { messageFor } from '../../words/by-id.ts';
 import { listed } from '../../words/text.ts';
-import Figure8 from './Figure8.svelte';
 import Limits from './Limits.svelte';
 import { faultyLine, linesRun, planOf } from './plan.ts';
 import { sceneOf } from './scene.ts';
@@ -99,7 +98,6 @@ const kit: Kit<Types> = {
     if (!puzzles.isWon(challenge, end)) return { won: true, words: m.raft_outcome_together() };
     return { won: false, words: step === null ? m.raft_outcome_stuck() : m.raft_outcome_parted({ step }) };
   },
-  interludeAfter: (repair) => (repair === 'figure-8' ? Figure8 : undefined),
 };
 
 export default kit;

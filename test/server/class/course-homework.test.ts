@@ -3,9 +3,9 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DesignChecks } from '../../../server/judge/design-checks.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { assignableItems, courseTask } from '../../../shared/class/course-work.ts';
-import { ITEMS } from '../../../shared/course/course.ts';
+import { ITEMS, trackWith } from '../../../shared/course/course.ts';
 import { shortestSolution } from '../../../shared/puzzles/puzzles.ts';
-import { PROTOCOLS } from '../../../shared/registry.ts';
+import { ALL_PROTOCOLS } from '../../../shared/registry.ts';
 import { instructorAt, LiveStudent } from '../../support/live-class.ts';
 import { startServer } from '../../support/live-server.ts';
 
@@ -85,17 +85,30 @@ test('the server judges the puzzles, designs and exam of a chapter, for one colu
   await design('workshop', '');
   await design('workshop', 'accept=exactly');
   await design('never-raise', 'accept=exactly,raise=no');
-  await work({ type: 'solve', puzzle: 'same-number', moves: shortestSolution(PROTOCOLS, 'same-number') });
+  await work({ type: 'solve', puzzle: 'same-number', moves: shortestSolution(ALL_PROTOCOLS, 'same-number') });
   expect(await row()).toMatchObject({ marks: [{ participation: 50, understanding: 75 }], pending: ['homework_1'] });
   const { right } = await answer(0);
   expect((await row()).marks).toEqual([{ participation: 100, understanding: 75 + 25 * right }]);
 });
 
+test('the puzzles of Raft’s chapters are judged and marked', async () => {
+  const task = courseTask(
+    ALL_PROTOCOLS,
+    trackWith('raft').items.flatMap(({ id, core }) => (core ? [id] : [])),
+  );
+  expect(task.items).toHaveLength(8);
+  await begin(task);
+  expect(await work({ type: 'solve', puzzle: 'figure-8', moves: ['vAB3'] })).toMatchObject({ code: 'not-solved' });
+  for (const puzzle of task.items)
+    await work({ type: 'solve', puzzle, moves: shortestSolution(ALL_PROTOCOLS, puzzle) });
+  expect((await row()).marks).toEqual([{ participation: 100, understanding: 100 }]);
+});
+
 test('everything that the server can judge can be assigned, and nothing else', async () => {
-  const all = assignableItems(PROTOCOLS);
+  const all = assignableItems(ALL_PROTOCOLS);
   const rest = ITEMS.filter(({ id }) => !all.includes(id));
   expect(rest.filter(({ kind }) => kind !== 'page').map(({ id }) => id)).toEqual(['paxos', 'sandbox']);
-  await instructor.rule(assigning(courseTask(PROTOCOLS, all)));
+  await instructor.rule(assigning(courseTask(ALL_PROTOCOLS, all)));
   for (const task of [
     ...[[], ['paxos'], ['replicas'], ['workshop', 'workshop']].map((items) => ({
       kind: 'course',
