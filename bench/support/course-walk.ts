@@ -36,9 +36,7 @@ async function pressUntil(reader: Reader, controls: string, goal: string): Promi
 
 async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   const { page } = reader;
-  const model = modelOf(ALL_PROTOCOLS, id);
-  const puzzle = model.puzzle(id);
-  if ((model.prologue?.(puzzle) ?? []).length > 0) await pressUntil(reader, ONWARD, 'button[data-move]');
+  const puzzle = modelOf(ALL_PROTOCOLS, id).puzzle(id);
   const moves = puzzle.repeats === undefined ? shortestSolution(ALL_PROTOCOLS, id) : [];
   for (const move of moves.slice(HEAD_STARTS[id]?.length)) await reader.press(page.locator(`[data-move=${move}]`));
   if (puzzle.flaw !== null) {

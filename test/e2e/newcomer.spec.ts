@@ -39,7 +39,7 @@ test('a newcomer climbs through the first lessons @journey', async ({ page }) =>
   await expect(reached).toBeVisible();
   await look(page, 'lesson-debrief', 'newcomer');
 
-  await expect(page.getByRole('link', { name: '开始 Paxos 主线' })).toHaveAttribute('href', '/course/replicas');
+  await expect(page.getByRole('link', { name: '前往 Paxos 主线' })).toHaveAttribute('href', '/course/replicas');
   await page.getByRole('banner').getByRole('link', { name: '课程', exact: true }).tap();
   await page.getByRole('group').getByText('承诺与报告').tap();
   await page.getByRole('link', { name: '一个将军' }).tap();
