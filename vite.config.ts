@@ -1,8 +1,8 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
-import { BUNDLES, compileHints, woff2Only } from './tools/chunks.ts';
+import { chunkFileNames, codeSplitting, compileHints, woff2Only } from './tools/chunks.ts';
 import { licenses } from './tools/licenses.ts';
-import { compileMessages } from './tools/messages.ts';
+import { messageChunks } from './tools/message-chunks.ts';
 
 const notices = licenses();
 
@@ -10,7 +10,7 @@ export default defineConfig({
   root: 'client',
   // The server may stand under a path: the page's files find each other wherever they are.
   base: './',
-  plugins: [svelte(), { name: 'messages', buildStart: compileMessages }, compileHints(), woff2Only(), notices.page],
+  plugins: [svelte(), messageChunks(), compileHints(), woff2Only(), notices.page],
   build: {
     outDir: '../dist/client',
     emptyOutDir: true,
@@ -18,12 +18,12 @@ export default defineConfig({
     target: ['chrome109', 'edge109', 'firefox115', 'safari15.4'],
     // A data: address would need a hole in the content security policy.
     assetsInlineLimit: 0,
-    // All styles are 25 kB. In 80 files they cost more time, and a part could come without its own.
-    cssCodeSplit: false,
+    // For tools/first-screen.ts.
+    manifest: true,
     modulePreload: { polyfill: false },
     rolldownOptions: {
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
-      output: { codeSplitting: { groups: BUNDLES } },
+      output: { codeSplitting: codeSplitting(), chunkFileNames },
     },
   },
   worker: {

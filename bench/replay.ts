@@ -4,6 +4,8 @@
  * Measures the replay of a game of 5,000 events in a real browser. Opens the game from the library. Then drags the
  * slider over its beginning, middle and end. Prints tables, then one line of JSON.
  */
+import { get, type IncomingMessage } from 'node:http';
+import { arrayBuffer } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
 import { RECORD_FORMAT } from '../shared/game/header.ts';
@@ -80,6 +82,26 @@ async function open(): Promise<number> {
   return performance.now() - begun;
 }
 
+/** The kB of script, as sent, that a link to the open replay needs with an empty cache. Workers' scripts count. */
+async function scriptForLink(): Promise<number> {
+  const link = page.url();
+  await page.goto('about:blank');
+  await devtools.send('Network.clearBrowserCache');
+  const scripts = new Set<string>();
+  page.context().on('request', (request) => request.url().endsWith('.js') && scripts.add(request.url()));
+  await page.goto(link);
+  await page.locator('figure.diagram [data-seq]').first().waitFor();
+  await page.getByRole('heading', { name: 'Turning points' }).first().waitFor();
+  await page.waitForLoadState('networkidle');
+  // The browser doesn't report the size of a worker's first script, so the server is asked again.
+  const sizes = [...scripts].map(async (url) => {
+    const headers = { 'Accept-Encoding': 'br, gzip' };
+    const response = await new Promise<IncomingMessage>((resolve) => get(url, { headers }, resolve));
+    return (await arrayBuffer(response)).byteLength;
+  });
+  return Math.round((await Promise.all(sizes)).reduce((sum, size) => sum + size, 0) / 1000);
+}
+
 /** Drags the slider's thumb over a third of the game, at constant speed. */
 async function drag(start: number): Promise<Dragging> {
   const box = await page.locator('.controls input').boundingBox();
@@ -124,7 +146,10 @@ const drags: Record<string, object> = {};
 for (const [name, start] of Object.entries(PARTS)) drags[name] = rounded(await drag(start));
 console.table(drags);
 
+const kilobytes = await scriptForLink();
+console.table({ link: { kilobytes } });
+
 await browser.close();
 await server.stop();
-console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags }));
+console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, kilobytes }));
 process.exit(0);

@@ -14,7 +14,7 @@ import { followTranslation } from './browser/translated-texts.ts';
 import { loadCatalogue } from './i18n/catalogues.ts';
 import { language } from './i18n/language.svelte.ts';
 import { terms } from './i18n/terms.svelte.ts';
-import { fetchAhead, fetchFiles } from './pages/ahead.ts';
+import { fetchAhead, fetchCourse } from './pages/ahead.ts';
 import { SYMBOLS } from './parts/symbols.ts';
 import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
 import { rootContext } from './protocol.ts';
@@ -38,7 +38,7 @@ async function begin(): Promise<void> {
   document.body.insertAdjacentHTML('beforeend', SYMBOLS);
   await Promise.all([loadCatalogue(language.locale), terms.load()]);
   // Only now, so that the prefetch doesn't take bandwidth from the catalogue.
-  fetchFiles();
+  if (document.getElementById('first') !== null) fetchCourse();
   const target = document.getElementById('app');
   if (target) mount(App, { target, context: rootContext(OFFERED) });
   document.getElementById('not-started')?.remove();

@@ -81,6 +81,11 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
 /** Enough to sit down and play. */
 export type TableProtocol = Protocol & TableParts;
 
+type ViewerParts = Pick<TableParts & PageParts, 'words' | 'diagram' | 'replay'>;
+
+/** Enough to show a finished game. */
+export type ViewerProtocol = Protocol & ViewerParts;
+
 /** Everything else too: what comes after a game, the course, and teaching. */
 export type PageProtocol = FullProtocol & TableParts & PageParts;
 
@@ -98,6 +103,10 @@ export function defineTable<View extends PlayerView, Command extends Move, Log>(
   parts: Erased<TableParts<View, Command, Log>, 'lessons' | 'howToPlay'>,
 ): TableProtocol {
   return { ...protocol, ...(parts as unknown as TableParts) };
+}
+
+export function defineViewer(protocol: Protocol, parts: Erased<ViewerParts, 'replay'>): ViewerProtocol {
+  return { ...protocol, ...(parts as ViewerParts) };
 }
 
 export function definePage<V, R, Settings>(
@@ -123,6 +132,8 @@ export interface Offered {
 export interface Playable extends Offered {
   /** A separate download, so that a first game doesn't wait for the rest. */
   readonly table: Lazy<TableProtocol>;
+  /** The same for a link to a replay. A small protocol needs none. */
+  readonly viewer?: Lazy<ViewerProtocol>;
   readonly full: Lazy<PageProtocol>;
 }
 
@@ -130,6 +141,7 @@ export const hasTable = (offered: Offered): offered is Playable => 'table' in of
 
 const OFFERED = Symbol('offered protocols');
 const TABLE = Symbol('table protocol');
+const VIEWER = Symbol('viewer protocol');
 const FULL = Symbol('full protocol');
 
 /** The context of the root component. */
@@ -137,12 +149,20 @@ export function rootContext(offered: readonly Offered[], protocol?: PageProtocol
   return new Map<symbol, unknown>([
     [OFFERED, offered],
     [TABLE, protocol],
+    [VIEWER, protocol],
     [FULL, protocol],
   ]);
 }
 
-/** Hands a protocol to the components below. `WithProtocol` calls it. */
-export function provideProtocol(table: TableProtocol, full?: PageProtocol): void {
+export interface Bundles {
+  readonly table?: TableProtocol;
+  readonly viewer?: ViewerProtocol | undefined;
+  readonly full?: PageProtocol | undefined;
+}
+
+/** Hands a protocol to the components below. */
+export function provideProtocol({ table, full, viewer = table }: Bundles): void {
+  setContext(VIEWER, viewer);
   setContext(TABLE, table);
   setContext(FULL, full);
 }
@@ -157,5 +177,7 @@ export const offeredProtocols = (): readonly Offered[] => provided(OFFERED);
 export const playableProtocols = (): readonly Playable[] => offeredProtocols().filter(hasTable);
 /** The protocol of the nearest `WithProtocol`. */
 export const tableProtocol = (): TableProtocol => provided(TABLE);
+/** The protocol of the nearest `WithViewer` or `WithProtocol`. */
+export const viewerProtocol = (): ViewerProtocol => provided(VIEWER);
 /** The protocol of the nearest `WithProtocol`, which must be `full`. */
 export const pageProtocol = (): PageProtocol => provided(FULL);

@@ -22,6 +22,7 @@ const SOURCES = [
   'tools/chunks.ts',
   'tools/first-screen.ts',
   'tools/licenses.ts',
+  'tools/message-chunks.ts',
   'tools/messages.ts',
   'tools/page-in-node.ts',
   'package-lock.json',

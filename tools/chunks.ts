@@ -1,32 +1,74 @@
 /** Which modules of the page share a file. Each file is a request, and requests are slow on a phone. */
-import type { Plugin, Rolldown } from 'vite';
+import path from 'node:path';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
+import { ROOT } from './command.ts';
 
 /**
- * The bundles in the order in which a new visitor needs them. Each holds one page or protocol, with everything that it
- * imports and that no earlier bundle has. The bundler splits the remaining pages by itself.
+ * The bundles in the order in which a new visitor needs them. Each holds its files, with everything that they import and
+ * that no earlier bundle has. The bundler splits the remaining pages by itself.
  */
 const FIRST_VISIT = {
-  HomePage: 'pages/HomePage.svelte',
-  Opening: 'course/Opening.svelte',
-  'paxos-table': 'paxos/table.ts',
-  LessonPage: 'pages/LessonPage.svelte',
-  RoomPage: 'pages/RoomPage.svelte',
-  ClassPage: 'pages/ClassPage.svelte',
-  StudentPages: 'pages/StudentPages.svelte',
-  'paxos-index': 'paxos/index.ts',
-  ReplayPage: 'pages/ReplayPage.svelte',
+  first: ['index.html'],
+  HomePage: ['pages/HomePage.svelte'],
+  CoursePage: ['pages/CoursePage.svelte'],
+  LessonsPage: ['pages/LessonsPage.svelte'],
+  'paxos-table': ['paxos/table.ts'],
+  LessonPage: ['pages/LessonPage.svelte'],
+  RoomPage: ['pages/RoomPage.svelte'],
+  ClassPage: ['pages/ClassPage.svelte'],
+  StudentPages: ['pages/StudentPages.svelte'],
+  'paxos-index': ['paxos/index.ts', 'paxos/viewer.ts'],
+  ReplayPage: ['pages/ReplayPage.svelte'],
 };
 
-export const BUNDLES: Rolldown.CodeSplittingGroup[] = [
-  { name: 'first', tags: ['$initial'] },
-  ...Object.entries(FIRST_VISIT).map(([name, file]) => ({
-    name,
-    test: (id: string) => id.endsWith(`/client/${file}`),
-  })),
-];
+/** A link to a replay skips that order, so what it needs from each bundle moves to the one named here. */
+const REPLAY = ['pages/ReplayPage.svelte', 'paxos/viewer.ts'];
+const SHARED_WITH_REPLAY: Readonly<Record<string, string>> = {
+  HomePage: 'first',
+  CoursePage: 'board',
+  LessonsPage: 'board',
+  'paxos-table': 'game',
+  LessonPage: 'game',
+  RoomPage: 'game',
+  ClassPage: 'game',
+  StudentPages: 'game',
+  'paxos-index': 'paxos-viewer',
+};
+
+function withImports(files: readonly string[], graph: Rolldown.ChunkingContext): ReadonlySet<string> {
+  const ids = new Set(files.map((file) => normalizePath(path.join(ROOT, 'client', file))));
+  for (const id of ids) for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) ids.add(imported);
+  return ids;
+}
+
+function bundleByModule(graph: Rolldown.ChunkingContext): ReadonlyMap<string, string> {
+  const replay = withImports(REPLAY, graph);
+  const bundles = new Map<string, string>();
+  for (const [name, files] of Object.entries(FIRST_VISIT)) {
+    for (const id of withImports(files, graph)) {
+      if (!bundles.has(id)) bundles.set(id, replay.has(id) ? (SHARED_WITH_REPLAY[name] ?? name) : name);
+    }
+  }
+  return bundles;
+}
+
+export function codeSplitting(): Rolldown.CodeSplittingOptions {
+  let bundles: ReadonlyMap<string, string> | undefined;
+  return {
+    includeDependenciesRecursively: false,
+    groups: [{ name: (id, graph) => (bundles ??= bundleByModule(graph)).get(id) }],
+  };
+}
+
+/** Lists show a protocol by its outline and its cast, so every page has those. */
+const OF_RAFT = /\/(?:client|shared)\/raft\/(?!outline\.ts|cast\.ts)/;
+
+/** A file with any of Raft's code says so in its name, which lets tests check that no other page loads it. */
+export const chunkFileNames = ({ moduleIds }: Rolldown.PreRenderedChunk): string =>
+  `assets/${moduleIds.some((id) => OF_RAFT.test(id)) ? 'raft-' : ''}[name]-[hash].js`;
 
 /** Much of each of these files runs as soon as it has loaded. */
-const RUNS_AT_ONCE = ['index', 'HomePage', 'paxos-table', 'RoomPage', 'ReplayPage'];
+const RUNS_AT_ONCE = ['index', 'HomePage', 'CoursePage', 'paxos-table', 'RoomPage', 'ReplayPage'];
 
 /** Chromium compiles a file with this first line in another thread, while it comes. That is a third of a page's first work. */
 export const compileHints = (): Plugin => ({

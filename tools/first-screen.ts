@@ -3,10 +3,11 @@
  * takes its place. All other addresses have page.html.
  */
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Component } from 'svelte';
 import type { render } from 'svelte/server';
+import type { Manifest, ManifestChunk } from 'vite';
 import { ROOT } from './command.ts';
 import { buildForNode, standInForBrowser, symbolsOf } from './page-in-node.ts';
 
@@ -53,43 +54,54 @@ function keepForever(name: string): string {
 /** By pattern of addresses that people are sent links to: the parts that are shown there first. */
 const NEEDED: Readonly<Record<string, readonly string[]>> = {
   '^/lessons/(?!edit)[^/]+/?$': ['LessonPage', 'paxos-table'],
-  '^/course/replicas/?$': ['CoursePage', 'Opening'],
-  '^/replay/(?!shared)[^/]+$': ['ReplayPage', 'paxos-index'],
+  '^/course/replicas/?$': ['CoursePage'],
+  '^/replay/(?!shared)[^/]+$': ['ReplayPage', 'paxos-viewer'],
 };
-const IMPORT = /(?:\bfrom|\bimport)\s*"\.\/([\w.-]+\.js)"/g;
 
-/** The files of these parts, with all their imports. */
-function filesOf(parts: readonly string[]): readonly string[] {
-  const assets = path.join(PAGE, 'assets');
-  const files = new Set(readdirSync(assets).filter((name) => parts.some((part) => name.startsWith(`${part}-`))));
-  for (const name of files) {
-    for (const [, other = ''] of readFileSync(path.join(assets, name), 'utf8').matchAll(IMPORT)) files.add(other);
-  }
-  return [...files];
+/** The chunks with these names, each after those that it imports. That is also the order of their styles. */
+function chunksOf(manifest: Manifest, names: readonly string[]): readonly ManifestChunk[] {
+  const withImports = (chunk: ManifestChunk): ManifestChunk[] => [
+    ...(chunk.imports ?? []).flatMap((key) => manifest[key] ?? []).flatMap(withImports),
+    chunk,
+  ];
+  const named = Object.values(manifest).filter(({ name = '', file }) => names.includes(name) && file.endsWith('.js'));
+  return [...new Set(named.flatMap(withImports))];
 }
 
-/** Tells early.js what to preload for these parts: their scripts with all their imports, or a language's catalogue. */
-function needed(at: string, parts: readonly string[]): string {
-  const langOf = (name: string): string => (name.endsWith('.js') ? '' : name.startsWith('zh-') ? 'zh-CN' : 'en');
-  return filesOf(parts)
-    .map((name) => `<meta name="needed" data-at="${at}" lang="${langOf(name)}" content="./assets/${name}" />`)
+/** Tells early.js what to preload at these addresses: the chunks' scripts and styles, and their messages in one language. */
+function needed(at: string, chunks: readonly ManifestChunk[]): string {
+  return chunks
+    .flatMap(({ file, css = [] }) => [
+      ...[file, ...css].map((name) => ({ name, lang: '' })),
+      { name: file.replace(/js$/, 'en.json'), lang: 'en' },
+      { name: file.replace(/js$/, 'zh.json'), lang: 'zh-CN' },
+    ])
+    .filter(({ name }) => existsSync(path.join(PAGE, name)))
+    .map(({ name, lang }) => `<meta name="needed" data-at="${at}" lang="${lang}" content="./${name}" />`)
     .join('');
 }
 
-/** What the course's opening and a game need. The home page fetches it while it is made: the line has nothing else to do (client/pages/ahead.ts). */
-const soon = (): string =>
-  filesOf(['CoursePage', 'Opening', 'LessonPage', 'RoomPage', 'paxos-table', 'alone-host.worker'])
-    .map((name) => `<meta name="soon" content="./assets/${name}" />`)
-    .join('');
+/** Vite's list of the chunks. It isn't served. */
+function takeManifest(): Manifest {
+  const manifest = JSON.parse(readFileSync(path.join(PAGE, '.vite', 'manifest.json'), 'utf8')) as Manifest;
+  rmSync(path.join(PAGE, '.vite'), { recursive: true });
+  return manifest;
+}
 
 /** `siteHome`: the file for the home page of a site that has no server. */
 export async function writeFirstScreens(siteHome: string): Promise<void> {
   const file = path.join(PAGE, 'index.html');
+  const manifest = takeManifest();
+  const entry = chunksOf(manifest, [manifest['index.html']?.name ?? '']);
+  const beyondEntry = (names: readonly string[]) => chunksOf(manifest, names).filter((one) => !entry.includes(one));
+  const homeStyles = beyondEntry(['HomePage']).flatMap(({ css = [] }) =>
+    css.map((name) => `<link rel="stylesheet" crossorigin href="./${name}">`),
+  );
   const page = readFileSync(file, 'utf8').replace(
     '<script src="./early.js">',
-    `${needed('', ['en', 'zh'])}<script src="./${keepForever('early.js')}">`,
+    `${needed('', entry)}<script src="./${keepForever('early.js')}">`,
   );
-  const ofPages = Object.entries(NEEDED).map(([at, parts]) => needed(at, parts));
+  const ofPages = Object.entries(NEEDED).map(([at, parts]) => needed(at, beyondEntry(parts)));
   writeFileSync(
     path.join(PAGE, 'page.html'),
     page.replace('<script', (script) => ofPages.join('') + script),
@@ -105,8 +117,8 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
       writeFileSync(
         home,
         page
-          .replace('<script', (script) => needed('', ['HomePage']) + script)
-          .replace('</head>', `${soon()}</head>`)
+          .replace('<script', (script) => needed('', beyondEntry(['HomePage', 'CoursePage'])) + script)
+          .replace('</head>', `${homeStyles.join('')}</head>`)
           .replace('<div id="app"></div>', (app) => app + first),
       );
     }

@@ -74,7 +74,14 @@ export function storyTexts(language: Language): Record<'messages' | 'lessons', r
   };
 }
 
-function textbookWording(language: Language): object {
+type Texts = Readonly<Record<string, unknown>>;
+type Wording = Readonly<Record<'messages' | 'lessons', Texts>>;
+
+export interface Compiled extends Readonly<Record<Language, Texts>> {
+  readonly textbook: Readonly<Record<Language, Wording>>;
+}
+
+function textbookWording(language: Language): Wording {
   const protocols = new Map(LESSONS.flatMap((one) => textsIn(one, language).map((text) => [text, protocolIdOf(one)])));
   const changed = (entries: readonly Entry[]): readonly Entry[] =>
     entries.flatMap(([key, text]) => {
@@ -88,17 +95,18 @@ function textbookWording(language: Language): object {
   };
 }
 
-export function compileMessages(): void {
+export function compileMessages(): Compiled {
   mkdirSync(FOLDER, { recursive: true });
   const write = (name: string, text: string): void => {
     const file = path.join(FOLDER, name);
     // Another script may be reading the file.
     if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
   };
-  for (const language of ['en', 'zh'] as const) {
-    write(`${language}.json`, JSON.stringify(Object.fromEntries(entriesOf(language).map(compileEntry))));
-  }
-  write('textbook.json', JSON.stringify({ en: textbookWording('en'), zh: textbookWording('zh') }));
+  const catalogue = (language: Language): Texts => Object.fromEntries(entriesOf(language).map(compileEntry));
+  const textbook = { en: textbookWording('en'), zh: textbookWording('zh') };
+  const compiled = { en: catalogue('en'), zh: catalogue('zh'), textbook };
+  for (const [edition, texts] of Object.entries(compiled)) write(`${edition}.json`, JSON.stringify(texts));
   write('messages.js', "export { m } from '../message-functions.ts';\n");
   write('messages.d.ts', `export declare const m: {\n${entriesOf('en').map(declaration).join('')}};\n`);
+  return compiled;
 }

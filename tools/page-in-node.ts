@@ -23,7 +23,7 @@ export function standInForBrowser(server: 'some' | 'none'): void {
     Object.defineProperty(globalThis, name, { value, configurable: true });
 }
 
-/** Builds the module and returns its URL. Its styles are next to it, in `page.css`. */
+/** Builds the module and returns its URL. */
 export async function buildForNode(entry: string, folder: string): Promise<string> {
   await build({
     configFile: path.join(ROOT, 'vite.config.ts'),

@@ -22,3 +22,8 @@ export class Lazy<Value> {
     if (untrack(() => this.value) === undefined) this.load().catch(() => undefined);
   }
 }
+
+/** Of a protocol's bundles, the one that shows a finished game with the least left to download. */
+export function viewerOf<P>({ full, viewer = full }: { readonly full: Lazy<P>; readonly viewer?: Lazy<P> }): Lazy<P> {
+  return untrack(() => full.value) === undefined ? viewer : full;
+}

@@ -82,6 +82,10 @@ export function readyRoom(): void {
   router.preload('/room/:code').catch(() => undefined);
 }
 
+export function readyPuzzle(): void {
+  router.preload('/puzzles/:id').catch(() => undefined);
+}
+
 export function goToRoom(code: string): Promise<unknown> {
   return router.navigate('/room/:code', { params: { code } });
 }

@@ -23,7 +23,7 @@
   import Soon from '../parts/Soon.svelte';
   import { eventWords, formatGameTime, seatingTime } from '../words/events.ts';
   import { castHere } from '../parts/cast.ts';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
   import { diagramOf } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import { gestures } from './gestures.ts';
@@ -71,7 +71,7 @@
   const LISTED = 60;
 
   const id = $props.id();
-  const protocol = pageProtocol();
+  const protocol = viewerProtocol();
   const here = castHere();
   const drawing = new Drawing(protocol);
   let width = $state(0);

@@ -12,7 +12,7 @@
   import { saveFile } from '../browser/save-file.ts';
   import Icon from '../parts/Icon.svelte';
   import { castHere } from '../parts/cast.ts';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
   import { diagramOf } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import { mermaidWords, pictureWords, summaryWords } from './picture-words.ts';
@@ -37,7 +37,7 @@
   /** The name without the record's file extension. */
   const stem = $derived(name.replace(/\.(jsonl|json|txt)$/i, ''));
 
-  const protocol = pageProtocol();
+  const protocol = viewerProtocol();
   const here = castHere();
   const part = $derived(diagramOf(protocol, here.names));
   const id = $props.id();

@@ -7,7 +7,7 @@
   import { countUpTo } from '../../shared/replay/value-timeline.ts';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
   import { diagramOf } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import PictureShapes from './PictureShapes.svelte';
@@ -28,7 +28,7 @@
   const NARROWEST = 1.9;
 
   const id = $props.id();
-  const protocol = pageProtocol();
+  const protocol = viewerProtocol();
   const here = castHere();
   const drawing = new Drawing(protocol);
   let width = $state(0);

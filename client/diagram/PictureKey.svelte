@@ -2,7 +2,7 @@
   import type { Named } from '../../shared/game/protocol-id.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithViewer from '../parts/WithViewer.svelte';
   import { diagramOf, type DiagramPart } from './diagram-part.ts';
   import './diagram.css';
 
@@ -21,7 +21,7 @@
 
 <Fold heading={m.key_title()}>
   <p>{m.key_lines()}</p>
-  <WithProtocol of={setting} full>
+  <WithViewer of={setting}>
     {#snippet children(protocol)}
       <ul>
         {#each marksOf(diagramOf(protocol)) as [mark, words] (mark)}
@@ -44,7 +44,7 @@
         {/each}
       </ul>
     {/snippet}
-  </WithProtocol>
+  </WithViewer>
 </Fold>
 
 <style>

@@ -5,7 +5,7 @@
   import { timeOfSeq } from '../../shared/diagram/time-scale.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
   import { diagramOf } from './diagram-part.ts';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
@@ -24,7 +24,7 @@
   const AFTER = 3000;
 
   const id = $props.id();
-  const part = diagramOf(pageProtocol());
+  const part = diagramOf(viewerProtocol());
   let width = $state(0);
   let line = $state<SVGPathElement>();
 

@@ -4,7 +4,7 @@
   import type { JudgedEvent } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
   import './diagram.css';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithViewer from '../parts/WithViewer.svelte';
   import { diagramOf, type DiagramWithWords } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import SmallShapes from './SmallShapes.svelte';
@@ -29,7 +29,7 @@
   }
 </script>
 
-<WithProtocol of={setting} full>
+<WithViewer of={setting}>
   {#snippet children(protocol)}
     {@const drawing = new Drawing(protocol)}
     {@const shown = drawn(drawing, diagramOf(protocol))}
@@ -55,7 +55,7 @@
       <SmallShapes shapes={shown} />
     </svg>
   {/snippet}
-</WithProtocol>
+</WithViewer>
 
 <style>
   .mini {

@@ -1,8 +1,6 @@
-/** One catalogue of messages for each language, fetched when the language is first used. */
+/** The messages of the code that has been loaded, in the languages that have been used. See tools/message-chunks.ts. */
 import type { CompiledMessage } from 'icu-minify/format';
-import en from './generated/en.json?url';
-import rewritten from './generated/textbook.json?url';
-import zh from './generated/zh.json?url';
+import { onceEach } from '../browser/once-each.ts';
 
 export type Locale = 'en' | 'zh';
 export type Catalogue = Readonly<Record<string, CompiledMessage>>;
@@ -13,13 +11,17 @@ export interface Wording {
   readonly lessons: Readonly<Record<string, string>>;
 }
 
-const URLS: Readonly<Record<Locale, string>> = { en, zh };
-
-/** The catalogues that have been loaded so far. */
+/** A language appears here once it has the messages of every loaded chunk. */
 export const catalogues: Partial<Record<Locale, Catalogue>> = {};
 
 /** Empty until a reader asks for the textbook's words. Both languages load together. */
 export const textbook: Partial<Record<Locale, Wording>> = {};
+
+/** The URL of each chunk's messages, without the final `en.json`. In development, one file has them all. */
+const chunks = new Set([import.meta.env.DEV ? '/i18n/generated/' : import.meta.url.replace(/js$/, '')]);
+
+/** One for each edition in use. It fetches a chunk's messages, unless it has them already. */
+const loaders = new Set<(chunk: string) => Promise<void>>();
 
 /** Uses fetch rather than import(), because browsers never retry a failed import. */
 async function fetchJson(url: string): Promise<unknown> {
@@ -28,10 +30,37 @@ async function fetchJson(url: string): Promise<unknown> {
   return response.json();
 }
 
+/** Fetches an edition for the chunks so far, and from then on for each new chunk. */
+async function follow(edition: Locale | 'textbook', add: (file: unknown) => void): Promise<void> {
+  const load = onceEach(async (chunk) => add(await fetchJson(`${chunk}${edition}.json`)));
+  loaders.add(load);
+  try {
+    await Promise.all([...chunks].map(load));
+  } catch (error) {
+    loaders.delete(load);
+    throw error;
+  }
+}
+
+export async function loadMessages(chunk: string): Promise<void> {
+  chunks.add(chunk);
+  await Promise.all([...loaders].map((load) => load(chunk)));
+}
+
 export async function loadCatalogue(locale: Locale): Promise<void> {
-  catalogues[locale] = (await fetchJson(URLS[locale])) as Catalogue;
+  const catalogue = {};
+  await follow(locale, (file) => Object.assign(catalogue, file));
+  catalogues[locale] = catalogue;
 }
 
 export async function loadTextbook(): Promise<void> {
-  Object.assign(textbook, await fetchJson(rewritten));
+  const wordings = { en: { messages: {}, lessons: {} }, zh: { messages: {}, lessons: {} } };
+  await follow('textbook', (file) => {
+    for (const locale of ['en', 'zh'] as const) {
+      const { messages, lessons } = (file as Record<Locale, Wording>)[locale];
+      Object.assign(wordings[locale].messages, messages);
+      Object.assign(wordings[locale].lessons, lessons);
+    }
+  });
+  Object.assign(textbook, wordings);
 }

@@ -9,7 +9,7 @@
   import { titleOf } from './words.ts';
   import Icon from '../parts/Icon.svelte';
   import { offeredProtocols } from '../protocol.ts';
-  import ShareDialog from './share/ShareDialog.svelte';
+  import Later from '../parts/Later.svelte';
   import { instanceId } from '../../shared/judge/instances.ts';
 
   /** Shown if this browser has a credential for the game's room or class. Set `named` in a list of such buttons. */
@@ -43,6 +43,11 @@
     <Icon name="share" />{m.share_open()}
   </button>
   {#if asked}
-    <ShareDialog asking={{ ...place, session: instanceId(sessionOf(card), fort) }} onclose={() => (asked = false)} />
+    <Later part={() => import('./share/ShareDialog.svelte')}>
+      {#snippet children(ShareDialog)}<ShareDialog
+          asking={{ ...place, session: instanceId(sessionOf(card), fort) }}
+          onclose={() => (asked = false)}
+        />{/snippet}
+    </Later>
   {/if}
 {/if}

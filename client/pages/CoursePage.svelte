@@ -3,14 +3,14 @@
   import { itemWith, type PageId } from '../../shared/course/course.ts';
   import { route } from '../browser/navigation.ts';
   import CourseBar from '../course/CourseBar.svelte';
+  import Opening from '../course/Opening.svelte';
   import Later from '../parts/Later.svelte';
   import Page from '../parts/Page.svelte';
   import { itemTitle } from '../words/course.ts';
   import NotFoundPage from './NotFoundPage.svelte';
 
   /** The body of each page. It takes no props, and has its own heading and its own link to the next item. */
-  const BODIES: Readonly<Record<PageId, () => Promise<{ readonly default: Component }>>> = {
-    replicas: () => import('../course/Opening.svelte'),
+  const BODIES: Readonly<Record<Exclude<PageId, 'replicas'>, () => Promise<{ readonly default: Component }>>> = {
     'who-knows': () => import('../paxos/course/WhoKnows.svelte'),
     'why-highest': () => import('../paxos/course/WhyHighest.svelte'),
     'replicated-log': () => import('../paxos/course/ReplicatedLog.svelte'),
@@ -23,20 +23,21 @@
   const workshop = () => import('../paxos/workshop/Workshop.svelte');
 
   const item = $derived(itemWith(route.params.id ?? ''));
-  const body = $derived(item?.kind === 'page' ? BODIES[item.id] : undefined);
 </script>
 
 {#if item?.kind === 'workshop'}
   {#key item}
     <Later part={workshop}>{#snippet children(Workshop)}<Workshop id={item.id} />{/snippet}</Later>
   {/key}
-{:else if item === null || body === undefined}
+{:else if item?.kind !== 'page'}
   <NotFoundPage />
 {:else}
   <Page title={itemTitle(item)} footer={false}>
     {#snippet bar()}<CourseBar {item} />{/snippet}
-    {#key body}
-      <Later part={body}>{#snippet children(Body)}<Body />{/snippet}</Later>
-    {/key}
+    <!-- The opening comes with this page, so that the course starts without another round trip. -->
+    {#if item.id === 'replicas'}<Opening />
+    {:else}
+      {#key item}<Later part={BODIES[item.id]}>{#snippet children(Body)}<Body />{/snippet}</Later>{/key}
+    {/if}
   </Page>
 {/if}

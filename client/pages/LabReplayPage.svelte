@@ -1,7 +1,7 @@
 <script lang="ts">
   import { BASE } from '../browser/base.ts';
   import { m } from '../i18n/generated/messages.js';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithViewer from '../parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import ReplayNote from '../replay/ReplayNote.svelte';
   import { settingOf, openRecord } from '../replay/open-session.ts';
@@ -20,7 +20,7 @@
 {#await open()}
   <ReplayNote title={m.lab_replay()}><p role="status">{m.replay_opening()}</p></ReplayNote>
 {:then session}
-  <WithProtocol of={settingOf(session)} full><OpenSession id={null} name={m.lab_replay()} {session} /></WithProtocol>
+  <WithViewer of={settingOf(session)}><OpenSession id={null} name={m.lab_replay()} {session} /></WithViewer>
 {:catch}
   <ReplayNote title={m.lab_replay()}><p role="alert">{m.lab_replay_missing()}</p></ReplayNote>
 {/await}

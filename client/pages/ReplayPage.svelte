@@ -11,9 +11,9 @@
   import { wayBackFromReplay } from '../library/way-back.ts';
   import Icon from '../parts/Icon.svelte';
   import ShareButton from '../library/ShareButton.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithViewer from '../parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import UnknownSession from '../replay/UnknownSession.svelte';
+  import Later from '../parts/Later.svelte';
   import OpenSession from './OpenSession.svelte';
   import { fortBody } from '../replay/forts.ts';
   import type { StoredSession } from '../library/stored-session.ts';
@@ -43,12 +43,14 @@
 {:then result}
   {#if result === null}
     <ReplayNote title={m.replay_title()}>
-      <UnknownSession />
+      <Later part={() => import('../replay/UnknownSession.svelte')}>
+        {#snippet children(UnknownSession)}<UnknownSession />{/snippet}
+      </Later>
     </ReplayNote>
   {:else if result.opened.ok}
     {@const { session } = result.opened}
     {#key result}
-      <WithProtocol of={settingOf(session)} full>
+      <WithViewer of={settingOf(session)}>
         <OpenSession
           id={result.card.id}
           name={titleOf(protocols, result.card)}
@@ -64,7 +66,7 @@
             </button>
           {/snippet}
         </OpenSession>
-      </WithProtocol>
+      </WithViewer>
     {/key}
   {:else}
     <ReplayNote title={m.replay_title()}>

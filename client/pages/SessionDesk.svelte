@@ -16,7 +16,7 @@
   import type { Viewpoint } from '../replay/track.ts';
   import { ReplayedGame } from '../replay/game.svelte.ts';
   import type { Names } from '../words/named-cast.ts';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
 
   interface Props {
     /** The library's id for the game, or for its night. Null if it is not stored there. */
@@ -38,7 +38,7 @@
   const touring = new URLSearchParams(location.search).has('tour');
   let as = $state<Viewpoint>('all');
 
-  const { outline, replay } = pageProtocol();
+  const { outline, replay } = viewerProtocol();
   const { TryAgain, BesideParent } = replay ?? {};
   const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
   const next = $derived(

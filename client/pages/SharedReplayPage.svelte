@@ -5,7 +5,7 @@
   import ReplayNote from '../replay/ReplayNote.svelte';
   import { settingOf, openSession } from '../replay/open-session.ts';
   import { deadlineWords } from '../words/dates.ts';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithViewer from '../parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import OpenSession from './OpenSession.svelte';
   const ADVICE: Partial<Record<string, () => string>> = {
@@ -48,13 +48,13 @@
 {:then result}
   {#if result.reply === undefined}
     {#key result}
-      <WithProtocol of={settingOf(result.session)} full>
+      <WithViewer of={settingOf(result.session)}>
         <OpenSession id={null} name={result.name} session={result.session}>
           {#snippet beside()}<p class="small quiet">
               {m.shared_until({ time: deadlineWords(result.until) })}
             </p>{/snippet}
         </OpenSession>
-      </WithProtocol>
+      </WithViewer>
     {/key}
   {:else}
     {@const advice = ADVICE[result.reply.code]}

@@ -16,8 +16,8 @@ function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code>
 }
 
 /** For a page that learns its protocol from the address or the server. The usual one downloads meanwhile. */
-function pageExpecting(bundle: 'table' | 'full', code: Code): ReturnType<Code> {
-  protocolIn(PLAYABLE, {})[bundle].prefetch();
+function pageExpecting(bundle: 'table' | 'viewer' | 'full', code: Code): ReturnType<Code> {
+  protocolIn(PLAYABLE, {})[bundle]?.prefetch();
   return page(code);
 }
 
@@ -41,7 +41,7 @@ export const PAGES: Pages = {
   '/lab/replay': () => page(() => import('./LabReplayPage.svelte')),
   '/replay': () => page(() => import('./LibraryPage.svelte')),
   '/replay/shared': () => page(() => import('./SharedReplayPage.svelte')),
-  '/replay/:id': () => pageExpecting('full', () => import('./ReplayPage.svelte')),
+  '/replay/:id': () => pageExpecting('viewer', () => import('./ReplayPage.svelte')),
   '/replay/:id/retry': () => page(() => import('../paxos/replay/retry/RetryPage.svelte')),
   '/retry': () => page(() => import('../paxos/replay/retry/RetryPage.svelte')),
   '/room/:code': () => pageExpecting('table', () => import('./RoomPage.svelte')),

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { provideProtocol, type PageProtocol, type TableProtocol } from '../protocol.ts';
+  import { provideProtocol, type Bundles } from '../protocol.ts';
 
   /** A context can be set only when a component is made, so `WithProtocol` makes this one for each protocol. */
-  let { table, full, children }: { table: TableProtocol; full: PageProtocol | undefined; children: Snippet } = $props();
+  let { children, ...bundles }: Bundles & { children: Snippet } = $props();
 
-  untrack(() => provideProtocol(table, full));
+  untrack(() => provideProtocol(bundles));
 </script>
 
 {@render children()}

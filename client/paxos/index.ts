@@ -1,6 +1,7 @@
 /** All that Paxos supplies to the page. */
 import { paxos } from '../../shared/paxos/index.ts';
 import { definePage } from '../protocol.ts';
+import { faultWords } from '../puzzles/fault-words.ts';
 import state from './boards/state.ts';
 import dashboard from './class/dashboard.ts';
 import { lecture } from './class/lecture.ts';
@@ -15,7 +16,7 @@ import settingsFields from './WishFields.svelte';
 
 export default definePage(paxos, table, {
   diagram,
-  replay,
+  replay: { ...replay, puzzleFault: (id: string) => faultWords(puzzleKit, id) },
   dashboard,
   lecture,
   slide,

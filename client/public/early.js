@@ -26,12 +26,18 @@
   const preferred = [recall('language') ?? '', ...navigator.languages].map((tag) => tag.toLowerCase().split('-')[0]);
   page.lang = preferred.find((tag) => tag === 'en' || tag === 'zh') === 'zh' ? 'zh-CN' : 'en';
 
+  const HINTS = {
+    js: { rel: 'modulepreload' },
+    css: { rel: 'preload', as: 'style' },
+    // The first paint needs the styles, but not the messages.
+    json: { rel: 'preload', as: 'fetch', fetchPriority: 'low' },
+  };
+
   // Without this, the page's own files would be asked for only after the first script has run. See tools/first-screen.ts.
   const address = location.pathname.slice((page.dataset.base ?? '').length);
   for (const { lang, dataset, content } of document.querySelectorAll("meta[name='needed']")) {
     if (!['', page.lang].includes(lang) || !new RegExp(dataset.at).test(address)) continue;
-    // The first paint needs the stylesheet, but not the catalogue.
-    const how = lang === '' ? { rel: 'modulepreload' } : { rel: 'preload', as: 'fetch', fetchPriority: 'low' };
+    const how = HINTS[content.split('.').pop()];
     document.head.append(Object.assign(document.createElement('link'), how, { crossOrigin: '', href: content }));
   }
 }

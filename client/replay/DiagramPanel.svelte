@@ -8,7 +8,7 @@
   import DiagramFilter from '../diagram/DiagramFilter.svelte';
   import ExportMenu from '../diagram/ExportMenu.svelte';
   import Soon from '../parts/Soon.svelte';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
   import { seatsIn, type FullSession } from './open-session.ts';
   import { followsPlan } from './plan-game.ts';
   import type { Playhead } from './playhead.svelte.ts';
@@ -26,7 +26,7 @@
   let { session, head, name, entire }: Props = $props();
 
   const { index } = $derived(session);
-  const Bars = pageProtocol().replay?.Bars;
+  const Bars = viewerProtocol().replay?.Bars;
   const game = $derived({ setting: index.header, session: index.header.id, seen: index.seen, now: head.ends });
 
   let panel = $state<HTMLElement>();

@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Fold from '../parts/Fold.svelte';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
 
   import type { ReplayedGame } from './game.svelte.ts';
   import type { FullSession } from './open-session.ts';
@@ -13,7 +13,7 @@
   /** What the whole game shows: the verdict and its reasons, the turning points, and three takeaways. */
   let { game, session, head }: { game: ReplayedGame; session: FullSession; head: Playhead } = $props();
 
-  const Why = pageProtocol().replay?.Why ?? VerdictPanel;
+  const Why = viewerProtocol().replay?.Why ?? VerdictPanel;
   const cast = castHere();
 </script>
 

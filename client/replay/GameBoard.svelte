@@ -8,7 +8,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import { tableProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
   import type { RoadLetter } from './letters-on-roads.ts';
   import type { Standing } from './replay-part.ts';
   import SeatStanding from './SeatStanding.svelte';
@@ -42,7 +42,7 @@
   const LETTER = { width: 84, height: 38 };
 
   const cast = castHere();
-  const { words } = tableProtocol();
+  const { words } = viewerProtocol();
   /** A seat without a part in the scene appears only while it acts. Announcements to it are left out. */
   const offstage = $derived(
     cast.offstage(setting).filter((seat) => !lit.includes(seat) && !letters.some(({ from }) => from === seat)),

@@ -6,6 +6,7 @@
   import { formatGameTime } from '../words/events.ts';
   import Controls from './Controls.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
+  import WithProtocol from '../parts/WithProtocol.svelte';
   import GameBoard from './GameBoard.svelte';
   import { lettersOnRoads } from './letters-on-roads.ts';
   import type { Playhead } from './playhead.svelte.ts';
@@ -61,7 +62,7 @@
   <div class="picture">
     {#if picture}{@render picture()}
     {:else if track.log !== null}
-      {#key track.log}<SeatTable log={track.log} {seq} />{/key}
+      {#key track.log}<WithProtocol of={game.setting}><SeatTable log={track.log} {seq} /></WithProtocol>{/key}
     {:else if index !== null}
       <GameBoard
         setting={game.setting}

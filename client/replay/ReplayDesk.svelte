@@ -7,7 +7,7 @@
   import type { Names } from '../words/named-cast.ts';
   import { castHere, provideCast } from '../parts/cast.ts';
   import Soon from '../parts/Soon.svelte';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
   import DiagramPanel from './DiagramPanel.svelte';
   import Findings from './Findings.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
@@ -52,7 +52,7 @@
     () => game.setting,
     () => names,
   );
-  const Facts = pageProtocol().replay?.Facts;
+  const Facts = viewerProtocol().replay?.Facts;
   const cast = castHere();
   /** The diagram has room beside the board. */
   const wide = new MediaQuery('print, (min-width: 1000px) and (min-height: 501px)');

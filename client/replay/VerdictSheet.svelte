@@ -5,7 +5,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { castHere, provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import { pageProtocol } from '../protocol.ts';
+  import { viewerProtocol } from '../protocol.ts';
   import { replayOf } from './replay-part.ts';
   import { countMistakes, type Story } from './story.ts';
   import ChargeList from './ChargeList.svelte';
@@ -29,7 +29,7 @@
     () => outer.names,
   );
   const cast = castHere();
-  const part = replayOf(pageProtocol());
+  const part = replayOf(viewerProtocol());
 
   const story = $derived(told ?? part.story(part.account(verdict, index), { cast }));
   const count = $derived(countMistakes(story.charges));

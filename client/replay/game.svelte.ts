@@ -4,10 +4,11 @@ import { isProposer } from '../../shared/game/seats.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
 import type { Account } from '../../shared/replay/account.ts';
 import { perspectiveOf, type Perspective } from '../../shared/replay/perspective.ts';
+import { nextTask } from '../browser/frame-queue.ts';
 import { m } from '../i18n/generated/messages.js';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { NamedCast } from '../words/named-cast.ts';
-import type { Session } from './open-session.ts';
+import type { FullSession, Session } from './open-session.ts';
 import { followsPlan, replayFor } from './plan-game.ts';
 import { mistakeStop, type ReplayPart, type Stop } from './replay-part.ts';
 import type { Story } from './story.ts';
@@ -15,6 +16,14 @@ import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
 import { moverOf } from './voice.ts';
 
 const judge = judgeInWorker();
+/** Up to this many events, judging takes less time than fetching and starting the worker. */
+const JUDGED_IN_PAGE = 10_000;
+
+async function verdictOn({ protocol, record, text }: FullSession): Promise<Verdict | null> {
+  if (record.events.length <= JUDGED_IN_PAGE) return nextTask().then(() => protocol.judge(record));
+  const judged = await judge(text);
+  return judged.ok ? judged.verdict : null;
+}
 
 export class ReplayedGame<S extends Session = Session> {
   readonly session: S;
@@ -22,7 +31,7 @@ export class ReplayedGame<S extends Session = Session> {
   readonly part: ReplayPart;
   /** The game comes from a puzzle or the workshop, so the referee's rules don't apply. */
   readonly followsPlan: boolean;
-  /** Null until the worker has judged the record. A player's own log is never judged here. */
+  /** Null until the record is judged. A player's own log is never judged here. */
   verdict = $state.raw<Verdict | null>(null);
   failed = $state(false);
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- A cache, whose entries never change.
@@ -42,7 +51,7 @@ export class ReplayedGame<S extends Session = Session> {
     this.setting = { ...header, ...cast };
     this.part = replayFor(session.protocol, header);
     if (verdict !== undefined) this.verdict = verdict;
-    else if (session.kind === 'record') void this.#judge(session.text);
+    else if (session.kind === 'record') void this.#judge(session);
   }
 
   /** Null until the game is judged. */
@@ -97,10 +106,9 @@ export class ReplayedGame<S extends Session = Session> {
     );
   }
 
-  async #judge(text: string): Promise<void> {
-    const judged = await judge(text).catch(() => null);
-    if (judged?.ok === true) this.verdict = judged.verdict;
-    else this.failed = true;
+  async #judge(session: FullSession): Promise<void> {
+    this.verdict = await verdictOn(session).catch(() => null);
+    this.failed = this.verdict === null;
   }
 }
 

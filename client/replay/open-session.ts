@@ -8,9 +8,9 @@ import type { Seat } from '../../shared/game/seats.ts';
 import { readRecord, protocolOfRecord } from '../../shared/judge/judge.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
-import type { Lazy } from '../browser/lazy.svelte.ts';
+import { viewerOf, type Lazy } from '../browser/lazy.svelte.ts';
 import type { StoredBody } from '../library/stored-session.ts';
-import { replayFor } from './plan-game.ts';
+import { puzzleOf, replayFor } from './plan-game.ts';
 import type { ReplayProtocol } from './replay-part.ts';
 
 export interface FullSession {
@@ -35,19 +35,27 @@ export type Opened<S extends Session = Session> =
   | { readonly ok: false; readonly flaw: RecordError };
 
 /** The protocols that a session may be of. */
-export type ReplayProtocols = readonly { readonly outline: Outline; readonly full: Lazy<ReplayProtocol> }[];
+export type ReplayProtocols = readonly {
+  readonly outline: Outline;
+  readonly viewer?: Lazy<ReplayProtocol>;
+  readonly full: Lazy<ReplayProtocol>;
+}[];
 
 /** Loads the session's protocol, and then reads the session. */
 export async function openSession(protocols: ReplayProtocols, body: StoredBody): Promise<Opened> {
   if (body.kind === 'record') return openRecord(protocols, body.text);
-  const protocol = await protocolIn(protocols, body.log.header).full.load();
+  const protocol = await viewerOf(protocolIn(protocols, body.log.header)).load();
   return { ok: true, session: { kind: 'own', protocol, log: body.log } };
 }
 
 /** The same for the text of a whole record. */
 export async function openRecord(protocols: ReplayProtocols, text: string): Promise<Opened<FullSession>> {
   const named = protocolOfRecord(protocols, text);
-  return sessionFrom(named === undefined ? [] : [await named.full.load()], text);
+  if (named === undefined) return sessionFrom([], text);
+  const opened = sessionFrom([await viewerOf(named).load()], text);
+  // Only the full protocol has the puzzles, and can tell what is wrong with a puzzle's plan.
+  const isPuzzle = opened.ok && puzzleOf(named.outline, opened.session.record.header) !== undefined;
+  return isPuzzle ? sessionFrom([await named.full.load()], text) : opened;
 }
 
 /** For a caller that has the protocol already. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { plainCode } from '../../shared/room/typed-text.ts';
   import TextField from '../parts/TextField.svelte';
-  import { messageFor } from '../words/by-id.ts';
+  import { labelWords } from '../words/by-id.ts';
 
   /** An optional setting that is typed like a room's code. Its messages are `LABEL`, `LABEL_hint` and `LABEL_wrong`. */
   interface Props {
@@ -28,16 +28,16 @@
 <div class="stack-1">
   <TextField
     {id}
-    label={messageFor(label) ?? label}
+    label={labelWords(label) ?? label}
     bind:value={typed}
-    error={isWrong ? (messageFor(`${label}_wrong`) ?? label) : null}
+    error={isWrong ? (labelWords(label, 'wrong') ?? label) : null}
     note="{id}-hint"
     autocapitalize="characters"
     autocomplete="off"
     spellcheck="false"
     onchange={apply}
   />
-  <p class="small quiet" id="{id}-hint">{messageFor(`${label}_hint`)}</p>
+  <p class="small quiet" id="{id}-hint">{labelWords(label, 'hint')}</p>
 </div>
 
 <style>

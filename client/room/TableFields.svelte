@@ -4,7 +4,7 @@
   import { tableOf } from '../../shared/room/settings.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
-  import { messageFor } from '../words/by-id.ts';
+  import { labelWords } from '../words/by-id.ts';
   import CodeSetting from './CodeSetting.svelte';
 
   /** A control for each setting that has a label and passes `shows`. */
@@ -26,8 +26,8 @@
     const offers = row.offers ?? row.is;
     return Object.entries(offers).map(([name, value]: [string, unknown]) => {
       const key = `${row.label}_${Array.isArray(offers) ? String(value) : name}`;
-      const words = messageFor(key) ?? (typeof value === 'number' ? numberWords(row, value) : key);
-      return [value, words, messageFor(`${key}_hint`)] as const;
+      const words = labelWords(key) ?? (typeof value === 'number' ? numberWords(row, value) : key);
+      return [value, words, labelWords(key, 'hint')] as const;
     });
   }
 </script>
@@ -44,7 +44,7 @@
         onchange={change}
       />
     {:else}
-      <Choice legend={messageFor(row.label) ?? name} options={optionsOf(row)} {value} onchange={change} />
+      <Choice legend={labelWords(row.label) ?? name} options={optionsOf(row)} {value} onchange={change} />
     {/if}
   {/if}
 {/each}

@@ -11,6 +11,11 @@ export function messageFor(name: string, params: Params = {}): string | undefine
   return key in m ? m[key as 'title'](params) : undefined;
 }
 
+/** A setting's label, or a message whose key begins with it. The build finds these keys in the tables of settings. */
+export function labelWords(label: string, ...suffixes: readonly string[]): string | undefined {
+  return messageFor([label, ...suffixes].join('_'));
+}
+
 /** `done`: what the player did. `right`: what to do instead. `why`: the reason for the rule. */
 export function ruleWords(rule: RuleId, aspect: 'name' | 'done' | 'right' | 'why' = 'name'): string {
   return messageFor(`rule_${rule}_${aspect}`) ?? rule;
@@ -37,11 +42,13 @@ interface Fault {
 }
 
 /** A bad field's `want` is itself an id. */
-function faultWords(prefix: string, { code, params }: Fault): string {
+function factsOf({ code, params }: Fault): Params {
   const want = code === 'bad-field' ? messageFor(`want_${params['want']}`) : undefined;
-  return messageFor(`${prefix}_${code}`, want === undefined ? params : { ...params, want }) ?? code;
+  return want === undefined ? params : { ...params, want };
 }
 
-export const recordErrorWords = (error: Fault): string => faultWords('flaw', error);
+export const recordErrorWords = (error: Fault): string =>
+  messageFor(`flaw_${error.code}`, factsOf(error)) ?? error.code;
 
-export const lessonFaultWords = (fault: Fault): string => faultWords('lesson_fault', fault);
+export const lessonFaultWords = (fault: Fault): string =>
+  messageFor(`lesson_fault_${fault.code}`, factsOf(fault)) ?? fault.code;

@@ -59,6 +59,18 @@ test('the last choice wins over a catalogue that arrives late', async () => {
   expect(language.locale).toBe('en');
 });
 
+test('code that loads later brings its messages, and a failure can be retried', async () => {
+  // A copy of the module, because other tests share the real one.
+  const { catalogues: loaded, loadCatalogue, loadMessages } = await import('../../client/i18n/catalogues.ts?copy');
+  await loadCatalogue('zh');
+  fetching.mockRejectedValue(new TypeError('offline'));
+  await expect(loadMessages('/assets/Page.')).rejects.toThrow('offline');
+  fetching.mockImplementation(() => Promise.resolve(Response.json({ bye: '再见' })));
+  await loadMessages('/assets/Page.');
+  expect(fetching).toHaveBeenCalledWith('/assets/Page.zh.json');
+  expect(loaded.zh).toEqual({ ...CHINESE, bye: '再见' });
+});
+
 test('a missing message is reported on the console', () => {
   const error = vi.spyOn(console, 'error').mockReturnValue();
   m['nowhere']?.();

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 
 test('a page that cannot be fetched says so, and opens once the network is back', async ({ page }) => {
   await page.goto('/');
-  const away = '**/assets/GlossaryPage*.js';
+  const away = '**/assets/GlossaryPage*';
   await page.route(away, (route) => route.abort());
   await page.locator('a[href="/lessons"]').first().click();
   await page.locator('a[href="/glossary"]').first().click();

@@ -73,9 +73,9 @@ test.each([
   expect(importers.sort()).toEqual(entryPoints.map((file) => path.normalize(file)));
 });
 
-/** The seam and each protocol's two bundles gather from many folders, and the past plugs into those that it builds on. */
+/** The seam and each protocol's bundles gather from many folders, and the past plugs into those that it builds on. */
 const ACROSS_FOLDERS =
-  /^client[/\\]((protocol|registry|(paxos([/\\]march)?|two-phase-commit)[/\\](index|table))\.ts|compat\b)/;
+  /^client[/\\]((protocol|registry|(paxos([/\\]march)?|two-phase-commit)[/\\](index|table|viewer))\.ts|compat\b)/;
 
 test.each(['client', 'server'])('no circle between the folders of %s/', (tree) => {
   const graph = foldersOf(new Map([...sourcesIn(tree)].filter(([file]) => !ACROSS_FOLDERS.test(file))));

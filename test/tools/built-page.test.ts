@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import en from '../../messages/en.json' with { type: 'json' };
 import { buildIfStale } from '../../tools/build.ts';
 
 const ASSETS = path.join(import.meta.dirname, '../../dist/client/assets');
@@ -25,9 +26,64 @@ function withImports(file: string): readonly string[] {
 
 const stem = (file: string): string => file.replace(/-[\w-]{8}\.\w+$/, '');
 
-test('each language has one catalogue, and no script contains its messages', () => {
-  const holders = [...texts].filter(([, text]) => text.includes('"page_title"')).map(([name]) => name);
-  expect(holders).toEqual([expect.stringMatching(/^en-.*\.json$/), expect.stringMatching(/^zh-.*\.json$/)]);
+const scripts = () => [...texts.keys()].filter((name) => name.endsWith('.js'));
+const neededBy = (...names) => [
+  ...new Set(
+    scripts()
+      .filter((name) => names.includes(stem(name)))
+      .flatMap(withImports),
+  ),
+];
+const messagesOf = (script, language = 'en') =>
+  Object.keys(JSON.parse(texts.get(script.replace(/js$/, `${language}.json`)) ?? '{}'));
+
+test('every message that a built script names comes with that script, in both languages', () => {
+  for (const script of scripts()) {
+    const named = [...texts.get(script).matchAll(/\.([a-z]+_\w+)/g)].map(([, key]) => key).filter((key) => key in en);
+    const own = new Set(messagesOf(script));
+    expect(
+      named.filter((key) => !own.has(key)),
+      script,
+    ).toEqual([]);
+    expect(messagesOf(script, 'zh'), script).toEqual([...own]);
+  }
+});
+
+test('every message comes with some script', () => {
+  const shipped = new Set(scripts().flatMap((script) => messagesOf(script)));
+  expect(Object.keys(en).filter((key) => !shipped.has(key))).toEqual([]);
+});
+
+test('every import() waits for the messages of all that it loads', () => {
+  for (const script of scripts()) {
+    const text = texts.get(script);
+    const loaded = withImports(script);
+    const later = [...text.matchAll(/import\(["`]\.\/([\w.-]+\.js)/g)].flatMap(([, file]) => withImports(file));
+    const awaited = [...new Set(later)].filter((file) => !loaded.includes(file) && messagesOf(file).length > 0);
+    expect(
+      awaited.filter((file) => !text.includes(file.replace(/js$/, 'messages'))),
+      script,
+    ).toEqual([]);
+  }
+});
+
+test('the home page and the opening need less than a fifth of the messages', () => {
+  const needed = neededBy('HomePage', 'CoursePage').flatMap((script) => messagesOf(script));
+  expect(needed).toContain('course_start');
+  expect(needed.length).toBeLessThan(Object.keys(en).length / 5);
+});
+
+test('only Raft’s own files have its code and messages, apart from titles', () => {
+  const isRaft = (name) => name.startsWith('raft-');
+  const others = scripts().filter((name) => !isRaft(name));
+  expect(
+    scripts()
+      .filter(isRaft)
+      .flatMap((script) => messagesOf(script)),
+  ).toContainEqual(expect.stringMatching(/^raft_/));
+  expect(scripts().filter((name) => /^raft-(\w+Pages?|paxos)-/.test(name))).toEqual([]);
+  expect(others.filter((name) => withImports(name).some(isRaft))).toEqual([]);
+  expect(others.flatMap((script) => messagesOf(script)).filter((key) => /^raft_(?!.*title$)/.test(key))).toEqual([]);
 });
 
 test('the first script begins with the hint that lets Chromium compile it while it downloads', () => {
@@ -37,12 +93,17 @@ test('the first script begins with the hint that lets Chromium compile it while 
 
 test.each([
   ['HomePage', ['paxos-table', 'RoomPage']],
+  ['CoursePage', ['game', 'paxos-table']],
+  ['ReplayPage', ['HomePage', 'paxos-table', 'paxos-index']],
+  ['paxos-viewer', ['HomePage', 'paxos-table', 'paxos-index']],
   ['LessonPage', ['RoomPage', 'paxos-index']],
   ['RoomPage', ['ClassPage', 'paxos-index']],
   ['StudentPages', ['paxos-index', 'DashboardPage']],
 ])('%s does not wait for %s', (page, later) => {
-  const scripts = [...texts.keys()].filter((name) => name.endsWith('.js'));
-  expect(scripts.map(stem)).toEqual(expect.arrayContaining([page, ...later]));
-  const needed = scripts.filter((name) => stem(name) === page).flatMap(withImports);
-  expect(needed.map(stem).filter((name) => later.includes(name))).toEqual([]);
+  expect(scripts().map(stem)).toEqual(expect.arrayContaining([page, ...later]));
+  expect(
+    neededBy(page)
+      .map(stem)
+      .filter((name) => later.includes(name)),
+  ).toEqual([]);
 });

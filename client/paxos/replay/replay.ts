@@ -8,7 +8,6 @@ import { sessionIndexOf, type SessionIndex } from '../../../shared/paxos/replay/
 import { takeawaysOf } from '../../../shared/paxos/replay/takeaways.ts';
 import { tourOf, type Stop } from '../../../shared/paxos/replay/tour.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { faultWords } from '../../puzzles/fault-words.ts';
 import type { ReplayPanels } from '../../replay/replay-panels.ts';
 import type * as Replay from '../../replay/replay-part.ts';
 import Facts from './Facts.svelte';
@@ -16,7 +15,6 @@ import GaugeBars from './GaugeBars.svelte';
 import TryAgain from './retry/TryAgain.svelte';
 import { standingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
-import kit from '../puzzles/kit.ts';
 import { planStops } from './plan-stops.ts';
 import BesideParent from './retry/BesideParent.svelte';
 import { stopReason, stopWords, takeawayWords } from './stop-words.ts';
@@ -50,7 +48,6 @@ export default {
   index: sessionIndexOf,
   stops: (index: SessionIndex, account: Account) => tourOf(index, account).map((stop) => told(index, stop)),
   planStops,
-  puzzleFault: (id: string) => faultWords(kit, id),
   // The takeaways are about Paxos, which a game of announcements doesn't use.
   takeaways: (index: SessionIndex, account: Account) =>
     index.header.letters === 'announcements' ? [] : takeawaysOf(index, account).map(takeawayWords),
@@ -68,4 +65,4 @@ export default {
   TryAgain,
   Why: WhyPanel,
   BesideParent,
-} satisfies Record<keyof (Replay.ReplayPart & ReplayPanels), unknown>;
+} satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault'>, unknown>;
