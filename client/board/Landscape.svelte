@@ -106,6 +106,8 @@
     inset: 0;
     width: 100%;
     height: 100%;
+    /* In a layer of their own, the hachures aren't painted again whenever a letter moves. */
+    will-change: opacity;
   }
   stop {
     stop-color: var(--paper);

@@ -4,6 +4,7 @@
   import { EVERYTHING, type Filter } from '../../shared/diagram/filter.ts';
   import { along } from '../../shared/diagram/geometry.ts';
   import { pictureOf, sheetOf, TURNED_BELOW, unitsFor } from '../../shared/diagram/picture.ts';
+  import type { SpaceTime } from '../../shared/diagram/space-time.ts';
   import { binarySearch } from '../../shared/diagram/binary-search.ts';
   import {
     IN_VIEW,
@@ -38,6 +39,8 @@
     session: string;
     /** Append-only. */
     seen: readonly JudgedEvent[];
+    /** All of `seen`, from a caller that has folded it already. */
+    folded?: SpaceTime;
     /** Game time at the end of the diagram. In a replay it is always the game's end, so nothing is redrawn. */
     now: number;
     /** The cursor's game time. Everything after it is pale. */
@@ -58,6 +61,7 @@
     setting,
     session,
     seen,
+    folded,
     now,
     cursor = null,
     seq = null,
@@ -85,7 +89,7 @@
   const turned = $derived(width > 0 && width < TURNED_BELOW);
   // The fold mutates its state, so Svelte sees no change. Values that depend on it must be read here.
   const drawn = $derived.by(() => {
-    const state = drawing.upTo(session, setting, seen);
+    const state = folded ?? drawing.upTo(session, setting, seen);
     return { state, total: timeOf(state, now), words: summaryWords(part, state) };
   });
   const total = $derived(drawn.total);
@@ -303,7 +307,9 @@
         <desc id="{id}-words">{drawn.words}</desc>
         <Soon><PictureShapes {part} {picture} cursor={cursorAt} heads={!turned} gradual /></Soon>
         {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
-        <Soon><Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} /></Soon>
+        <Soon>
+          {#if !scrubbing}<Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} />{/if}
+        </Soon>
       </svg>
     </div>
   </div>

@@ -24,10 +24,6 @@
     const events = head.byEvent ? [...track.steps.acts, ...track.steps.letters] : [];
     return [0, ...halts, ...events, seqs.at(-1) ?? 0].sort((a, b) => a - b);
   });
-
-  function slide(to: number): void {
-    head.go(seqs[to - 1] ?? 0);
-  }
 </script>
 
 <div class="controls screen-only" role="group" aria-label={m.replay_transport()}>
@@ -61,7 +57,7 @@
       value={count}
       aria-label={m.replay_scrubber()}
       aria-valuetext={m.replay_value({ at: seqs[count - 1] ?? 0, of: seqs.at(-1) ?? 0, words: caption })}
-      oninput={({ currentTarget }) => slide(currentTarget.valueAsNumber)}
+      oninput={({ currentTarget }) => head.slide(seqs[currentTarget.valueAsNumber - 1] ?? 0)}
       onpointerdown={() => (head.dragged = true)}
     />
     <div aria-hidden="true">

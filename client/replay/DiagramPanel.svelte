@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { EVERYTHING, numbersIn, type Filter } from '../../shared/diagram/filter.ts';
-  import { sheetOf } from '../../shared/diagram/picture.ts';
+  import { sheetOf, TURNED_BELOW } from '../../shared/diagram/picture.ts';
   import { timeAfter } from '../../shared/diagram/time-scale.ts';
   import { wholeOf, type Viewport } from '../../shared/diagram/viewport.ts';
   import Diagram from '../diagram/Diagram.svelte';
@@ -46,7 +46,8 @@
 
   // Where time runs down, the cursor may be out of sight. Only the panel scrolls, so the page stays where it is.
   $effect(() => {
-    void [head.seq, width];
+    if (width === 0 || width >= TURNED_BELOW) return;
+    void head.seq;
     void tick().then(() => {
       if (!panel) return;
       const [cursor, box] = [
@@ -64,6 +65,7 @@
   <div class="stack-2" bind:clientWidth={width}>
     <Diagram
       {...game}
+      folded={index.drawing}
       cursor={head.moment}
       seq={head.seq}
       scrubbing={head.dragged}

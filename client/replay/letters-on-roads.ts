@@ -19,8 +19,11 @@ const [WALKING, CAPTURED] = [10, 3];
 export function lettersOnRoads(index: SessionIndex, seq: number, moment: number, since: number): readonly RoadLetter[] {
   const { done } = index.drawing.flights;
   const endedBy = (limit: number) => binarySearch(done, ({ ended }) => (ended ?? 0) > limit);
-  const landed = done
-    .slice(endedBy(since), endedBy(seq))
+  const { seqs } = index.captured;
+  const count = countUpTo(seqs, seq - 1);
+  const captures = seqs.slice(Math.max(countUpTo(seqs, since), count - CAPTURED), count);
+  const landed = [...captures, seq]
+    .flatMap((event) => done.slice(endedBy(event - 1), endedBy(event)))
     .filter(({ fate, ended }) => fate === 'captured' || ended === seq)
     .slice(-CAPTURED)
     .map(({ letter, nth, fate }) => onRoad(letter, `${nth}`, fate === 'captured' ? 0.55 : 1, fate === 'captured'));

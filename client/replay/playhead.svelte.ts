@@ -62,6 +62,13 @@ export class Playhead {
     this.seek(seq);
   }
 
+  /** Follows the slider. A pointer can move many times in one frame, and only its last position is worth drawing. */
+  slide(seq: number): void {
+    this.pause();
+    if (this.dragged) this.#frame = requestAnimationFrame(() => this.seek(seq));
+    else this.seek(seq);
+  }
+
   /** Seeks to a time between an event and the next one. */
   seekBetween(seq: number, moment: number): void {
     this.#goTo(countUpTo(this.#seqs, seq), moment);

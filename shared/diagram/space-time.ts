@@ -109,10 +109,17 @@ export type Mark =
       readonly rules: readonly string[];
     });
 
+export interface Span {
+  readonly start: number;
+  readonly end: number | null;
+}
+
 /** Spans that are still open, and spans that have ended. `done` is sorted by end. */
 export interface Spans<T> {
   readonly open: Set<T>;
   readonly done: T[];
+  /** The length of the longest span in `done`. */
+  longest: number;
 }
 
 export interface Posted {
@@ -157,9 +164,9 @@ export function newSpaceTime(outline: Outline, notation: Notation, setting: Sett
   const state: SpaceTime = {
     ...{ ...newTimeScale(), notation, outline, armies: setting.armies },
     ...{ first: null, active: new Set(), bound: new Map(), knowing: new Map() },
-    flights: { open: new Set(), done: [] },
-    waits: { open: new Set(), done: [] },
-    periods: { open: new Set(), done: [] },
+    flights: { open: new Set(), done: [], longest: 0 },
+    waits: { open: new Set(), done: [], longest: 0 },
+    periods: { open: new Set(), done: [], longest: 0 },
     ...{ marks: [], chosen: [], posted: new Map(), arrived: new Map(), replied: new Map() },
   };
   return notation.extend?.(state) ?? state;
@@ -360,9 +367,10 @@ function endWait(state: SpaceTime, re: string): void {
   close(state.waits, posted.wait);
 }
 
-function close<T>({ open, done }: Spans<T>, ended: T): void {
-  open.delete(ended);
-  done.push(ended);
+function close<T extends Span>(spans: Spans<T>, ended: T): void {
+  spans.open.delete(ended);
+  spans.done.push(ended);
+  spans.longest = Math.max(spans.longest, (ended.end ?? 0) - ended.start);
 }
 
 export function actorOf(event: GameEvent): Seat | null {

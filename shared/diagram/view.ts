@@ -4,7 +4,7 @@ import { binarySearch } from './binary-search.ts';
 import { along, arrowOf, pointAt, reachOf, type Frame, type HeadSize, type Line, type Point } from './geometry.ts';
 import type { Box } from './labels.ts';
 import type { Lane } from './lanes.ts';
-import type { Flight, Mark, Period, SpaceTime, Spans } from './space-time.ts';
+import type { Flight, Mark, Period, SpaceTime, Span, Spans } from './space-time.ts';
 
 /** The level of detail: readable stamps, small stamps, or squares as in the thumbnail. */
 export type Detail = 'full' | 'less' | 'least';
@@ -120,14 +120,12 @@ export function centreOf(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shap
   return { x, y: y - (before > 0 ? before - width / 2 + height / 2 : 0) };
 }
 
-interface Span {
-  readonly start: number;
-  readonly end: number | null;
-}
-
-/** Everything that overlaps a part of drawn time. The search skips the rest, except for the newest letters. */
-export function spansIn<T extends Span>({ open, done }: Spans<T>, from: number, to: number): readonly T[] {
-  const ended = done.slice(binarySearch(done, ({ end }) => (end ?? 0) >= from));
+/** Everything that overlaps a part of drawn time. A span that ends over `longest` after it also starts after it. */
+export function spansIn<T extends Span>({ open, done, longest }: Spans<T>, from: number, to: number): readonly T[] {
+  const ended = done.slice(
+    binarySearch(done, ({ end }) => (end ?? 0) >= from),
+    binarySearch(done, ({ end }) => (end ?? 0) - to > longest),
+  );
   return [...ended, ...open].filter(({ start }) => start <= to);
 }
 

@@ -68,6 +68,7 @@ describe('a cursor', () => {
     expect(all('.in-small')).not.toHaveLength(0);
     expect(all('.letter')).toHaveLength(0);
     await rerender({ scrubbing: false });
+    expect(all('.spot[tabindex="0"]')).toHaveLength(1);
     await tick();
     expect(all('.in-small')).toHaveLength(0);
     expect(words()).toBeGreaterThan(0);

@@ -42,6 +42,18 @@ afterEach(() => {
 const stands = ({ seq, moment, playing }: Playhead) => ({ seq, moment, playing });
 
 describe('the playhead', () => {
+  test('follows a dragged slider once per frame, and its keys at once', () => {
+    const head = new Playhead(EVENTS);
+    const seek = vi.spyOn(head, 'seek');
+    head.dragged = true;
+    for (const seq of [1, 2, 4]) head.slide(seq);
+    head.dragged = false;
+    pass(16);
+    expect(seek.mock.calls).toEqual([[4]]);
+    head.slide(5);
+    expect(head.seq).toBe(5);
+  });
+
   test('stands right after an event, and between two of them at a moment', () => {
     const head = new Playhead(EVENTS);
     head.seek(3);
