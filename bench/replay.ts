@@ -2,20 +2,26 @@
  * npm run --silent bench -- replay
  *
  * Measures the replay of a game of 5,000 events in a real browser. Opens the game from the library. Then drags the
- * slider over its beginning, middle and end. Prints tables, then one line of JSON.
+ * slider over its beginning, middle and end. Does the same with a night of the march and its first fort. Prints tables,
+ * then one line of JSON.
  */
 import { get, type IncomingMessage } from 'node:http';
 import { arrayBuffer } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
-import { chromium } from '@playwright/test';
+import { chromium, type Locator } from '@playwright/test';
 import { RECORD_FORMAT } from '../shared/game/header.ts';
 import { writeRecord, type RecordEvent } from '../shared/game/record.ts';
 import { acceptorsOf, proposerOf } from '../shared/game/seats.ts';
+import { nextMove } from '../shared/paxos/march/bots.ts';
+import { outline } from '../shared/paxos/march/outline.ts';
+import { campaignSettings } from '../shared/room/campaign.ts';
 import { buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { framesDuring, type Smoothness } from './support/frames.ts';
+import { march, muster } from './support/marcher.ts';
 import { ours } from './support/our-board.ts';
 import { ServerProcess } from './support/server-process.ts';
+import { SimulatedHost } from './support/simulated-host.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 
 const ARMIES = 3;
@@ -44,10 +50,7 @@ const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, loc
 page.on('pageerror', (error) => {
   throw error;
 });
-await page.goto(library);
-const buffer = Buffer.from(longRecord());
-await page.setInputFiles('input[type=file]', { name: 'long.jsonl', mimeType: 'application/jsonl', buffer });
-await page.locator('li h3 a').waitFor();
+const diagram = page.locator('figure.diagram [data-seq]').first();
 const devtools = await page.context().newCDPSession(page);
 await devtools.send('Performance.enable');
 
@@ -73,12 +76,36 @@ function longRecord(): string {
   return writeRecord({ header, events } as Parameters<typeof writeRecord>[0]);
 }
 
-/** Milliseconds from the click until the diagram is there, on a page that was just loaded. */
-async function open(): Promise<number> {
+/** Six players march in simulated time. Returns the record of their longest night. */
+async function longestNight(): Promise<string> {
+  const world = new SimulatedHost('replay');
+  const room = await world.host.rooms.open(campaignSettings(outline));
+  const players = await muster(world, room, 6, { pace: [3000, 7000], think: nextMove });
+  for (let played = 0; played < outline.nights.length; played += 1) {
+    players[0]?.arrange({ type: 'start' });
+    await march(world, room, players);
+  }
+  const records = await Promise.all(room.state.nights.map(({ session }) => world.host.verdicts.record(session)));
+  await world.host.stop();
+  return records.reduce((a, b) => (b.length > a.length ? b : a));
+}
+
+/** Adds a record to the library, and returns its link. */
+async function store(name: string, record: string): Promise<Locator> {
+  await page.goto(library);
+  await page.setInputFiles('input[type=file]', { name, mimeType: 'application/jsonl', buffer: Buffer.from(record) });
+  const link = page.locator('li h3 a', { hasText: name });
+  await link.waitFor();
+  return link;
+}
+
+/** Milliseconds from a click until its result is there, on a page that was just loaded. */
+async function open(link: Locator, result: Locator, steps: readonly Locator[]): Promise<number> {
   await page.goto(library, { waitUntil: 'networkidle' });
+  for (const step of steps) await step.click();
   const begun = performance.now();
-  await page.locator('li h3 a').click();
-  await page.locator('figure.diagram [data-seq]').first().waitFor();
+  await link.click();
+  await result.waitFor();
   return performance.now() - begun;
 }
 
@@ -90,7 +117,7 @@ async function scriptForLink(): Promise<number> {
   const scripts = new Set<string>();
   page.context().on('request', (request) => request.url().endsWith('.js') && scripts.add(request.url()));
   await page.goto(link);
-  await page.locator('figure.diagram [data-seq]').first().waitFor();
+  await diagram.waitFor();
   await page.getByRole('heading', { name: 'Turning points' }).first().waitFor();
   await page.waitForLoadState('networkidle');
   // The browser doesn't report the size of a worker's first script, so the server is asked again.
@@ -136,10 +163,15 @@ async function worked(): Promise<number> {
 const rounded = (figures: object) =>
   Object.fromEntries(Object.entries(figures).map(([name, x]) => [name, Math.round(Number(x) * 10) / 10]));
 
-const times: number[] = [];
-while (times.length < OPENINGS) times.push(await open());
-times.sort((a, b) => a - b);
-const opened = rounded({ median: times[Math.floor(OPENINGS / 2)], worst: times.at(-1) });
+/** `steps`: the clicks that lead from the library to the link. They aren't timed. */
+async function openings(link: Locator, result: Locator, steps: readonly Locator[] = []): Promise<object> {
+  const times: number[] = [];
+  while (times.length < OPENINGS) times.push(await open(link, result, steps));
+  times.sort((a, b) => a - b);
+  return rounded({ median: times[Math.floor(OPENINGS / 2)], worst: times.at(-1) });
+}
+
+const opened = await openings(await store('long.jsonl', longRecord()), diagram);
 console.table({ opened });
 
 const drags: Record<string, object> = {};
@@ -149,7 +181,16 @@ console.table(drags);
 const kilobytes = await scriptForLink();
 console.table({ link: { kilobytes } });
 
+const nightLink = await store('night.jsonl', await longestNight());
+const fort = page.locator('[data-fort="1"]');
+const night = {
+  opened: await openings(nightLink, fort),
+  fortOpened: await openings(page.locator('dialog[open] .primary'), diagram, [nightLink, fort]),
+  drag: rounded(await drag(PARTS.middle)),
+};
+console.table(night);
+
 await browser.close();
 await server.stop();
-console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, kilobytes }));
+console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, kilobytes, night }));
 process.exit(0);
