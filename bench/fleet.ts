@@ -12,19 +12,12 @@ import { buildIfStale } from '../tools/build.ts';
 import { freePort } from '../tools/free-port.ts';
 import { clusterIn, hasPostgres } from '../tools/local-postgres.ts';
 import { Load } from './support/load.ts';
-import { speedOf } from './support/measures.ts';
 import { ours } from './support/our-board.ts';
 import { cpuOf, ServerProcess } from './support/server-process.ts';
+import { mediansOf, ratioOf, speedsOf, steadyP99, type Speed } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 
-const PLAN = {
-  points: [
-    { boards: 30, inFlight: 8 },
-    { boards: 100, inFlight: 4 },
-  ],
-  rate: 3000,
-  seconds: 2,
-};
+const [FILE, POSTGRES] = ['a file', 'PostgreSQL'];
 
 /** The minimum throughput on PostgreSQL, as a fraction of the throughput on a file. */
 const LEAST_RATIO = 0.7;
@@ -45,19 +38,18 @@ const alone = ours(newFolder());
 const cluster = clusterIn(folder, port);
 cluster.start();
 const DATABASE_URL = `postgresql://postgres@127.0.0.1:${port}/postgres`;
-const figures: Record<string, Readonly<Record<string, number>>> = {};
+const onPostgres = { ...alone, name: POSTGRES, env: { ...alone.env, DATABASE_URL } };
 const shares: Record<string, object> = {};
 
 /** CPU time in microseconds: server per letter, server per idle user and second, and PostgreSQL per letter. */
 async function shareOf(count: number): Promise<object> {
-  const contender = { ...alone, env: { ...alone.env, DATABASE_URL } };
   const servers: ServerProcess[] = [];
   const loads: Load[] = [];
   try {
     for (let i = 0; i < count; i += 1) {
-      const server = await ServerProcess.start(contender);
+      const server = await ServerProcess.start(onPostgres);
       servers.push(server);
-      loads.push(await Load.start(contender, server, SHARE.boards, i * SHARE.boards));
+      loads.push(await Load.start(onPostgres, server, SHARE.boards, i * SHARE.boards));
     }
     const atRate = () => Promise.all(loads.map((load) => load.atRate(SHARE.rate, 1, SHARE.seconds)));
     // The first letters are slow, while Node compiles the code.
@@ -90,20 +82,14 @@ function databaseCpu(): number {
     .reduce((sum, pid) => sum + cpuOf(pid), 0);
 }
 
+function figuresOf({ fullSpeed, atRate }: Speed): object {
+  const [{ perSecond, cpuPerLetter }, { p50, p99 }] = [mediansOf(fullSpeed), mediansOf(atRate)];
+  return { perSecond, cpuPerLetter, p50At3000: p50, p99At3000: p99 };
+}
+
+let speeds: ReadonlyMap<string, Speed>;
 try {
-  for (const contender of [
-    { ...alone, name: 'a file' },
-    { ...alone, name: 'PostgreSQL', env: { ...alone.env, DATABASE_URL } },
-  ]) {
-    console.error(`… ${contender.name}`);
-    const { best, atRate } = await speedOf(contender, PLAN);
-    figures[contender.name] = {
-      perSecond: Math.round(best.perSecond),
-      cpuPerLetter: Math.round(best.cpuPerLetter),
-      p50At3000: Math.round(atRate.p50 * 10) / 10,
-      p99At3000: Math.round(atRate.p99 * 10) / 10,
-    };
-  }
+  speeds = await speedsOf(() => [{ ...alone, name: FILE }, onPostgres], 1);
   for (const count of [1, 2]) {
     console.error(`… ${count} on one PostgreSQL`);
     shares[`${count} of many`] = await shareOf(count);
@@ -111,9 +97,16 @@ try {
 } finally {
   cluster.stop();
 }
+const figures = Object.fromEntries([...speeds].map(([name, speed]) => [name, figuresOf(speed)]));
+const spread = {
+  ratio: ratioOf('perSecond', speeds.get(POSTGRES), speeds.get(FILE)),
+  p99OnFile: steadyP99(speeds.get(FILE)),
+  p99OnPostgres: steadyP99(speeds.get(POSTGRES)),
+};
+const ratio = spread.ratio.median;
 console.table(figures);
+console.table(spread);
 console.table(shares);
-const ratio = (figures['PostgreSQL']?.['perSecond'] ?? 0) / (figures['a file']?.['perSecond'] ?? 1);
 console.log(`PostgreSQL carries ${ratio.toFixed(2)} of what a file does. It must be ${LEAST_RATIO} or more.`);
-console.log(JSON.stringify({ ...figures, ...shares, ratio }));
+console.log(JSON.stringify({ ...figures, ...shares, ratio, spread }));
 if (ratio < LEAST_RATIO) process.exitCode = 1;

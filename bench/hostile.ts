@@ -5,6 +5,7 @@
  * server has a heap of 256 MB. Prints a table, then one line of JSON.
  */
 import { spawn } from 'node:child_process';
+import { buildIfStale, BUILT_SERVER } from '../tools/build.ts';
 import { HostileClient } from './support/hostile-client.ts';
 import { PlayingClass } from './support/playing-class.ts';
 import { ServerProcess } from './support/server-process.ts';
@@ -13,7 +14,7 @@ import { temporaryFolders } from './support/temporary-folders.ts';
 const STUDENTS = 40;
 const CONNECTIONS_PER_TRADE = 3;
 const PAUSE_MS = 1000;
-const MOST_MS = 200;
+const MOST_SLOWDOWN = 8;
 const [, , ...args] = process.argv;
 const SELF = '--hostile';
 
@@ -36,9 +37,10 @@ async function measure(playing: PlayingClass, acts: number) {
 
 if (args[0] === SELF) new HostileClient(Number(args[1]), args[2] ?? '', CONNECTIONS_PER_TRADE);
 else {
+  await buildIfStale();
   const server = await ServerProcess.start({
     name: 'three-armies',
-    command: ['server/main.ts'],
+    command: [BUILT_SERVER],
     env: { DATA: temporaryFolders('bench-hostile-')(), NODE_OPTIONS: '--max-old-space-size=256' },
   });
   const playing = await PlayingClass.begin(server.port, STUDENTS);
@@ -49,7 +51,8 @@ else {
   stop();
   playing.close();
   await server.stop();
+  const slowdown = Math.round((10 * disturbed.p99Ms) / alone.p99Ms) / 10;
   console.table({ alone, disturbed });
-  console.log(JSON.stringify({ alone, disturbed, megabytes }));
-  process.exit(disturbed.p99Ms > MOST_MS ? 1 : 0);
+  console.log(JSON.stringify({ alone, disturbed, slowdown, megabytes }));
+  process.exit(slowdown > MOST_SLOWDOWN ? 1 : 0);
 }

@@ -46,17 +46,6 @@ export class Load {
     return new Load(server, boards, sum);
   }
 
-  /** Each officer has `inFlight` unanswered requests, and sends the next one upon each answer. */
-  async asFastAsItGoes(inFlight: number, warmUp: number, seconds: number): Promise<Measured> {
-    for (const board of this.#boards) board.followUps = Infinity;
-    this.#askAll(inFlight);
-    await wait(warmUp * 1000);
-    const measured = await this.#measure(async () => wait(seconds * 1000));
-    for (const board of this.#boards) board.followUps = 0;
-    await this.#drain();
-    return measured;
-  }
-
   /** Requests leave at an even pace, whether or not they are answered. Half of the letters are answers. */
   async atRate(letters: number, warmUp: number, seconds: number): Promise<Measured> {
     let asked = 0;
@@ -76,13 +65,16 @@ export class Load {
     return measured;
   }
 
-  /** Sends `letters` on each board, a multiple of `2 * inFlight * ARMIES`. Returns the server's microseconds a letter. */
-  async thisMany(letters: number, inFlight: number): Promise<number> {
-    const before = this.#server.cpu();
+  /**
+   * Sends `letters` on each board, a multiple of `2 * inFlight * ARMIES`. Each officer has `inFlight` unanswered
+   * requests, and sends the next one upon each answer.
+   */
+  thisMany(letters: number, inFlight: number): Promise<Measured> {
     for (const board of this.#boards) board.followUps = letters / 2 - inFlight * ARMIES;
-    this.#askAll(inFlight);
-    await this.#drain();
-    return ((this.#server.cpu() - before) * 1000) / (letters * this.#boards.length);
+    return this.#measure(() => {
+      this.#askAll(inFlight);
+      return this.#drain();
+    });
   }
 
   close(): void {

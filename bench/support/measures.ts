@@ -1,57 +1,14 @@
-/** The measurements that bench/room.ts takes of each contender. */
+/** What a server's connections cost in memory, and its long games in CPU time. */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Contender } from './contender.ts';
 import { growthOf, type Sample } from './growth.ts';
-import { Load, type Measured } from './load.ts';
+import { Load } from './load.ts';
 import { ServerProcess } from './server-process.ts';
-
-export interface Point {
-  readonly boards: number;
-  /** Unanswered requests of each officer. */
-  readonly inFlight: number;
-}
-
-export interface Speed {
-  /** The result at full speed, at the point with the highest throughput. */
-  readonly best: Measured;
-  readonly atRate: Measured;
-}
-
-/** The first letters are slow, while Node compiles the code. */
-const WARM_UP: Point = { boards: 10, inFlight: 4 };
-const RATE_BOARDS = 100;
-
-export async function speedOf(
-  contender: Contender,
-  { points, rate, seconds }: { readonly points: readonly Point[]; readonly rate: number; readonly seconds: number },
-): Promise<Speed> {
-  const server = await ServerProcess.start(contender);
-  let boards = 0;
-  const on = async (count: number, work: (load: Load) => Promise<Measured>): Promise<Measured> => {
-    const load = await Load.start(contender, server, count, boards);
-    boards += count;
-    try {
-      return await work(load);
-    } finally {
-      load.close();
-    }
-  };
-  try {
-    await on(WARM_UP.boards, (load) => load.asFastAsItGoes(WARM_UP.inFlight, seconds / 3, seconds / 2));
-    const measured: Measured[] = [];
-    for (const { boards: count, inFlight } of points) {
-      measured.push(await on(count, (load) => load.asFastAsItGoes(inFlight, seconds / 3, seconds)));
-    }
-    const best = measured.reduce((a, b) => (a.perSecond > b.perSecond ? a : b));
-    return { best, atRate: await on(RATE_BOARDS, (load) => load.atRate(rate, seconds / 3, seconds)) };
-  } finally {
-    await server.stop();
-  }
-}
 
 const SEATS_OF_BOARD = 7;
 /** Boards that open and close before the measurement. Memory that they leave is not counted for the connections. */
 const EARLIER = 40;
+const EARLIER_LETTERS = 180;
 const SETTLE_MS = 1500;
 
 /** KiB of resident memory for each connection, while everybody is connected and idle. */
@@ -66,7 +23,7 @@ export async function memoryPerConnection(contender: Contender, connections: num
   };
   try {
     const earlier = await Load.start(contender, server, EARLIER);
-    await earlier.asFastAsItGoes(1, 0, 1);
+    await earlier.thisMany(EARLIER_LETTERS, 1);
     earlier.close();
     const before = await settled();
     const boards = Math.ceil(connections / SEATS_OF_BOARD);
@@ -108,7 +65,7 @@ export async function longGames(
         const age = round - AGE_GAP * game;
         if (age < 0 || age >= THOUSANDS) continue;
         const load = (loads[game] ??= await Load.start(contender, server, GAMES, (game + 1) * GAMES));
-        samples.push({ round, age, cost: await load.thisMany(THOUSAND, IN_FLIGHT) });
+        samples.push({ round, age, cost: (await load.thisMany(THOUSAND, IN_FLIGHT)).cpuPerLetter });
       }
     }
     for (const load of loads) load.close();

@@ -18,6 +18,7 @@ const LIMITS = {
   requestsPerSecond: 1e6,
   requestsAtOnce: 1e6,
   sockets: 1e5,
+  handshakesPerAddress: 1e6,
   roomsPerAddress: 1e6,
   joinsPerRoom: 1e6,
   addressLogPerSecond: 1e9,
