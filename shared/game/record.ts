@@ -29,8 +29,19 @@ export const MAX_LINE = 1 << 20;
 
 const NO_TABLE: Table = { armies: 0, seats: [] };
 
-/** `formatOf` gets the header's `protocol`, or undefined for the first format. It returns null for an unknown one. */
-export function readRecord(text: string, formatOf: (protocol: string | undefined) => RecordFormat | null): ReadResult {
+/** Gets the header's `protocol`, or undefined for the first format. Returns null for an unknown one. */
+export type FormatOf = (protocol: string | undefined) => RecordFormat | null;
+
+export function readRecord(text: string, formatOf: FormatOf): ReadResult {
+  const reading = readByLine(text, formatOf);
+  for (;;) {
+    const step = reading.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** Yields each event's line before reading it, so that a server can do other work in between. */
+export function* readByLine(text: string, formatOf: FormatOf): Generator<string, ReadResult> {
   const lines = linesOf(text.replace(/^\uFEFF/, '').trimEnd());
   const top = lines.next();
   if (top.done) return refuse(1, { code: 'empty-file', params: {} });
@@ -50,6 +61,7 @@ export function readRecord(text: string, formatOf: (protocol: string | undefined
   const messages = newMessageLog(header.armies);
   const events: RecordEvent[] = [];
   for (const written of lines) {
+    yield written;
     const i = events.length + 1;
     const line = readLine(written, doubtful);
     if ('code' in line) return refuse(i + 1, line);
@@ -66,7 +78,7 @@ export function readRecord(text: string, formatOf: (protocol: string | undefined
   return { ok: true, record: { header, events } };
 }
 
-function formatIn({ format, protocol }: JsonObject, formatOf: Parameters<typeof readRecord>[1]): RecordFormat | Fault {
+function formatIn({ format, protocol }: JsonObject, formatOf: FormatOf): RecordFormat | Fault {
   const isNamed = format === PROTOCOL_RECORD_FORMAT && typeof protocol === 'string';
   const found = isNamed ? formatOf(protocol) : format === RECORD_FORMAT ? formatOf(undefined) : null;
   const got = isNamed ? protocol : format;

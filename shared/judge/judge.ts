@@ -2,7 +2,7 @@
 import type { FileText } from '../files/text-file.ts';
 import type { Outlined } from '../game/outline.ts';
 import type { RecordError } from '../game/record-error.ts';
-import { readRecord as readWith, type ReadResult } from '../game/record.ts';
+import { readRecord as readWith, type FormatOf, type ReadResult } from '../game/record.ts';
 import type { Verdict } from '../game/verdict.ts';
 import { protocolIdOf, findProtocol, protocolIn } from '../game/protocol-id.ts';
 import type { Protocol } from '../game/protocol.ts';
@@ -27,7 +27,11 @@ function namedIn<P extends Outlined[number]>(protocols: readonly P[], protocol: 
 
 /** A record of a protocol that isn't in the list has an unknown format. */
 export function readRecord(protocols: readonly Protocol[], text: string): ReadResult {
-  return readWith(text, (protocol) => namedIn(protocols, protocol)?.record ?? null);
+  return readWith(text, formatsOf(protocols));
+}
+
+export function formatsOf(protocols: readonly Protocol[]): FormatOf {
+  return (protocol) => namedIn(protocols, protocol)?.record ?? null;
 }
 
 /** The protocol that a record's header names, for a caller that has to load it before it can read the rest. */

@@ -45,6 +45,7 @@ const SHAPERS: readonly { readonly shaper: RegExp; readonly after: RegExp }[] = 
 ];
 
 function withoutInvisible(text: string): string {
+  if (!INVISIBLE.test(text)) return text;
   let kept = '';
   let before = '';
   for (const one of text) {
@@ -67,8 +68,12 @@ const APOSTROPHES = /[`´ʹʻʼʽʾʿˈˊˋ׳‘’‚‛′‵ꞌ＇｀]/g;
 const HYPHENS = /[\p{Pd}−⁃˗]/gu;
 const MIDDLE_DOTS = / ?[·•‧∙⋅・⸱᛫●] ?/g;
 
+const PLAIN_WORDS = /^[\w.@-]+(?: [\w.@-]+)*$/;
+
 /** Names that look the same get the same key. Case, width, script, look-alike marks and invisible characters are ignored. */
 export function nameKey(name: string): string {
+  // Each arrival is compared with the whole class, and most names need none of the steps below.
+  if (PLAIN_WORDS.test(name)) return name.toUpperCase();
   // Normalization would turn an acute accent that stands for an apostrophe into a space and a combining mark.
   return name
     .replaceAll(APOSTROPHES, "'")

@@ -144,7 +144,8 @@ export function withRoster(
     const old = earlier.get(entry) ?? returned.get(entry);
     return { ...((old && owners.get(old)) ?? { id: `r${(numbered += 1)}`, pseudonyms: [] }), entry, line };
   });
-  const others = records.filter(({ id }) => !lines.some((part) => part.id === id));
+  const listedIds = new Set(lines.map(({ id }) => id));
+  const others = records.filter(({ id }) => !listedIds.has(id));
   // Links that were already sent must survive an upload of the wrong file. Removing the roster erases them.
   const linked = others.filter((one) => roster.length > 0 && isUnused(one) && linkOf(one) !== null);
   const spared = linked.slice(0, 2 * MOST_NAMES);

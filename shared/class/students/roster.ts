@@ -1,5 +1,5 @@
 /** The roster of a class: the expected students with their ids in the school's system, and what an upload changes. */
-import { nameKey, sameName, tidyName, tidyText } from '../../room/names.ts';
+import { nameKey, tidyName, tidyText } from '../../room/names.ts';
 import { grouped } from '../collections.ts';
 
 export interface RosterEntry {
@@ -53,11 +53,14 @@ export function sameStudent(a: RosterEntry, b: RosterEntry): boolean {
 
 /** Drops repeated lines. Two names with one identifier both stay, because only the instructor knows which is wrong. */
 export function withoutDuplicates(roster: readonly RosterEntry[]): readonly RosterEntry[] {
-  const kept: RosterEntry[] = [];
-  for (const entry of roster) {
-    if (!kept.some((other) => sameStudent(other, entry) && sameName(other.name, entry.name))) kept.push(entry);
-  }
-  return kept;
+  const keptByName = new Map<string, readonly RosterEntry[]>();
+  return roster.filter((entry) => {
+    const key = nameKey(entry.name);
+    const namesakes = keptByName.get(key) ?? [];
+    if (namesakes.some((other) => sameStudent(other, entry))) return false;
+    keptByName.set(key, [...namesakes, entry]);
+    return true;
+  });
 }
 
 /** The maximum lengths of an id and of an e-mail address or username, in characters. */
@@ -163,6 +166,7 @@ export function recognise(
     feature: (entry: RosterEntry) => string | null,
     fits: (olds: readonly RosterEntry[], news: readonly RosterEntry[]) => boolean,
   ): void => {
+    if (successors.size === before.length) return;
     const later = grouped(after, (entry) => [feature(entry)]);
     for (const [value, olds] of grouped(before, (entry) => [feature(entry)])) {
       const news = later.get(value) ?? [];

@@ -53,5 +53,14 @@ export async function inSteps<Line extends string | object>(
   }
 }
 
+/** The same for a reader that finds its own lines, and yields each one. */
+export async function finishInSteps<Result>(reading: Generator<string, Result>, clock: Turns): Promise<Result> {
+  for (;;) {
+    const step = reading.next();
+    if (step.done) return step.value;
+    await inSteps([step.value], clock, () => undefined);
+  }
+}
+
 /** Characters of all logs that are being read in steps. */
 export const heldInSteps = (clock: Turns): number => turns.get(clock)?.held ?? 0;

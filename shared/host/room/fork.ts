@@ -5,7 +5,8 @@
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { GameEvent, UnstampedEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
-import { readRecord } from '../../judge/judge.ts';
+import { readByLine } from '../../game/record.ts';
+import { formatsOf } from '../../judge/judge.ts';
 import type { Seat } from '../../game/seats.ts';
 import { beginningOf } from '../../replay/fork.ts';
 import { replayable } from '../../replay/tolerant-reader.ts';
@@ -13,7 +14,7 @@ import type { RoomEvent } from '../../room/events.ts';
 import { gameHeader } from '../../room/settings.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
-import { inSteps } from '../base/time-slicing.ts';
+import { finishInSteps, inSteps } from '../base/time-slicing.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Append } from '../base/store.ts';
 import type { RoomDeps } from './deps.ts';
@@ -84,9 +85,7 @@ async function logsOf(
   code: string,
   { protocols, ids, clock }: ForkDeps,
 ): Promise<Refused | readonly [game: Append, room: Append]> {
-  // Parsing the whole text counts as one time slice.
-  await inSteps([text], clock, () => undefined);
-  const read = readRecord(protocols, text);
+  const read = await finishInSteps(readByLine(text, formatsOf(protocols)), clock);
   if (!read.ok) return refused('not-a-record', { line: read.flaw.line, reason: read.flaw.code });
   const { header: before, events } = read.record;
   const { armies } = before;
