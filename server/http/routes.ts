@@ -83,7 +83,10 @@ export function createRoutes(options: RoutesOptions): Router {
     const { schema, bytes, waitFor, count, serve } = route;
     router.post(
       path,
-      // Both checks run before the body is read.
+      // The request waits for its turn, and passes both checks, before its body is read.
+      (request, response, next) => {
+        response.once('close', rateLimits.scheduler.addOne(clientOf(peerOf(request)), 'background', next));
+      },
       (request, response, next) => {
         if (isSameOrigin(request, origins)) next();
         else answer(response, refused('foreign-page'));

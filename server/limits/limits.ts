@@ -5,6 +5,10 @@ export const LIMITS = {
   requestsAtOnce: 60,
   /** A socket is disconnected after this many `too-fast` refusals in a row. */
   hastyRequests: 400,
+  /** Floods and bulk work wait while the server is busy for more than this share of the time. See `scheduler.ts`. */
+  busyShare: 0.3,
+  /** New connections from one address within a minute, after which they count as a flood. Joining a class takes three. */
+  handshakesPerAddress: 1500,
   /** Sockets of all players together. */
   sockets: 10_000,
   /**
@@ -20,9 +24,12 @@ export const LIMITS = {
   stopMs: 5000,
   /** Bytes of one message; anything larger closes the socket that sent it. A roster of the longest names and ids fits in. */
   messageBytes: 192 * 1024,
-  /** Bytes of a record that is forked into a new room. Reading this much takes less than 50 ms. */
+  /** Bytes of a record that is forked into a new room. */
   forkBytes: 1024 * 1024,
-  /** Bytes that may be buffered for a slow client before it is disconnected. It later resumes where it was. */
+  /**
+   * Bytes that may be buffered for a slow client before it is disconnected. It later resumes where it was. As many
+   * bytes of a client's requests may wait for their turn.
+   */
   waitingBytes: 1024 * 1024,
   /**
    * Wrong codes that are answered without delay: per socket, and within ten minutes per address and in total. A school

@@ -5,15 +5,23 @@ import { blocked, consume, TEN_MINUTES } from './consume-quota.ts';
 import type { SharedGuessCounter } from './shared-guess-counter.ts';
 import type { Limits } from './limits.ts';
 import { QueueingThrottle } from './queueing-throttle.ts';
+import { Scheduler } from './scheduler.ts';
 import { WriteAllowance } from './write-allowance.ts';
 
 const MINUTE = 60;
 /** One address may send this many games of the maximum size within this many seconds. */
 const FORKS_AT_ONCE = 4;
 const FORKS_SECONDS = 10;
+/** An address is flooding once this many of its requests in a minute have been too quick for a person. */
+const FLOOD = 10;
 const UNLIMITED = Number.MAX_SAFE_INTEGER;
 
 export interface RateLimits {
+  readonly scheduler: Scheduler;
+  /** Counts a new connection. Returns 0 unless the address has opened too many. */
+  readonly handshake: (address: string) => Promise<number>;
+  /** Requests, other than moves, that were too quick for a person. */
+  readonly floods: Tally;
   readonly codes: QueueingThrottle;
   readonly known: KnownCodes;
   /** For class passphrases and the server password. People choose these, so the limit is stricter. */
@@ -25,7 +33,7 @@ export interface RateLimits {
   readonly forks: Tally;
   /**
    * Seconds until this address may send this many bytes of forks. A result of 0 means that the bytes were counted.
-   * Reading a large fork blocks all other clients.
+   * Reading a large fork is the costliest request, so an address that is flooding gets a smaller quota.
    */
   readonly sendFork: (address: string, bytes: number) => Promise<number>;
   /** The same for pictures. */
@@ -54,6 +62,8 @@ export function newRateLimits(
   const counterFor = (name: string) => sharedCounter && ((key: string) => sharedCounter(`${name} ${key}`));
   const sent = new RateLimiterMemory({ points: FORKS_AT_ONCE * limits.forkBytes, duration: FORKS_SECONDS });
   const pictures = new RateLimiterMemory({ points: limits.pictureBytesPerAddress, duration: TEN_MINUTES });
+  const handshakes = new RateLimiterMemory({ points: limits.handshakesPerAddress, duration: MINUTE });
+  const floods = tally(FLOOD, MINUTE);
   const codes = {
     perAddress: limits.missesPerAddress,
     inAll: limits.missesInAll,
@@ -76,13 +86,17 @@ export function newRateLimits(
     sharedCounter: null,
   };
   return {
+    scheduler: new Scheduler(clock, limits.busyShare),
+    handshake: (address) => consume(handshakes, address),
+    floods,
     codes: new QueueingThrottle(codes, clock),
     known: new KnownCodes(clock),
     passphrases: new QueueingThrottle(passphrases, clock),
     openings: new QueueingThrottle(openings, clock),
     writes: new WriteAllowance(limits, clock),
     forks: tally(limits.roomsPerAddress, TEN_MINUTES),
-    sendFork: (address, bytes) => consume(sent, address, bytes),
+    sendFork: async (address, bytes) =>
+      consume(sent, address, (await floods.waitFor(address)) > 0 ? FORKS_AT_ONCE * bytes : bytes),
     sendPicture: (address, bytes) => consume(pictures, address, bytes),
     linksMade: tally(limits.linksPerAddress, TEN_MINUTES),
     linksOpened: tally(limits.linksOpenedPerAddress, TEN_MINUTES),

@@ -14,6 +14,7 @@ import type { LastViews } from '../../shared/wire/view-patches.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
 import type { SocketDeps } from './deps.ts';
 import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
+import { RequestQueue } from '../limits/request-queue.ts';
 import { classSubscriber, isTooOld, RoomSocket, canTakeMore, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
 import type { Deputy } from '../../shared/host/room/room-view.ts';
@@ -71,6 +72,7 @@ export class Session implements RoomReader {
   readonly #socket: Socket;
   readonly #bucket: TokenBucket;
   readonly #writes: TokenBucket;
+  readonly #queue: RequestQueue;
   #class: ClassPlace | null = null;
   #hasTaught = false;
 
@@ -81,6 +83,7 @@ export class Session implements RoomReader {
     this.#socket = socket;
     this.#bucket = { tokens: deps.limits.requestsAtOnce, at: deps.clock.now(), refusedInARow: 0 };
     this.#writes = deps.rateLimits.writes.newBucket();
+    this.#queue = new RequestQueue(this.throttle.address, deps);
     // One listener handles all events. So unknown requests are refused too, and no payload skips validation.
     socket.onAny((name: unknown, ...args: unknown[]) => {
       this.#receive(name, args);
@@ -88,6 +91,7 @@ export class Session implements RoomReader {
     deps.metrics.sockets.inc();
     socket.on('disconnect', () => {
       deps.metrics.sockets.dec();
+      this.#queue.close();
       this.throttle.uses(null);
       this.places.leaveAll();
       this.#leaveClass();
@@ -169,7 +173,8 @@ export class Session implements RoomReader {
     } else if (!isRequest(this.deps.schemas, name))
       this.#answer(request, acknowledge, refused('unknown-request', { request }));
     else if (acknowledge === null) this.#answer(request, null, refused('no-answer', { request }));
-    else this.#serve(name, args, acknowledge);
+    else if (!this.#queue.add(name, args, this.#limitFactor, () => this.#serve(name, args, acknowledge)))
+      this.#answer(request, acknowledge, refused('too-fast', { seconds: 1 }));
   }
 
   get #limitFactor(): number {

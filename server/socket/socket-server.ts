@@ -41,7 +41,7 @@ const HEARTBEAT_MS = 700;
 export type Sockets = Server<ClientToServer, ServerToClient>;
 
 export function createSockets(httpServer: HttpServer, options: SocketsOptions): Sockets {
-  const { limits, origins, clientOf } = options;
+  const { limits, origins, clientOf, rateLimits } = options;
   const connections = new Connections(limits.socketsPerAddress);
   const sockets: Sockets = new Server(httpServer, {
     serveClient: false,
@@ -62,6 +62,14 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     const version: unknown = socket.handshake.auth['version'];
     const isSupported = typeof version === 'number' && version >= OLDEST_WIRE_VERSION && version <= options.wireVersion;
     next(isSupported && !isStalePage(version, socket.handshake) ? undefined : new Error('old-version'));
+  });
+  // Each connection brings an allowance of its own, so reconnecting again and again is a flood too.
+  sockets.use((socket, next) => {
+    const address = clientOf(socket.handshake);
+    void rateLimits.handshake(address).then((wait) => {
+      const cancel = rateLimits.scheduler.addOne(address, wait === 0 ? 'normal' : 'background', next);
+      if (wait > 0) socket.conn.once('close', cancel);
+    });
   });
   sockets.engine.on('connection', (connection: EngineConnection) => {
     const { remoteAddress, request } = connection;

@@ -15,6 +15,7 @@ export const systemClock: Clock = {
     };
   },
   soon: setImmediate,
+  busy: () => performance.eventLoopUtilization().active,
 };
 
 /**

@@ -6,6 +6,8 @@ export interface Clock {
   readonly after: (milliseconds: number, callback: () => void) => () => void;
   /** Calls `run` in the next turn of the event loop, after the input of the current turn. */
   readonly soon: (run: () => void) => void;
+  /** Milliseconds that the event loop has spent working rather than waiting. Without it, work takes no time. */
+  readonly busy?: () => number;
 }
 
 /** Calls `callback` at this interval. Returns a function that stops it. */
