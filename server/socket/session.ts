@@ -8,7 +8,7 @@ import { give, type Reply, type Result } from '../../shared/host/requests/result
 import { EnteredRooms, type RoomReader } from '../../shared/host/requests/entered-rooms.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/room/events.ts';
-import { refused } from '../../shared/wire/refusal.ts';
+import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT, type RequestName, type Requests, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import type { LastViews } from '../../shared/wire/view-patches.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
@@ -173,8 +173,11 @@ export class Session implements RoomReader {
     } else if (!isRequest(this.deps.schemas, name))
       this.#answer(request, acknowledge, refused('unknown-request', { request }));
     else if (acknowledge === null) this.#answer(request, null, refused('no-answer', { request }));
-    else if (!this.#queue.add(name, args, this.#limitFactor, () => this.#serve(name, args, acknowledge)))
-      this.#answer(request, acknowledge, refused('too-fast', { seconds: 1 }));
+    else if (!this.#queue.add(name, args, this.#limitFactor, () => this.#serve(name, args, acknowledge))) {
+      // A malformed request must not be told to try again.
+      const parsed = this.#parse(name, args);
+      this.#answer(name, acknowledge, parsed.ok ? refused('too-fast', { seconds: 1 }) : parsed);
+    }
   }
 
   get #limitFactor(): number {
@@ -213,15 +216,21 @@ export class Session implements RoomReader {
     return takeTokens(this.#bucket, cost, clock.now(), requestsPerSecond * factor, requestsAtOnce * factor);
   }
 
-  #serve<Name extends RequestName>(name: Name, args: readonly unknown[], acknowledge: Acknowledge): void {
+  #parse<Name extends RequestName>(
+    name: Name,
+    args: readonly unknown[],
+  ): { readonly ok: true; readonly payload: Requests[Name] } | Refused {
     const schema: v.GenericSchema<unknown, Requests[Name]> = this.deps.schemas[name];
     const parsed = v.safeParse(schema, args[0], FIRST_FAULT);
-    if (!parsed.success || args.length !== 2) {
-      const at = parsed.issues ? (v.getDotPath(parsed.issues[0]) ?? '') : '';
-      this.#answer(name, acknowledge, refused('bad-request', { request: name, at: at.slice(0, 60) }));
-      return;
-    }
-    const payload = parsed.output;
+    if (parsed.success && args.length === 2) return { ok: true, payload: parsed.output };
+    const at = parsed.issues ? (v.getDotPath(parsed.issues[0]) ?? '') : '';
+    return refused('bad-request', { request: name, at: at.slice(0, 60) });
+  }
+
+  #serve<Name extends RequestName>(name: Name, args: readonly unknown[], acknowledge: Acknowledge): void {
+    const parsed = this.#parse(name, args);
+    if (!parsed.ok) return this.#answer(name, acknowledge, parsed);
+    const { payload } = parsed;
     const respond = this.#answer.bind(this, name, acknowledge);
     // A bug that one request triggers must not crash the server.
     try {
