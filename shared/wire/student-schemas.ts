@@ -77,14 +77,15 @@ const title = v.pipe(
   v.string(),
 );
 const marks = v.pipe(
-  v.array(v.strictObject({ record, mark: v.nullable(mark), seen: v.exactOptional(v.nullable(mark)) })),
+  v.array(v.strictObject({ record, mark: v.nullable(v.union([mark, v.literal('excused')])), seen: v.exactOptional(v.nullable(mark)) })),
   v.maxLength(5 * MOST_NAMES),
   v.check((all) => new Set(all.map((one) => one.record)).size === all.length),
 );
+const outOf = v.exactOptional(v.pipe(v.number(), v.finite(), v.gtValue(0)));
 
 export const uploadCommand: v.GenericSchema<unknown, UploadCommand> = v.variant('type', [
-  v.strictObject({ type: v.literal('add'), title, marks }),
-  v.strictObject({ type: v.literal('update'), column, marks }),
+  v.strictObject({ type: v.literal('add'), title, marks, outOf }),
+  v.strictObject({ type: v.literal('update'), column, marks, outOf }),
   v.strictObject({
     type: v.literal('set'),
     column,

@@ -234,6 +234,11 @@ describe('a cell’s dialog', () => {
     expect(sent).toEqual([['r-Ann', 'meeting_1', { participation: 0, understanding: null }]]);
   });
 
+  test('rounds a fraction to a mark out of 100', async () => {
+    const sent = await adjust(1, 2, () => type(/^Override.*Participation/, '2/3'));
+    expect(sent).toEqual([['r-Ann', 'meeting_1', { participation: 67 }]]);
+  });
+
   test('excuses a late student from everything that they missed', async () => {
     const sent = await adjust(4, 4, async () => {
       await tick(/^Excuse/);

@@ -129,3 +129,8 @@ test('what the sheet leaves open is asked', () => {
   expect(readMarks('login,Lab 12/10\nzoe,7')).toMatchObject({ outOf: 100, isScaleDoubtful: true });
   expect(outcome('login,Lab 1,Lab 2\nzoe,7,8', { markColumn: 2, outOf: 10 })).toBe('zoe 80');
 });
+
+test('the last upload’s scale applies unless the sheet states one, and EX is an excuse', () => {
+  expect(outcome('Email,Lab\nmara@x.edu,19\nzoe@x.edu,EX', { lastOutOf: 20 })).toBe('mara 95, zoe excused');
+  expect(outcome('Email,Lab /50\nmara@x.edu,19', { lastOutOf: 20 })).toBe('mara 38');
+});

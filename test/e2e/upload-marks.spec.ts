@@ -21,13 +21,16 @@ test('lab marks are previewed, uploaded again without losing an override, rename
   await expect(page.getByRole('gridcell')).toHaveText(['75', '60', '90', 'No mark']);
 
   await press(/^75/);
-  await page.getByLabel(/^Override/).fill('82,5');
+  await page.getByLabel(/^Override/).fill('16,5/20');
   await press(/^Save$/);
   await press('Upload again');
-  await page.getByLabel(/^Paste or choose/).fill('Ann Wu\t50%\nDi Ma\t100%');
+  await page.getByLabel(/^Paste or choose/).fill('Ann Wu\t5\nDi Ma\t100%');
   await expect(page.getByText('the override of 82.5 stays')).toBeVisible();
   await press('Save 2 marks');
   await expect(page.getByRole('gridcell')).toHaveText([/82.5\s+instead of\s+50/, '60', '90', '100']);
+  await press(/^82.5/);
+  await expect(page.getByRole('listitem').filter({ hasText: 'set to' })).toHaveText(/Mark set to 82.5(?!.*set to)/);
+  await page.keyboard.press('Escape');
 
   await press('Column settings');
   await page.getByLabel('Column name').fill('Paxos lab');

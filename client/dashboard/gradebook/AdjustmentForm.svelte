@@ -29,6 +29,7 @@
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import DeadlineField from '../DeadlineField.svelte';
+  import { markIn } from '../uploads/marks-sheet.ts';
   import { dueFor } from '../../../shared/class/state/assignments.ts';
 
   /** Edits one cell's overrides, excuse, extension and note. A field follows the server until it is edited. */
@@ -135,8 +136,16 @@
   function isInvalid(field: MarkKind | 'note'): boolean {
     const text = typed[field]?.trim() ?? '';
     if (field === 'note') return text !== stored.note && [...text].length > LONGEST_NOTE;
-    const pattern = isUploaded ? /^\d+([.,]\d\d?)?$/ : /^\d+$/;
-    return text !== '' && (!pattern.test(plainText(text)) || decimalIn(text) > 100);
+    return text !== '' && markOf(field) === null;
+  }
+
+  /** Null if it is blank or invalid. A fraction is rounded to fit the column, but a number is never changed. */
+  function markOf(kind: MarkKind): number | null {
+    const text = plainText(textOf(kind));
+    const mark = markIn(text, 100);
+    if (typeof mark !== 'number') return null;
+    const rounded = isUploaded ? mark : Math.round(mark);
+    return /[/%]/.test(text) || rounded === decimalIn(text) ? rounded : null;
   }
 
   async function save(own: CellEdit, others: readonly CellEdit[] = []): Promise<void> {
@@ -160,7 +169,6 @@
     if (invalid !== null) return document.getElementById(`${uid}-${invalid}`)?.focus();
     const until = deadline ? deadline.read() : null;
     if (until === 'invalid') return;
-    const markOf = (kind: MarkKind) => (textOf(kind).trim() === '' ? null : decimalIn(textOf(kind)));
     const note = textOf('note').trim() || null;
     const shown = {
       ...{ understanding: markOf('understanding'), participation: markOf('participation') },

@@ -151,7 +151,7 @@
       </p>{/each}
     {#if note !== undefined}<p class="breaks">{note}</p>{/if}
   {/if}
-  {#if !isGone}<MarkHistory {model} {view} record={row.record} column={column.id} />{/if}
+  {#if !isGone}<MarkHistory {model} {view} record={row.record} {column} />{/if}
   {#if 'assignment' in column && !isGone && !row.unassigned?.includes(column.id) && model.may('co-instructor')}
     <Fold heading={m.restart_heading()}>
       <RestartHomework {model} record={row.record} {name} assignment={column.assignment} />

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { MARK_KINDS, type ColumnId } from '../../../shared/class/model/marks.ts';
+  import type { GradebookColumn } from '../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
   import type { RecordId } from '../../../shared/class/model/people.ts';
   import type { MarkChange } from '../../../shared/class/students/mark-history.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
@@ -12,7 +13,7 @@
   import { teacherName } from '../team/team-words.ts';
 
   /** Who has changed one cell of the gradebook, and when. The latest change is first. */
-  let { model, view, record, column }: { model: ClassModel; view: DeskView; record: RecordId; column: ColumnId } =
+  let { model, view, record, column }: { model: ClassModel; view: DeskView; record: RecordId; column: GradebookColumn } =
     $props();
 
   const ACTIONS = {
@@ -23,7 +24,7 @@
   };
 
   const history = new Fetched(
-    () => model.request('markHistory', { record, column }),
+    () => model.request('markHistory', { record, column: column.id }),
     () => `${record} ${view.marking.changes} ${view.records.changes}`,
     { pause: () => 1000 },
   );
@@ -35,14 +36,15 @@
     if (uploaded !== undefined)
       words.push(uploaded === null ? m.history_no_upload() : m.upload_computed({ mark: uploaded }));
     for (const field of MARK_KINDS) {
-      const [kind, mark] = [markWords(field), change[field]];
+      const [kind, mark] = ['uploaded' in column ? m.history_one_mark() : markWords(field), change[field]];
       if (mark !== undefined) words.push(mark === null ? m.history_no_mark({ kind }) : m.history_mark({ kind, mark }));
     }
     if (excused !== undefined) words.push(excused ? m.book_excused() : m.history_no_excuse());
     if (until !== undefined)
       words.push(until === null ? m.history_no_until() : m.history_until({ time: deadlineWords(until) }));
     if (note !== undefined) words.push(note ? m.history_note() : m.history_no_note());
-    return words.join(' · ');
+    // An uploaded column's one mark is stored as both kinds.
+    return [...new Set(words)].join(' · ');
   }
 </script>
 

@@ -13,7 +13,7 @@
   import { refusalWords } from '../../words/refusals.ts';
   import { MOST_ROWS } from '../roster-table.ts';
   import SheetInput from '../SheetInput.svelte';
-  import { readMarks } from './marks-sheet.ts';
+  import { isUsable, readMarks } from './marks-sheet.ts';
   import { matchMarks } from './match-marks.ts';
   import UploadPreview from './UploadPreview.svelte';
 
@@ -43,12 +43,13 @@
 
   const outOf = $derived(chosen.outOf === undefined ? undefined : decimalIn(chosen.outOf));
   const hasScale = $derived(outOf === undefined || outOf > 0);
-  const sheet = $derived(readMarks(text, { ...chosen, outOf: hasScale ? outOf : undefined }));
+  const lastOutOf = $derived(columns.find(({ id }) => id === column)?.outOf);
+  const sheet = $derived(readMarks(text, { ...chosen, outOf: hasScale ? outOf : undefined, lastOutOf }));
   const isRead = $derived(sheet.markColumn !== -1 && !sheet.tooLong);
   const matches = $derived(isRead ? matchMarks(sheet.lines, book.rows, picked) : []);
   const given = $derived(
     new Map(
-      matches.flatMap(({ student, problem, mark }) => (student && !problem ? [[student.record, Number(mark)]] : [])),
+      matches.flatMap(({ student, problem, mark }) => (student && !problem && isUsable(mark) ? [[student.record, mark]] : [])),
     ),
   );
   const index = $derived(book.columns.findIndex(({ id }) => id === column));
@@ -78,8 +79,8 @@
     const marks = book.rows
       .filter((row) => given.has(row.record) || (clearsOthers && kept.includes(row)))
       .map((row) => ({ record: row.record, mark: given.get(row.record) ?? null, seen: storedFor(row) }));
-    const command =
-      column === '' ? ({ type: 'add', title, marks } as const) : ({ type: 'update', column, marks } as const);
+    const target = column === '' ? ({ type: 'add', title } as const) : ({ type: 'update', column } as const);
+    const command = { ...target, marks, outOf: sheet.outOf };
     const reply = await withRetry(() => model.request('uploads', { command }));
     await refresh();
     isBusy = false;

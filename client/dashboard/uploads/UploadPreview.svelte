@@ -6,6 +6,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { withIdentifier } from '../../words/identities.ts';
   import { byName } from '../by-name.ts';
+  import { isUsable } from './marks-sheet.ts';
   import type { Match, Problem } from './match-marks.ts';
 
   /** What becomes of each row of a sheet of marks. The rows that need a look come first. */
@@ -64,7 +65,9 @@
           </td>
           <td>
             {#if student !== null}<bdi>{nameOf(student)}</bdi>{/if}
-            {#if problem === null}
+            {#if problem === null && mark === 'excused'}
+<b>{m.book_excused()}</b>
+{:else if problem === null}
               <b>{mark}</b> <span class="muted">{changeWords(match)}</span>
             {:else}
               <p class={problem === 'blank' || problem === 'repeated' ? 'muted' : 'fault-text'}>
@@ -84,7 +87,7 @@
                     {nameOf(one)}
                   </option>{/each}
               </select>
-            {:else if typeof mark === 'number' && needsLook(match)}
+            {:else if isUsable(mark) && needsLook(match)}
               {@const isRival = student !== null && problem !== null}
               <button class="button" onclick={() => (isRival ? onpick(line, student.record) : (choosing = line))}>
                 {isRival ? m.upload_use_row() : m.upload_choose_student()}<span class="hidden">

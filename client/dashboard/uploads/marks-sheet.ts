@@ -10,7 +10,11 @@ export type MarkFault = 'blank' | 'unreadable' | 'out-of-range' | 'shifted';
 export interface MarkLine extends Line {
   /** The mark as it is written. */
   readonly written: string;
-  readonly mark: number | MarkFault;
+  readonly mark: number | 'excused' | MarkFault;
+}
+
+export function isUsable(mark: MarkLine['mark']): mark is number | 'excused' {
+  return typeof mark === 'number' || mark === 'excused';
 }
 
 /** What the user chose instead of the guesses. Columns count from 0. */
@@ -18,6 +22,8 @@ export interface SheetChoices {
   readonly markColumn?: number | undefined;
   readonly studentColumn?: number | undefined;
   readonly outOf?: number | undefined;
+  /** The scale of the column's last upload, for a sheet that states none. */
+  readonly lastOutOf?: number | undefined;
 }
 
 export interface MarksSheet {
@@ -43,10 +49,11 @@ const STATED_MAXIMUM =
   /(?:(?:^|\D)\/|out of|\bmax\.?|pts:|[满滿]分):? ?(\d+(?:[.,]\d+)?)|(\d+(?:[.,]\d+)?) ?(?:pts|points|marks|分)/i;
 const NO_MARK = /^(-*|n\/?a|none|null|nan)$/i;
 
-/** "85%" and "17/20" bring their own maximum. */
-function markIn(written: string, outOf: number): MarkLine['mark'] {
+/** "85%" and "17/20" bring their own maximum. "EX" is how Canvas writes an excuse. */
+export function markIn(written: string, outOf: number): MarkLine['mark'] {
   const text = plainText(written).replace(/ ?(pts?|points?|分)$/i, '');
   if (NO_MARK.test(text)) return 'blank';
+  if (/^ex(cused)?$/i.test(text)) return 'excused';
   const [points = '', own, ...rest] = text.replace(/%$/, '/100').split('/');
   const maximum = own === undefined ? outOf : decimalIn(own);
   const share = decimalIn(points) / maximum;
@@ -77,6 +84,7 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
     [...stated, cells[maxColumn], maxima?.cells[markColumn], grid[0]?.[maxColumn]]
       .map((cell = '') => decimalIn(cell))
       .find((maximum) => maximum > 0);
+  const { lastOutOf = 100 } = chosen;
 
   const others = grid.map((cells) => cells.map((cell, i) => (i === markColumn || i === maxColumn ? '' : cell)));
   const submission = head?.includes('total') && head.includes('max') ? head.indexOf('submission') : -1;
@@ -88,11 +96,11 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
     const mayBeSplit = markColumn + 1 !== maxColumn && /^\d+$/.test(cells[markColumn + 1] ?? '');
     const isShifted = cells.slice(width).some((extra) => extra !== '' || mayBeSplit);
     const line = withLmsId(lineOf(row, layout), cells[submission] ?? '');
-    return { ...line, written, mark: isShifted ? 'shifted' : markIn(written, maximumOf(cells) ?? 100) };
+    return { ...line, written, mark: isShifted ? 'shifted' : markIn(written, maximumOf(cells) ?? lastOutOf) };
   });
   const plain = grid.map((cells) => decimalIn(cells[markColumn] ?? '')).filter(Number.isFinite);
-  const isScaleDoubtful = maximumOf() === undefined && plain.length > 0 && Math.max(...plain) <= 50;
-  return { labels, markColumn, outOf: maximumOf() ?? 100, isScaleDoubtful, lines, tooLong: rows.length > MOST_ROWS };
+  const isScaleDoubtful = maximumOf() === undefined && lastOutOf === 100 && plain.length > 0 && Math.max(...plain) <= 50;
+  return { labels, markColumn, outOf: maximumOf() ?? lastOutOf, isScaleDoubtful, lines, tooLong: rows.length > MOST_ROWS };
 }
 
 function headingRow(grid: readonly Cells[]): number {
@@ -102,7 +110,7 @@ function headingRow(grid: readonly Cells[]): number {
 }
 
 /** A larger number is likelier to be an id. */
-const isMark = (cell: string): boolean => typeof markIn(cell, 999) === 'number';
+const isMark = (cell: string): boolean => isUsable(markIn(cell, 999));
 
 /** -1 unless one column stands out, because a wrong guess would look just like a right one. */
 function guessMarkColumn(head: Cells, grid: readonly Cells[]): number {

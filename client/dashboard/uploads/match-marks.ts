@@ -6,7 +6,7 @@ import type { RecordView } from '../../../shared/class/students/records.ts';
 import { identifierKey, IDENTIFIERS, identifiersOf } from '../../../shared/class/students/roster.ts';
 import { nameKey, withoutNumber } from '../../../shared/room/names.ts';
 import { isSummary, type Line } from '../roster.ts';
-import { labelOf, type MarkFault, type MarkLine } from './marks-sheet.ts';
+import { isUsable, labelOf, type MarkFault, type MarkLine } from './marks-sheet.ts';
 
 /** `mismatch`: the row's name and identifiers don't belong to one student. */
 type Unmatched = 'stranger' | 'ambiguous' | 'mismatch';
@@ -31,7 +31,7 @@ export function matchMarks(
     // A username such as `sum2` looks like the label of a total, so this is asked only of strangers.
     if (found === 'stranger' && isSummary(labelOf(line.cells))) return [];
     if (typeof found === 'string') return { ...line, student: null, problem: found };
-    return { ...line, student: found, problem: typeof line.mark === 'number' ? null : line.mark };
+    return { ...line, student: found, problem: isUsable(line.mark) ? null : line.mark };
   });
   const byStudent = grouped(matches, ({ student, problem }) => (problem === 'blank' ? [] : [student]));
   return matches.map((match) => {

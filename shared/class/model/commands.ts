@@ -245,7 +245,7 @@ export interface CountColumn {
 }
 
 export type ChangeUpload =
-  | { readonly type: 'add-upload'; readonly title: string }
+  | { readonly type: 'add-upload'; readonly title: string; readonly outOf?: number }
   | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<Upload, 'id'>> };
 
 /** Stores what a finished game has shown. A game is marked only once. */

@@ -56,6 +56,8 @@ export interface UploadSettings {
   readonly weight: number;
   /** Otherwise, a student without a mark has a blank. */
   readonly missingIsZero: boolean;
+  /** What the last sheet's marks were out of. They are stored out of 100. */
+  readonly outOf?: number;
 }
 
 /** The heading of a column of uploaded marks. A removed one stays as `gone`, so that its id is never reused. */

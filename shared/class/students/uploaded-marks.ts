@@ -6,20 +6,24 @@ import type { ColumnId, UploadSettings } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { Authorship } from '../model/team.ts';
 import { withChange } from './mark-history.ts';
-import { recordOf, withRecords, type Register, type StoredRecord } from './records.ts';
+import { adjusted, recordOf, withRecords, type Register, type StoredRecord } from './records.ts';
 
 export interface UploadedMark {
   readonly record: RecordId;
-  /** From 0 to 100. Null removes the student's mark. */
-  readonly mark: number | null;
+  /** From 0 to 100. Null removes the student's mark. An excuse leaves it, like one that is entered by hand. */
+  readonly mark: number | 'excused' | null;
   /** The mark that the sender's preview showed as the current one. */
   readonly seen?: number | null;
 }
 
+interface Sheet extends Pick<UploadSettings, 'outOf'> {
+  readonly marks: readonly UploadedMark[];
+}
+
 export type UploadCommand =
-  | { readonly type: 'add'; readonly title: string; readonly marks: readonly UploadedMark[] }
+  | (Sheet & { readonly type: 'add'; readonly title: string })
   /** The students who aren't listed keep their marks. */
-  | { readonly type: 'update'; readonly column: ColumnId; readonly marks: readonly UploadedMark[] }
+  | (Sheet & { readonly type: 'update'; readonly column: ColumnId })
   | { readonly type: 'set'; readonly column: ColumnId; readonly changes: Partial<UploadSettings> }
   | { readonly type: 'drop'; readonly column: ColumnId };
 
@@ -41,14 +45,17 @@ export function withUpload(
 ): Register {
   const parts = marks.flatMap(({ record, mark }): StoredRecord[] => {
     const student = recordOf(register, record);
-    if (student === null || (student.uploaded[column] ?? null) === mark) return [];
+    if (student === null || mark === 'excused' || (student.uploaded[column] ?? null) === mark) return [];
     const [first, ...merged] = student.parts;
     const own = { ...first, history: withChange(first.history, column, { ...author, uploaded: mark }) };
     return mark === null
       ? [own, ...merged].map((part) => ({ ...part, uploaded: without(part.uploaded, column) }))
       : [{ ...own, uploaded: { ...own.uploaded, [column]: mark } }];
   });
-  return withRecords(register, parts);
+  const excuse = [{ column, changes: { excused: true } }] as const;
+  return marks
+    .flatMap(({ record, mark }) => (mark === 'excused' ? (recordOf(register, record) ?? []) : []))
+    .reduce((now, student) => adjusted(now, student, excuse, author), withRecords(register, parts));
 }
 
 export function withoutColumn(register: Register, column: ColumnId): Register {

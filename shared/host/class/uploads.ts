@@ -39,13 +39,14 @@ export class Uploads {
     command: Extract<UploadCommand, { marks: unknown }>,
     author: Authorship,
   ): Promise<Refused | null> {
-    const { marks } = command;
+    const { marks, outOf } = command;
+    const scale = outOf === undefined ? {} : { outOf };
     if (isFull(this.#names.register)) return refused('log-full');
     if (isStale(this.#names.register, column, marks)) return refused('changed-meanwhile');
     let refusal = await this.#log.record(
       command.type === 'add'
-        ? { type: 'add-upload', title: command.title }
-        : { type: 'set-upload', column, changes: {} },
+        ? { type: 'add-upload', title: command.title, ...scale }
+        : { type: 'set-upload', column, changes: scale },
     );
     if (refusal !== null) return refusal;
     await this.#names.change((register) => {

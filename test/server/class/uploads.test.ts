@@ -105,3 +105,10 @@ test('of two uploads from the same preview, the later is refused', async () => {
   expect(await Promise.all([send(10), send(20)])).toEqual([undefined, 'changed-meanwhile']);
   expect(await table()).toContain('Bo 10');
 });
+
+test('an upload can excuse students, and its column remembers the scale', async () => {
+  await term.uploads({ type: 'update', column, marks: marksOf({ r1: 'excused', r2: 95, r3: 'excused' }), outOf: 20 });
+  await term.restart();
+  expect(await table()).toEqual(['Ann excused', 'Bo 95', 'Cy excused']);
+  expect((await term.book()).columns).toMatchObject([{ outOf: 20 }]);
+});
