@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, type Snippet } from 'svelte';
+  import { flushSync, type Snippet } from 'svelte';
   import { refused } from '../../shared/wire/refusal.ts';
   import { keyOf } from '../browser/keyboard.ts';
   import { scalePicture } from '../browser/scale-picture.ts';
@@ -59,12 +59,11 @@
   const currentField = (): Field | null | undefined =>
     lastField?.isConnected === true ? lastField : fields?.querySelector('textarea');
 
-  async function insert(id: string): Promise<void> {
+  function insert(id: string): void {
     const field = currentField();
     fault = description.trim() === '' ? m.picture_undescribed() : null;
     if (!field || fault !== null) return;
-    if (!rich) onrich();
-    await tick();
+    if (!rich) flushSync(onrich);
     // A field that has never had the cursor may report it at the start.
     const at = (field.selectionEnd ?? 0) || field.value.length;
     const gap = field instanceof HTMLTextAreaElement ? '\n\n' : ' ';
@@ -79,12 +78,25 @@
     currentField()?.focus();
   }
 
+  /** Any other button may save or close these fields, so the picture goes in first. Without a description, the press is stopped. */
+  function beforePress(event: MouseEvent): void {
+    const [id] = waiting;
+    const button = event.target instanceof Element ? event.target.closest('button') : null;
+    if (id === undefined || button?.closest('.describe') !== null) return;
+    insert(id);
+    if (waiting.length === 0) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
   function onkeydown(event: KeyboardEvent, id: string): void {
     if (keyOf(event) !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();
-    void insert(id);
+    insert(id);
   }
 </script>
+
+<svelte:window onclickcapture={beforePress} />
 
 <div class="stack-1">
   <div
@@ -118,7 +130,7 @@
         oninput={(typed: string) => (description = typed)}
       />
       <p class="line-1">
-        <button class="button primary" type="button" onclick={() => void insert(id)}>{m.picture_insert()}</button>
+        <button class="button primary" type="button" onclick={() => insert(id)}>{m.picture_insert()}</button>
         <button class="button plain" type="button" onclick={next}>{m.picture_discard()}</button>
       </p>
     </div>

@@ -54,4 +54,18 @@ test('a slide takes a formula and a pasted photo, refuses bad files, and is save
   const uploaded = page.waitForResponse(/pictures\?/);
   await editor.locator('input[type=file]').first().setInputFiles(file);
   expect((await uploaded).ok()).toBe(true);
+
+  await expect(editor.getByRole('button', { name: 'Undo' })).toBeVisible();
+  const step = editor.getByRole('button', { name: /^\d.*Quorums/ });
+  if (await slide.isHidden()) await step.click();
+  await slide.evaluate(pastePhoto);
+  await expect(editor.getByLabel('Describe the picture')).toBeVisible();
+  await instructor.button('Save plan').click();
+  await expect(editor.getByRole('alert')).toContainText('description first');
+  await editor.getByLabel('Describe the picture').fill('Not yet inserted');
+  await instructor.button('Save plan').click();
+  await expect(editor).toBeHidden();
+  await instructor.button(/^Edit$/).click();
+  await step.click();
+  await expect(slide).toHaveValue(/Not yet inserted/);
 });
