@@ -23,7 +23,7 @@ export function columnDetail(column: GradebookColumn): string {
 /** Adds the mark so far to the reason why it doesn't count. */
 export function cellWordsInFull(cell: Cell, column: GradebookColumn): string {
   const words = cellWords(cell, column);
-  return cell.state === 'pending' && cell.computed !== null ? m.book_so_far({ words, mark: cell.computed }) : words;
+  return cell.state === 'pending' && cell.computed !== null && !column.sealed ? m.book_so_far({ words, mark: cell.computed }) : words;
 }
 
 /** The mark, or else the reason why there is none. */
@@ -36,6 +36,7 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
       return 'meeting' in column ? m.grades_absent() : m.book_missing();
     case 'pending':
       if ('uploaded' in column) return m.upload_no_mark();
+      if (column.sealed && computed !== null) return m.book_withheld({ mark: computed });
       if (adjustment.until !== undefined) return m.book_extended();
       return computed === null ? m.book_pending() : m.book_started();
     case 'excused':

@@ -16,7 +16,7 @@ export type GradebookColumn = {
   readonly leftOut?: true;
   /** Nobody has a mark in it, so it doesn't count. */
   readonly unmarked?: true;
-  /** In a student's own term: its marks are withheld until nobody can answer any more. */
+  /** Its marks are pending, and withheld from students, until nobody can answer any more. */
   readonly sealed?: true;
 } & (
   | {

@@ -48,11 +48,11 @@ export function gradebookOf(
   const records = recordsIn(names.register);
   const own = records.find(({ id }) => id === only);
   const isHidden = ({ heading }: Column): boolean =>
-    only !== undefined && 'assignment' in heading && isSealed(state, names.register, heading.assignment, now);
+    'assignment' in heading && isSealed(state, names.register, heading.assignment, now);
   const columns = [
     ...meetingColumns(protocols, state, names.register, earlier.firstMeeting),
     ...homeworkColumns(protocols, state, names.register, earlier, now, only).map((column) =>
-      isHidden(column) ? sealed(column) : column,
+      isHidden(column) ? sealed(column, only !== undefined) : column,
     ),
     ...uploadsIn(state.marking).map(uploadedColumn),
   ].filter(
@@ -171,9 +171,10 @@ export function isSealed(state: ClassState, register: Register, number: number, 
   return assignment.task.sealed && [null, ...recordsIn(register)].some(mayAnswer);
 }
 
-/** A sealed homework's column as a student sees it. Even a mark would tell which answers were right. */
-function sealed(column: Column): Column {
-  return { ...column, heading: { ...column.heading, sealed: true }, marksOf: () => null, isPending: () => true };
+/** Even a mark would tell which answers were right, so students don't get it, and it is neither averaged nor exported. */
+function sealed(column: Column, isForStudent: boolean): Column {
+  const marksOf = isForStudent ? () => null : column.marksOf;
+  return { ...column, heading: { ...column.heading, sealed: true }, marksOf, isPending: () => true };
 }
 
 /** A meeting in which nobody was marked has no column. */

@@ -65,9 +65,10 @@ test('sealed questions give away no key and no mark until the homework closes', 
   expect(JSON.stringify([seen, student.desk.homework, await term()])).not.toMatch(/"key"|overlap|"right":\d/);
   expect(await term()).toMatchObject({ columns: [{ sealed: true }], rows: [{ marks: [null] }] });
   expect(await evidence()).toMatchObject({ code: 'not-offered' });
-  expect((await row()).marks[0].understanding).toBe(100);
+  expect(await row()).toMatchObject({ marks: [{ understanding: 100 }], pending: ['homework_1'] });
 
   await instructor.rule({ type: 'set-assignment', ...scope, open: false, until: null });
+  expect((await row()).pending).toBeUndefined();
   expect((await term()).rows[0].marks[0].understanding).toBe(100);
   expect(JSON.stringify(await evidence())).toContain('Majorities overlap.');
 });
