@@ -100,6 +100,13 @@
   );
   const isPaused = $derived(view.activity.games === 'paused' && playing === true);
 
+  /** Which sitting's marks count, for a student who comes twice or sits in. A game has no room for it. */
+  const visit = $derived.by(() => {
+    if (playing !== false && ticket === null) return null;
+    if (view.earlierTicket) return m.sitting_earlier_ticket();
+    return view.guestOf === undefined ? null : m.sitting_as_guest({ section: view.guestOf });
+  });
+
   /** The room and the kind of step that are on screen. */
   let before: string | null = null;
   $effect(() => {
@@ -111,6 +118,7 @@
 
 {#snippet classNotices(offer: Snippet)}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {acts} {onswitch} />
+  {#if visit !== null}<Notice icon="person">{visit}</Notice>{/if}
   {#if isPaused}<Notice icon="pause">{m.class_paused()}</Notice>{/if}
   {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => rememberSeat('known')} />{/if}
   {@render offer()}

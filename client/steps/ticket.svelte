@@ -63,6 +63,7 @@
 {#snippet editor({ view, step, checked, onchange }: EditorProps<'ticket'>)}
   {@const { fixed } = view.ticket}
   <p class={fixed ? 'bold' : 'muted small'}>{fixed ? m.own_question_ticket_fixed() : m.own_question_ticket_hint()}</p>
+  {#if view.sittings}<p class="small">{m.own_question_ticket_sections()}</p>{/if}
   <QuestionList
     questions={step.questions ?? []}
     of={view.settings.room}

@@ -208,7 +208,7 @@ export function checkAccess<Name extends RequestName>(
   const isWithin =
     students.every((student) => team.sees(teacher, student)) &&
     (game === undefined || team.seesGame(teacher, game)) &&
-    (sitting === undefined || team.mayHold(teacher, sitting)) &&
     (meeting === undefined || team.runsMeeting(teacher));
-  return isWithin ? null : refused('other-section');
+  if (!isWithin) return refused('other-section');
+  return sitting === undefined ? null : team.checkHold(teacher, sitting);
 }

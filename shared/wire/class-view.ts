@@ -283,6 +283,8 @@ export interface StudentView {
   readonly absent?: true;
   /** The section that is meeting, if it is not the student's own. */
   readonly guestOf?: Section;
+  /** The student did this meeting's exit ticket in an earlier sitting, whose marks count. */
+  readonly earlierTicket?: true;
   readonly name: string | null;
   /** The meeting's protocol, left out for Paxos. */
   readonly protocol?: string;

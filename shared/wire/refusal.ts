@@ -57,6 +57,8 @@ export type WireRefusal =
   | 'not-permitted'
   /** The student, game or meeting is outside the assistant's sections. */
   | 'other-section'
+  /** An assistant's sitting would cut another section's short. */
+  | 'still-meeting'
   /** A colleague has this `name` already. */
   | 'colleague-exists'
   /** The class has had `most` colleagues. */

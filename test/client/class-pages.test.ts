@@ -356,3 +356,12 @@ describe('during a discussion', () => {
     expect(button(/\(right answer\)$/).closest('li')?.textContent).toMatch(/1st vote\s*7\s*2nd vote\s*19/);
   });
 });
+
+test.each([
+  [{ guestOf: 'Tuesday' }, /sitting in on Tuesday/],
+  [{ earlierTicket: true }, /first one counts/],
+  [{ earlierTicket: true, absent: true }, /first one counts/],
+])('a student with %j is told which marks count', async (fields, words) => {
+  await come({ ...studentView(), ...fields });
+  expect(await screen.findAllByText(words)).toHaveLength(1);
+});

@@ -233,6 +233,7 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'not-instructor': [],
   'not-permitted': [],
   'other-section': [],
+  'still-meeting': [],
   'unknown-section': [],
   'too-many-sections': [],
   'colleague-exists': ['name'],

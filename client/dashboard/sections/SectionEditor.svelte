@@ -83,7 +83,7 @@
       </button>
     {/each}
   </div>
-  {#if members.length > 0}
+  {#if members.length > 0 && sections.length > 0}
     <div class="tick-columns" role="group" aria-label={section ?? m.section_none()}>
       {#each members as student (student.record)}
         <label class="option">

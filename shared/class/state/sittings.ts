@@ -2,6 +2,7 @@
  * The log treats each sitting as a meeting of its own, so `ClassState.meeting` and stored scopes count sittings. People and
  * requests count meetings. The two numbers are the same until a meeting is held twice.
  */
+import type { Student } from '../model/people.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/state.ts';
 import type { Scope } from '../model/evidence.ts';
@@ -35,13 +36,32 @@ export function ticketSittings(state: Held & Pick<ClassState, 'term'>, meeting: 
   return sittingsOf(state, meeting).filter((sitting) => sitting in state.term.ticketSizes);
 }
 
+/** The sittings in which a student was marked, and the current one if they are here. */
+export function sittingsAttended(state: ClassState, who: Student): readonly Sitting[] {
+  return sittingsIn(state).filter((_, i) => {
+    const ended = state.term.ended[i];
+    return ended === undefined ? state.students.has(who) : who in ended.marks;
+  });
+}
+
+/** Whether a student has done the current meeting's exit ticket in an earlier sitting. */
+export function hasEarlierTicket(state: ClassState, pseudonyms: readonly string[]): boolean {
+  return ticketSittings(state, sittingOf(state).meeting)
+    .flatMap((sitting) => pseudonyms.flatMap((who) => state.term.ended[sitting - 1]?.marks[who] ?? []))
+    .some(({ incomplete }) => !incomplete);
+}
+
 /** Whether a student of this section would be sitting in. One without a section belongs to every sitting. */
 export function isGuest(sitting: Pick<Sitting, 'section'>, section: Section | null): boolean {
   return sitting.section !== null && section !== null && sitting.section !== section;
 }
 
-/** From the first step to the wrap-up. Instructors don't always get that far, so a step that is an hour overdue is over too. */
+/**
+ * From the first step to the wrap-up, or until the last step's time is up. Instructors don't always get that far, so a step
+ * that is an hour overdue is over too.
+ */
 export function isMeetingOn({ plan: { steps, at, since } }: ClassState, now: number): boolean {
   const step = steps[at];
-  return since !== null && step?.kind !== 'end' && now < since + ((step?.minutes ?? 0) + 60) * 60_000;
+  const grace = at === steps.length - 1 && step?.minutes !== null ? 0 : 60;
+  return since !== null && step?.kind !== 'end' && now < since + ((step?.minutes ?? 0) + grace) * 60_000;
 }

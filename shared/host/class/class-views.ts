@@ -25,7 +25,7 @@ import type { ClassPresence } from './class-presence.ts';
 import type { AdmissionRequests } from '../base/admission-requests.ts';
 import { protocolField } from '../../game/protocol-id.ts';
 import { outlineInPlay } from '../../class/steps/missions.ts';
-import { isGuest, sittingOf } from '../../class/state/sittings.ts';
+import { hasEarlierTicket, isGuest, sittingOf } from '../../class/state/sittings.ts';
 
 /** What the views are built from. */
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
@@ -221,6 +221,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     // A student whose return is being stored is shown as waiting.
     ...(token !== undefined && classroom.decided.absent.has(student) && { absent: true }),
     ...(guestOf !== null && { guestOf }),
+    ...(state.sittings && hasEarlierTicket(state, aliases) && { earlierTicket: true }),
     name: names.of(student),
     ...protocolField(state.settings.room),
     activity: isOutside ? { kind: 'arrive', games: 'none' } : activityOf(classroom.plan),

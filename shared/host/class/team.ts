@@ -21,7 +21,7 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import { isMeetingOn, sittingOf } from '../../class/state/sittings.ts';
+import { isMeetingOn, sittingOf, sittingsAttended } from '../../class/state/sittings.ts';
 import type { Sitting } from '../../class/model/sections.ts';
 
 type TeamCommand = Requests['team']['command'];
@@ -45,9 +45,14 @@ export class Team {
     return id === OWNER.id ? OWNER : (this.#log.state.team?.find((one) => one.id === id && !one.revoked) ?? null);
   }
 
-  /** `student`: a pseudonym or a record's id. */
+  /** `student`: a pseudonym or a record's id. One who is neither on the roster nor in a section is seen where they attend. */
   sees({ sections }: Teacher, student: string): boolean {
-    return sections === null || sections.includes(this.#names.sectionOf(student) ?? '');
+    if (sections === null) return true;
+    const [section, record] = [this.#names.sectionOf(student), this.#names.recordOf(student)];
+    if (section !== null || record?.listed !== null) return sections.includes(section ?? '');
+    return record.pseudonyms
+      .flatMap((who) => sittingsAttended(this.#log.state, who))
+      .some((sitting) => sections.includes(sitting.section ?? ''));
   }
 
   seesGame(teacher: Teacher, session: string): boolean {
@@ -65,10 +70,10 @@ export class Team {
   }
 
   /** An assistant may start their own section's sitting, unless that would cut another one short. */
-  mayHold(teacher: Teacher, { section }: Sitting): boolean {
-    if (teacher.sections === null) return true;
+  checkHold(teacher: Teacher, { section }: Sitting): Refused | null {
+    if (teacher.sections?.includes(section ?? '') === false) return refused('other-section');
     const isFree = this.runsMeeting(teacher) || !isMeetingOn(this.#log.state, this.#deps.wallTime());
-    return isFree && section !== null && teacher.sections.includes(section);
+    return isFree ? null : refused('still-meeting');
   }
 
   /** The rooms know only the owner's main link, so every other token of the team stands in for that. */

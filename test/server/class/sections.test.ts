@@ -171,24 +171,58 @@ test('a section’s deadline may be earlier or later than the class’s, and fol
 });
 
 test('an assistant starts only their own section’s sitting, under its new name, and interrupts no other', async () => {
-  const token = newToken();
-  accepted(
-    await term.instructor.request('team', {
-      command: { type: 'invite', token, name: 'Tia', role: 'assistant', sections: ['B'] },
-    }),
-  );
+  const assistant = await assistantOf('B');
   await term.teach({ type: 'rename-section', section: 'B', to: 'Thursday' });
-  const assistant = Object.assign(new LiveInstructor(term.origin, 'tia'), { code: term.code });
-  onTestFinished(() => assistant.close());
-  accepted(await assistant.enterClass(token));
   const hold = (section) => assistant.teach({ type: 'hold-meeting', from: 1, meeting: 1, section }, newToken());
   await term.hold(1, 'A');
   await go(1);
-  expect(await hold('Thursday')).toMatchObject({ code: 'other-section' });
+  expect(await hold('Thursday')).toMatchObject({ code: 'still-meeting' });
   await go(2);
   for (const section of ['A', null]) expect(await hold(section)).toMatchObject({ code: 'other-section' });
   for (const answer of await Promise.all([hold('Thursday'), hold('Thursday')])) accepted(answer);
   expect((await term.desk()).sittings).toMatchObject([{ section: 'A' }, { section: 'Thursday', expected: 2 }]);
+});
+
+async function assistantOf(section: string) {
+  const command = { type: 'invite', token: newToken(), name: 'Tia', role: 'assistant', sections: [section] };
+  accepted(await term.instructor.request('team', { command }));
+  const assistant = Object.assign(new LiveInstructor(term.origin, 'tia'), { code: term.code });
+  onTestFinished(() => assistant.close());
+  accepted(await assistant.enterClass(command.token));
+  return assistant;
+}
+
+test('a sitting without a wrap-up makes way once its last step’s time is up', async () => {
+  const assistant = await assistantOf('B');
+  await term.teach({ type: 'set-steps', steps: ['arrive', 'ticket'].map((kind) => ({ kind, id: kind, minutes: 3 })) });
+  await term.hold(1, 'A');
+  await go(1);
+  const hold = () => assistant.teach({ type: 'hold-meeting', from: 1, meeting: 1, section: 'B' }, newToken());
+  expect(await hold()).toMatchObject({ code: 'still-meeting' });
+  term.now += 3 * 60_000;
+  accepted(await hold());
+});
+
+test('an assistant sees the unlisted students of their own sittings, also afterwards', async () => {
+  const assistant = await assistantOf('B');
+  const seen = async () => (await assistant.request('gradebook', {})).gradebook.rows.map(({ name }) => name);
+  await term.hold(1, 'B');
+  links.Fin = await term.attend('Fin');
+  expect(await seen()).toEqual(['Bo', 'Bea', 'Fin']);
+  await meet(1, 'B', { Fin: RIGHT, Ann: RIGHT });
+  await term.hold(1, 'A');
+  await term.attend('Gus');
+  expect(await seen()).toEqual(['Bo', 'Bea', 'Fin']);
+});
+
+test('a student’s view says whether an earlier sitting’s ticket counts', async () => {
+  const hasTicket = async (name) => 'earlierTicket' in (await term.enter(links[name]));
+  await meet(1, 'A', { Bo: WRONG, Bea: [] });
+  expect(await hasTicket('Bo')).toBe(false);
+  await term.hold(1, 'B');
+  expect([await hasTicket('Bo'), await hasTicket('Bea')]).toEqual([true, false]);
+  await term.hold(2, 'B');
+  expect(await hasTicket('Bo')).toBe(false);
 });
 
 test.each([
