@@ -4,6 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { offeredProtocols } from '../protocol.ts';
+  import AnswerText from '../questions/AnswerText.svelte';
   import { questionSummary } from '../questions/words.ts';
   import { dateWords } from '../words/dates.ts';
 
@@ -31,11 +32,6 @@
     if (done) return m.activity_done();
     return kind.startsWith('homework') ? m.activity_not_done() : m.activity_missed();
   }
-
-  function detailOf(one: ActivityView): string {
-    if (one.kind === 'game' && one.at !== null) return dateWords(one.at);
-    return one.kind === 'vote' && one.question !== null ? questionSummary(protocols, one.question) : '';
-  }
 </script>
 
 {#if activities.length > 0}
@@ -45,7 +41,13 @@
     <ul class="stack-2" aria-labelledby={uid}>
       {#each activities as one, i (i)}
         <li>
-          <p class="breaks">{nameOf(one, i)} <span class="small muted">{detailOf(one)}</span></p>
+          <p class="breaks">{nameOf(one, i)} <span class="small muted">
+{#if one.kind === 'game' && one.at !== null}
+{dateWords(one.at)}
+{:else if one.kind === 'vote' && one.question !== null}
+<AnswerText of={one.question} text={questionSummary(protocols, one.question)} />
+{/if}
+</span></p>
           <span class="chip" class:soft-good={one.done}>
             <Icon name={one.done ? 'check' : 'close'} />{outcomeOf(one)}
           </span>

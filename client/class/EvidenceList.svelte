@@ -6,6 +6,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { offeredProtocols } from '../protocol.ts';
+  import AnswerText from '../questions/AnswerText.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { outcomeWords } from '../words/marks.ts';
   import { misconceptionWords, questionSummary } from '../questions/words.ts';
@@ -45,7 +46,7 @@
           <details>
             <summary class="breaks">
               {source.kind === 'vote' ? m.marks_vote() : ''}
-              {questionSummary(protocols, question)}
+              <AnswerText of={question} text={questionSummary(protocols, question)} />
             </summary>
             <QuestionCard {question} answer={option} onanswer={() => undefined} />
             {#if source.own !== undefined && isOwn(question)}{@render belowOwn?.(question, source.own)}{/if}

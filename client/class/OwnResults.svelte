@@ -6,6 +6,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { offeredProtocols } from '../protocol.ts';
   import CorrectKey from './CorrectKey.svelte';
+  import AnswerText from '../questions/AnswerText.svelte';
   import OptionStamps from '../questions/OptionStamps.svelte';
   import { questionSummary } from '../questions/words.ts';
 
@@ -28,7 +29,7 @@
       {@const answered = pickedAmong(tally, Object.keys(tally))}
       <details>
         <summary class="breaks">
-          {questionSummary(protocols, question)}
+          <AnswerText of={question} text={questionSummary(protocols, question)} />
           <b>{m.own_question_score({ right: pickedAmong(tally, rightOptions(question)), answered })}</b>
         </summary>
         <OptionStamps {question} key={question.key} alsoRight={question.alsoRight}>

@@ -1,7 +1,14 @@
 <script lang="ts" module>
+  import { hasContext, setContext } from 'svelte';
   import { Lazy } from '../browser/lazy.svelte.ts';
 
   const typeset = new Lazy(() => import('./typeset.ts'));
+  const EDITOR = Symbol('editor');
+
+  /** An editor calls this during initialisation. Elsewhere nobody could correct a formula, so its fault isn't shown. */
+  export function explainFormulaFaults(): void {
+    setContext(EDITOR, true);
+  }
 </script>
 
 <script lang="ts">
@@ -10,6 +17,10 @@
   /** A formula with its delimiters. It appears as it was typed until KaTeX has loaded, and if it has a fault. */
   let { source }: { source: string } = $props();
 
+  /** A formula with more characters may be wider than a phone. */
+  const SHORT = 20;
+
+  const isInEditor = hasContext(EDITOR);
   const { tex, display } = $derived(texOf(source));
   let fault = $state<string | null>(null);
 
@@ -20,11 +31,11 @@
 </script>
 
 <span class="formula" class:display>
-  {#if typeset.value === undefined}
+  {#if typeset.value === undefined || (fault !== null && !isInEditor)}
     {source}
   {:else if fault !== null}
     <code>{source}</code> <small class="fault-text">{fault}</small>
-  {/if}<span {@attach draw}></span>
+  {/if}<span class:long={!display && tex.length > SHORT} {@attach draw}></span>
 </span>
 
 <style>
@@ -38,6 +49,13 @@
     /* Fills the parent without widening it. */
     width: 0;
     min-width: 100%;
+    overflow-x: var(--too-wide, auto);
+  }
+  /* Unlike an inline block, a grid keeps its baseline when it scrolls, and doesn't widen its parent. */
+  .long {
+    display: inline-grid;
+    grid-template-columns: minmax(0, max-content);
+    padding: 0.2em 2px;
     overflow-x: var(--too-wide, auto);
   }
   .formula :global(.katex) {

@@ -4,6 +4,7 @@
   import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
   import { conceptsOf } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { explainFormulaFaults } from '../parts/Formula.svelte';
   import Icon from '../parts/Icon.svelte';
   import LimitedField from '../parts/LimitedField.svelte';
   import { offeredProtocols } from '../protocol.ts';
@@ -26,6 +27,8 @@
     onchange: (question: OwnQuestion) => void;
   }
   let { question, of, checked = false, onchange }: Props = $props();
+
+  explainFormulaFaults();
 
   const protocols = offeredProtocols();
   const uid = $props.id();

@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import { SLIDE_LIMITS } from '../../shared/class/model/plan.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { explainFormulaFaults } from '../parts/Formula.svelte';
   import Icon from '../parts/Icon.svelte';
   import LimitedField from '../parts/LimitedField.svelte';
   import MoveButtons from '../parts/MoveButtons.svelte';
@@ -16,6 +17,8 @@
     onrich: () => void;
   }
   let { slides, rich, onchange, onrich }: Props = $props();
+
+  explainFormulaFaults();
 
   let list = $state<HTMLElement>();
   const readable = $state<boolean[]>([]);

@@ -1,8 +1,10 @@
 /** Formulas and pictures in an instructor's text. */
 import { cleanup, render } from './support/render.ts';
 import { afterEach, expect, test } from 'vitest';
+import OwnResults from '../../client/class/OwnResults.svelte';
 import Markdown from '../../client/parts/Markdown.svelte';
 import QuestionCard from '../../client/questions/QuestionCard.svelte';
+import SlidesEditor from '../../client/steps/SlidesEditor.svelte';
 import { keyedOwn } from '../../shared/class/model/questions.ts';
 import { paxos } from '../../shared/paxos/index.ts';
 import { eventually } from '../support/eventually.ts';
@@ -53,10 +55,18 @@ test.each([
   ['\\newcommand{\\a}[1]{\\a{#1#1}}\\a x', 'can’t define commands'],
   ['\\begin{alignedat}{999999999}a\\end{alignedat}', 'too complex'],
   ['\\frac{1}', 'Check this formula'],
-])('%s gets an explanation, and the rest is typeset', async (tex, words) => {
+])('%s is explained only in the editor, and the rest is typeset', async (tex, words) => {
   const page = shown(`$${tex}$ and $x$`);
   expect(await formulasIn(page)).toEqual(['x']);
-  expect(page.textContent).toContain(words);
+  expect(page.textContent).toContain(`$${tex}$ and`);
+  const editor = render(SlidesEditor, { slides: [`$${tex}$`], rich: true }).container;
+  expect(editor.textContent).toContain(words);
+});
+
+test('a question’s summary is typeset', async () => {
+  const question = keyedOwn(paxos.outline, { text: 'Is $n=2f+1$?', options: ['Yes', 'No'], answer: 0, rich: true });
+  const { container } = render(OwnResults, { ticket: { own: [{ question, tally: {} }] } });
+  expect(await formulasIn(container.querySelector('summary'))).toEqual(['n=2f+1']);
 });
 
 test('a formula can’t link to anything or load anything', async () => {
