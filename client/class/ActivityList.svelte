@@ -41,13 +41,16 @@
     <ul class="stack-2" aria-labelledby={uid}>
       {#each activities as one, i (i)}
         <li>
-          <p class="breaks">{nameOf(one, i)} <span class="small muted">
-{#if one.kind === 'game' && one.at !== null}
-{dateWords(one.at)}
-{:else if one.kind === 'vote' && one.question !== null}
-<AnswerText of={one.question} text={questionSummary(protocols, one.question)} />
-{/if}
-</span></p>
+          <p class="breaks">
+            {nameOf(one, i)}
+            <span class="small muted">
+              {#if one.kind === 'game' && one.at !== null}
+                {dateWords(one.at)}
+              {:else if one.kind === 'vote' && one.question !== null}
+                <AnswerText of={one.question} text={questionSummary(protocols, one.question)} />
+              {/if}
+            </span>
+          </p>
           <span class="chip" class:soft-good={one.done}>
             <Icon name={one.done ? 'check' : 'close'} />{outcomeOf(one)}
           </span>

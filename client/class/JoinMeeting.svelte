@@ -16,11 +16,11 @@
   <div class="card stack-2 pad-4">
     <p class="breaks"><b><PersonName name={view.name} /></b></p>
     <p class="breaks" role="status">
-{#if view.earlierTicket}
-{m.sitting_earlier_ticket()}
-{:else}
-{view.guestOf === undefined ? m.class_absent_words() : m.sitting_guest_words({ section: view.guestOf })}
-{/if}
+      {#if view.earlierTicket}
+        {m.sitting_earlier_ticket()}
+      {:else}
+        {view.guestOf === undefined ? m.class_absent_words() : m.sitting_guest_words({ section: view.guestOf })}
+      {/if}
     </p>
     <button class="button" class:primary={view.guestOf === undefined && !view.earlierTicket} onclick={onattend}>
       {view.guestOf === undefined ? m.homework_meeting_join() : m.sitting_sit_in()}

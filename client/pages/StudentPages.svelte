@@ -100,9 +100,11 @@
   );
   const isPaused = $derived(view.activity.games === 'paused' && playing === true);
 
+  /** The kind of step at which the notice below was closed. The exit ticket brings it back. */
+  let closedAt = $state<string | null>(null);
   /** Which sitting's marks count, for a student who comes twice or sits in. A game has no room for it. */
   const visit = $derived.by(() => {
-    if (playing !== false && ticket === null) return null;
+    if (ticket === null ? playing !== false || closedAt !== null : closedAt === view.activity.kind) return null;
     if (view.earlierTicket) return m.sitting_earlier_ticket();
     return view.guestOf === undefined ? null : m.sitting_as_guest({ section: view.guestOf });
   });
@@ -118,7 +120,7 @@
 
 {#snippet classNotices(offer: Snippet)}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {acts} {onswitch} />
-  {#if visit !== null}<Notice icon="person">{visit}</Notice>{/if}
+  {#if visit !== null}<Notice icon="person" onclose={() => (closedAt = view.activity.kind)}>{visit}</Notice>{/if}
   {#if isPaused}<Notice icon="pause">{m.class_paused()}</Notice>{/if}
   {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => rememberSeat('known')} />{/if}
   {@render offer()}

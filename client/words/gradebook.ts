@@ -23,7 +23,9 @@ export function columnDetail(column: GradebookColumn): string {
 /** Adds the mark so far to the reason why it doesn't count. */
 export function cellWordsInFull(cell: Cell, column: GradebookColumn): string {
   const words = cellWords(cell, column);
-  return cell.state === 'pending' && cell.computed !== null && !column.sealed ? m.book_so_far({ words, mark: cell.computed }) : words;
+  return cell.state === 'pending' && cell.computed !== null && !column.sealed
+    ? m.book_so_far({ words, mark: cell.computed })
+    : words;
 }
 
 /** The mark, or else the reason why there is none. */

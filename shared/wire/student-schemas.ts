@@ -77,7 +77,13 @@ const title = v.pipe(
   v.string(),
 );
 const marks = v.pipe(
-  v.array(v.strictObject({ record, mark: v.nullable(v.union([mark, v.literal('excused')])), seen: v.exactOptional(v.nullable(mark)) })),
+  v.array(
+    v.strictObject({
+      record,
+      mark: v.nullable(v.union([mark, v.literal('excused')])),
+      seen: v.exactOptional(v.nullable(mark)),
+    }),
+  ),
   v.maxLength(5 * MOST_NAMES),
   v.check((all) => new Set(all.map((one) => one.record)).size === all.length),
 );

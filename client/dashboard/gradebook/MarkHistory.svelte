@@ -13,8 +13,12 @@
   import { teacherName } from '../team/team-words.ts';
 
   /** Who has changed one cell of the gradebook, and when. The latest change is first. */
-  let { model, view, record, column }: { model: ClassModel; view: DeskView; record: RecordId; column: GradebookColumn } =
-    $props();
+  let {
+    model,
+    view,
+    record,
+    column,
+  }: { model: ClassModel; view: DeskView; record: RecordId; column: GradebookColumn } = $props();
 
   const ACTIONS = {
     restart: m.history_restart,

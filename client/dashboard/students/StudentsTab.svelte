@@ -178,9 +178,9 @@
   {/each}
 </div>
 {#if model.may('co-instructor')}<RosterCard {model} {view} />
-    <Fold heading={m.section_heading()} beside={String(view.sections?.length ?? '')}>
-      <SectionEditor {model} {view} records={records.all ?? []} />
-    </Fold>
+  <Fold heading={m.section_heading()} beside={String(view.sections?.length ?? '')}>
+    <SectionEditor {model} {view} records={records.all ?? []} />
+  </Fold>
   <Fold heading={m.links_heading()} beside={view.linksOnly ? m.links_required() : ''}>
     <PersonalLinks {model} {view} />
   </Fold>{/if}

@@ -49,7 +49,9 @@
   const matches = $derived(isRead ? matchMarks(sheet.lines, book.rows, picked) : []);
   const given = $derived(
     new Map(
-      matches.flatMap(({ student, problem, mark }) => (student && !problem && isUsable(mark) ? [[student.record, mark]] : [])),
+      matches.flatMap(({ student, problem, mark }) =>
+        student && !problem && isUsable(mark) ? [[student.record, mark]] : [],
+      ),
     ),
   );
   const index = $derived(book.columns.findIndex(({ id }) => id === column));

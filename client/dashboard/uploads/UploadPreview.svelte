@@ -66,8 +66,8 @@
           <td>
             {#if student !== null}<bdi>{nameOf(student)}</bdi>{/if}
             {#if problem === null && mark === 'excused'}
-<b>{m.book_excused()}</b>
-{:else if problem === null}
+              <b>{m.book_excused()}</b>
+            {:else if problem === null}
               <b>{mark}</b> <span class="muted">{changeWords(match)}</span>
             {:else}
               <p class={problem === 'blank' || problem === 'repeated' ? 'muted' : 'fault-text'}>

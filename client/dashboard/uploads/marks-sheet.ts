@@ -99,8 +99,16 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
     return { ...line, written, mark: isShifted ? 'shifted' : markIn(written, maximumOf(cells) ?? lastOutOf) };
   });
   const plain = grid.map((cells) => decimalIn(cells[markColumn] ?? '')).filter(Number.isFinite);
-  const isScaleDoubtful = maximumOf() === undefined && lastOutOf === 100 && plain.length > 0 && Math.max(...plain) <= 50;
-  return { labels, markColumn, outOf: maximumOf() ?? lastOutOf, isScaleDoubtful, lines, tooLong: rows.length > MOST_ROWS };
+  const isScaleDoubtful =
+    maximumOf() === undefined && lastOutOf === 100 && plain.length > 0 && Math.max(...plain) <= 50;
+  return {
+    labels,
+    markColumn,
+    outOf: maximumOf() ?? lastOutOf,
+    isScaleDoubtful,
+    lines,
+    tooLong: rows.length > MOST_ROWS,
+  };
 }
 
 function headingRow(grid: readonly Cells[]): number {

@@ -39,7 +39,13 @@ export function decideUpload(marking: Marking, command: ChangeUpload): ClassDeci
   const number = (marking.uploads?.length ?? 0) + 1;
   if (number > MOST_UPLOADS) return refuse('too-many-columns');
   const { title, outOf } = command;
-  return set({ id: uploadColumn(number), title, weight: 1, missingIsZero: false, ...(outOf !== undefined && { outOf }) });
+  return set({
+    id: uploadColumn(number),
+    title,
+    weight: 1,
+    missingIsZero: false,
+    ...(outOf !== undefined && { outOf }),
+  });
 }
 
 /** `recalled`: the class with that meeting's answers, if they have been shelved. */
