@@ -17,7 +17,7 @@
   const length = $derived(Math.max(3, ...generals.flatMap(({ log, route = [] }) => [log.length, route.length])));
 </script>
 
-<table>
+<table class:roomy={generals.some(({ term }) => term !== undefined)}>
   <thead>
     <tr>
       <th scope="col">{m.raft_board_logs()}</th>
@@ -74,6 +74,12 @@
   }
   th:first-child {
     width: 4.2em;
+  }
+  .roomy {
+    border-spacing: 3px 0.4em;
+  }
+  .roomy th:first-child {
+    width: 5.2em;
   }
   th small {
     display: block;
