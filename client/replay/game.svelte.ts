@@ -4,7 +4,6 @@ import { isProposer } from '../../shared/game/seats.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
 import type { Account } from '../../shared/replay/account.ts';
 import { perspectiveOf, type Perspective } from '../../shared/replay/perspective.ts';
-import { nextTask } from '../browser/frame-queue.ts';
 import { m } from '../i18n/generated/messages.js';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { NamedCast } from '../words/named-cast.ts';
@@ -20,7 +19,7 @@ const judge = judgeInWorker();
 const JUDGED_IN_PAGE = 10_000;
 
 async function verdictOn({ protocol, record, text }: FullSession): Promise<Verdict | null> {
-  if (record.events.length <= JUDGED_IN_PAGE) return nextTask().then(() => protocol.judge(record));
+  if (record.events.length <= JUDGED_IN_PAGE) return protocol.judge(record);
   const judged = await judge(text);
   return judged.ok ? judged.verdict : null;
 }
