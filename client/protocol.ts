@@ -41,13 +41,15 @@ interface TableParts<View extends PlayerView = PlayerView, Command extends Move 
 export interface WorkshopProps {
   readonly id: WorkshopId;
   /** Makes it part of a worksheet's page, apart from this browser's progress in the course. */
-  readonly homework?: {
-    /** Says whose draft to restore. */
-    readonly owner: string;
-    readonly onsolved: (design: string) => void;
-    /** The control that leaves the workshop. */
-    readonly leave: Snippet;
-  };
+  readonly homework?:
+    | {
+        /** Says whose draft to restore. */
+        readonly owner: string;
+        readonly onsolved: (design: string) => void;
+        /** The control that leaves the workshop. */
+        readonly leave: Snippet;
+      }
+    | undefined;
 }
 
 /** The parts that need no game. */

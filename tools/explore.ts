@@ -3,52 +3,46 @@
  *
  * Checks every reachable state of a small game. Exit code 1: an invariant failed. Exit code 2: invalid arguments.
  */
-import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { explore, type Exploration } from './explorers/paxos/explore.ts';
 import { MOST_NUMBERS, SETTINGS } from './explorers/paxos/setting.ts';
 import { isSlipId, SLIPS, type SlipId } from './explorers/paxos/slips/id.ts';
 import { shortestBreak } from './explorers/paxos/slips/shortest-break.ts';
-import {
-  attackOn,
-  BALLOTS,
-  CHOICES,
-  outageOf,
-  readDesign,
-  writeDesign,
-  type Design,
-} from '../shared/paxos/puzzles/design.ts';
-import { puzzles } from '../shared/paxos/puzzles/model.ts';
-import { timesChosen, type Position } from '../shared/paxos/puzzles/position.ts';
-import { finish, search } from '../shared/puzzles/search.ts';
+import { checkDesign, SUBJECTS } from './explorers/designs.ts';
+import { readDesign, type Design } from '../shared/puzzles/workshop.ts';
 import { RECORD_FORMAT } from '../shared/game/header.ts';
 import type { Header } from '../shared/paxos/play/header.ts';
 import { writeRecord } from '../shared/game/record.ts';
 import { explore as exploreTwoPhase } from './explorers/two-phase-commit.ts';
 
+const DESIGN_LINES = Object.values(SUBJECTS).map(({ name, workshop }) =>
+  [
+    `Lines of a design, with the choice of ${name} first:`,
+    ...Object.entries(workshop.choices).map(([line, choices = []]) => `  ${line}=${choices.join('|')}`),
+  ].join('\n'),
+);
+
 const USAGE = `usage: npm run explore -- [--numbers N]
        npm run --silent explore -- [--numbers N] --slip ID[,ID…] > FILE.jsonl
        npm run --silent explore -- --design LINE=CHOICE[,…] [--record FILE.jsonl]
+       npm run --silent explore -- --protocol raft --design LINE=CHOICE[,…]
        npm run explore -- --protocol two-phase-commit
 
 Checks every reachable state of Paxos with three acceptors, two values and proposal numbers 1 to N,
 or of two-phase commit with three resource managers.
 
 Options:
-  --protocol P   paxos (default) or two-phase-commit
+  --protocol P   paxos (default), raft or two-phase-commit
   --numbers N    The highest proposal number, from 1 to ${MOST_NUMBERS} (default: 3)
   --slip ID      Allow one violation of each listed rule, and print the shortest game that breaks agreement as a record
-  --design D     Attack a design from the workshop, given as the lines that differ from Paxos, and end with a line of JSON
-  --record FILE  With --design, write the shortest attack as a record
+  --design D     Attack a design from the workshop, given as the lines that differ from the textbook, and end with a line of JSON
+  --record FILE  With --design, write the shortest attack on Paxos as a record
   --help         Show this help
 
 Rules: ${SLIPS.join(' ')}
 (G1-odd is a lower promise while the notebook still shows the higher one.)
 
-Lines of a design, with the choice of Paxos first:
-${Object.entries(CHOICES)
-  .map(([line, choices]) => `  ${line}=${choices.join('|')}`)
-  .join('\n')}`;
+${DESIGN_LINES.join('\n\n')}`;
 
 const OPTIONS = {
   protocol: { type: 'string', default: 'paxos' },
@@ -60,10 +54,10 @@ const OPTIONS = {
 } as const;
 
 interface Arguments {
-  readonly protocol: 'paxos' | 'two-phase-commit';
+  readonly protocol: 'paxos' | 'raft' | 'two-phase-commit';
   readonly numbers: number;
   readonly slips: readonly SlipId[];
-  readonly design: Design | null;
+  readonly design: string | undefined;
   readonly record: string | undefined;
   readonly help: boolean;
 }
@@ -75,7 +69,8 @@ function main(args: string[]): number {
     return 2;
   }
   if (parsed.help) console.log(USAGE);
-  else if (parsed.design !== null) return checkDesign(parsed.design, parsed.record);
+  else if (parsed.protocol === 'raft') return checkDesign(SUBJECTS.raft, parsed.design ?? '');
+  else if (parsed.design !== undefined) return checkDesign(SUBJECTS.paxos, parsed.design, parsed.record);
   else if (parsed.protocol === 'two-phase-commit') return checkTwoPhase();
   else if (parsed.slips.length > 0) printShortestBreak(parsed);
   else return checkInvariants(parsed);
@@ -86,32 +81,29 @@ function main(args: string[]): number {
 function parse(args: string[]): Arguments | string {
   try {
     const { values } = parseArgs({ args, options: OPTIONS });
-    const { protocol, numbers: highest = '3' } = values;
-    if (protocol !== 'paxos' && protocol !== 'two-phase-commit') return '--protocol must be paxos or two-phase-commit.';
+    const { protocol, design, record, help, numbers: highest = '3' } = values;
+    if (protocol !== 'paxos' && protocol !== 'raft' && protocol !== 'two-phase-commit')
+      return '--protocol must be paxos, raft or two-phase-commit.';
     if (protocol !== 'paxos' && (values.numbers ?? values.slip) !== undefined) {
       return '--numbers and --slip apply only to Paxos.';
     }
-    const { design, faults } = readDesign(values.design ?? '', CHOICES);
-    if (values.design === undefined && values.record !== undefined) return '--record applies only to --design.';
-    if (values.design !== undefined && (protocol !== 'paxos' || (values.numbers ?? values.slip) !== undefined)) {
-      return "--design can't be combined with --numbers, --slip or another protocol.";
+    if (record !== undefined && (design === undefined || protocol !== 'paxos'))
+      return '--record applies only to --design, and only to Paxos.';
+    if (design !== undefined) {
+      if (protocol === 'two-phase-commit' || (values.numbers ?? values.slip) !== undefined)
+        return "--design can't be combined with --numbers, --slip or two-phase commit.";
+      const { name, workshop } = SUBJECTS[protocol];
+      const [fault] = readDesign<Design>(workshop, design).faults;
+      if (fault !== undefined)
+        return `--design: "${fault}" is not one of the choices for ${name} below, or repeats a line.`;
     }
-    if (faults[0] !== undefined) return `--design: "${faults[0]}" is not one of the choices below, or repeats a line.`;
     const numbers = /^\d+$/.test(highest) ? Number(highest) : 0;
     if (numbers < 1 || numbers > MOST_NUMBERS) return `--numbers must be an integer from 1 to ${MOST_NUMBERS}.`;
     const ids = values.slip?.split(',') ?? [];
     const unknown = ids.find((id) => !isSlipId(id));
     if (unknown !== undefined) return `--slip: unknown rule "${unknown}".`;
     if (new Set(ids).size < ids.length) return '--slip: list each rule only once.';
-    const { record, help } = values;
-    return {
-      protocol,
-      numbers,
-      slips: ids.filter(isSlipId),
-      design: values.design === undefined ? null : design,
-      record,
-      help,
-    };
+    return { protocol, numbers, slips: ids.filter(isSlipId), design, record, help };
   } catch (error) {
     return (error as Error).message;
   }
@@ -126,49 +118,6 @@ function printShortestBreak({ numbers, slips }: Arguments): void {
   const header: Header = { format: RECORD_FORMAT, id: `slip-${slips.join('-')}`, ...SETTINGS };
   process.stdout.write(writeRecord({ header, events: result.events }));
   console.error(`${slips.join()}: agreement broken in ${result.acts} moves, ${result.states} states searched`);
-}
-
-/** An unsafe design is an answer, not a failure. A search that reaches its limit gives null. */
-function checkDesign(design: Design, file: string | undefined): number {
-  const attack = attackOn(design);
-  const split = finish(search(puzzles, attack));
-  const outage = finish(search(puzzles, outageOf(attack, 1)));
-  console.log(
-    `${writeDesign(design) || 'Paxos'}: 3 acceptors, up to ${BALLOTS} ballots, ${n(split.searched)} positions`,
-  );
-  if (split.kind === 'win') {
-    const positions = puzzles.positionsOf(attack, split.moves);
-    for (const [i, position] of positions.slice(1).entries())
-      console.log(`${String(i + 1).padStart(4)}  ${moveText(position)}`);
-    try {
-      if (file !== undefined && puzzles.recordOf)
-        writeFileSync(file, writeRecord(puzzles.recordOf(attack, positions, 'design')));
-    } catch (error) {
-      console.error(`Cannot write the record: ${(error as Error).message}`);
-      return 2;
-    }
-  } else if (file !== undefined) console.error('No attack was found, so no record was written.');
-  const holds = { win: false, none: true, limit: null };
-  console.log(JSON.stringify({ safe: holds[split.kind], survivesOneDown: holds[outage.kind] }));
-  return 0;
-}
-
-function moveText(position: Position): string {
-  if (position.last === null) return '';
-  const { move, request, reply, proposed, chose } = position.last;
-  const [officer, general] = [`P${move.officer ?? ''}`, `A${move.general ?? ''}`];
-  if (move.kind === 'raid') return `${move.general === undefined ? officer : general} crashes and restarts`;
-  if (move.kind === 'start') return `${officer} starts a round`;
-  const report = reply?.kind === 'promise' && reply.accepted ? `(${reply.accepted.n}, ${reply.accepted.value})` : '';
-  const asked =
-    request?.value === null ? `prepare(${request.n})` : `accept(${request?.n ?? ''}, ${request?.value ?? ''})`;
-  return [
-    request === undefined
-      ? `${officer} gets an earlier promise${report} of ${general} again`
-      : `${general} answers ${asked} from ${officer} with ${reply?.kind ?? ''}${report}`,
-    ...(proposed === undefined ? [] : [`${officer} proposes ${proposed.value}`]),
-    ...(chose === undefined ? [] : [`chosen: ${timesChosen(position).join(' and ')}`]),
-  ].join('; ');
 }
 
 function checkInvariants({ numbers }: Arguments): number {

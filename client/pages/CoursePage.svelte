@@ -6,6 +6,8 @@
   import Opening from '../course/Opening.svelte';
   import Later from '../parts/Later.svelte';
   import Page from '../parts/Page.svelte';
+  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
+  import { offeredProtocols } from '../protocol.ts';
   import { itemTitle } from '../words/course.ts';
   import NotFoundPage from './NotFoundPage.svelte';
 
@@ -20,14 +22,20 @@
     'side-by-side': () => import('../course/OneRaid.svelte'),
   };
 
-  const workshop = () => import('../paxos/workshop/Workshop.svelte');
-
+  const protocols = offeredProtocols();
   const item = $derived(itemWith(route.params.id ?? ''));
 </script>
 
 {#if item?.kind === 'workshop'}
+  {@const owner = protocols.find(({ outline }) => outline.workshops?.includes(item.id))}
   {#key item}
-    <Later part={workshop}>{#snippet children(Workshop)}<Workshop id={item.id} />{/snippet}</Later>
+    <WithAnyProtocol of={owner ? { protocol: owner.outline.id } : {}}>
+      {#snippet children({ workshopScreen })}
+        {#if workshopScreen}
+          <Later part={workshopScreen}>{#snippet children(Workshop)}<Workshop id={item.id} />{/snippet}</Later>
+        {/if}
+      {/snippet}
+    </WithAnyProtocol>
   {/key}
 {:else if item?.kind !== 'page'}
   <NotFoundPage />

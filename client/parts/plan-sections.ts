@@ -22,6 +22,14 @@ export interface Gap {
   readonly after: string;
 }
 
+/** Stands for the gap while a sentence is cut in two. */
+const GAP = '\0';
+
+export function withGap(sentence: (params: { gap: string }) => string, words: string): { text: string; gap: Gap } {
+  const [before = '', after = ''] = sentence({ gap: GAP }).split(GAP);
+  return { text: before + words + after, gap: { before, words, after } };
+}
+
 /** The ids of the lines of `plan` that read differently in `before`, or aren't in it. */
 export function changedLines(before: readonly PlanSection[], plan: readonly PlanSection[]): readonly string[] {
   const old = new Set(before.flatMap(({ lines }) => lines.map(({ text }) => text)));

@@ -22,7 +22,7 @@ export default definePage(paxos, table, {
   slide,
   presenter,
   puzzleKit,
-  workshopScreen: () => import('./workshop/Workshop.svelte'),
+  workshopScreen: () => import('./workshop/PaxosWorkshop.svelte'),
   state,
   ending,
   settingsFields,

@@ -6,7 +6,12 @@
   import type { Search } from './search.svelte.ts';
 
   /** A search for a break while it runs, or once it has found none. */
-  let { search }: { search: Search<T> } = $props();
+  interface Props {
+    search: Search<T>;
+    unbroken?: (positions: { count: number }) => string;
+    undecided?: (positions: { count: number }) => string;
+  }
+  let { search, unbroken = m.puzzle_search_none, undecided = m.puzzle_search_limit }: Props = $props();
 
   const found = $derived(search.result?.found);
 </script>
@@ -19,8 +24,8 @@
 {/if}
 <div class="no-gap" role="status">
   {#if search.failed}<Note tone="bad">{m.puzzle_search_failed()}</Note>
-  {:else if found?.kind === 'none'}<Note tone="good">{m.puzzle_search_none({ count: found.searched })}</Note>
-  {:else if found?.kind === 'limit'}<Note>{m.puzzle_search_limit({ count: found.searched })}</Note>{/if}
+  {:else if found?.kind === 'none'}<Note tone="good">{unbroken({ count: found.searched })}</Note>
+  {:else if found?.kind === 'limit'}<Note>{undecided({ count: found.searched })}</Note>{/if}
 </div>
 
 <style>

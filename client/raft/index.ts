@@ -6,4 +6,10 @@ import slide from './class/SlidePicture.svelte';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
 
-export default defineBasePage(raft, { presenter, lecture, slide, puzzleKit });
+export default defineBasePage(raft, {
+  presenter,
+  lecture,
+  slide,
+  puzzleKit,
+  workshopScreen: () => import('./workshop/RaftWorkshop.svelte'),
+});

@@ -32,6 +32,7 @@ const PAGE_TITLES = {
   'one-acceptance': m.course_item_one_acceptance,
   'never-raise': m.course_item_never_raise,
   'trust-first': m.course_item_trust_first,
+  'raft-workshop': m.course_item_raft_workshop,
   'why-highest': m.course_item_why_highest,
   'replicated-log': m.course_item_replicated_log,
   exam: m.course_item_exam,
@@ -52,9 +53,11 @@ export function itemKind({ kind }: Item): string {
   return KIND_NAMES[kind]();
 }
 
+export const pageTitle = (id: keyof typeof PAGE_TITLES): string => PAGE_TITLES[id]();
+
 export function itemTitle(item: Item): string {
   if (item.kind === 'lesson') return localized(outlineOf(item.id).title);
-  return item.kind === 'puzzle' ? puzzleTitle(item.id) : PAGE_TITLES[item.id]();
+  return item.kind === 'puzzle' ? puzzleTitle(item.id) : pageTitle(item.id);
 }
 
 export const trackTitle = ({ id }: Track): string => TRACK_WORDS[id].title();

@@ -3,13 +3,16 @@ import { parentPort } from 'node:worker_threads';
 import { protocolOfItem } from '../../shared/class/course-work.ts';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
+import { passes } from '../../shared/puzzles/workshop.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/registry.ts';
 
 const FUNCTIONS = {
   judgeGame: (text: string) => judgeGame(PROTOCOLS, text),
-  judgeDesign: (item: string, design: string) =>
-    protocolOfItem(ALL_PROTOCOLS, item)?.workshop?.passes(item, design) === true,
+  judgeDesign(item: string, design: string): boolean {
+    const workshop = protocolOfItem(ALL_PROTOCOLS, item)?.workshop;
+    return workshop !== undefined && passes(workshop, item, design);
+  },
 };
 export type JudgeThread = typeof FUNCTIONS;
 if (parentPort !== null) createBirpc(FUNCTIONS, channelTo(parentPort));

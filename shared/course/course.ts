@@ -16,8 +16,8 @@ export type PageId =
   | 'quiet-term'
   | 'raft-and-paxos'
   | 'side-by-side';
-/** The finale, and its challenges. */
-export type WorkshopId = 'workshop' | 'one-acceptance' | 'never-raise' | 'trust-first';
+/** Paxos's finale and its challenges, and Raft's workshop. */
+export type WorkshopId = 'workshop' | 'one-acceptance' | 'never-raise' | 'trust-first' | 'raft-workshop';
 export type ChapterId =
   | 'choosing'
   | 'promises'
@@ -173,6 +173,7 @@ const RAFT_TRACK = defineTrack('raft', [
   {
     id: 'building',
     items: [
+      workshop('raft-workshop'),
       puzzle('forgotten-vote'),
       puzzle('cleared-vote'),
       puzzle('late-vote'),

@@ -102,12 +102,6 @@ export interface Model<T extends Types = Types> extends Game<T['challenge'], T['
   readonly recordOf?: (challenge: T['challenge'], positions: readonly T['position'][], id: string) => SessionRecord;
 }
 
-/** What a protocol with a workshop supplies, so that a server can judge a student's design. */
-export interface Workshop {
-  /** Whether this text is a design that the task allows and that withstands every attack. It may search for seconds. */
-  readonly passes: (task: string, design: string) => boolean;
-}
-
 /** The position in which the student makes the first move. */
 export function startIn<T extends Types>(model: Model<T>, challenge: T['challenge']): T['position'] {
   return model.positionsOf(challenge, model.prologue?.(challenge) ?? []).at(-1) ?? model.opening(challenge);

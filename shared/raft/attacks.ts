@@ -1,4 +1,4 @@
-/** How the workshop tests a design. */
+/** The red army's attacks on a design. */
 import { RAFT, type Design } from './design.ts';
 import { game } from './moves.ts';
 import { partingOf, type Challenge, type Move } from './position.ts';
@@ -47,6 +47,8 @@ const STORED: readonly string[] = [
   'tA vAB1 oA tB vBA2 tA vBC2 vAC3 aAC3-1 oB mAB3-1 tB vBA4 aBA4-1',
   'tA vAB1 oA aAC1-1 tB vBC2 oB aAB1-1 aBC2-1 tC vCA3 aCA3-1 aCB3-1',
   'tA vAB1 vAC1 oA aAB1-1 aAC1-1 rA rB tB vBA2 rC vBC2 oB aBA2-1 aBC2-1',
+  'tA vAB1 oA aAC1-1 tB vBC2 oB aBC2-1 tC vCB3 oC aCB3-2 aAB1-1 aBA2-1 aCA3-2',
+  'tA vAB1 vAC1 oA tB vBA2 vBC2 oB aBA2-1 aBC2-1 aAC1-1 tC vCA3 vCB3 aCA3-1 aCB3-1',
   'tA vAB1 vAC1 oA oA aAB1-1 aAC1-1 tB vBA2 vBC2 oB aBA2-2 aBC2-2 aAC1-2 mBC2-2',
   'tA vAB1 oA oA aAB1-1 aAB1-2 aAB1-1 aAC1-1 aAC1-2 aAC1-1 tB vBC2 oB aBA2-2 aBC2-2',
   'tA vAB1 vAC1 oA oA aAB1-1 aAB1-2 aAB1-1 aAC1-1 aAC1-2 tB vBA2 vBC2 oB aBA2-2 aBC2-2',
@@ -54,7 +56,7 @@ const STORED: readonly string[] = [
 ];
 
 /** Plays those of the moves that are legal, and returns them if the armies part. */
-function tryAttack(challenge: Challenge, ids: readonly string[]): readonly Move[] | null {
+export function tryAttack(challenge: Challenge, ids: readonly string[]): readonly Move[] | null {
   const moves: Move[] = [];
   let position = game.opening(challenge);
   for (const id of ids) {

@@ -34,4 +34,5 @@ export const outline = {
   puzzles: PUZZLES,
   classPuzzles: PUZZLES,
   keyPuzzles: ['two-leaders', 'empty-handed', 'figure-8'],
+  workshops: ['raft-workshop'],
 } as const satisfies Outline;

@@ -24,6 +24,8 @@ export interface Challenge {
   readonly keepsRequests?: boolean;
   /** The goal is not to part the armies, but to leave an order uncommitted although every letter has arrived. */
   readonly isAboutProgress?: boolean;
+  /** The goal is that the generals can't march two armies even when they are left in peace. */
+  readonly isOutage?: boolean;
   /** The puzzle that this game belongs to, and any wrong repair that is being tried. The workshop has neither. */
   readonly puzzle?: string;
   readonly repair?: string;

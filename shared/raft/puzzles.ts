@@ -192,13 +192,18 @@ function repaired(challenge: Challenge, repair: string): Challenge {
   return { ...challenge, ...WIDER[wrong], repair, plan: { ...challenge.plan, ...WRONG_REPAIRS[wrong] } };
 }
 
-function isWon({ isAboutProgress = false }: Challenge, position: Position): boolean {
+function isWon(challenge: Challenge, position: Position): boolean {
+  const { isAboutProgress = false, isOutage = false } = challenge;
+  if (isOutage) {
+    const { generals } = aftermath(challenge, position).at(-1) ?? position;
+    return generals.filter(({ route }) => route.length > 0).length < 2;
+  }
   if (!isAboutProgress) return partingOf(position) !== null;
   return position.generals.some((general) => holdersOf(general, general.route.length + 1) > 1);
 }
 
 /** Left in peace, the latest leader, or else the general with the best log, brings every army to an order of its term. */
-function aftermath(challenge: Challenge, start: Position): readonly Position[] {
+export function aftermath(challenge: Challenge, start: Position): readonly Position[] {
   const unlimited = { ...challenge, terms: Infinity, orders: Infinity };
   const latest = Math.max(...start.generals.map(({ term }) => term));
   const merits = start.generals.map(({ role, term, log }) => {
@@ -258,6 +263,8 @@ export const puzzles: Model<Types> = {
   prologue: ({ start }) => start,
   isWon,
   keyOf,
+  // Only waiting for all three can stall a safe design, and that shows in the first round.
+  isHopeless: ({ isOutage = false }) => isOutage,
   repaired,
   rematch,
 };

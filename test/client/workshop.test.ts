@@ -6,11 +6,11 @@ import { highlight } from '../../client/paxos/puzzles/film.ts';
 import { sceneOf } from '../../client/paxos/puzzles/scene.ts';
 import { linesRun, turnWords } from '../../client/paxos/puzzles/words.ts';
 import { planLines } from '../../client/paxos/words/plan.ts';
-import { Bench } from '../../client/paxos/workshop/bench.svelte.ts';
-import { faultOf, faultWords } from '../../client/paxos/workshop/faults.ts';
-import { blankWork } from '../../client/paxos/workshop/stored-work.ts';
-import { TASKS } from '../../client/paxos/workshop/tasks.ts';
-import Workshop from '../../client/paxos/workshop/Workshop.svelte';
+import { kit, TASKS } from '../../client/paxos/workshop/kit.ts';
+import Workshop from '../../client/paxos/workshop/PaxosWorkshop.svelte';
+import { Bench } from '../../client/workshop/bench.svelte.ts';
+import { faultWords } from '../../client/workshop/kit.ts';
+import { blankWork } from '../../client/workshop/stored-work.ts';
 import SearchStatus from '../../client/puzzles/SearchStatus.svelte';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import {
@@ -43,13 +43,14 @@ afterEach(() => {
 function battle(design, down) {
   for (const challenge of [attackOn(design), outageOf(attackOn(design), down)]) {
     const found = solve(challenge);
-    if (found.kind !== 'none') return faultOf(design, challenge, found.kind === 'win' ? found.moves : []);
+    if (found.kind !== 'none')
+      return { line: kit.lineAtFault(design, challenge, found.moves ?? []), goal: challenge.goal.kind };
   }
   return null;
 }
 
 const IDS = Object.keys(TASKS);
-const benchFor = (id, isDone = false) => new Bench(id, TASKS[id], isDone);
+const benchFor = (id, isDone = false) => new Bench(kit, id, TASKS[id], isDone);
 
 function fill(bench, changes = {}) {
   for (const line of bench.blanks) bench.write(line, { ...TEXTBOOK, ...changes }[line]);
@@ -100,7 +101,7 @@ test('every choice reads differently, and every defeat by one changed line has a
     expect(new Set(texts.filter(Boolean)).size).toBe(choices.length);
     for (const design of designs.slice(1).filter(({ accept }) => accept !== 'exactly')) {
       const fault = battle(design, 1);
-      expect([fault.line, faultWords(design, fault)]).toEqual([line, expect.stringMatching(/\.$/)]);
+      expect([fault.line, faultWords(kit, design, fault)]).toEqual([line, expect.stringMatching(/\.$/)]);
     }
   }
 });

@@ -1,30 +1,25 @@
 import { spawnSync } from 'node:child_process';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import {
-  attackOn,
-  changedLines,
-  CHOICES,
-  lineAtFault,
-  outageOf,
-  readDesign,
-  TEXTBOOK,
-  writeDesign,
-} from '../../shared/paxos/puzzles/design.ts';
+import { attackOn, CHOICES, lineAtFault, outageOf, TEXTBOOK } from '../../shared/paxos/puzzles/design.ts';
 import { challengeOf } from '../../shared/paxos/puzzles/sandbox.ts';
+import { workshop } from '../../shared/paxos/puzzles/workshop.ts';
+import { changedLines, readDesign, writeDesign } from '../../shared/puzzles/workshop.ts';
+import { checkDesign, SUBJECTS } from '../../tools/explorers/designs.ts';
 import { isSafe, survivesOneDown } from '../support/design-oracle.ts';
 import { prngOf } from '../support/prng.ts';
 import { endOf, randomMoves, recordAfter, shortestWin, solve } from '../support/puzzles.ts';
 import { isLong, seedsFrom } from '../support/seeds.ts';
 
-const designOf = (text: string) => readDesign(text, CHOICES).design;
+const textOf = (design) => writeDesign(workshop, design);
+const designOf = (text: string) => readDesign(workshop, text).design;
 const ALL = Object.entries(CHOICES).reduce(
   (designs, [line, choices]) => designs.flatMap((design) => choices.map((choice) => ({ ...design, [line]: choice }))),
   [TEXTBOOK],
 );
-const within = (lines: number) => ALL.filter((design) => changedLines(design).length <= lines);
+const within = (lines: number) => ALL.filter((design) => changedLines(TEXTBOOK, design).length <= lines);
 
 function judged(challenge, moves) {
   const result = readRecord(writeRecord(recordAfter(challenge, moves, 'design')));
@@ -56,11 +51,11 @@ const SUBTLE = [
 
 describe('the search agrees with a model in which any letter can arrive at any time', () => {
   const designs = [...within(isLong ? 3 : 1), ...SUBTLE];
-  test.each(designs.map((design) => [writeDesign(design), design] as const))('%s', (_, design) => {
+  test.each(designs.map((design) => [textOf(design), design] as const))('%s', (_, design) => {
     const attack = attackOn(design);
     const found = solve(attack);
     if (found.kind !== 'win') return expect([found.kind, isSafe(design)]).toEqual(['none', true]);
-    expect(changedLines(design)).toContain(lineAtFault(design, attack, found.moves));
+    expect(changedLines(TEXTBOOK, design)).toContain(lineAtFault(design, attack, found.moves));
     if (design.quorum === '1') return expect(isSafe(design)).toBe(false);
     return expect(judged(attack, found.moves).outcome).toBe('broken');
   });
@@ -68,7 +63,7 @@ describe('the search agrees with a model in which any letter can arrive at any t
   test('on surviving a lost general', () => {
     for (const design of within(isLong ? 2 : 1)) {
       const { kind } = solve(outageOf(attackOn(design), 1));
-      expect(kind, writeDesign(design)).toBe(survivesOneDown(design) ? 'none' : 'win');
+      expect(kind, textOf(design)).toBe(survivesOneDown(design) ? 'none' : 'win');
     }
   });
 });
@@ -93,24 +88,41 @@ test.each([
 });
 
 test('every design survives being written down', () => {
-  expect(ALL.filter((design) => writeDesign(designOf(writeDesign(design))) !== writeDesign(design))).toEqual([]);
-  expect(new Set(ALL.map(writeDesign)).size).toBe(11_664);
+  expect(ALL.filter((design) => textOf(designOf(textOf(design))) !== textOf(design))).toEqual([]);
+  expect(new Set(ALL.map(textOf)).size).toBe(11_664);
 });
 
 test.each(['ask=4', 'ask', 'ask=1=2', 'ask=1,ask=3', 'ask=0', 'promise=no', 'constructor=1'])(
   '%s is refused',
   (text) => {
-    expect(readDesign(text, CHOICES).faults).toHaveLength(1);
+    expect(readDesign(workshop, text).faults).toHaveLength(1);
   },
 );
 
 describe('explore --design', () => {
-  const explore = (design: string) =>
-    spawnSync(process.execPath, ['tools/run.mjs', 'tools/explore.ts', '--design', design], { encoding: 'utf8' });
+  const explore = (design: string, ...flags) =>
+    spawnSync(process.execPath, ['tools/run.mjs', 'tools/explore.ts', '--design', design, ...flags], {
+      encoding: 'utf8',
+    });
 
   test('ends with a line of JSON', () => {
     const { status, stdout } = explore('ask=3, quorum=1');
     expect([status, stdout.trimEnd().split('\n').at(-1)]).toEqual([0, '{"safe":true,"survivesOneDown":false}']);
+  });
+
+  test('prints the shortest attack on Raft', () => {
+    const { stdout } = explore('whom=last-term', '--protocol', 'raft');
+    expect(stdout).toMatch(/ 11 {2}a[ABC]{2}\d\.\d .*\n\{"safe":false,"survivesOneDown":true\}\n$/);
+  });
+
+  test.each([
+    ['commit=any', /may not be the shortest.*"safe":false/s],
+    ['need=3', /undecided.*"safe":null,"survivesOneDown":false/s],
+  ])('falls back on a stored attack, if any, when the search of %s is capped', (design, output) => {
+    const log = vi.spyOn(console, 'log').mockReturnValue();
+    checkDesign(SUBJECTS.raft, design, undefined, 100);
+    expect(log.mock.calls.join('\n')).toMatch(output);
+    log.mockRestore();
   });
 
   test('names a wrong choice, and lists the right ones', () => {

@@ -328,6 +328,10 @@ const FAMILIES: readonly string[] = [
   ...Object.entries({ ...RAFT_CHOICES, clear: ['new-term', 'any-letter'], count: ['this-term', 'any-term'] }).flatMap(
     ([line, choices]) => choices.map((choice) => `raft_rule_${line}_${underscored(choice)}`),
   ),
+  ...Object.entries(RAFT_CHOICES).flatMap(([line, choices]) => [
+    `raft_design_${line}`,
+    ...choices.map((choice) => `raft_design_${line}_${underscored(choice)}`),
+  ]),
   ...STEP_KINDS.map((kind) => `plan_${underscored(kind)}`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
   ...Object.keys(REFUSALS).map((code) => `refusal_${underscored(code)}`),

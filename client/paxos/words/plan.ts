@@ -9,7 +9,7 @@ import {
 } from '../../../shared/paxos/puzzles/plan.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { terms } from '../../i18n/terms.svelte.ts';
-import type { Gap, PlanSection } from '../../parts/plan-sections.ts';
+import { withGap, type Gap, type PlanSection } from '../../parts/plan-sections.ts';
 
 export type PlanRole = 'proposer' | 'acceptor' | 'learner';
 
@@ -141,8 +141,6 @@ const FILLINGS: Readonly<Partial<Record<LineId, Partial<Record<string, () => str
   store: { both: m.design_store_both, nothing: m.design_store_nothing },
   chosen: GENERALS,
 };
-/** Stands for the gap while a sentence is cut in two. */
-const GAP = '\0';
 
 /** Each line that a design decides is a sentence with a gap. */
 function designLines(plan: Plan): readonly PlanLine[] {
@@ -154,11 +152,7 @@ function designLines(plan: Plan): readonly PlanLine[] {
     sentence: (params: { gap: string }) => string,
     choice = '',
     term = '',
-  ): PlanLine => {
-    const words = FILLINGS[id]?.[choice]?.() ?? '';
-    const [before = '', after = ''] = sentence({ gap: GAP }).split(GAP);
-    return { id, role, text: before + words + after, term, gap: { before, words, after } };
-  };
+  ): PlanLine => ({ id, role, term, ...withGap(sentence, FILLINGS[id]?.[choice]?.() ?? '') });
   return [
     numbered && filled('number', 'proposer', m.design_number, plan.numbers, m.pseudocode_term_ballot()),
     asks && fixed('prepare', m.design_prepare(), phaseTerm(1, 'a')),

@@ -25,14 +25,14 @@
   import PuzzleFrame from '../../puzzles/PuzzleFrame.svelte';
   import ReplayLink from '../../puzzles/ReplayLink.svelte';
   import Screen from '../../puzzles/Screen.svelte';
-  import kit from '../puzzles/kit.ts';
-  import Battle from './Battle.svelte';
-  import DesignEditor from './DesignEditor.svelte';
-  import { faultOf, faultWords } from './faults.ts';
+  import Battle from '../../workshop/Battle.svelte';
+  import DesignEditor from '../../workshop/DesignEditor.svelte';
+  import { faultWords } from '../../workshop/kit.ts';
+  import { kit } from './kit.ts';
 
   const linked = readQuery(searchOf);
   let sandbox = $state.raw(linked.sandbox);
-  let attempt = $state.raw(new Attempt(kit, challengeOf(linked.sandbox), linked.moves));
+  let attempt = $state.raw(new Attempt(kit.board, challengeOf(linked.sandbox), linked.moves));
   let stage = $state<'rules' | 'attack'>(linked.moves.length > 0 && linked.isWhole ? 'attack' : 'rules');
   let isSearching = $state(false);
   let isSharing = $state(false);
@@ -52,11 +52,11 @@
 
   function change(changes: Partial<Sandbox>): void {
     sandbox = { ...sandbox, ...changes };
-    attempt = new Attempt(kit, challengeOf(sandbox));
+    attempt = new Attempt(kit.board, challengeOf(sandbox));
   }
 
-  function rewrite(line: Line, choice: string): void {
-    if (sandbox.design[line] !== choice) change({ design: { ...sandbox.design, [line]: choice } });
+  function rewrite(line: string, choice: string): void {
+    if (sandbox.design[line as Line] !== choice) change({ design: { ...sandbox.design, [line]: choice } });
   }
 
   function share(): void {
@@ -84,6 +84,7 @@
 >
   {#if isSearching}
     <Battle
+      {kit}
       design={sandbox.design}
       attack={attempt.challenge}
       played={stage === 'attack' ? attempt.moves : []}
@@ -100,7 +101,7 @@
     <Screen heading={m.sandbox_heading()} isWide>
       {#if !linked.isWhole && sandbox === linked.sandbox}<Note tone="bad">{m.sandbox_link_damaged()}</Note>{/if}
       <p>{m.sandbox_words()}</p>
-      <DesignEditor design={sandbox.design} choices={SANDBOX_CHOICES} seed="sandbox" onpick={rewrite} />
+      <DesignEditor {kit} design={sandbox.design} choices={SANDBOX_CHOICES} seed="sandbox" onpick={rewrite} />
       <div class="wrap-2-4">
         <Choice
           legend={m.sandbox_generals()}
@@ -129,7 +130,10 @@
       won={{
         heading: m.puzzle_won({ count: attempt.moves.length }),
         words: attempt.isWon
-          ? faultWords(sandbox.design, faultOf(sandbox.design, attempt.challenge, attempt.moves))
+          ? faultWords(kit, sandbox.design, {
+              line: kit.lineAtFault(sandbox.design, attempt.challenge, attempt.moves),
+              goal: 'split',
+            })
           : '',
       }}
     >

@@ -10,7 +10,7 @@ import { messageFor } from '../../words/by-id.ts';
 const FIXED = { timeout: m.raft_rule_timeout, order: m.raft_rule_order, newer: m.raft_rule_newer };
 type LineId = keyof Plan | keyof typeof FIXED;
 
-const SECTIONS: readonly (readonly [() => string, readonly LineId[]])[] = [
+export const SECTIONS: readonly (readonly [() => string, readonly LineId[]])[] = [
   [m.raft_rules_elections, ['timeout', 'votes', 'whom', 'count', 'need']],
   [m.raft_rules_leader, ['order', 'quorum', 'commit']],
   [m.raft_rules_everyone, ['newer', 'stale', 'check', 'write', 'follow', 'clear', 'store']],

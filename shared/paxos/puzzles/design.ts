@@ -1,4 +1,5 @@
 /** A design is a plan in the words of the workshop, of links and of `explore --design`: one choice for each line. */
+import { changedLines, hasChoice } from '../../puzzles/workshop.ts';
 import { isWon, type Challenge } from './challenge.ts';
 import type { LineId, Plan } from './plan.ts';
 import { moveId, movesNamed, positionsOf } from './moves.ts';
@@ -22,7 +23,7 @@ export const SANDBOX_CHOICES = { ...CHOICES, ask: [...CHOICES.ask, '0'], promise
 
 export type Line = keyof typeof SANDBOX_CHOICES;
 export type Design = { readonly [L in Line]: (typeof SANDBOX_CHOICES)[L][number] };
-export type Choices = { readonly [L in Line]?: readonly Design[L][] };
+type Choices = { readonly [L in Line]?: readonly Design[L][] };
 
 export const TEXTBOOK: Design = {
   numbers: 'unique',
@@ -36,7 +37,6 @@ export const TEXTBOOK: Design = {
   store: 'disk',
   quorum: '2',
 };
-export const LINES = Object.keys(TEXTBOOK) as readonly Line[];
 
 /** Where each line stands in the pseudocode. */
 export const LINE_IDS: Readonly<Record<Line, LineId>> = {
@@ -102,21 +102,15 @@ export function outageOf({ plan, cast }: Challenge, down: 0 | 1): Challenge {
 const BLOCKING: Choices = { ask: ['3'], promise: ['no'], accept: ['once'], quorum: ['3'] };
 const STRICTER: Choices = { ask: ['3'], accept: ['exactly'], quorum: ['3'] };
 
-function has(choices: Choices, line: Line, choice: string): boolean {
-  return choices[line]?.some((one) => one === choice) === true;
-}
-
-export function changedLines(design: Design): readonly Line[] {
-  return LINES.filter((line) => design[line] !== TEXTBOOK[line]);
-}
-
 /**
  * The line that a win of the red army depends on: the first at which the textbook's choice would have stopped it. If
  * it takes more than one repair to stop it, the first line that needs one.
  */
 export function lineAtFault(design: Design, challenge: Challenge, win: readonly Move[]): Line | undefined {
-  const suspects = changedLines(design).filter((line) =>
-    challenge.goal.kind === 'split' ? !has(STRICTER, line, design[line]) : has(BLOCKING, line, design[line]),
+  const suspects = changedLines(TEXTBOOK, design).filter((line) =>
+    challenge.goal.kind === 'split'
+      ? !hasChoice(STRICTER, line, design[line])
+      : hasChoice(BLOCKING, line, design[line]),
   );
   const stops = (line: Line): boolean => {
     const repaired = { ...challenge, plan: planOf({ ...design, [line]: TEXTBOOK[line] }) };
@@ -124,25 +118,4 @@ export function lineAtFault(design: Design, challenge: Challenge, win: readonly 
     return end === undefined || !isWon(repaired, end);
   };
   return suspects.find(stops) ?? suspects[0];
-}
-
-/** The lines that differ from Paxos, as in `ask=3,quorum=1`. */
-export function writeDesign(design: Design): string {
-  return changedLines(design)
-    .map((line) => `${line}=${design[line]}`)
-    .join();
-}
-
-/** `faults` are the parts that name no choice, or a line for the second time. The rest is used. */
-export function readDesign(text: string, choices: Choices): { design: Design; faults: readonly string[] } {
-  const read = new Map<string, string>();
-  const faults: string[] = [];
-  for (const part of text.split(',').filter((one) => one.trim() !== '')) {
-    const [name, choice = '', ...rest] = part.split('=').map((word) => word.trim());
-    const line = LINES.find((one) => one === name);
-    if (line === undefined || rest.length > 0 || read.has(line) || !has(choices, line, choice))
-      faults.push(part.trim());
-    else read.set(line, choice);
-  }
-  return { design: { ...TEXTBOOK, ...Object.fromEntries(read) }, faults };
 }

@@ -1,8 +1,11 @@
 /** The sandbox: any design with a cast of the student's choosing, and a position in it as the query of a link. */
+import { readDesign, writeDesign } from '../../puzzles/workshop.ts';
 import type { Challenge } from './challenge.ts';
-import { planOf, powersAgainst, readDesign, SANDBOX_CHOICES, TEXTBOOK, writeDesign, type Design } from './design.ts';
+import { planOf, powersAgainst, SANDBOX_CHOICES, TEXTBOOK, type Design } from './design.ts';
 import { moveId, movesNamed } from './moves.ts';
 import type { Move } from './position.ts';
+
+const NOTATION = { textbook: TEXTBOOK, choices: SANDBOX_CHOICES };
 
 /** A link may name rules to switch `off`. Where two change the same line, the later one wins, because it removes more. */
 const WITHOUT: Readonly<Record<string, Partial<Design>>> = {
@@ -38,7 +41,7 @@ export function queryOf(
   moves: readonly Move[],
 ): Readonly<Record<string, string>> {
   const fields = {
-    design: writeDesign(design),
+    design: writeDesign(NOTATION, design),
     generals: `${generals}`,
     officers: `${officers}`,
     moves: moves.map(moveId).join('.'),
@@ -58,7 +61,7 @@ export function readQuery(field: (name: string) => string | null): SharedPositio
   const countIn = (name: 'generals' | 'officers', allowed: readonly number[]): number | undefined =>
     field(name) === null ? DEFAULT_SANDBOX[name] : allowed.find((count) => `${count}` === field(name));
   const [generals, officers] = [countIn('generals', GENERALS), countIn('officers', OFFICERS)];
-  const { design, faults } = readDesign(field('design') ?? '', SANDBOX_CHOICES);
+  const { design, faults } = readDesign(NOTATION, field('design') ?? '');
   const off = Object.keys(WITHOUT).filter((rule) => listIn('off').includes(rule));
   const sandbox = {
     design: off.reduce((before, rule) => ({ ...before, ...WITHOUT[rule] }), design),

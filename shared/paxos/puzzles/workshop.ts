@@ -1,30 +1,26 @@
-/** What each task of the workshop demands of a design, and the check by which a server judges one. */
-import type { WorkshopId } from '../../course/course.ts';
-import type { Workshop } from '../../puzzles/part.ts';
-import { finish, search } from '../../puzzles/search.ts';
-import { attackOn, CHOICES, outageOf, readDesign, writeDesign, type Design } from './design.ts';
-import { puzzles } from './model.ts';
+/** Paxos's workshop: the course's finale, and three challenges that each lock a line away from Paxos. */
+import type { Workshop } from '../../puzzles/workshop.ts';
+import { freshRounds } from './challenge.ts';
+import { attackOn, CHOICES, lineAtFault, outageOf, TEXTBOOK, type Design } from './design.ts';
+import { puzzles, type Types } from './model.ts';
 
-export interface Demands {
-  /** The lines that can't be changed. All the others start blank. */
-  readonly locked: Partial<Design>;
-  /** How many generals the design must manage without. */
-  readonly down: 0 | 1;
-}
-
-export const DEMANDS: Readonly<Record<WorkshopId, Demands>> = {
+export const DEMANDS = {
   workshop: { locked: {}, down: 1 },
   'one-acceptance': { locked: { quorum: '1' }, down: 0 },
   'never-raise': { locked: { raise: 'no' }, down: 1 },
   'trust-first': { locked: { value: 'first' }, down: 0 },
-};
+} as const;
 
-export const workshop: Workshop = {
-  passes(task, text) {
-    const { locked, down } = DEMANDS[task as WorkshopId];
-    const { design, faults } = readDesign(text, CHOICES);
-    if (faults.length > 0 || writeDesign({ ...design, ...locked }) !== writeDesign(design)) return false;
-    const attack = attackOn(design);
-    return [attack, outageOf(attack, down)].every((challenge) => finish(search(puzzles, challenge)).kind === 'none');
+export const workshop: Workshop<Types, Design> = {
+  model: puzzles,
+  textbook: TEXTBOOK,
+  choices: CHOICES,
+  demands: DEMANDS,
+  attackOn,
+  outageOf,
+  freshRound(outage, from, down) {
+    const rounds = freshRounds(outage, from, down);
+    return rounds.find((round) => round.at(-1)?.chosen.length === 0) ?? rounds[0] ?? [];
   },
+  lineAtFault,
 };

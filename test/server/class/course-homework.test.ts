@@ -105,6 +105,15 @@ test('the puzzles of Raft’s chapters are judged and marked', async () => {
   expect((await row()).marks).toEqual([{ participation: 100, understanding: 100 }]);
 });
 
+test('the server judges a design of Raft', async () => {
+  await begin({ kind: 'course', items: ['raft-workshop'], concepts: [] });
+  const handIn = (design) => work({ type: 'design', item: 'raft-workshop', design });
+  for (const text of ['commit=any', 'need=3,quorum=1', 'ask=2'])
+    expect(await handIn(text)).toMatchObject({ code: 'not-solved' });
+  await handIn('votes=newer,store=lose-vote');
+  expect((await row()).marks).toEqual([{ participation: 100, understanding: 100 }]);
+});
+
 test('everything that the server can judge can be assigned, and nothing else', async () => {
   const all = assignableItems(ALL_PROTOCOLS);
   const rest = ITEMS.filter(({ id }) => !all.includes(id));

@@ -1,50 +1,47 @@
 /** A student's work on one task. The browser remembers it, so a reload or a visit to the replay loses nothing. */
-import {
-  CHOICES,
-  readDesign,
-  TEXTBOOK,
-  writeDesign,
-  type Design,
-  type Line,
-} from '../../../shared/paxos/puzzles/design.ts';
-import { recall, remember } from '../../browser/storage.ts';
-import type { Earned } from '../../lessons/stored-progress.ts';
-import { faultWords, type Fault } from './faults.ts';
-import { blankWork, readWork, type Work } from './stored-work.ts';
-import { linesIn, nearestAnswer, type Task } from './tasks.ts';
+import type { Types } from '../../shared/puzzles/part.ts';
+import { readDesign, writeDesign, type Design } from '../../shared/puzzles/workshop.ts';
+import { recall, remember } from '../browser/storage.ts';
+import type { Earned } from '../lessons/stored-progress.ts';
+import { choicesIn, faultWords, linesIn, nearestAnswer, type Task, type WorkshopKit } from './kit.ts';
+import { blankWork, readWork, type Fault, type Work } from './stored-work.ts';
 
-export class Bench {
+export class Bench<T extends Types, D extends Design> {
+  readonly #kit: WorkshopKit<T, D>;
   readonly #key: string;
   readonly #task: Task;
   #work: Work;
   /** Derived on its own, so that other changes keep `design` the same object. A new one would restart a battle. */
   readonly #draft = $derived.by(() => this.#work.draft);
-  /** Paxos stands in for the blank lines, so those must never be shown or sent into battle. */
-  readonly design: Design = $derived.by(() => ({ ...TEXTBOOK, ...this.#draft, ...this.#task.locked }));
+  /** The textbook stands in for the blank lines, so those must never be shown or sent into battle. */
+  readonly design: D = $derived.by(() => ({ ...this.#kit.textbook, ...this.#draft, ...this.#task.locked }));
 
-  constructor(id: string, task: Task, isDone: boolean) {
+  constructor(kit: WorkshopKit<T, D>, id: string, task: Task, isDone: boolean) {
+    this.#kit = kit;
     this.#key = `workshop:${id}`;
     this.#task = task;
-    this.#work = $state.raw(readWork(recall(this.#key) ?? '', task, isDone) ?? blankWork());
+    const stored = recall(this.#key) ?? '';
+    const work = readWork(stored, choicesIn(kit, task), isDone) ?? kit.readEarlierWork?.(stored, task, isDone);
+    this.#work = $state.raw(work ?? blankWork());
   }
 
   get work(): Work {
     return this.#work;
   }
 
-  get blanks(): readonly Line[] {
-    return linesIn(this.#task).filter((line) => this.#work.draft[line] === undefined);
+  get blanks(): readonly string[] {
+    return linesIn(this.#kit, this.#task).filter((line) => this.#work.draft[line] === undefined);
   }
 
   /** Whether this is the design that last faced the red army. */
   get isUnchanged(): boolean {
-    return this.#work.faced === writeDesign(this.design);
+    return this.#work.faced === writeDesign(this.#kit, this.design);
   }
 
   /** What the red army exploited in the last battle. Null unless it won. */
   get defeatWords(): string | null {
     const { faced, defeat } = this.#work;
-    return defeat && faultWords(readDesign(faced ?? '', CHOICES).design, defeat);
+    return defeat && faultWords(this.#kit, readDesign(this.#kit, faced ?? '').design, defeat);
   }
 
   /** A full design gets a hint only after it has lost. Otherwise the button would tell whether it is right. */
@@ -56,7 +53,7 @@ export class Bench {
     return { solved: true, par: this.#work.battles <= this.#task.par, unaided: !this.#work.isAided };
   }
 
-  write(line: Line, choice: string): void {
+  write(line: string, choice: string): void {
     const { draft, hinted } = this.#work;
     if (draft[line] === choice) return;
     this.#change({ draft: { ...draft, [line]: choice }, hinted: hinted.filter((other) => other !== line) });
@@ -66,9 +63,9 @@ export class Bench {
    * Fills one line and returns it: the blank that the student has `open`, the first blank, or the cause of the last
    * defeat. If that cause is locked, it fills a line that makes up for it.
    */
-  hint(open?: Line): Line | undefined {
+  hint(open?: string): string | undefined {
     const { draft, hinted, defeat } = this.#work;
-    const { answer, differing } = nearestAnswer(this.#task, draft);
+    const { answer, differing } = nearestAnswer(this.#kit, this.#task, draft);
     const [lines, wanted] = this.blanks.length > 0 ? [this.blanks, open] : [differing, defeat?.line];
     const line = lines.find((one) => one === wanted) ?? lines[0];
     if (line !== undefined)
@@ -79,7 +76,7 @@ export class Bench {
   /** Watching the same battle again is free. */
   face(): void {
     if (!this.isUnchanged)
-      this.#change({ battles: this.#work.battles + 1, faced: writeDesign(this.design), defeat: null });
+      this.#change({ battles: this.#work.battles + 1, faced: writeDesign(this.#kit, this.design), defeat: null });
   }
 
   lose(defeat: Fault): void {

@@ -1,67 +1,61 @@
-<script lang="ts">
-  import { untrack } from 'svelte';
-  import { itemWith, standingOf } from '../../../shared/course/course.ts';
-  import {
-    attackOn,
-    changedLines,
-    LINE_IDS,
-    planOf,
-    writeDesign,
-    type Line,
-  } from '../../../shared/paxos/puzzles/design.ts';
-  import NetworkPicture from '../../course/NetworkPicture.svelte';
-  import { broadcast } from '../../course/opening-messages.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import NextInCourse from '../../lessons/NextInCourse.svelte';
-  import { progress } from '../../lessons/progress.svelte.ts';
-  import type { WorkshopProps } from '../../protocol.ts';
-  import Note from '../../puzzles/Note.svelte';
-  import PuzzleFrame from '../../puzzles/PuzzleFrame.svelte';
-  import ReplayLink from '../../puzzles/ReplayLink.svelte';
-  import Screen from '../../puzzles/Screen.svelte';
-  import Stars from '../../puzzles/Stars.svelte';
-  import { itemTitle } from '../../words/course.ts';
-  import { planLines, planSections } from '../words/plan.ts';
+<script lang="ts" generics="T extends Types, D extends Design">
+  import { untrack, type Snippet } from 'svelte';
+  import type { Types } from '../../shared/puzzles/part.ts';
+  import { changedLines, writeDesign, type Design } from '../../shared/puzzles/workshop.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
+  import { progress } from '../lessons/progress.svelte.ts';
+  import type { WorkshopProps } from '../protocol.ts';
+  import Note from '../puzzles/Note.svelte';
+  import PuzzleFrame from '../puzzles/PuzzleFrame.svelte';
+  import ReplayLink from '../puzzles/ReplayLink.svelte';
+  import Screen from '../puzzles/Screen.svelte';
+  import Stars from '../puzzles/Stars.svelte';
+  import { pageTitle } from '../words/course.ts';
   import Battle from './Battle.svelte';
   import { Bench } from './bench.svelte.ts';
   import DesignEditor from './DesignEditor.svelte';
-  import type { Fault } from './faults.ts';
-  import { choicesIn, TASKS } from './tasks.ts';
+  import { choicesIn, gapOf, planOf, type Task, type WorkshopKit } from './kit.ts';
+  import type { Fault } from './stored-work.ts';
 
   /**
    * The student writes a design from blank lines, and repairs it until the red army can't beat it.
    * A different task creates a new component.
    */
-  let { id, homework }: WorkshopProps = $props();
+  interface Props extends WorkshopProps {
+    kit: WorkshopKit<T, D>;
+    task: Task;
+    /** Follows the takeaway. */
+    children?: Snippet;
+  }
+  let { kit, task, id, homework, children }: Props = $props();
 
-  const task = $derived(TASKS[id]);
-  const item = $derived(itemWith(id));
-  const title = $derived(item === null ? '' : itemTitle(item));
+  const title = $derived(pageTitle(id));
+  const isChallenge = $derived(Object.keys(task.locked).length > 0);
   const bench = untrack(() =>
-    homework ? new Bench(`${homework.owner}/${id}`, task, true) : new Bench(id, task, progress.isDone(id)),
+    homework ? new Bench(kit, `${homework.owner}/${id}`, task, true) : new Bench(kit, id, task, progress.isDone(id)),
   );
 
   let stage = $state<'edit' | 'battle' | 'won'>(bench.work.isWon ? 'won' : 'edit');
-  let editor = $state<ReturnType<typeof DesignEditor>>();
+  let editor = $state<DesignEditor<T, D>>();
   /** The student has asked for a battle too soon. */
   let isEarly = $state(false);
   let taskHeight = $state(0);
-  const attack = $derived(attackOn(bench.design));
-  const isCourseDone = $derived(standingOf(progress.track, (other) => progress.isDone(other)).next?.core !== true);
+  const attack = $derived(kit.attackOn(bench.design));
 
   const firstBlankWords = $derived.by(() => {
     const [line] = bench.blanks;
-    const gap = line && planLines(planOf(bench.design)).find((one) => one.id === LINE_IDS[line])?.gap;
+    const gap = line && gapOf(kit, bench.design, line);
     return gap && m.workshop_blanks({ count: bench.blanks.length, line: `${gap.before}…${gap.after}` });
   });
 
-  function markOf(line: Line): string | undefined {
+  function markOf(line: string): string | undefined {
     if (line in task.locked) return m.workshop_locked();
     return bench.work.hinted.includes(line) ? m.workshop_hinted() : undefined;
   }
 
   /** Filling a blank opens the next one. */
-  function write(line: Line, choice: string): void {
+  function write(line: string, choice: string): void {
     const at = bench.blanks.indexOf(line);
     bench.write(line, choice);
     isEarly = false;
@@ -100,22 +94,22 @@
 
   // This also hands in a design that had won before a reload.
   $effect(() => {
-    if (bench.work.isWon) untrack(() => homework?.onsolved(writeDesign(bench.design)));
+    if (bench.work.isWon) untrack(() => homework?.onsolved(writeDesign(kit, bench.design)));
   });
 </script>
 
 {#snippet body()}
   {#if stage !== 'won'}
     <div class="task sticky-top" bind:offsetHeight={taskHeight}>
-      <p>{task.down === 1 ? m.workshop_task_down() : m.workshop_task()}</p>
+      <p>{task.goal()}</p>
       {#if isEarly}<p class="fault-text" role="alert">{firstBlankWords}</p>{/if}
     </div>
   {/if}
   <div style:--above="{stage === 'won' ? 0 : taskHeight}px">
     {#if stage === 'battle'}
-      <Battle design={bench.design} {attack} down={task.down} onwon={win} onleave={() => (stage = 'edit')}>
+      <Battle {kit} design={bench.design} {attack} down={task.down} onwon={win} onleave={() => (stage = 'edit')}>
         {#snippet lost(shown, split)}
-          {#if split !== null && bench.design.quorum === '2' && !homework}<ReplayLink
+          {#if split !== null && kit.board.redefinesChosen?.(attack) !== true && !homework}<ReplayLink
               attempt={split}
               {id}
               {title}
@@ -127,18 +121,14 @@
           </button>{/snippet}
       </Battle>
     {:else if stage === 'won'}
-      {@const added = changedLines(bench.design).map((line) => LINE_IDS[line])}
+      {@const added = changedLines(kit.textbook, bench.design).map((line) => kit.lineIds[line] ?? line)}
       <Screen
-        heading={id === 'workshop' ? m.workshop_won() : m.workshop_challenge_won()}
-        code={{ plan: planSections(planOf(bench.design)), added }}
+        heading={isChallenge ? m.workshop_challenge_won() : m.workshop_won()}
+        code={{ plan: planOf(kit, bench.design), added }}
       >
         <Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />
         <p>{task.takeaway(bench.design)}</p>
-        {#if id === 'workshop' && !homework}
-          <div class="replicas"><NetworkPicture messages={broadcast(2, '07:00', () => 'delivered')} /></div>
-          <p>{m.workshop_replicas()}</p>
-          <Note tone="good">{isCourseDone ? m.workshop_course_done() : m.workshop_more()}</Note>
-        {/if}
+        {@render children?.()}
         <p><button class="button" onclick={again}>{m.workshop_again()}</button></p>
         {#snippet actions()}{#if homework}{@render homework.leave()}{:else}<NextInCourse after={id} />{/if}{/snippet}
       </Screen>
@@ -147,15 +137,16 @@
       <!-- Starting over removes the button that had the focus, and a new screen takes it. -->
       {#key seed}
         <Screen heading={m.workshop_goal()} isWide>
-          {#if battles === 0 || id !== 'workshop'}<p>{task.brief()}</p>{/if}
+          {#if battles === 0 || isChallenge}<p>{task.brief()}</p>{/if}
           {#if bench.defeatWords !== null}
             <Note tone="bad">{bench.defeatWords} {bench.isUnchanged ? m.workshop_which_line() : ''}</Note>
           {/if}
           <p class="small muted">{m.workshop_battles({ count: battles, par: task.par })}</p>
           <DesignEditor
             bind:this={editor}
+            {kit}
             design={bench.design}
-            choices={choicesIn(task)}
+            choices={choicesIn(kit, task)}
             {seed}
             blanks={bench.blanks}
             {markOf}
@@ -203,11 +194,5 @@
       font-size: var(--text-3);
       text-align: center;
     }
-  }
-  .replicas {
-    display: grid;
-    justify-self: center;
-    width: min(100%, 15rem);
-    aspect-ratio: 9 / 8;
   }
 </style>
