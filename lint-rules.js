@@ -146,7 +146,7 @@ const SHARED_LAYERS = {
   class: ['files', 'game', 'questions', 'puzzles', 'judge', 'room', 'course', 'lessons'],
   wire: ['game', 'questions', 'puzzles', 'judge', 'room', 'lessons', 'class'],
   simulation: ['game', 'room', 'questions', 'puzzles', 'class', 'wire'],
-  host: ['game', 'questions', 'puzzles', 'judge', 'replay', 'room', 'lessons', 'class', 'wire'],
+  host: ['files', 'game', 'questions', 'puzzles', 'judge', 'replay', 'room', 'lessons', 'class', 'wire'],
 };
 
 const OUTSIDE = ['server', 'client', 'tools', 'bench'];

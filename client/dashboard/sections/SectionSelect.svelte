@@ -15,7 +15,7 @@
 <select
   class="select"
   aria-label={label ?? m.roster_role_section()}
-  bind:value={() => value ?? '', (name) => (value = name || null)}
+  bind:value={() => value ?? '', (name: string) => (value = name || null)}
 >
   {#if none !== undefined}<option value="">{none}</option>{/if}
   {#each sections as section (section)}<option value={section} translate="no">{section}</option>{/each}

@@ -22,7 +22,7 @@
 <select
   class="select"
   aria-label={m.sitting_meeting()}
-  bind:value={() => meeting, (chosen) => onchange({ meeting: chosen, section })}
+  bind:value={() => meeting, (chosen: number) => onchange({ meeting: chosen, section })}
 >
   {#each { length: last + 1 }, i}
     {@const words = hasHeld(sittings, { meeting: i + 1, section }) ? m.sitting_held : m.term_meeting}

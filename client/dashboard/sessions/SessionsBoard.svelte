@@ -58,7 +58,7 @@
   );
   const records = watchRecords(
     untrack(() => model),
-    () => isNamed || section !== null,
+    () => section !== null || isNamed,
   );
   const students = $derived(isNamed && records.all !== null ? byAlias(records.all) : null);
 

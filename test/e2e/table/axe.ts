@@ -32,5 +32,16 @@ export async function violations(page: Page): Promise<readonly axeCore.Result[]>
     await page.evaluate(`${SOURCE}; axe.configure({ noHtml: true, rules: [{ id: 'target-size', enabled: true }] })`);
     await page.evaluate(parseColorsOnce);
   }
-  return page.evaluate(async () => (await axe.run({ resultTypes: ['violations'] })).violations);
+  return page.evaluate(async () => {
+    const run = async () => (await axe.run({ resultTypes: ['violations'] })).violations;
+    const found = await run();
+    const others = found.filter(({ id }) => id !== 'target-size');
+    if (others.length === found.length) return found;
+    // A control that has scrolled half under a sticky bar isn't too small, so measure again with the bars in the flow.
+    const bars = [...document.querySelectorAll('*')].filter((one) => getComputedStyle(one).position === 'sticky');
+    for (const { style } of bars) style.position = 'static';
+    const small = (await run()).filter(({ id }) => id === 'target-size');
+    for (const { style } of bars) style.position = '';
+    return [...others, ...small];
+  });
 }

@@ -117,7 +117,7 @@ test('each change to a mark keeps its author and time, even after it is undone',
   const tam = await invite('Tam', 'marker');
   const at = term.now;
   const adjust = (adjustment) => ({ type: 'adjust', record: 'r1', columns: ['homework_1'], adjustment });
-  for (const _ of ['sent', 'retried'])
+  for (let tries = 0; tries < 2; tries += 1)
     await tam.request('records', { command: adjust({ understanding: 80, note: 'Ill' }) });
   term.now += DAY;
   await term.records(adjust({}));

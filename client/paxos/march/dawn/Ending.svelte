@@ -53,7 +53,7 @@
     {#if story.wasted !== null}<p class="muted small">{story.wasted}</p>{/if}
     <TeamStars stars={story.stars} />
     {#if treason}
-      <div class="treason row-2" class:foiled={story.stars?.together.earned}>
+      <div class="treason row-2" class:foiled={story.stars.together.earned}>
         <Badge seat={treason.seat} />
         <div class="breaks">
           <h3 class="heading-4">{treason.title}</h3>
