@@ -17,10 +17,11 @@
 
   function nameOf({ kind }: ActivityView, index: number): string {
     const number = activities.slice(0, index + 1).filter((one) => one.kind === kind).length;
+    const isAlone = activities.filter((one) => one.kind === kind).length === 1;
     return {
       game: () => m.activity_game({ number }),
       vote: () => m.activity_vote({ number }),
-      'warm-up': m.plan_warm_up,
+      'warm-up': () => (isAlone ? m.plan_warm_up() : m.activity_puzzle({ number })),
       ticket: m.plan_ticket,
       homework: m.activity_homework,
       'homework end': m.activity_homework_end,

@@ -16,15 +16,17 @@
    * The course's first page. The student makes three replicas disagree, the picture turns into the valley, and the
    * student gets a time chosen there.
    */
+  const isPaxos = (askedTrack() ?? FIRST_TRACK) === FIRST_TRACK;
+  const roles = isPaxos ? undefined : { general: m.replicas_as_replica, officer: m.replicas_as_client };
   const CAPTIONS = {
     write: { heading: m.replicas_write_heading, words: m.replicas_write },
     lose: { heading: m.replicas_lose_heading, words: m.replicas_lose },
     disagree: { heading: m.replicas_disagree_heading, words: m.replicas_disagree },
-    cast: { heading: m.replicas_cast_heading, words: m.replicas_cast },
+    cast: { heading: m.replicas_cast_heading, words: isPaxos ? m.replicas_cast : m.replicas_cast_plain },
     choose: { heading: m.replicas_choose_heading, words: m.replicas_choose },
     chosen: {
       heading: m.replicas_chosen_heading,
-      words: (askedTrack() ?? FIRST_TRACK) === FIRST_TRACK ? m.replicas_chosen : m.replicas_onward,
+      words: isPaxos ? m.replicas_chosen : m.replicas_onward,
     },
   };
   type Step = keyof typeof CAPTIONS;
@@ -75,7 +77,7 @@
 
 <Explorable heading={CAPTIONS[step].heading({ value: FIRST })} {words}>
   {#if valley}
-    <PuzzleBoard scene={inValley(messages, m.replicas_red())} onmove={step === 'chosen' ? undefined : deliver} />
+    <PuzzleBoard scene={inValley(messages, m.replicas_red(), roles)} onmove={step === 'chosen' ? undefined : deliver} />
   {:else}<NetworkPicture {messages} onlose={lose} />{/if}
   {#snippet action()}
     {#if step === 'write'}{@render onward(m.replicas_write_button({ value: FIRST }), 'lose')}

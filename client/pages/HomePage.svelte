@@ -114,7 +114,7 @@
     {#if wide.current}<Valley />{/if}
     <div class="pitch">
       <h1 id="pitch">{m.home_heading()}</h1>
-      <p class="lead">{m.home_lead()}</p>
+      <p class="lead">{m.home_lead()} <a href="/lessons?track=raft">{m.home_raft()}</a></p>
       <CourseStart primary={code.trim() === '' && !isRoad}><a href="/lessons">{m.home_chapters()}</a></CourseStart>
     </div>
   </section>
@@ -221,6 +221,11 @@
   .lead {
     font-size: 1rem;
     color: var(--ink-2);
+  }
+  .lead a {
+    color: inherit;
+    text-underline-offset: 3px;
+    white-space: nowrap;
   }
   .pitch,
   .together,

@@ -20,12 +20,12 @@
     solid: m.practice_solid,
   };
 
-  const protocols = offeredProtocols().filter(({ outline }) => outline.syllabus !== undefined);
+  const taught = offeredProtocols().filter(({ outline }) => outline.syllabus !== undefined);
+  const first = taught.find(({ outline }) => outline.id === searchOf('track')) ?? protocolIn(taught, {});
+  const protocols = [first, ...taught.filter((protocol) => protocol !== first)];
 
   /** The protocol of the latest set. A set never mixes protocols. */
-  let latest = $state.raw(
-    protocols.find(({ outline }) => outline.id === searchOf('track')) ?? protocolIn(protocols, {}),
-  );
+  let latest = $state.raw(first);
   let failed = $state(false);
   let questions = $state.raw<readonly Question[] | null>(null);
   let results = $state.raw<readonly boolean[]>([]);
@@ -60,7 +60,7 @@
       <PracticeSet {questions} onend={end} />
     {:else}
       <header class="stack-3">
-        <h1 class="heading-6">{m.practice_title()}</h1>
+        <h1 class="heading-6">{m.practice_heading({ protocol: latest.cast.title() })}</h1>
         <p class="large no-outline" tabindex="-1" bind:this={summary}>
           {results.length === 0
             ? m.practice_words()

@@ -53,7 +53,7 @@
               {kit}
               id={puzzle}
               owner="{view.code}/{view.student}"
-              eyebrow={m.plan_warm_up()}
+              eyebrow={m.plan_puzzle()}
               solved={moves !== null}
               send={model.study}
             />{/key}

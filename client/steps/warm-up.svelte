@@ -85,6 +85,7 @@
           heading={m.quiz_solution_by({ name: shown.name ?? m.room_nameless() })}
           setup={puzzle}
           positions={Attempt.after(kit, puzzle, moves.split(' ')).positions}
+          from={kit.model.prologue?.(puzzle).length ?? 0}
         >
           {#snippet verdict()}<Note tone="good">{kit.puzzleWords(id).why}</Note>{/snippet}
           {#snippet onward()}{/snippet}
@@ -129,5 +130,21 @@
   .film {
     min-height: 0;
     overflow: auto;
+  }
+  /* Nobody scrolls a projector, so a long plan gets half the width, and the controls make way for the caption. */
+  @media (min-width: 60rem) {
+    .film > :global(.screen.planned) {
+      --plan-size: var(--text-1);
+      --board-size: var(--text-1);
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+      max-width: 90rem;
+      height: 100%;
+    }
+    .film :global(.screen.planned > .board) {
+      min-height: 60vh;
+    }
+    .film :global(.screen.planned > .actions) {
+      grid-area: 3 / 1 / 5;
+    }
   }
 </style>

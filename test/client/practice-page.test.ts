@@ -107,6 +107,12 @@ describe('the Practice page', () => {
     );
   });
 
+  test('names the track that the address asks for, and lists it first', () => {
+    open('/practice?track=raft');
+    expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Practice: Raft');
+    expect(screen.getAllByRole('heading', { level: 3 })[0].textContent).toBe('Raft');
+  });
+
   test('ignores an unknown concept, and records nothing for a set that is stopped at once', async () => {
     open('/practice?concept=nonsense');
     await press(/Promising/);

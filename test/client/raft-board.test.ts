@@ -85,9 +85,20 @@ test.each([
   ['tA vAB1 oA oA aAB1-2', 'B refuses: its step 1 is empty, but A’s is from term 1.'],
   ['tA vAB1 oA tB vBA2', 'A moves up to term 2 and steps down. A refuses: B’s log has no entries, and its own has 1.'],
   ['tA vAB1 oA rA tA vAB2 aAB2-1', 'A doesn’t commit: the entry is from term 1, not term 2.'],
+  ['tA vAB1 oA rA tA vAB2', 'It resends its old entries'],
+  ['tA vAB1 oA tB vBC2 oB aBA2-1', 'A drops Mill: that was never committed'],
 ])('the last move of %s is told with its reason', (ids, words) => {
   const { challenge, positions } = Attempt.after(kit, attackOn(RAFT), ids.split(' '));
   expect(kit.turnWords(challenge, positions)).toContain(words);
+});
+
+test('Figure 8 shows an old entry’s term, the loss of a committed entry, and why a new entry ends the attack', async () => {
+  const puzzle = model.puzzle('figure-8');
+  const after = (ids) => Attempt.after(kit, puzzle, `vAB3 aAB3-1 ${ids}`.split(' ')).positions;
+  await playOnBoard(puzzle, ['vAB3']);
+  expect(control('aAB3-1').textContent).toContain('1: Mill\n(term 1)\nA, term 3');
+  expect(kit.turnWords(puzzle, after('tC vCB4 aCB4-1'))).toContain('B’s log loses Mill.');
+  expect(kit.lossWords(puzzle, after('oA aAB3-2'))).toContain('A majority hold Pass');
 });
 
 test('the plan grows from puzzle to puzzle', () => {

@@ -46,7 +46,7 @@
   </div>
   <Logs generals={generalsOf('ours')} />
   <p class="small muted">{m.raft_figure_intro()}</p>
-  <Logs generals={generalsOf('paper')} names={SERVERS} />
+  <Logs generals={generalsOf('paper')} names={SERVERS} badges={[0, 1, 1, 1, 2]} />
   <p role="status">{panel.words()}</p>
   {#snippet actions()}
     <button class="button primary" onclick={() => (shown < PANELS.length - 1 ? (shown += 1) : onend())}>

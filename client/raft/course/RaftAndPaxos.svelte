@@ -1,12 +1,16 @@
 <script lang="ts">
+  import { RAFT } from '../../../shared/raft/design.ts';
   import { keepPlace } from '../../course/keep-place.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
+  import Fold from '../../parts/Fold.svelte';
+  import PlanCard from '../../parts/PlanCard.svelte';
   import Screen from '../../puzzles/Screen.svelte';
+  import { planOf } from '../puzzles/plan.ts';
   import Figure8 from './Figure8.svelte';
 
-  /** The end of Raft's track: the paper's Figure 8, and then Raft beside Paxos, for a reader who knows only Raft. */
+  /** The end of Raft's track: the paper's Figure 8, what the puzzles left out, and Paxos for a newcomer to it. */
   const ROWS = [
     [m.raft_beside_stale, m.raft_beside_stale_raft, m.raft_beside_stale_paxos],
     [m.raft_beside_leader, m.raft_beside_leader_raft, m.raft_beside_leader_paxos],
@@ -30,7 +34,14 @@
 
 <h1 class="hidden">{m.course_item_raft_and_paxos()}</h1>
 {#if isComparing}
-  <Screen heading={m.raft_beside_heading()}>
+  <Screen heading={m.raft_daily_heading()}>
+    <p>{m.raft_daily_heartbeats()}</p>
+    <p>{m.raft_daily_timeouts()}</p>
+    <p>{m.raft_daily_backing_up()}</p>
+    <Fold heading={m.raft_daily_rules()}>
+      <PlanCard plan={planOf({ plan: RAFT, start: [], terms: Infinity, raids: true })} />
+    </Fold>
+    <h2 class="heading-4">{m.raft_beside_heading()}</h2>
     <p>{m.raft_beside_intro()}</p>
     <table>
       <thead><tr><th scope="col">{m.term_raft()}</th><th scope="col">{m.protocol_paxos()}</th></tr></thead>
@@ -53,6 +64,9 @@
 {/if}
 
 <style>
+  h2 {
+    margin-top: var(--s-4);
+  }
   table {
     width: 100%;
     border-collapse: collapse;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { acceptorOf } from '../../../shared/game/seats.ts';
-  import { NAMES, type General } from '../../../shared/raft/position.ts';
+  import { GENERALS, NAMES, type General, type Id } from '../../../shared/raft/position.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Badge from '../../parts/Badge.svelte';
   import { placeName } from './words.ts';
@@ -9,10 +9,12 @@
   interface Props {
     generals: readonly (Pick<General, 'log'> & Partial<Pick<General, 'term' | 'role' | 'route'>>)[];
     names?: readonly string[];
+    /** The general whose badge each row wears. */
+    badges?: readonly Id[];
     /** The step at which the routes differ. */
     parting?: number | null;
   }
-  let { generals, names = NAMES, parting = null }: Props = $props();
+  let { generals, names = NAMES, badges = GENERALS, parting = null }: Props = $props();
 
   const length = $derived(Math.max(3, ...generals.flatMap(({ log, route = [] }) => [log.length, route.length])));
 </script>
@@ -28,7 +30,7 @@
     {#each generals as { log, term, role, route }, id (id)}
       <tr>
         <th scope="row">
-          <b><Badge seat={acceptorOf(id + 1)} />{names[id]}</b>
+          <b><Badge seat={acceptorOf((badges[id] ?? id) + 1)} />{names[id]}</b>
           {#if role !== undefined}<small>{m.raft_board_role({ role })}</small>{/if}
           {#if term !== undefined}<small>{m.raft_board_term({ term })}</small>{/if}
         </th>

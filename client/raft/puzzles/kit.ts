@@ -63,6 +63,18 @@ function hints(challenge: Challenge, position: Position, solution: readonly Move
   ];
 }
 
+function lossWords(challenge: Challenge, positions: readonly Position[]): string {
+  const turn = lastTurn(challenge, positions);
+  if (turn === null) return '';
+  const { before, after, move } = turn;
+  // Under any other flaw, such an entry can still be lost.
+  if (faultyLine(challenge) === 'commit' && move.kind === 'append') {
+    const entry = after.generals[move.from].route[move.step - 1];
+    if (entry?.term === move.term) return m.raft_hint_protected({ place: placeName(entry) });
+  }
+  return m.raft_hint_lost({ move: moveWords(before, move) });
+}
+
 const kit: Kit<Types> = {
   model: puzzles,
   newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
@@ -87,10 +99,7 @@ const kit: Kit<Types> = {
   goalWords: ({ isAboutProgress = false }) => (isAboutProgress ? m.raft_goal_stall() : m.raft_goal_part()),
   powerWords: ({ isAboutProgress = false }) => (isAboutProgress ? m.raft_board_stall() : m.raft_board_powers()),
   turnWords,
-  lossWords(challenge, positions) {
-    const turn = lastTurn(challenge, positions);
-    return turn === null ? '' : m.raft_hint_lost({ move: moveWords(turn.before, turn.move) });
-  },
+  lossWords,
   remark: (_, { isIdle }) => (isIdle ? m.raft_board_dark() : null),
   outcomeOf(challenge, positions) {
     const end = positions.at(-1) ?? puzzles.opening(challenge);

@@ -28,7 +28,11 @@ function posted(challenge: Challenge, position: Position, letter: Delivery): Pos
     id: moveId(letter),
     from: seatOf(letter.from),
     title: m.raft_board_letter(facts),
-    detail: `${letter.kind === 'request' ? '' : `${facts.step}: ${facts.place}\n`}${m.raft_board_signature(facts)}`,
+    detail: [
+      ...(letter.kind === 'request' ? [] : [`${facts.step}: ${facts.place}`]),
+      ...(letter.kind === 'append' && facts.entry !== letter.term ? [m.raft_board_entry_term(facts)] : []),
+      m.raft_board_signature(facts),
+    ].join('\n'),
     label: isIdle ? m.raft_board_idle({ move }) : move,
     look: letter.kind === 'request' ? 'ask' : 'tell',
     isIdle,

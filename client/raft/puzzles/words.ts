@@ -32,15 +32,21 @@ export const sentences = (all: readonly string[]): string =>
 const logBehind = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
   kind === 'request' ? [] : ofTerm(generals[from].reigns, term).log;
 
-type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> & Readonly<Record<'from' | 'to' | 'place', string>>;
+type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
+  Readonly<Record<'from' | 'to' | 'place', string>> & {
+    /** The term of the entry that the letter is about. */
+    readonly entry: number;
+  };
 
 export function factsOf(position: Position, letter: Delivery): Facts {
   const { from, to, step } = letter;
+  const log = logBehind(position, letter);
   return {
     ...letter,
     from: NAMES[from],
     to: NAMES[to],
-    place: placesIn(logBehind(position, letter).slice(step - 1, step)),
+    place: placesIn(log.slice(step - 1, step)),
+    entry: termAt(log, step),
   };
 }
 
@@ -64,16 +70,19 @@ export function lastTurn(challenge: Challenge, positions: readonly Position[]): 
 }
 
 /** What a general has lost, and what it has achieved. */
-function changesTo({ challenge, before, after }: Turn, id: Id): readonly string[] {
+function changesTo({ challenge, before, after, move }: Turn, id: Id): readonly string[] {
   const [was, now, who] = [before.generals[id], after.generals[id], NAMES[id]];
   const erased = was.log.filter(({ place }, index) => now.log[index]?.place !== place);
+  const committed = after.generals.flatMap(({ route }) => route.map(({ place }) => place));
+  const isHarmless =
+    move.kind === 'append' && erased.every(({ term, place }) => term < move.term && !committed.includes(place));
   const places = placesIn(now.route.slice(was.route.length));
   const marches =
     now.role === 'leader'
       ? m.raft_turn_commits({ who, places, count: holdersOf(now, now.route.length) })
       : m.raft_turn_marches({ who, places });
   return [
-    erased.length > 0 ? m.raft_turn_erases({ who, places: placesIn(erased) }) : '',
+    erased.length > 0 ? (isHarmless ? m.raft_turn_drops : m.raft_turn_erases)({ who, places: placesIn(erased) }) : '',
     was.votedFor !== null && now.votedFor === null && was.term === now.term ? m.raft_turn_forgets({ who }) : '',
     was.role !== 'leader' && now.role === 'leader'
       ? m.raft_turn_leads({ who, term: now.term, count: Number(challenge.plan.need) })
@@ -169,7 +178,7 @@ function powerWords({ after }: Turn, { kind, at }: Exclude<Move, Delivery>): str
 export function turnWords(challenge: Challenge, positions: readonly Position[]): string {
   const turn = lastTurn(challenge, positions);
   if (turn === null) return '';
-  const { move, after } = turn;
+  const { move, before, after } = turn;
   if ('at' in move) {
     const changes = sentences(changesTo(turn, move.at));
     const otherwise = {
@@ -179,11 +188,14 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
     };
     return sentences([powerWords(turn, move), changes || otherwise[move.kind]]);
   }
+  const { role, log } = after.generals[move.from];
+  const isElected = role === 'leader' && before.generals[move.from].role !== role;
   return sentences([
     termWords(turn, move),
     answerWords(turn, move),
     ...changesTo(turn, move.to),
     ...changesTo(turn, move.from),
+    isElected && log.length > 0 ? m.raft_turn_resends() : '',
     after.isIdle && after.refusal === null ? m.raft_turn_idle() : replyWords(turn, move),
   ]);
 }
