@@ -88,7 +88,7 @@ describe.each(DATABASES)('a class in %s', (_kind, create) => {
 
   const ROBERT = `WHERE member = 'record r1'`;
   const FLIPS = [
-    `UPDATE names SET name = replace(name, ':90', ':80') ${ROBERT}`,
+    `UPDATE names SET name = replace(name, ':90}}', ':80}}') ${ROBERT}`,
     `UPDATE names SET name = 'z' || substr(name, 2) ${ROBERT}`,
     `UPDATE names SET member = 'record r5' ${ROBERT}`,
     `UPDATE names SET stream = 's' || substr(stream, 2) ${ROBERT}`,
