@@ -46,6 +46,7 @@ export function* readByLine(text: string, formatOf: FormatOf): Generator<string,
   const top = lines.next();
   if (top.done) return refuse(1, { code: 'empty-file', params: {} });
 
+  yield top.value;
   // One scan of the whole text avoids a check of every line. The key may also be written with escapes.
   const doubtful = /__proto__|\\u00[567]/.test(text);
   const first = readLine(top.value, doubtful);
