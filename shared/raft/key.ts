@@ -60,12 +60,13 @@ export function keyOf(challenge: Challenge, { generals, orders, isIdle }: Positi
   if (follows(all[b], all[c])) [b, c] = [c, b];
   if (follows(all[a], all[b])) [a, b] = [b, a];
   const codes = [challenge.orders === undefined ? 0 : orders.length];
-  function add(id: Id, one: Id, other: Id): void {
+  const order = [a, b, c];
+  for (const id of order) {
     for (const code of all[id]) codes.push(code);
-    codes.push(0, 8 * heard(challenge, generals[id], one) + heard(challenge, generals[id], other));
+    codes.push(
+      0,
+      order.reduce<number>((bits, from) => 8 * bits + (from === id ? 0 : heard(challenge, generals[id], from)), 0),
+    );
   }
-  add(a, b, c);
-  add(b, a, c);
-  add(c, a, b);
   return String.fromCharCode(...codes);
 }
