@@ -363,5 +363,5 @@ test.each([
   [{ earlierTicket: true, absent: true }, /first one counts/],
 ])('a student with %j is told which marks count', async (fields, words) => {
   await come({ ...studentView(), ...fields });
-  expect(await screen.findAllByText(words)).toHaveLength(1);
+  expect(screen.getAllByText(words)).toHaveLength(1);
 });

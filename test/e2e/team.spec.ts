@@ -1,7 +1,7 @@
 /** An owner invites an assistant, whose change to a mark is signed, revokes the link, and deletes the class. */
 import { expect, test } from './fixtures.ts';
 import { besideDesk, instructorAt, openInstructorLink } from './table/class.ts';
-import { lookAround } from './table/look.ts';
+import { lookAround, LOOKS } from './table/look.ts';
 
 test('an assistant marks their own section until the link is revoked', async ({ page, context }) => {
   const { code } = await instructorAt(page);
@@ -27,7 +27,7 @@ test('an assistant marks their own section until the link is revoked', async ({ 
   await page.getByLabel('Colleague’s name').fill('Tam');
   await page.getByLabel('May change marks').check();
   await page.getByRole('checkbox', { name: 'Mon' }).check();
-  await lookAround(page, 'team-invite');
+  await lookAround(page, 'team-invite', LOOKS.toReversed());
   await press('Create their link');
   const link = await page.getByLabel('Colleague’s link').inputValue();
   await page.keyboard.press('Escape');

@@ -6,7 +6,7 @@ import { PROTOCOLS } from '../../shared/registry.ts';
 import { seedsFrom } from '../support/seeds.ts';
 
 test.each(allConcepts(PROTOCOLS))('%s: the key follows from what the page shows', (concept) => {
-  const { solve } = protocolOfTopic(PROTOCOLS, concept).teaching.playing;
+  const { solve } = protocolOfTopic(PROTOCOLS, concept).questions;
   for (const seed of seedsFrom(1, 300)) {
     const { prompt, position, options, key } = generateQuestion(PROTOCOLS, concept, `seed ${seed}`);
     expect(solve({ concept, prompt, position, options }), `${prompt.form}, seed ${seed}`).toBe(key);

@@ -87,7 +87,7 @@ test('only Raft’s own files have its code and messages, apart from titles', ()
 });
 
 test('the first script begins with the hint that lets Chromium compile it while it downloads', () => {
-  const [, text] = [...texts].find(([name]) => stem(name) === 'index') ?? [];
+  const [, text] = [...texts].find(([name]) => stem(name) === 'index' && name.endsWith('.js')) ?? [];
   expect(text?.split('\n')[0]).toBe('//# allFunctionsCalledOnLoad');
 });
 

@@ -37,7 +37,9 @@ async function heardByOthers(): Promise<readonly string[]> {
 }
 
 beforeAll(async () => {
-  server = await startServer({ limits: { missesPerSocket: 1e9, missesPerAddress: 1e9, missesInAll: 1e9 } });
+  server = await startServer({
+    limits: { missesPerSocket: 1e9, missesPerAddress: 1e9, missesInAll: 1e9, waitingBytes: 1e7 },
+  });
   table = await seatTable(server);
   fuzzer = await entered();
   const { host, at } = table;
