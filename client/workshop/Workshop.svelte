@@ -37,7 +37,7 @@
   );
 
   let stage = $state<'edit' | 'battle' | 'won'>(bench.work.isWon ? 'won' : 'edit');
-  let editor = $state<DesignEditor<T, D>>();
+  let editor = $state<{ openLine: () => string | undefined; show: (line: string, isOpen: boolean) => void }>();
   /** The student has asked for a battle too soon. */
   let isEarly = $state(false);
   let taskHeight = $state(0);

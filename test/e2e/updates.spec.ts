@@ -20,7 +20,8 @@ const test = base.extend<{ host: StaticHost & { readonly folder: string } }>({
 
 /** A build in which every script and its messages have a new name, as after a real change. */
 function buildOf(version: string, part: string): ReturnType<typeof built> {
-  const renamed = (text: string): string => text.replaceAll(/-[\w-]{8}(?=\.(js|messages|\w+\.json)\b)/g, `$&${version}`);
+  const renamed = (text: string): string =>
+    text.replaceAll(/-[\w-]{8}(?=\.(js|messages|\w+\.json)\b)/g, `$&${version}`);
   const files = [...built(part)].map(
     ([name, content]) => [renamed(name), /\.(js|html)$/.test(name) ? renamed(String(content)) : content] as const,
   );
