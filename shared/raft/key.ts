@@ -47,8 +47,13 @@ function follows(one: readonly number[], other: readonly number[]): boolean {
   return false;
 }
 
-export function keyOf(challenge: Challenge, { generals, orders, isIdle }: Position): string | null {
+export function keyOf(challenge: Challenge, { generals, orders, last, isIdle }: Position): string | null {
   if (isIdle) return null;
+  // A raid that erases nothing only helps against a leader: a candidate can do all that a follower can.
+  if (last?.kind === 'raid' && challenge.plan.store === 'disk') {
+    const { reigns, term } = generals[last.at];
+    if (reigns.at(-1)?.term !== term) return null;
+  }
   // Names, old votes and old reigns matter in these games, which are small.
   const { cutOff, keepsRequests, plan } = challenge;
   if (cutOff !== undefined || keepsRequests || plan.clear === 'winner' || plan.commit === 'own-orders')
