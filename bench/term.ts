@@ -15,8 +15,11 @@ const WEEKS = Number(process.argv[3] ?? 15);
 const SECTIONS = Math.min(4, STUDENTS);
 /** The other classes meet as a whole, and shrink with the term's. */
 const scaled = (students: number): number => Math.max(1, Math.round((students * STUDENTS) / 400));
-/** Part of any game: a move came just after the game ended or the messenger arrived, or a seat was still being stored. */
-const RACES = ['act after-end', 'act no-messenger', 'enter moved'];
+/**
+ * Part of any game: a move came just after the game ended, the messenger arrived, the general was raided or the officer turned,
+ * or a seat was still being stored.
+ */
+const RACES = ['act after-end', 'act no-messenger', 'act seat-down', 'act not-your-act', 'enter moved'];
 
 const OPENINGS = 11;
 
