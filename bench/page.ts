@@ -4,7 +4,7 @@
  * Measures a new visitor on a slow network and a slow phone. Reports the times to first paint, to a working button, and
  * to the course's opening. Prints a table, then one line of JSON.
  */
-import { chromium, type BrowserContext, type CDPSession, type Page } from '@playwright/test';
+import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { ServerProcess } from './support/server-process.ts';
@@ -23,7 +23,7 @@ interface Visit {
   readonly painted: number;
   readonly pressable: number;
   readonly inCourse: number;
-  /** Data received until the first button worked, in kB. */
+  /** Data received until the course was ready, in kB. */
   readonly kilobytes: number;
   /** Cumulative layout shift. 0 means none. */
   readonly shift: number;
@@ -31,23 +31,22 @@ interface Visit {
 
 type Noted = typeof globalThis & { readonly notes?: Partial<Visit> };
 
-/** Runs in the page. Presses the first button once it works, but not before `readsMs`. Records the times. */
-const watch = (readsMs: number): string => `
+/** Runs in the page. Presses the first button once it is seen, but not before `readsMs`. Records the times until `ready` matches. */
+const watch = (readsMs: number, ready = 'main .action button'): string => `
   globalThis.notes = { shift: 0 };
   new PerformanceObserver((list) => {
     for (const { value } of list.getEntries()) if (!('pressable' in notes)) notes.shift += value;
   }).observe({ type: 'layout-shift', buffered: true });
   const watching = setInterval(() => {
-    if (performance.now() < ${readsMs}) return;
+    notes.painted = performance.getEntriesByName('first-contentful-paint')[0]?.startTime;
+    if (notes.painted === undefined || performance.now() < ${readsMs}) return;
     const start = document.querySelector('.start a.primary');
-    if (!('pressable' in notes) && start !== null && start.closest('[inert]') === null) {
+    if (!('pressable' in notes) && start !== null) {
       notes.pressable = performance.now();
       start.click();
     }
-    // The opening, with its first button.
-    if (document.querySelector('main .action button') === null) return;
+    if (document.querySelector('${ready}') === null) return;
     notes.inCourse = performance.now();
-    notes.painted = performance.getEntriesByName('first-contentful-paint')[0].startTime;
     clearInterval(watching);
   }, 5);
 `;
@@ -65,37 +64,53 @@ const server = await ServerProcess.start({
 });
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
 
-async function slowPage(context: BrowserContext): Promise<{ readonly page: Page; readonly devtools: CDPSession }> {
+/** `received` counts in kB. */
+async function slowPage(context: BrowserContext): Promise<{ readonly page: Page; readonly received: () => number }> {
   const page = await context.newPage();
   const devtools = await context.newCDPSession(page);
   await devtools.send('Network.enable');
   await devtools.send('Network.emulateNetworkConditions', LINE);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
-  return { page, devtools };
+  let bytes = 0;
+  devtools.on('Network.loadingFinished', ({ encodedDataLength }) => (bytes += encodedDataLength));
+  return { page, received: () => bytes / 1000 };
 }
 
 /** Milliseconds until one line of text is painted, without styles or scripts. No page can be quicker. */
 async function bareVisit(context: BrowserContext): Promise<number> {
   const { page } = await slowPage(context);
   await page.goto(`http://127.0.0.1:${server.port}/livez`);
-  const painted = await page.waitForFunction("performance.getEntriesByName('first-contentful-paint')[0]?.startTime");
+  const painted = await page.waitForFunction(
+    () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
+  );
   const milliseconds = Number(await painted.jsonValue());
   await page.close();
   return Math.round(milliseconds);
 }
 
 async function visit(context: BrowserContext, readsMs = 0): Promise<Visit> {
-  const { page, devtools } = await slowPage(context);
-  let bytes = 0;
-  devtools.on('Network.loadingFinished', ({ encodedDataLength }) => (bytes += encodedDataLength));
+  const { page, received } = await slowPage(context);
   await page.addInitScript(watch(readsMs));
   await page.goto(`http://127.0.0.1:${server.port}/`, { waitUntil: 'commit' });
-  await page.waitForFunction(() => (globalThis as Noted).notes?.pressable);
-  const kilobytes = bytes / 1000;
   await page.waitForFunction(() => (globalThis as Noted).notes?.inCourse);
+  const kilobytes = received();
   const times = await page.evaluate<Omit<Visit, 'kilobytes'>>('notes');
   await page.close();
   return { ...times, kilobytes };
+}
+
+/** A first visit by a link to the first puzzle, until its first button is there. */
+async function puzzleVisit(context: BrowserContext): Promise<Pick<Visit, 'inCourse' | 'kilobytes'>> {
+  const { page, received } = await slowPage(context);
+  await page.addInitScript(watch(0, 'main button'));
+  await page.goto(`http://127.0.0.1:${server.port}/puzzles/accept-everything`, { waitUntil: 'commit' });
+  await page.waitForFunction(() => (globalThis as Noted).notes?.inCourse);
+  const figures = {
+    inCourse: Math.round(await page.evaluate<number>('notes.inCourse')),
+    kilobytes: Math.round(received()),
+  };
+  await context.close();
+  return figures;
 }
 
 /** The best value of each metric. Other work on this machine can only make the values worse. */
@@ -114,16 +129,26 @@ const cold: Visit[] = [];
 const warm: Visit[] = [];
 const reader: Visit[] = [];
 const bare: number[] = [];
+const puzzles: Pick<Visit, 'inCourse' | 'kilobytes'>[] = [];
+const newPhone = () => browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
 for (let round = 0; round < ROUNDS; round += 1) {
-  const context = await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
+  const context = await newPhone();
   cold.push(await visit(context));
   warm.push(await visit(context));
   reader.push(await visit(context, READS_MS));
   bare.push(await bareVisit(context));
   await context.close();
+  puzzles.push(await puzzleVisit(await newPhone()));
 }
 await browser.close();
 await server.stop();
-const figures = { cold: best(cold), warm: best(warm), reader: best(reader), bare: { painted: Math.min(...bare) } };
+const [puzzle] = puzzles.toSorted((a, b) => a.inCourse - b.inCourse);
+const figures = {
+  cold: best(cold),
+  warm: best(warm),
+  reader: best(reader),
+  puzzle,
+  bare: { painted: Math.min(...bare) },
+};
 console.table(figures);
 console.log(JSON.stringify(figures));

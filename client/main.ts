@@ -14,7 +14,7 @@ import { followTranslation } from './browser/translated-texts.ts';
 import { loadCatalogue } from './i18n/catalogues.ts';
 import { language } from './i18n/language.svelte.ts';
 import { terms } from './i18n/terms.svelte.ts';
-import { fetchAhead, fetchCourse } from './pages/ahead.ts';
+import { fetchAhead } from './pages/ahead.ts';
 import { SYMBOLS } from './parts/symbols.ts';
 import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
 import { rootContext } from './protocol.ts';
@@ -33,12 +33,17 @@ async function firstPaint(): Promise<void> {
   });
 }
 
+/** A visitor who has already tapped a link doesn't wait for the home page to render. public/early.js marks the link. */
+function followEarlyTap(): void {
+  const link = document.querySelector<HTMLAnchorElement>('#first .tapped');
+  if (link !== null && link.href !== location.href) history.pushState(null, '', link.href);
+}
+
 async function begin(): Promise<void> {
   await firstPaint();
   document.body.insertAdjacentHTML('beforeend', SYMBOLS);
   await Promise.all([loadCatalogue(language.locale), terms.load()]);
-  // Only now, so that the prefetch doesn't take bandwidth from the catalogue.
-  if (document.getElementById('first') !== null) fetchCourse();
+  followEarlyTap();
   const target = document.getElementById('app');
   if (target) mount(App, { target, context: rootContext(OFFERED) });
   document.getElementById('not-started')?.remove();

@@ -88,6 +88,9 @@ type ViewerParts = Pick<TableParts & PageParts, 'words' | 'diagram' | 'replay'>;
 /** Enough to show a finished game. */
 export type ViewerProtocol = Protocol & ViewerParts;
 
+/** Enough to play its puzzles. */
+export type PuzzleParts = Pick<BaseParts, 'puzzleKit'>;
+
 /** Everything else too: what comes after a game, the course, and teaching. */
 export type PageProtocol = FullProtocol & TableParts & PageParts;
 
@@ -111,6 +114,10 @@ export function defineViewer(protocol: Protocol, parts: Erased<ViewerParts, 'rep
   return { ...protocol, ...(parts as ViewerParts) };
 }
 
+export function definePuzzles(parts: Erased<PuzzleParts, 'puzzleKit'>): PuzzleParts {
+  return parts as PuzzleParts;
+}
+
 export function definePage<V, R, Settings>(
   protocol: FullProtocol,
   table: TableProtocol,
@@ -127,6 +134,8 @@ export function defineBasePage(protocol: BaseProtocol, parts: Erased<BaseParts, 
 export interface Offered {
   readonly outline: Outline;
   readonly cast: Cast;
+  /** A separate download, so that a first puzzle doesn't wait for the rest. A small protocol needs none. */
+  readonly puzzles?: Lazy<PuzzleParts>;
   readonly full: Lazy<BasePage>;
 }
 

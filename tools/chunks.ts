@@ -9,31 +9,42 @@ import { ROOT } from './command.ts';
  */
 const FIRST_VISIT = {
   first: ['index.html'],
-  HomePage: ['pages/HomePage.svelte'],
-  CoursePage: ['pages/CoursePage.svelte'],
+  start: ['pages/HomePage.svelte', 'pages/CoursePage.svelte'],
   LessonsPage: ['pages/LessonsPage.svelte'],
   'paxos-table': ['paxos/table.ts'],
   LessonPage: ['pages/LessonPage.svelte'],
   RoomPage: ['pages/RoomPage.svelte'],
   ClassPage: ['pages/ClassPage.svelte'],
+  PuzzlePage: ['pages/PuzzlePage.svelte'],
   StudentPages: ['pages/StudentPages.svelte'],
+  'paxos-puzzles': ['paxos/puzzles.ts'],
   'paxos-index': ['paxos/index.ts', 'paxos/viewer.ts'],
   ReplayPage: ['pages/ReplayPage.svelte'],
 };
 
-/** A link to a replay skips that order, so what it needs from each bundle moves to the one named here. */
-const REPLAY = ['pages/ReplayPage.svelte', 'paxos/viewer.ts'];
-const SHARED_WITH_REPLAY: Readonly<Record<string, string>> = {
-  HomePage: 'first',
-  CoursePage: 'board',
-  LessonsPage: 'board',
+const OF_GAMES = {
+  LessonsPage: 'first',
   'paxos-table': 'game',
   LessonPage: 'game',
   RoomPage: 'game',
   ClassPage: 'game',
-  StudentPages: 'game',
-  'paxos-index': 'paxos-viewer',
 };
+
+/** A replay and a puzzle skip that order, so what their files need from each bundle moves to the one named here. */
+const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: Readonly<Record<string, string>> }[] = [
+  {
+    files: ['pages/ReplayPage.svelte', 'paxos/viewer.ts'],
+    moves: {
+      ...OF_GAMES,
+      start: 'first',
+      PuzzlePage: 'game',
+      StudentPages: 'game',
+      'paxos-puzzles': 'game',
+      'paxos-index': 'paxos-viewer',
+    },
+  },
+  { files: ['pages/PuzzlePage.svelte', 'paxos/puzzles.ts'], moves: { ...OF_GAMES, StudentPages: 'PuzzlePage' } },
+];
 
 function withImports(files: readonly string[], graph: Rolldown.ChunkingContext): ReadonlySet<string> {
   const ids = new Set(files.map((file) => normalizePath(path.join(ROOT, 'client', file))));
@@ -42,11 +53,11 @@ function withImports(files: readonly string[], graph: Rolldown.ChunkingContext):
 }
 
 function bundleByModule(graph: Rolldown.ChunkingContext): ReadonlyMap<string, string> {
-  const replay = withImports(REPLAY, graph);
+  const shortcuts = SHORTCUTS.map(({ files, moves }) => ({ ids: withImports(files, graph), moves }));
   const bundles = new Map<string, string>();
   for (const [name, files] of Object.entries(FIRST_VISIT)) {
     for (const id of withImports(files, graph)) {
-      if (!bundles.has(id)) bundles.set(id, replay.has(id) ? (SHARED_WITH_REPLAY[name] ?? name) : name);
+      if (!bundles.has(id)) bundles.set(id, shortcuts.find(({ ids }) => ids.has(id))?.moves[name] ?? name);
     }
   }
   return bundles;
@@ -68,7 +79,7 @@ export const chunkFileNames = ({ moduleIds }: Rolldown.PreRenderedChunk): string
   `assets/${moduleIds.some((id) => OF_RAFT.test(id)) ? 'raft-' : ''}[name]-[hash].js`;
 
 /** Much of each of these files runs as soon as it has loaded. */
-const RUNS_AT_ONCE = ['index', 'HomePage', 'CoursePage', 'paxos-table', 'RoomPage', 'ReplayPage'];
+const RUNS_AT_ONCE = ['index', 'start', 'paxos-table', 'RoomPage', 'ReplayPage'];
 
 /** Chromium compiles a file with this first line in another thread, while it comes. That is a third of a page's first work. */
 export const compileHints = (): Plugin => ({

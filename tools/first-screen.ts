@@ -23,10 +23,12 @@ interface Built {
   readonly language: { readonly tag: string; choose: (locale: Locale) => void };
 }
 
-/** Nothing in it answers yet, and nothing is to be found twice. */
+/** Only taps on links work yet. The focus stays out, since it would be lost, and ids are left to the real page. */
 const still = (html: string): string =>
   html
     .replaceAll(/<!--.*?-->/g, '')
+    .replaceAll(/<(?:button|input) /g, '$&inert ')
+    .replaceAll('<a ', '$&tabindex="-1" ')
     .replaceAll(/ (?:id|for|aria-labelledby|aria-describedby|popovertarget)="[^"]*"/g, '');
 
 /** styles/base.css shows the reader's language alone. */
@@ -39,7 +41,7 @@ async function screen(built: string, server: 'some' | 'none'): Promise<string> {
   };
   const pages = say('en') + say('zh');
   const symbols = symbolsOf(SYMBOLS, pages);
-  return `<div id="first" inert><svg class="symbols" aria-hidden="true">${symbols}</svg>${pages}</div>`;
+  return `<div id="first" aria-hidden="true"><svg class="symbols" aria-hidden="true">${symbols}</svg>${pages}</div>`;
 }
 
 /** A name that changes with its content: a browser keeps it. */
@@ -54,7 +56,8 @@ function keepForever(name: string): string {
 /** By pattern of addresses that people are sent links to: the parts that are shown there first. */
 const NEEDED: Readonly<Record<string, readonly string[]>> = {
   '^/lessons/(?!edit)[^/]+/?$': ['LessonPage', 'paxos-table'],
-  '^/course/replicas/?$': ['CoursePage'],
+  '^/course/replicas/?$': ['start'],
+  '^/puzzles/': ['PuzzlePage', 'paxos-puzzles'],
   '^/replay/(?!shared)[^/]+$': ['ReplayPage', 'paxos-viewer'],
 };
 
@@ -94,7 +97,7 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
   const manifest = takeManifest();
   const entry = chunksOf(manifest, [manifest['index.html']?.name ?? '']);
   const beyondEntry = (names: readonly string[]) => chunksOf(manifest, names).filter((one) => !entry.includes(one));
-  const homeStyles = beyondEntry(['HomePage']).flatMap(({ css = [] }) =>
+  const homeStyles = beyondEntry(['start']).flatMap(({ css = [] }) =>
     css.map((name) => `<link rel="stylesheet" crossorigin href="./${name}">`),
   );
   const page = readFileSync(file, 'utf8').replace(
@@ -117,7 +120,7 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
       writeFileSync(
         home,
         page
-          .replace('<script', (script) => needed('', beyondEntry(['HomePage', 'CoursePage'])) + script)
+          .replace('<script', (script) => needed('', beyondEntry(['start'])) + script)
           .replace('</head>', `${homeStyles.join('')}</head>`)
           .replace('<div id="app"></div>', (app) => app + first),
       );

@@ -23,7 +23,10 @@ export class Lazy<Value> {
   }
 }
 
-/** Of a protocol's bundles, the one that shows a finished game with the least left to download. */
-export function viewerOf<P>({ full, viewer = full }: { readonly full: Lazy<P>; readonly viewer?: Lazy<P> }): Lazy<P> {
-  return untrack(() => full.value) === undefined ? viewer : full;
+/** Of a protocol's full bundle and a part of it, the one with less left to download. */
+export function lighterOf<P>(full: Lazy<P>, part: Lazy<P> = full): Lazy<P> {
+  return untrack(() => full.value) === undefined ? part : full;
 }
+
+export const viewerOf = <P>({ full, viewer }: { readonly full: Lazy<P>; readonly viewer?: Lazy<P> }): Lazy<P> =>
+  lighterOf(full, viewer);

@@ -2,6 +2,7 @@
   import { addressOn, FINALE, STORY, type Item, type Track } from '../../shared/course/course.ts';
   import { protocolOfLesson, roleInLesson } from '../../shared/course/lesson-outlines.ts';
   import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { BASE } from '../browser/base.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
@@ -53,7 +54,7 @@
   <span class="stop"><Icon name={done ? 'check' : item === FINALE ? 'attack' : ICONS[item.kind]} /></span>
   <div class="about">
     {#if scene > 0}<p class="small bold">{m.course_scene({ number: scene })}</p>{/if}
-    <h4><a href={addressOn(track, item)}>{itemTitle(item)}</a></h4>
+    <h4><a href="{BASE}{addressOn(track, item)}">{itemTitle(item)}</a></h4>
     {#if item === FINALE}<p>{m.course_finale_words()}</p>{/if}
     {#if idea !== undefined}<p class="muted"><Said text={idea} /></p>{/if}
     <p class="facts muted small line-0">

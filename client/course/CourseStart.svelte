@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { addressOn, FIRST_TRACK, standingOf, type Track } from '../../shared/course/course.ts';
+  import { BASE } from '../browser/base.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
@@ -27,7 +28,7 @@
 
 <div class="start">
   {#if next !== null}
-    <a class="button main-button" class:primary href={addressOn(track, next)}>
+    <a class="button main-button" class:primary href="{BASE}{addressOn(track, next)}">
       <Icon name="play" />
       {#if !started}{track === FIRST_TRACK ? m.course_start() : m.course_start_track(name)}
       {:else if next.core}{m.course_continue_with({ title: itemTitle(next) })}

@@ -9,6 +9,7 @@
   import { goalsReached, ownMistakes, type OwnPart, type Reached, type Role } from '../../shared/lessons/goals.ts';
   import type { Clock } from '../../shared/lessons/part.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import { BASE } from '../browser/base.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { pageProtocol } from '../protocol.ts';
   import { replayOf } from '../replay/replay-part.ts';
@@ -211,7 +212,7 @@
     {#if shouldRestart}{@render again()}{/if}
     {#if view.class === null}<NextInCourse after={item} primary={!shouldRestart} />
     {:else if sequel !== null && view.attempt !== null}
-      <a class="button" href={addressOf(sequel)}>{m.course_next({ title: itemTitle(sequel) })}</a>
+      <a class="button" href="{BASE}{addressOf(sequel)}">{m.course_next({ title: itemTitle(sequel) })}</a>
     {/if}
     <ReplayButton {model} {view} />
     {#if canRestart && !shouldRestart}{@render again()}{/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { addressOf, addressOn, STORY, type Item } from '../../shared/course/course.ts';
   import { after } from '../../shared/course/paths.ts';
+  import { BASE } from '../browser/base.ts';
   import { askedTrack } from '../browser/asked-track.ts';
   import { m } from '../i18n/generated/messages.js';
   import { isFromExam } from './from-exam.ts';
@@ -36,13 +37,16 @@
     <a class="button primary" href="/course/exam">{m.exam_back()}</a>
   {:else}
     {#if finished !== null}<p class="finished"><Icon name="check" />{finishedWords(finished)}</p>{/if}
-    <a class={['button', primary && 'primary main-button']} href={next === null ? '/lessons' : addressOn(track, next)}>
+    <a
+      class={['button', primary && 'primary main-button']}
+      href="{BASE}{next === null ? '/lessons' : addressOn(track, next)}"
+    >
       {next === null ? m.course_back() : linkWords(next)}<Icon name="forward" />
     </a>
     {#if scene !== null}
-      <a class="button" href={addressOf(scene)}>{m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}</a>
+      <a class="button" href="{BASE}{addressOf(scene)}">{m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}</a>
     {:else if again !== null}
-      <a class="button" href={addressOf(again)}>{m.course_next_again({ title: itemTitle(again) })}</a>
+      <a class="button" href="{BASE}{addressOf(again)}">{m.course_next_again({ title: itemTitle(again) })}</a>
     {/if}
   {/if}
 </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { BASE } from '../browser/base.ts';
   import { m } from '../i18n/generated/messages.js';
   import { addressOf } from '../net/recent-places.ts';
   import Icon from '../parts/Icon.svelte';
@@ -61,7 +62,7 @@
     <p class="note small muted">{first.origin === 'class' ? m.library_withheld_saved() : m.library_not_fetched()}</p>
   {/if}
   <div class="acts wrap-2">
-    {#if back !== null}<a class="button primary" href={addressOf(back)}>{backWords(back)}</a>{/if}
+    {#if back !== null}<a class="button primary" href="{BASE}{addressOf(back)}">{backWords(back)}</a>{/if}
     <SureButton
       icon
       sure={m.keep_delete_sure()}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { BASE } from '../browser/base.ts';
   import { m } from '../i18n/generated/messages.js';
   import Page from '../parts/Page.svelte';
   import type { WayBack } from '../library/way-back.ts';
@@ -61,7 +62,7 @@
 <Page title={m.replay_page({ name: title })} footer={false}>
   {#snippet bar()}
     {#if back !== null}
-      <a class="button plain back" href={addressOfPlace(back)} aria-label={backWords(back)}>
+      <a class="button plain back" href="{BASE}{addressOfPlace(back)}" aria-label={backWords(back)}>
         ←<span>{backWords(back)}</span>
       </a>
     {/if}

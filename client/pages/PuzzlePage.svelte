@@ -1,8 +1,9 @@
 <script lang="ts">
   import { protocolOfPuzzle, allPuzzles } from '../../shared/puzzles/puzzles.ts';
+  import { lighterOf } from '../browser/lazy.svelte.ts';
   import { route, searchOf } from '../browser/navigation.ts';
-  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
-  import { offeredProtocols } from '../protocol.ts';
+  import Later from '../parts/Later.svelte';
+  import { offeredProtocols, type PuzzleParts } from '../protocol.ts';
   import PuzzlePlay from '../puzzles/PuzzlePlay.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
@@ -13,9 +14,10 @@
 
 {#key `${id} ${atSummary}`}
   {#if id !== undefined && allPuzzles(protocols).includes(id)}
-    <WithAnyProtocol of={{ protocol: protocolOfPuzzle(protocols, id).outline.id }}>
-      {#snippet children({ puzzleKit: kit })}{#if kit}<PuzzlePlay {kit} {id} {atSummary} />{/if}{/snippet}
-    </WithAnyProtocol>
+    {@const { full, puzzles } = protocolOfPuzzle(protocols, id)}
+    {@const bundle = lighterOf<PuzzleParts>(full, puzzles)}
+    {#if bundle.value?.puzzleKit}<PuzzlePlay kit={bundle.value.puzzleKit} {id} {atSummary} />
+    {:else}<Later part={async () => ({ default: await bundle.load() })} />{/if}
   {:else}
     <NotFoundPage />
   {/if}

@@ -3,6 +3,7 @@
   import { addressOf } from '../../shared/course/course.ts';
   import { after } from '../../shared/course/paths.ts';
   import { isMistake } from '../../shared/game/verdict.ts';
+  import { BASE } from '../browser/base.ts';
   import { goBack } from '../browser/navigation.ts';
   import Icon from '../parts/Icon.svelte';
   import { m } from '../i18n/generated/messages.js';
@@ -80,7 +81,7 @@
     {#if touring}
       <button class="button" onclick={() => void goBack()}><Icon name="back" />{m.tour_to_result()}</button>
       {#if next !== null}
-        <a class="button" href={addressOf(next)}><Icon name="forward" />{m.course_continue()}</a>
+        <a class="button" href="{BASE}{addressOf(next)}"><Icon name="forward" />{m.course_continue()}</a>
       {/if}
     {/if}
     {#if puzzle !== undefined}

@@ -5,6 +5,8 @@ import { readyAlone } from '../net/alone-worker-socket.ts';
 
 /** Many visitors have left by this time, and need no prefetch. */
 const STAYS_MS = 3000;
+/** Lets a slow phone finish showing the page first. */
+const SETTLES_MS = 1000;
 
 let waiting: ReturnType<typeof setTimeout> | undefined;
 
@@ -15,14 +17,9 @@ async function fetchAll(): Promise<void> {
   if (HAS_SERVER) await Promise.allSettled([import('socket.io-client')]);
 }
 
-/** Most visitors of the home page start the course. It downloads while the home page renders. */
-export function fetchCourse(): void {
-  import('./CoursePage.svelte').catch(() => undefined);
-}
-
 export function fetchAhead(pathname: string): void {
   clearTimeout(waiting);
   // A puzzle follows the opening.
-  if (pathname === '/course/replicas') waiting = setTimeout(readyPuzzle, STAYS_MS);
+  if (pathname === '/course/replicas') waiting = setTimeout(readyPuzzle, SETTLES_MS);
   else if (/^\/($|lessons|course|puzzles)/.test(pathname)) waiting = setTimeout(() => void fetchAll(), STAYS_MS);
 }

@@ -26,6 +26,15 @@
   const preferred = [recall('language') ?? '', ...navigator.languages].map((tag) => tag.toLowerCase().split('-')[0]);
   page.lang = preferred.find((tag) => tag === 'en' || tag === 'zh') === 'zh' ? 'zh-CN' : 'en';
 
+  // A link on the prerendered home page can be tapped before the app runs. client/main.ts then starts at its address.
+  addEventListener('click', (event) => {
+    const link = event.target.closest?.('#first a:not([target])');
+    if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    document.querySelector('#first .tapped')?.classList.remove('tapped');
+    link.classList.add('tapped');
+  });
+
   const HINTS = {
     js: { rel: 'modulepreload' },
     css: { rel: 'preload', as: 'style' },

@@ -1,11 +1,12 @@
-/** The home page, a lesson and a replay ask for their files before the first script has come. */
+/** The home page, a lesson, a puzzle and a replay ask for their files before the first script has come. */
 import { expect, test } from '@playwright/test';
 
 test.use({ locale: 'zh-CN' });
 
 for (const [address, part, shared] of [
-  ['/', 'HomePage', 'index.js'],
+  ['/', 'start', 'index.js'],
   ['/lessons/crossing', 'LessonPage', 'paxos-table.js'],
+  ['/puzzles/accept-everything', 'PuzzlePage', 'paxos-puzzles.js'],
   ['/replay/some-game', 'ReplayPage', 'paxos-viewer.js'],
 ] as const) {
   test(`${address} asks early for its script and for one language's catalogue`, async ({ page }) => {
@@ -17,6 +18,20 @@ for (const [address, part, shared] of [
     expect(asked.filter((name) => name.endsWith('.en.json'))).toEqual([]);
   });
 }
+
+test('the last link tapped before the script arrives opens, and Back returns to the home page', async ({ page }) => {
+  const held = new Promise((resolve) => void page.route('**/index-*.js', resolve));
+  await page.goto('/', { waitUntil: 'commit' });
+  await page.locator('#first .lead a:visible').click();
+  await page.locator('#first .start a.primary:visible').click();
+  await expect(page).toHaveURL('/');
+  await (await held).continue();
+  await expect(page.locator('main .action button')).toBeVisible();
+  await expect(page).toHaveURL('/course/replicas');
+  await expect(page.locator('#first')).toHaveCount(0);
+  await page.goBack();
+  await expect(page.locator('#app .start a.primary')).toBeVisible();
+});
 
 test('a visitor who never opens Raft downloads none of it', async ({ page }) => {
   const asked: string[] = [];

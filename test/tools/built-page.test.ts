@@ -68,7 +68,7 @@ test('every import() waits for the messages of all that it loads', () => {
 });
 
 test('the home page and the opening need less than a fifth of the messages', () => {
-  const needed = neededBy('HomePage', 'CoursePage').flatMap((script) => messagesOf(script));
+  const needed = neededBy('start').flatMap((script) => messagesOf(script));
   expect(needed).toContain('course_start');
   expect(needed.length).toBeLessThan(Object.keys(en).length / 5);
 });
@@ -92,10 +92,11 @@ test('the first script begins with the hint that lets Chromium compile it while 
 });
 
 test.each([
-  ['HomePage', ['paxos-table', 'RoomPage']],
-  ['CoursePage', ['game', 'paxos-table']],
-  ['ReplayPage', ['HomePage', 'paxos-table', 'paxos-index']],
-  ['paxos-viewer', ['HomePage', 'paxos-table', 'paxos-index']],
+  ['start', ['game', 'paxos-table', 'RoomPage']],
+  ['PuzzlePage', ['paxos-table', 'RoomPage', 'StudentPages']],
+  ['paxos-puzzles', ['paxos-table', 'RoomPage', 'StudentPages', 'paxos-viewer', 'paxos-index']],
+  ['ReplayPage', ['start', 'paxos-table', 'paxos-index']],
+  ['paxos-viewer', ['start', 'paxos-table', 'paxos-index']],
   ['LessonPage', ['RoomPage', 'paxos-index']],
   ['RoomPage', ['ClassPage', 'paxos-index']],
   ['StudentPages', ['paxos-index', 'DashboardPage']],

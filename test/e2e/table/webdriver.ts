@@ -92,7 +92,8 @@ const ENGINES = {
 async function find(selector: string, pattern: string): Promise<Element | null> {
   const found = [...document.querySelectorAll(selector)].find((element) => {
     const name = element.getAttribute('aria-label') ?? element.textContent.replaceAll(/\s+/g, ' ').trim();
-    const isUsable = element.checkVisibility() && !element.closest('[inert], [disabled], [aria-disabled="true"]');
+    const isUsable =
+      element.checkVisibility() && !element.closest('#first, [inert], [disabled], [aria-disabled="true"]');
     return isUsable && new RegExp(pattern, 'i').test(name);
   });
   if (found === undefined) return null;
