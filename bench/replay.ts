@@ -187,6 +187,7 @@ const night = {
   opened: await openings(nightLink, fort),
   fortOpened: await openings(page.locator('dialog[open] .primary'), diagram, [nightLink, fort]),
   drag: rounded(await drag(PARTS.middle)),
+  kilobytes: await scriptForLink(),
 };
 console.table(night);
 

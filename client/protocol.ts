@@ -83,7 +83,7 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
 /** Enough to sit down and play. */
 export type TableProtocol = Protocol & TableParts;
 
-type ViewerParts = Pick<TableParts & PageParts, 'words' | 'diagram' | 'replay'>;
+type ViewerParts = Pick<TableParts & PageParts, 'words' | 'diagram' | 'replay' | 'road'>;
 
 /** Enough to show a finished game. */
 export type ViewerProtocol = Protocol & ViewerParts;
@@ -110,7 +110,7 @@ export function defineTable<View extends PlayerView, Command extends Move, Log>(
   return { ...protocol, ...(parts as unknown as TableParts) };
 }
 
-export function defineViewer(protocol: Protocol, parts: Erased<ViewerParts, 'replay'>): ViewerProtocol {
+export function defineViewer(protocol: Protocol, parts: Erased<ViewerParts, 'replay' | 'road'>): ViewerProtocol {
   return { ...protocol, ...(parts as ViewerParts) };
 }
 

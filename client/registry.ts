@@ -28,6 +28,7 @@ export const OFFERED: readonly (Offered | Playable)[] = [
     outline: marchCast.outline,
     cast: marchCast,
     table: new Lazy(() => import('./paxos/march/table.ts')),
+    viewer: new Lazy(() => import('./paxos/march/viewer.ts')),
     full: new Lazy(() => import('./paxos/march/index.ts')),
   },
   {

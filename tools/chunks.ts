@@ -30,10 +30,11 @@ const OF_GAMES = {
   ClassPage: 'game',
 };
 
-/** A replay and a puzzle skip that order, so what their files need from each bundle moves to the one named here. */
+/** The march, a replay and a puzzle skip that order, so what they need from a bundle moves to the first one named here. */
 const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: Readonly<Record<string, string>> }[] = [
+  { files: ['paxos/march/table.ts'], moves: { PuzzlePage: 'game', 'paxos-puzzles': 'game', 'paxos-index': 'game' } },
   {
-    files: ['pages/ReplayPage.svelte', 'paxos/viewer.ts'],
+    files: ['pages/ReplayPage.svelte', 'paxos/viewer.ts', 'paxos/march/viewer.ts'],
     moves: {
       ...OF_GAMES,
       start: 'first',
@@ -57,7 +58,8 @@ function bundleByModule(graph: Rolldown.ChunkingContext): ReadonlyMap<string, st
   const bundles = new Map<string, string>();
   for (const [name, files] of Object.entries(FIRST_VISIT)) {
     for (const id of withImports(files, graph)) {
-      if (!bundles.has(id)) bundles.set(id, shortcuts.find(({ ids }) => ids.has(id))?.moves[name] ?? name);
+      if (!bundles.has(id))
+        bundles.set(id, shortcuts.find(({ ids, moves }) => ids.has(id) && name in moves)?.moves[name] ?? name);
     }
   }
   return bundles;

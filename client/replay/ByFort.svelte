@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import WithViewer from '../parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import type { Names } from '../words/named-cast.ts';
   import { fortNames, fortSession } from './forts.ts';
@@ -73,7 +73,7 @@
       <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
     {:then game}
       {#if game === null}<p class="waiting-note" role="alert">{m.fort_unknown()}</p>
-      {:else}<WithProtocol of={settingOf(game)} full>{@render present(game)}</WithProtocol>{/if}
+      {:else}<WithViewer of={settingOf(game)}>{@render present(game)}</WithViewer>{/if}
     {:catch}
       <p class="fault-text waiting-note" role="alert">{m.replay_failed()}</p>
     {/await}

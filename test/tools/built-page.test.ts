@@ -97,6 +97,8 @@ test.each([
   ['paxos-puzzles', ['paxos-table', 'RoomPage', 'StudentPages', 'paxos-viewer', 'paxos-index']],
   ['ReplayPage', ['start', 'paxos-table', 'paxos-index']],
   ['paxos-viewer', ['start', 'paxos-table', 'paxos-index']],
+  ['viewer', ['start', 'table', 'paxos-table', 'paxos-index']],
+  ['table', ['ClassPage', 'PuzzlePage', 'paxos-viewer', 'paxos-index']],
   ['LessonPage', ['RoomPage', 'paxos-index']],
   ['RoomPage', ['ClassPage', 'paxos-index']],
   ['StudentPages', ['paxos-index', 'DashboardPage']],

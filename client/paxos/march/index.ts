@@ -1,17 +1,16 @@
 /** All that the march supplies to the page. */
-import { accountOf } from '../../../shared/paxos/march/account.ts';
 import { march } from '../../../shared/paxos/march/index.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { definePage } from '../../protocol.ts';
 import { lecture } from '../class/lecture.ts';
 import dashboard from './class/dashboard.ts';
-import { storyOf } from './dawn/story.ts';
 import table from './table.ts';
 import road from './replay/road.ts';
+import { replay } from './viewer.ts';
 
 export default definePage(march, table, {
   dashboard,
   lecture: { ...lecture, task: () => [m.wall_march(), m.wall_march_rule()] },
   road,
-  replay: { account: accountOf, story: storyOf },
+  replay,
 });
