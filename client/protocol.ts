@@ -135,7 +135,7 @@ export interface Offered {
   readonly outline: Outline;
   readonly cast: Cast;
   /** A separate download, so that a first puzzle doesn't wait for the rest. A small protocol needs none. */
-  readonly puzzles?: Lazy<PuzzleParts>;
+  readonly puzzleParts?: Lazy<PuzzleParts>;
   readonly full: Lazy<BasePage>;
 }
 

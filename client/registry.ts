@@ -14,7 +14,7 @@ export const OFFERED: readonly (Offered | Playable)[] = [
     outline: paxos,
     cast: paxosCast,
     table: new Lazy(() => import('./paxos/table.ts')),
-    puzzles: new Lazy(() => import('./paxos/puzzles.ts')),
+    puzzleParts: new Lazy(() => import('./paxos/puzzles.ts')),
     viewer: new Lazy(() => import('./paxos/viewer.ts')),
     full: new Lazy(() => import('./paxos/index.ts')),
   },

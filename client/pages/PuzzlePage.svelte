@@ -14,8 +14,8 @@
 
 {#key `${id} ${atSummary}`}
   {#if id !== undefined && allPuzzles(protocols).includes(id)}
-    {@const { full, puzzles } = protocolOfPuzzle(protocols, id)}
-    {@const bundle = lighterOf<PuzzleParts>(full, puzzles)}
+    {@const { full, puzzleParts } = protocolOfPuzzle(protocols, id)}
+    {@const bundle = lighterOf<PuzzleParts>(full, puzzleParts)}
     {#if bundle.value?.puzzleKit}<PuzzlePlay kit={bundle.value.puzzleKit} {id} {atSummary} />
     {:else}<Later part={async () => ({ default: await bundle.load() })} />{/if}
   {:else}

@@ -16,7 +16,7 @@ function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code>
 }
 
 /** For a page that learns its protocol from the address or the server. The usual one downloads meanwhile. */
-function pageExpecting(bundle: 'table' | 'viewer' | 'puzzles' | 'full', code: Code): ReturnType<Code> {
+function pageExpecting(bundle: 'table' | 'viewer' | 'puzzleParts' | 'full', code: Code): ReturnType<Code> {
   protocolIn(PLAYABLE, {})[bundle]?.prefetch();
   return page(code);
 }
@@ -33,7 +33,7 @@ export const PAGES: Pages = {
   '/lessons/:id': () => pageExpecting('table', () => import('./LessonPage.svelte')),
   '/lessons/edit': () => page(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte')),
   '/lessons/edit/:id': () => page(() => import('../paxos/lessons/edit/EditLessonPage.svelte')),
-  '/puzzles/:id': () => pageExpecting('puzzles', () => import('./PuzzlePage.svelte')),
+  '/puzzles/:id': () => pageExpecting('puzzleParts', () => import('./PuzzlePage.svelte')),
   '/sandbox': () => page(() => import('../paxos/workshop/SandboxPage.svelte')),
   '/glossary': () => page(() => import('./GlossaryPage.svelte')),
   '/practice': () => pageExpecting('full', () => import('./PracticePage.svelte')),
