@@ -157,6 +157,10 @@ class Model {
       const [{ record }, column] = [row, dice.pick([...this.labs.keys()])];
       const assistant = Object.assign(new LiveInstructor(term.origin, 'assistant'), { code: term.code });
       accepted(await assistant.enterClass(this.assistant));
+      // A student who is neither listed nor in a section belongs to the assistants of the sittings that they attended.
+      const isWalkIn = row.section === undefined && row.key === undefined;
+      const visible = accepted(await assistant.request('gradebook', {})).gradebook.rows;
+      const isTheirs = isWalkIn ? visible.some((one) => one.record === record) : row.section === 'A';
       const upload = async (editor, mark) => {
         const marks = [{ record, mark, seen: this.labs.get(column).get(student) ?? null }];
         const { ok, code } = await editor.request('uploads', { command: { type: 'update', column, marks } });
@@ -176,7 +180,7 @@ class Model {
       ]);
       assistant.close();
       const conflict = first === second ? ['changed-meanwhile'] : [];
-      expect(codes.filter(Boolean)).toEqual(row.section === 'A' ? conflict : ['other-section']);
+      expect(codes.filter(Boolean)).toEqual(isTheirs ? conflict : ['other-section']);
       this.holders.set(record, student);
     },
     wrongSplit: async (student: Student) => {
