@@ -22,8 +22,8 @@ for (const [address, part, shared] of [
 test('the last link tapped before the script arrives opens, and Back returns to the home page', async ({ page }) => {
   const held = new Promise((resolve) => void page.route('**/index-*.js', resolve));
   await page.goto('/', { waitUntil: 'commit' });
-  await page.locator('#first .lead a:visible').click();
-  await page.locator('#first .start a.primary:visible').click();
+  await page.locator('#first > [lang=zh-CN] .lead a').click();
+  await page.locator('#first > [lang=zh-CN] .start a.primary').click();
   await expect(page).toHaveURL('/');
   await (await held).continue();
   await expect(page.locator('main .action button')).toBeVisible();
