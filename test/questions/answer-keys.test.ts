@@ -23,7 +23,7 @@ import { subjectsAmong } from '../../shared/game/outline.ts';
 const CHECKS = {
   paxos: { rightOptions: paxos.rightOptions, inGames: paxos.QUESTIONS_IN_GAMES, digest: 'b868a765e98159c0' },
   'two-phase-commit': { rightOptions: commit.rightOptions, inGames: [], digest: 'd1db9372192883a3' },
-  raft: { rightOptions: raft.rightOptions, inGames: [], digest: '41142373bbb093a1' },
+  raft: { rightOptions: raft.rightOptions, inGames: [], digest: '4839b17563c3d784' },
 };
 
 const OUTLINES = subjectsAmong(PROTOCOLS).map(({ outline }) => outline);

@@ -30,7 +30,19 @@ export type Choice =
 export const REASONS = {
   voting: ['granted', 'granted', 'voted', 'voted', 'behind', 'stale'],
   terms: ['earlier-term', 'earlier-term', 'later-term', 'later-but-refused'],
-  matching: ['extends', 'extends', 'extends', 'gap', 'mismatch', 'mismatch', 'conflict', 'conflict', 'copy', 'copy'],
+  matching: [
+    'extends',
+    'extends',
+    'extends',
+    'gap',
+    'mismatch',
+    'mismatch',
+    'mismatch',
+    'conflict',
+    'conflict',
+    'copy',
+    'copy',
+  ],
   leading: ['older-log', 'older-log', 'shorter-log', 'tied-logs'],
   committing: ['own-term', 'own-term', 'carried-along', 'carried-along', 'old-term', 'old-term', 'unreplicated'],
 } as const satisfies Record<Concept, readonly string[]>;
