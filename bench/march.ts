@@ -146,6 +146,7 @@ function habitsOf({ pace = [3000, 7000], careless, hasty, ...changes }: Style, n
     pace,
     think(view, now) {
       const move = voteOf(view, now) ?? (hasty && view.seat === 'P1' ? hastily : nextMove)(view, now, way);
+      if (view.councilAt !== null) return move;
       // Clearing away the vanguard's stale letters counts as waiting.
       if (isAcceptor(view.seat))
         note(view, 'generalsWait', move === null || view.pending.every((letter) => isMoot(view, letter)));

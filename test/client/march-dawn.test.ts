@@ -130,9 +130,9 @@ describe('long letters', () => {
   }
 
   test('save letters only where a page led to a proposal', () => {
-    expect(lead([1, 4, 7])).toMatch(/saved 8 letters.*Ann led at Ash, Dale and Glen.*You just ran Multi-Paxos/);
+    expect(lead([1, 4, 7])).toMatch(/You just ran Multi-Paxos.*saved 8 letters.*Ann led at Ash, Dale and Glen/);
     expect(lead([1])).toContain('saved nothing');
-    expect(lead([])).toMatch(/saved nothing.*The long letter is Multi-Paxos/);
+    expect(lead([])).toMatch(/The long letter is Multi-Paxos.*saved nothing/);
   });
 
   test('are told as a duel if one got another’s proposals refused', () => {

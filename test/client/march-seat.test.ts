@@ -228,18 +228,33 @@ test('a general writes a long letter’s number once, picks each report, and ref
   expect(violationsIn(night)).toEqual([]);
 });
 
-test('after their first move, the turncoat’s screen is a loyal officer’s', async () => {
+test('apart from the sealed order, the turncoat’s screen is a loyal officer’s', async () => {
   const pages = [];
   for (const seat of ['P1', 'P2']) {
     const { wait } = sit(new Night('turncoat', { header: { turncoat: { seat, at: 500 } } }), 'P1');
     await wait(2000);
+    expect(page()).not.toContain('Secret:');
+    await tap('Break the seal');
     pages.push(page());
-    await tap(/All yours/);
+    await tap('Put it away', /All yours/);
     pages.push(document.body.innerHTML.replaceAll(/\bc\d+\b/g, ''));
     cleanup();
   }
   expect(pages[0]).not.toBe(pages[2]);
   expect(pages[1]).toBe(pages[3]);
+});
+
+test('at the council a general has what they saw of each officer, and votes', async () => {
+  const night = new Night('turncoat', { header: { turncoat: { seat: 'P2', at: 500 } } });
+  const { wait, moves } = sit(night, 'A1');
+  night.act('P2', { type: 'long-prepare', forts: [1, 2, 3], n: 5, to: ['A1'] });
+  night.act('P3', { type: 'long-prepare', forts: [1, 2, 3], n: 6, to: ['A2'] });
+  await wait(night.header.night.at);
+  expect(prompt()).toContain('council');
+  await wait(4000);
+  expect([...page().matchAll(/cutting in\s*(\d)/g)].map(([, count]) => count)).toEqual(['0', '2', '0']);
+  await tap(/^Officer 2/);
+  expect(moves).toEqual([{ type: 'accuse', seat: 'P2' }]);
 });
 
 test('no other letter takes the place of one whose fort is taken in the middle of a reply', async () => {

@@ -286,6 +286,28 @@ describe('the turncoat', () => {
     expect(vote(night, 'P3', 'A1')).toMatchObject([{ code: 'not-your-act' }]);
   });
 
+  test.each([
+    ['ends with its accusation', ALL, 3000, 'P2'],
+    ['runs out without a majority', ['A1'], 60_000, undefined],
+  ])('faces a council when the clock runs out, which takes only votes and %s', (_, voters, length, accused) => {
+    const night = betrayed('P2');
+    night.wait(night.header.night.at - ACCUSE_FROM_MS);
+    expect(night.act('P1', ask(1, ['A1'], 10)).code).toBe('dawn-called');
+    vote(night, 'P2', ...voters);
+    night.wait(0);
+    night.wait(length - 1);
+    expect(night.views.A1.ended).toBe(false);
+    night.wait(1);
+    expect([night.views.A1.ended, verdictOf(night).accusation?.seat]).toEqual([true, accused]);
+  });
+
+  test.each(['P2', 'P3'])('faces no council after an accusation of %s', (seat) => {
+    const night = betrayed('P2');
+    vote(night, seat, ...ALL);
+    night.wait(night.header.night.at - ACCUSE_FROM_MS);
+    expect(night.views.A1).toMatchObject({ councilAt: null, ends: night.header.night.at + 3000 });
+  });
+
   test('leaves no trace in anybody else’s log, even after an accusation', () => {
     const [one, other] = [betrayed('P2'), betrayed('P3')];
     for (const night of [one, other]) vote(night, 'P2', ...ALL);

@@ -3,6 +3,8 @@
   import Messenger from '../../board/Messenger.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import type { NightId } from '../../../shared/paxos/march/outline.ts';
+  import { MOST_FORTS } from '../../../shared/paxos/march/header.ts';
+  import { fortName } from '../words/forts.ts';
   import Fort from './Fort.svelte';
   import { SOLDIER, type Tile } from './tiles.ts';
 
@@ -127,8 +129,9 @@
     {#each [-78, 72] as end (end)}<rect class="slip" x={x + end} y="23" width="6" height="34" rx="3" />{/each}
     {@render crest('seal', officer, x - 66, 19)}
     <text class="ink" x={x + 3} y="45">{m.march_picture_once({ n: officer + 3 })}</text>
-    {#each [x - 52, x, x + 52] as at (at)}
+    {#each [x - 52, x, x + 52] as at, i (at)}
       {@render arrow(`M${at} 57V73`)}
+      <text class="ink" x={at} y="98">{fortName({ night: 'raids', forts: MOST_FORTS }, officer + 3 * i)}</text>
       {@render fort(at, { army: officer, ...(at < 100 && { look: 'fallen' }) })}
     {/each}
     <text class="ink" {x} y="152">{label}</text>

@@ -254,7 +254,7 @@
     font-weight: 700;
   }
   /* The English names run from A to L, so friends who read different languages can use the letter. */
-  .many b:lang(zh)::before {
+  b:lang(zh)::before {
     content: counter(fort, upper-alpha);
     margin-right: 1px;
     font: 400 0.85em / 1 var(--font-body);

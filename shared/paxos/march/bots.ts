@@ -5,12 +5,13 @@ import { claimOf } from '../play/bots/officer-bot.ts';
 import { adviceOn } from '../play/help.ts';
 import { highestReported } from '../safe-values.ts';
 import { isVanguards, type MarchMove, type PageAnswer } from './events.ts';
-import { atFort, hasLongLetters, HERALDS_MS, LEEWAY, ownerOf } from './header.ts';
+import { atFort, hasLongLetters, LEEWAY, ownerOf } from './header.ts';
 import {
   askedWith,
   errandsOf,
   floodedAt,
   gapIn,
+  isTooLate,
   messengersHome,
   newNumber,
   pagesWith,
@@ -51,7 +52,7 @@ export const USUAL: Way = {
 
 /** Null while there is nothing worth doing. */
 export function nextMove(view: MarchView, now: number, way: Way = USUAL): MarchMove | null {
-  if (view.ended || view.down || now >= (view.ends ?? Infinity) - HERALDS_MS) return null;
+  if (view.down || isTooLate(view, now)) return null;
   if (isAcceptor(view.seat)) return generalMove(view, now, way);
   return view.isTurncoat ? turncoatMove(view, now, way) : officerMove(view, now, way);
 }
@@ -104,8 +105,8 @@ function provenAttack({ fort, view }: Page): MarchMove | null {
   return n === undefined ? null : { ...claimOf(view, n, value), type: 'attack', fort };
 }
 
-/** The turncoat waits this long between two outbiddings, which keeps them looking like bad luck. */
-const MEDDLING_MS = 22_000;
+/** The turncoat waits this long between two outbiddings, which is about as long as the friend needs to ask again. */
+const MEDDLING_MS = 12_000;
 
 /** Outbids a friend at one fort, so that the friend seems to hold the army up. Beyond it, the turncoat leaves its own work half done. */
 function turncoatMove(view: MarchView, now: number, way: Way): MarchMove | null {

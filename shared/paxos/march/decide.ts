@@ -42,6 +42,7 @@ export function obstacleTo(view: MarchView, move: MarchMove, at: number): Refusa
       ? null
       : { code: 'not-your-act', params: { act: move.type } };
   }
+  if (view.councilAt !== null) return { code: 'dawn-called', params: {} };
   const forts = 'fort' in move ? [move.fort] : stepsOf(move).map(({ fort }) => fort);
   if (forts.some((fort) => fort > march.forts)) return { code: 'unknown-fort', params: { forts: march.forts } };
   if (move.type === 'signal') return waitFor(view.signalAt, at);

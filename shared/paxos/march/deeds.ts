@@ -38,10 +38,12 @@ export interface NightDeed extends Deed {
   readonly fort: number | null;
 }
 
-/** A fort beyond the gap scores nothing, but those who took it did their part. */
+/** A fort beyond the gap scores nothing, but those who took it did their part. Nobody is praised where they slipped. */
 export function deedsAt(game: Game, account: Account, owner: Proposer | null): readonly Deed[] {
   const victory = account.won ? [...conquest(game, owner), ...leadership(game), ...support(game, account)] : [];
-  return [...victory, ...refusals(game)];
+  return [...victory, ...refusals(game)].filter(
+    ({ type, seat }) => type === 'took' || account.mistakes.every(({ by }) => by !== seat),
+  );
 }
 
 function leadership(game: Game): readonly Deed[] {

@@ -48,6 +48,8 @@ type OwnEvent =
   | (AtFort & { readonly type: 'galloped'; readonly by: Seat })
   | { readonly type: 'flooded'; readonly seat: Seat; readonly until: number }
   | { readonly type: 'turned'; readonly seat: Seat }
+  /** From now on, the only move is a vote. */
+  | { readonly type: 'council' }
   /** With this vote, `seat` has `votes` of those `needed` for an accusation. */
   | {
       readonly type: 'suspected';

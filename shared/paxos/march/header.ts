@@ -16,6 +16,8 @@ export const RAID_MS = 8000;
 export const SIGNAL_REST_MS = 3000;
 /** Before then, a vote would be a blind guess. */
 export const ACCUSE_FROM_MS = 75_000;
+/** The time to talk and vote, if the clock runs out with the turncoat still at large. */
+export const COUNCIL_MS = 60_000;
 /** The game outlasts its clock by this much, so that the heralds of a last order arrive. */
 export const HERALDS_MS = 3000;
 

@@ -13,6 +13,7 @@ import { SIGNALS } from './events.ts';
 import { LEEWAY, MOST_FORTS } from './header.ts';
 import { dealNight } from './nights.ts';
 import type { Types } from './protocol.ts';
+import { isTooLate } from './view.ts';
 
 const [prepare, accept, answer, , claim] = MOVES;
 const { re, entry, reply } = answer.entries;
@@ -46,6 +47,7 @@ const hosting: HostingDefinition<Types> = {
       }),
       isMoveDue(one, now) {
         const view = viewAt(state, one);
+        if (isTooLate(view, now)) return false;
         if (isAcceptor(one)) return view.pending.some((letter) => !isMoot(view, letter));
         // Stalling is one of the turncoat's moves, and nobody has to take over a friend's fort.
         return !view.isTurncoat && nextMove(view, now, { ...USUAL, takeOver: Infinity }) !== null;

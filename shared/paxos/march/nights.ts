@@ -36,7 +36,7 @@ const RECIPE: Recipe = {
   // Each officer is raided once, while they are likely to hold the promises of a long letter.
   raids: (armies, dice, leeway) =>
     dice.shuffled(proposersOf(armies)).map((seat, i) => {
-      const at = (25_000 + Math.round((i * 27_000) / armies) + dice.below(4000)) * Math.min(leeway, LEEWAY.relaxed);
+      const at = (35_000 + Math.round((i * 18_000) / armies) + dice.below(4000)) * Math.min(leeway, LEEWAY.relaxed);
       return { seat, at, until: at + RAID_MS };
     }),
   turnsAt: () => TURNS_AT_MS,

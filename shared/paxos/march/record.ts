@@ -73,7 +73,7 @@ export const RECORD = recordFormat({
   },
   events: {
     sent: shape({ letter: nested(shape(ENVELOPE), 'letter') }),
-    ...{ answered: [], ended: [], turned: shape({ seat: anySeat }), suspected: VOTE, accused: VOTE },
+    ...{ answered: [], ended: [], council: [], turned: shape({ seat: anySeat }), suspected: VOTE, accused: VOTE },
     ...{ departed: MESSENGER, diverted: MESSENGER, delivered: MESSENGER, captured: MESSENGER },
     ...{ claimed: AT_FORT, ordered: AT_FORT, galloped: AT_FORT, ambushed: AT_FORT },
   },

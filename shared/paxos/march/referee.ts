@@ -107,6 +107,8 @@ export function reveal(event: MarchEvent, seat: Seat): SeenEvent | null {
       return { at, type: 'flooded', seat: event.seat, until: event.until };
     case 'turned':
       return event.seat === seat ? { at, type: 'turned', seat } : null;
+    case 'council':
+      return { at, type: 'council' };
     case 'accused':
       return { at, type: 'accused', by: event.by, seat: event.seat };
     case 'suspected': {

@@ -32,7 +32,7 @@ export interface Treason extends Move {
   readonly at: number;
   /** Only the first edition has ambushes. */
   readonly catches: number;
-  /** Up to a right accusation. Null without the record. */
+  /** Up to a right accusation, or the council. Null without the record. */
   readonly tricks: readonly Trick[] | null;
   /** Each voter's last vote. */
   readonly votes: readonly Vote[];
@@ -54,9 +54,10 @@ export function treasonIn(
   });
   const isRight = accusation?.seat === turncoat.seat;
   const cast = events.filter((event) => event.type === 'suspected' || event.type === 'accused');
+  const until = events.find(({ type }) => type === 'council')?.at ?? (isRight ? accusation.at : Infinity);
   const tricks = games.flatMap((game, i) => {
     const owner = ownerOf({ armies: game.index.header.armies, march: { night, forts: forts.length } }, i + 1);
-    const found = tricksAt(game, i + 1, turncoat.seat as Proposer, isRight ? accusation.at : Infinity);
+    const found = tricksAt(game, i + 1, turncoat.seat as Proposer, until);
     const isIdle = owner === turncoat.seat && i < goals[1] && game.tonight.every(({ officer }) => officer !== owner);
     return isIdle && !verdict.stopped ? [{ type: 'idle', fort: i + 1 } as const] : found;
   });

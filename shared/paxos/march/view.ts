@@ -19,6 +19,7 @@ import {
   atFort,
   fortSetting,
   fortsOf,
+  HERALDS_MS,
   HORSE_REST_MS,
   messengersOf,
   REPLACED_MS,
@@ -71,6 +72,7 @@ export interface MarchView extends PlayerView<Letter | SignalLetter, PlayerHeade
   flood: Seen<'flooded'> | null;
   /** This player works for the red army, and hasn't been found out. */
   isTurncoat: boolean;
+  councilAt: number | null;
   /** Each voter's last vote. */
   readonly votes: Map<Seat, Seen<'suspected'>>;
   /** `guilty` is known only to the accused. */
@@ -90,6 +92,7 @@ export function newView(header: PlayerHeader, seat: Seat): MarchView {
     flood: null,
     raidedAt: null,
     isTurncoat: false,
+    councilAt: null,
     votes: new Map(),
     accusation: null,
   };
@@ -119,6 +122,9 @@ export function viewEvent(view: MarchView, event: SeenEvent): void {
       return;
     case 'turned':
       view.isTurncoat = true;
+      return;
+    case 'council':
+      view.councilAt = at;
       return;
     case 'suspected':
       view.votes.set(event.by, event);
@@ -208,6 +214,10 @@ export function envelopesIn({ pending }: MarchView): readonly Pending[] {
   }
   return [...firsts.values()];
 }
+
+/** No letter sent now could still take a fort. */
+export const isTooLate = ({ ended, ends, councilAt }: MarchView, now: number): boolean =>
+  ended || councilAt !== null || now >= (ends ?? Infinity) - HERALDS_MS;
 
 /** The general whose road is flooded at this time. */
 export const floodedAt = ({ flood }: MarchView, now: number): Seat | null =>

@@ -15,7 +15,7 @@ import {
   type SeenEvent,
   type SignalLetter,
 } from './events.ts';
-import { atFort, HERALDS_MS, playerHeader, type MarchHeader } from './header.ts';
+import { atFort, COUNCIL_MS, HERALDS_MS, playerHeader, type MarchHeader } from './header.ts';
 import { advance, reveal, type MarchReferee } from './referee.ts';
 import { vanguardOf } from './vanguard.ts';
 import { newView, viewEvent, type MarchView } from './view.ts';
@@ -81,9 +81,17 @@ export function dispatch(
 export function nextHappening(state: MarchState): Happening<MarchAct> | null {
   const { header, seq, at, ends } = state;
   if (seq === 0) return { at, events: vanguardOf(header) };
-  return ends === null && isHalted(state)
-    ? { at, events: [{ type: 'dawn', ends: at + HERALDS_MS }] }
-    : nextInValley(state);
+  const { councilAt, accusation } = viewAt(state, 'A1');
+  const isOver = ends === null ? isHalted(state) : councilAt !== null && accusation !== null && ends > at + HERALDS_MS;
+  if (isOver) return { at, events: [{ type: 'dawn', ends: at + HERALDS_MS }] };
+  return nextInValley(state) ?? (ends === null && accusation === null ? council(state) : null);
+}
+
+/** A team that runs out of time short of its goal can still win by a vote. This comes just before the clock would call dawn. */
+function council({ header: { night, march }, referee, people }: MarchState): Happening<MarchAct> | null {
+  if (night === undefined || referee.turncoat === null || people.size === 0) return null;
+  if (referee.forts.slice(0, march.goals[1]).every((fort) => fort.referee.orders.size > 0)) return null;
+  return { at: night.at - 1, events: [{ type: 'council' }, { type: 'dawn', ends: night.at + COUNCIL_MS }] };
 }
 
 /** A split fort stops the army for good. Everyone finds that out when its orders conflict, or when the army gets there. */

@@ -40,11 +40,13 @@
   }
 </script>
 
+{#if treason}<div class="treason"><Unmasking story={treason} /></div>{/if}
 <EndingColumns>
   {#if isLast}{@render children?.()}{/if}
   <div class="stack-3">
     {#if within}<h2 class="heading-5 breaks">{story.headline.words}</h2>
     {:else}<ResultHeader headline={story.headline} />{/if}
+    {#if namesMultiPaxos}<LongLetters story={longLetters} explains />{/if}
     <div>
       <Road
         label={m.fort_all()}
@@ -61,8 +63,7 @@
     </div>
     <p class="cause breaks"><b>{story.halt}</b> {story.why.join(' ')}</p>
     {#each story.footnotes as words (words)}<p class="muted small">{words}</p>{/each}
-    {#if treason}<Unmasking story={treason} />{/if}
-    {#if longLetters || namesMultiPaxos}<LongLetters story={longLetters} explains={namesMultiPaxos} />{/if}
+    {#if longLetters && !namesMultiPaxos}<LongLetters story={longLetters} explains={false} />{/if}
     <TeamStars stars={story.stars} />
     <!-- The third star tells a single one by itself. -->
     {#if mistakes.length > 1}
@@ -91,6 +92,9 @@
 {/if}
 
 <style>
+  .treason {
+    margin-bottom: var(--s-4);
+  }
   .mistakes {
     padding-left: var(--s-3);
     border-left: 4px solid var(--violation);

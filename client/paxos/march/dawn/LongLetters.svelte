@@ -24,6 +24,15 @@
 {/snippet}
 
 <section class="card" aria-label={m.march_post_long()}>
+  {#if explains}
+    <div class="lesson stack-2">
+      <h3 class="heading-4">{story?.leaders ? m.march_multi_done() : m.march_multi_idea()}</h3>
+      <p>{m.march_multi_names()}</p>
+      <p class="small"><b>{m.march_multi_why()}</b> {m.march_multi_why_words()}</p>
+      <p class="small"><b>{m.march_multi_when()}</b> {m.march_multi_when_words()}</p>
+      <p class="small"><b>{m.march_multi_real()}</b> {m.march_multi_real_words()}</p>
+    </div>
+  {/if}
   {#if story}
     <div class="stack-2">
       <h3 class="heading-4">{story.title}</h3>
@@ -45,15 +54,6 @@
         {#if story.leaders}<p class="small breaks" aria-hidden="true">{story.leaders}</p>{/if}
       {/if}
       {#if story.duel}<p class="duel small breaks"><Icon name="duel" />{story.duel}</p>{/if}
-    </div>
-  {/if}
-  {#if explains}
-    <div class="lesson stack-2">
-      <h3 class="heading-4">{story?.leaders ? m.march_multi_done() : m.march_multi_idea()}</h3>
-      <p>{m.march_multi_names()}</p>
-      <p class="small"><b>{m.march_multi_why()}</b> {m.march_multi_why_words()}</p>
-      <p class="small"><b>{m.march_multi_when()}</b> {m.march_multi_when_words()}</p>
-      <p class="small"><b>{m.march_multi_real()}</b> {m.march_multi_real_words()}</p>
     </div>
   {/if}
 </section>

@@ -137,7 +137,8 @@
   .many {
     grid-template-columns: repeat(4, minmax(0, 1fr));
     margin-inline: calc(2px - var(--s-2));
-    letter-spacing: -0.03em;
+    letter-spacing: -0.06em;
+    word-spacing: -0.1em;
   }
   .pages > :global(button.stamp) {
     min-width: 0;

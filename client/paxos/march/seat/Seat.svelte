@@ -5,14 +5,14 @@
   import { mayAccuse } from '../../../../shared/paxos/march/decide.ts';
   import { isVanguards, stepsOf, type MarchMove } from '../../../../shared/paxos/march/events.ts';
   import { atFort, HERALDS_MS, RAID_MS } from '../../../../shared/paxos/march/header.ts';
-  import { TURNS_AT_MS } from '../../../../shared/paxos/march/nights.ts';
-  import { floodedAt, type MarchView } from '../../../../shared/paxos/march/view.ts';
+  import { ARRESTED, floodedAt, isTooLate, type MarchView } from '../../../../shared/paxos/march/view.ts';
   import { hintsOn } from '../../../../shared/paxos/play/help.ts';
   import Note from '../../../board/Note.svelte';
   import Stamp from '../../../board/Stamp.svelte';
   import Ambush from '../../../compat/march/Ambush.svelte';
   import { m } from '../../../i18n/generated/messages.js';
   import { castHere } from '../../../parts/cast.ts';
+  import Dialog from '../../../parts/Dialog.svelte';
   import Icon from '../../../parts/Icon.svelte';
   import { Ticking } from '../../../parts/ticking.svelte.ts';
   import type { DeskProps } from '../../../seat/desk-props.ts';
@@ -36,12 +36,14 @@
   import Accusation from './Accusation.svelte';
   import { AtDesk } from './at-desk.svelte.ts';
   import { coachGeneral, coachOfficer, hasSentLong } from './coaching.ts';
+  import Council from './Council.svelte';
   import { MarchGeneral } from './general.svelte.ts';
   import LongLetter from './LongLetter.svelte';
   import { MarchOfficer } from './officer.svelte.ts';
   import Overview from './Overview.svelte';
   import { hasTakenPart, newsOf, nextFort, promptAt, runIn, tilesOf, walkersOf } from './reading.ts';
   import Scenery from './Scenery.svelte';
+  import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
 
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
@@ -89,7 +91,7 @@
   const tiles = $derived(withStars(tilesOf(play.view, at.now, cast), march.goals, runIn(play.view)));
   const hasMoved = $derived(play.view.lastSentAt > 0 || submission.made > 0);
   const isAwaited = $derived(play.view.pending.some((one) => !isVanguards(one.letter.id)));
-  const isDawn = $derived(play.view.ended || at.now >= (play.view.ends ?? Infinity) - HERALDS_MS);
+  const isDawn = $derived(isTooLate(play.view, at.now));
   const isClosed = $derived(isDawn || play.view.down || (page.order !== null && !isLong));
 
   const news = $derived(newsOf(play.view, mayVote, cast));
@@ -119,7 +121,7 @@
   });
 
   const prompt = $derived.by(() => {
-    if (isDawn) return m.march_closed();
+    if (isDawn) return play.view.councilAt === null ? m.march_closed() : m.march_vote_soon();
     if (play.view.down) return m.march_prompt_raided();
     if (officer === null) {
       if (letter === null && !isAwaited) return m.lesson_wait_letters();
@@ -145,19 +147,21 @@
   );
   /** Before the storm, no reply can be lost. */
   const hasHorse = !isFirstNight && march.night !== 'road';
-  /** Every officer gets a secret order, so that a glance at a neighbour's screen tells nothing. */
-  const secret = $derived.by(() => {
-    if (officer === null || march.night !== 'turncoat' || isOlder || at.now < 2 * TURNS_AT_MS) return null;
-    return (play.view.isTurncoat ? m.march_secret_turncoat : m.march_secret_loyal)({ goal: march.goals[1] });
-  });
+  const hasSecret = officer !== null && march.night === 'turncoat' && !isOlder;
+  let isSealed = $state(hasSecret && play.view.lastSentAt === 0);
+  /** The desk closes first, so that a late tap can't become a vote. */
+  const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + HERALDS_MS);
   const briefing = $derived(isOlder && !isFirstNight ? m.march_first_edition() : nightBriefing(cast, mission));
   const guide = $derived.by(() => {
-    if (!hasMoved && secret !== null) return secret;
+    if (!hasMoved && letter === null && march.night === 'turncoat' && general && !isOlder)
+      return m.march_guide_witness();
     if (!hasMoved && letter === null && (isFirstNight || at.now < BRIEFING_MS))
       return isFirstNight ? m.march_guide_first() : briefing;
     if (isClosed) return null;
     if (isNewToRole && !isNew && !isLong && play.view.lastSentAt === guidedUntil.value) return m.march_guide_alone();
-    return officer ? coachOfficer(play.view, page, officer, isNew) : general && coachGeneral(page, general, isNew);
+    return officer
+      ? coachOfficer(play.view, page, officer, isNew, cast)
+      : general && coachGeneral(play.view, page, general, isNew, cast);
   });
 
   /** Advice on the choice at hand comes before ordinary news. */
@@ -191,11 +195,15 @@
   }
 </script>
 
-{#snippet rules()}<p class="bold">{secret ?? briefing}</p>
+{#snippet rules()}<p class="bold">{briefing}</p>
+  {#if hasSecret}<SealedOrder {at} />{/if}
   {#if isOlder}<p>{m.march_first_edition_rules()}</p>{/if}
   <HowToPlay {armies} />{/snippet}
 {#snippet signals()}<Signals {at} />{/snippet}
-{#snippet accusation()}<Accusation {at} rule={isOlder ? m.march_accuse_alone() : m.march_accuse_vote()} />{/snippet}
+{#snippet accusation()}<Accusation
+    {at}
+    rule="{isOlder ? m.march_accuse_alone() : m.march_accuse_vote()} {m.march_accuse_words({ count: ARRESTED })}"
+  />{/snippet}
 {#snippet newsList()}
   <ul class="stack-1 small breaks">
     {#each told.toReversed() as { at: time, words } (`${time} ${words}`)}<li>{cast.sentence(words)}</li>
@@ -221,110 +229,121 @@
   {/if}
 {/snippet}
 
-<SeatScreen
-  {desk}
-  {submission}
-  {far}
-  pins={(from: Seat) =>
-    officer && isAcceptor(from) ? officer.pinsOf(from, cast.label(from), isClosed || desk.paused || isAmbusher) : []}
-  partial={officer === null}
-  waiting={general ? (from: Seat) => general.waiting(from, cast, isNew) : undefined}
-  walkers={[...walkersOf(play.view, at.now, openedAt), ...comingHome(play.view, far, openedAt)]}
-  {prompt}
-  situation={officer?.turn.layout ?? `${at.fort} ${letter?.id}`}
-  {isClosed}
-  {drawers}
->
-  {#snippet top()}
-    <div class="hidden" role="log" aria-label={m.march_news()}>
-      {#each new Set(fresh.map(({ words }) => words)) as words (words)}<p>{words}</p>{/each}
-    </div>
-    <Road label={m.march_road()} {tiles} run={runIn(play.view)} selected={at.fort} onselect={select} terse />{/snippet}
-  {#snippet scenery()}<Scenery {at} news={showsNews ? headline : undefined} />{/snippet}
-  {#snippet notes()}
-    <!-- Screen readers are spared the ticking seconds, and get the news from the log. -->
-    <div class="line">
-      {#if play.view.down}
-        {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
-        <Note tone="warning">
-          {m.march_raided()}
-          {#if seconds > 0}<b aria-hidden="true">{m.march_seconds({ seconds })}</b>{/if}
-        </Note>
-      {:else if headline !== undefined && showsNews}
-        <div class="bold breaks" aria-hidden="true"><Note>{cast.sentence(headline.words)}</Note></div>
-      {:else if flooded === play.seat || (flooded !== null && officer !== null && !(isNew && officer.stage === 'propose'))}
-        <Note>
-          {flooded === play.seat
-            ? m.march_news_flooded()
-            : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}
-          <b aria-hidden="true">{m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}</b>
-        </Note>
-      {:else if guide !== null}<Note>{guide}</Note>{/if}
-    </div>
-  {/snippet}
-  {#snippet aside()}
-    {#if hasMoved || !isFirstNight}
-      <Overview {tiles} selected={at.fort} onselect={select} />
-    {/if}
-    <h2 class="heading-4">{m.march_news()}</h2>
-    {@render newsList()}
-  {/snippet}
-  {#if general !== null && letter !== null && isLong}
-    {#key letter.id}<LongLetter
-        {at}
-        {letter}
-        pages={general.pages}
-        {drafts}
-        {horse}
-        onanswer={general.answerPages}
-      />{/key}
-  {:else if general !== null}
-    {@const { last } = general}
-    <GeneralDesk
-      play={{ view: page.view, notebooks: [page.view.notebook] }}
-      {letter}
-      sender={letter !== null && isVanguards(letter.id) ? m.march_vanguard() : undefined}
-      heading={name}
-      submission={{
-        pending: submission.pending,
-        submit: general.answer,
-        remind: (words) => submission.remind(words),
-        dismiss: () => submission.dismiss(),
-      }}
-      {drafts}
-      offersSilence={!isFirstNight}
-      shown={null}
-      progress={isNew ? generalProgress(page.view, letter, drafts) : null}
-      onaside={(re: string) => general.answer({ type: 'answer', re, entry: {}, reply: null })}
-      post={hasHorse ? horse : undefined}
-    >
-      {#snippet instead()}
-        <p class="idle muted small">
-          {#if isAwaited}{m.march_tap_letter()}{:else if hasMoved && !isFirstNight}{m.march_inbox_empty()}{/if}
-        </p>
-      {/snippet}
-      <Row label={m.desk_reply()} columns={hasHorse ? 2 : 1} bare>
-        {#if last !== null}
-          {#if hasHorse}{@render horse()}{/if}
-          <Stamp
-            title={m.desk_resend()}
-            detail={faceOf(last).title}
-            aria-keyshortcuts="1"
-            onpress={() => general.repeat(last)}
-          />
-        {/if}
-      </Row>
-    </GeneralDesk>
-  {:else if isAmbusher}<Ambush {at} />
-  {:else if officer !== null}
-    <OfficerDesk
-      view={() => page.view}
-      choices={officer.choices}
-      turn={officer.turn}
-      due={isClosed ? null : officer.due}
-    />
+{#snippet top()}
+  <div class="hidden" role="log" aria-label={m.march_news()}>
+    {#each new Set(fresh.map(({ words }) => words)) as words (words)}<p>{words}</p>{/each}
+  </div>
+  <Road label={m.march_road()} {tiles} run={runIn(play.view)} selected={at.fort} onselect={select} terse />{/snippet}
+
+{#if isInCouncil}
+  <Council {at} news={cast.sentence(headline?.words ?? '')} road={top} />
+{:else}
+  {#if isSealed && !desk.past && !desk.paused}
+    <Dialog title={m.march_secret()} onclose={() => (isSealed = false)} low>
+      <SealedOrder {at} onread={() => (isSealed = false)} />
+    </Dialog>
   {/if}
-</SeatScreen>
+  <SeatScreen
+    {top}
+    {desk}
+    {submission}
+    {far}
+    pins={(from: Seat) =>
+      officer && isAcceptor(from) ? officer.pinsOf(from, cast.label(from), isClosed || desk.paused || isAmbusher) : []}
+    partial={officer === null}
+    waiting={general ? (from: Seat) => general.waiting(from, cast, isNew) : undefined}
+    walkers={[...walkersOf(play.view, at.now, openedAt), ...comingHome(play.view, far, openedAt)]}
+    {prompt}
+    situation={officer?.turn.layout ?? `${at.fort} ${letter?.id}`}
+    {isClosed}
+    {drawers}
+  >
+    {#snippet scenery()}<Scenery {at} news={showsNews ? headline : undefined} />{/snippet}
+    {#snippet notes()}
+      <!-- Screen readers are spared the ticking seconds, and get the news from the log. -->
+      <div class="line">
+        {#if play.view.down}
+          {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
+          <Note tone="warning">
+            {m.march_raided()}
+            {#if seconds > 0}<b aria-hidden="true">{m.march_seconds({ seconds })}</b>{/if}
+          </Note>
+        {:else if headline !== undefined && showsNews}
+          <div class="bold breaks" aria-hidden="true"><Note>{cast.sentence(headline.words)}</Note></div>
+        {:else if flooded === play.seat || (flooded !== null && officer !== null && !(isNew && officer.stage === 'propose'))}
+          <Note>
+            {flooded === play.seat
+              ? m.march_news_flooded()
+              : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}
+            <b aria-hidden="true">{m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}</b>
+          </Note>
+        {:else if guide !== null}<Note>{cast.sentence(guide)}</Note>{/if}
+      </div>
+    {/snippet}
+    {#snippet aside()}
+      {#if hasMoved || !isFirstNight}
+        <Overview {tiles} selected={at.fort} onselect={select} />
+      {/if}
+      <h2 class="heading-4">{m.march_news()}</h2>
+      {@render newsList()}
+    {/snippet}
+    {#if general !== null && letter !== null && isLong}
+      {#key letter.id}<LongLetter
+          {at}
+          {letter}
+          pages={general.pages}
+          {drafts}
+          {horse}
+          onanswer={general.answerPages}
+        />{/key}
+    {:else if general !== null}
+      {@const { last } = general}
+      <GeneralDesk
+        play={{ view: page.view, notebooks: [page.view.notebook] }}
+        {letter}
+        sender={letter !== null && isVanguards(letter.id) ? m.march_vanguard() : undefined}
+        heading={name}
+        submission={{
+          pending: submission.pending,
+          submit: general.answer,
+          remind: (words) => submission.remind(words),
+          dismiss: () => submission.dismiss(),
+        }}
+        {drafts}
+        offersSilence={!isFirstNight}
+        shown={null}
+        progress={isNew ? generalProgress(page.view, letter, drafts) : null}
+        onaside={(re: string) => general.answer({ type: 'answer', re, entry: {}, reply: null })}
+        post={hasHorse ? horse : undefined}
+      >
+        {#snippet instead()}
+          <p class="idle muted small">
+            {#if isAwaited}{m.march_tap_letter()}{:else if hasMoved && !isFirstNight}{m.march_inbox_empty()}{/if}
+          </p>
+        {/snippet}
+        <Row label={m.desk_reply()} columns={hasHorse ? 2 : 1} bare>
+          {#if last !== null}
+            {#if hasHorse}{@render horse()}{/if}
+            <Stamp
+              title={m.desk_resend()}
+              detail={faceOf(last).title}
+              aria-keyshortcuts="1"
+              onpress={() => general.repeat(last)}
+            />
+          {/if}
+        </Row>
+      </GeneralDesk>
+    {:else if isAmbusher}<Ambush {at} />
+    {:else if officer !== null}
+      <OfficerDesk
+        view={() => page.view}
+        choices={officer.choices}
+        turn={officer.turn}
+        due={isClosed ? null : officer.due}
+      />
+    {/if}
+  </SeatScreen>
+{/if}
 
 <style>
   .line {

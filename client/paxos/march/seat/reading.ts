@@ -1,5 +1,5 @@
 /** What a seat's screen says about the night, from that seat's view alone. */
-import { armyOf, isAcceptor, quorumOf } from '../../../../shared/game/seats.ts';
+import { armyOf, isAcceptor, proposersOf, quorumOf, type Seat } from '../../../../shared/game/seats.ts';
 import { envelopeOf, fortOfLetter, isVanguards } from '../../../../shared/paxos/march/events.ts';
 import { ACCUSE_FROM_MS, HORSE_REST_MS, ownerOf, RAID_MS, REPLACED_MS } from '../../../../shared/paxos/march/header.ts';
 import {
@@ -13,6 +13,7 @@ import {
   type Pending,
 } from '../../../../shared/paxos/march/view.ts';
 import type { Letter } from '../../../../shared/paxos/letters.ts';
+import { isOwnNumber } from '../../../../shared/paxos/own-numbers.ts';
 import type { Walker } from '../../../board/pieces.ts';
 import { m } from '../../../i18n/generated/messages.js';
 import type { Cast } from '../../../words/protocol-words.ts';
@@ -217,8 +218,35 @@ export function newsOf(view: MarchView, mayVote: boolean, cast: Cast): readonly 
     news.push({
       at,
       isUrgent: true,
-      words: guilty === null ? m.march_news_accused({ whom: label(accusation.seat) }) : own,
+      words: guilty === null || view.councilAt !== null ? m.march_news_accused({ whom: label(accusation.seat) }) : own,
     });
   }
   return news.sort((a, b) => a.at - b.at);
+}
+
+/** The officer whose number has beaten this player's round. Null if it was the vanguard's, or nobody's. */
+export function rivalAt({ ballot, view: { header, seat } }: Page): Seat | null {
+  const promises = [...(ballot?.replies.values() ?? [])].map((one) => (one.kind === 'reject' ? one.promised : 0));
+  const highest = Math.max(0, ...promises);
+  return proposersOf(header.armies).find((one) => one !== seat && isTonights(one, header, highest)) ?? null;
+}
+
+/** Each officer's first number was the vanguard's. */
+const isTonights = (officer: Seat, header: Page['view']['header'], n: number): boolean =>
+  n > header.armies && isOwnNumber(officer, header, n);
+
+/** What this player has seen an officer do, in forts. A loyal officer may have good reasons for all of it. */
+export function testimonyOn({ header, pages }: MarchView, officer: Seat): Record<'took' | 'left' | 'cutIn', number> {
+  const count = (test: (page: Page) => boolean): number => pages.filter(test).length;
+  const hasAsked = ({ view }: Page): boolean =>
+    [...view.received.values()].some(({ letter }) =>
+      letter.kind === 'reject'
+        ? isTonights(officer, view.header, letter.promised)
+        : letter.kind === 'prepare' && letter.from === officer && !isVanguards(letter.id),
+    );
+  return {
+    took: count(({ order }) => order?.by === officer),
+    left: count(({ fort, order }) => order === null && ownerOf(header, fort) === officer),
+    cutIn: count((page) => ownerOf(header, page.fort) !== officer && hasAsked(page)),
+  };
 }
