@@ -171,7 +171,9 @@ const TIME_TO_ACT_MS = 15_000;
 /** Whether the night ended soon after this event. An ordinary game has a deadline only once dawn is called. */
 export function isLastMinute({ index: { events }, fort }: Game, seq: number): boolean {
   if (fort === null && !events.some((event) => event.type === 'dawn' && event.seq < seq)) return false;
-  return (events.at(-1)?.at ?? 0) - (events.find((event) => event.seq === seq)?.at ?? 0) < TIME_TO_ACT_MS;
+  // On the march, the time after the call of dawn is only for heralds and votes.
+  const end = (fort && events.find(({ type }) => type === 'dawn')) ?? events.at(-1);
+  return (end?.at ?? 0) - (events.find((event) => event.seq === seq)?.at ?? 0) < TIME_TO_ACT_MS;
 }
 
 /** Tonight's letters between these seats that were captured, or burnt before they were answered. */
