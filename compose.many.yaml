@@ -1,4 +1,4 @@
-# Runs three servers behind nginx, sharing one PostgreSQL database. See docs/many-servers.md.
+# Runs three servers behind nginx, sharing one PostgreSQL database. See docs/hosting/many-servers.md.
 # Usage: docker compose -f compose.many.yaml up -d
 x-server: &server
   build: .
@@ -29,7 +29,7 @@ volumes:
   postgres:
 configs:
   nginx:
-    # The configuration from docs/many-servers.md, with each dollar sign doubled to escape it.
+    # The configuration from docs/hosting/many-servers.md, with each dollar sign doubled to escape it.
     content: |
       upstream three_armies {
           hash $$arg_home consistent;

@@ -1,4 +1,4 @@
-# Runs a single server and stores its games in a volume. See docs/deployment.md.
+# Runs a single server and stores its games in a volume. See docs/hosting/deployment.md.
 # Usage: docker compose up -d
 services:
   three-armies:

@@ -9,7 +9,7 @@ import { FENCES, RULES } from './lint-rules.js';
 const COMPONENTS = ['**/*.svelte', '**/*.svelte.ts'];
 
 export default defineConfig(
-  { ignores: ['**/*.js', '**/*.mjs', '**/*.ts', '!**/*.svelte.ts', 'dist/', 'test/tooling/bad/', 'test-results/'] },
+  { ignores: ['**/*.js', '**/*.mjs', '**/*.ts', '!**/*.svelte.ts', 'dist/', 'test/tools/bad/', 'test-results/'] },
   ...svelte.configs.recommended,
   {
     files: COMPONENTS,

@@ -59,7 +59,7 @@ const TOO_NEW = [
     const [object, property] = name.split('.');
     return { object, property };
   }),
-].map((api) => ({ ...api, message: 'Older browsers lack it: see client/browser/older-browsers.ts.' }));
+].map((api) => ({ ...api, message: 'Older browsers lack it: see client/platform/browser/older-browsers.ts.' }));
 
 const TOO_NEW_GLOBALS = [
   'requestIdleCallback',
@@ -67,7 +67,7 @@ const TOO_NEW_GLOBALS = [
   'CompressionStream',
   'DecompressionStream',
   'CloseWatcher',
-].map((name) => ({ name, message: 'Older browsers lack it: see client/browser/older-browsers.ts.' }));
+].map((name) => ({ name, message: 'Older browsers lack it: see client/platform/browser/older-browsers.ts.' }));
 
 const TESTS = { regex: '(^|/)test/', message: 'Nothing imports test/.' };
 const NODE = {
@@ -160,7 +160,7 @@ const NOT_FOR_CLIENT = never(['server', 'tools', 'bench']);
 const others = (all, folder, below) => all.filter((other) => other !== folder && !below.includes(other));
 
 /**
- * Who may import what. test/tooling proves that each fence bites.
+ * Who may import what. test/tools proves that each fence bites.
  * @type {{ files: string[], rules: Rules }[]}
  */
 export const FENCES = [
@@ -198,7 +198,11 @@ export const FENCES = [
   })),
   { files: KNOW_PAXOS.client, rules: fence(NODE, noProtocol(others(PROTOCOLS, 'paxos', [])), NOT_FOR_CLIENT) },
   {
-    files: ['client/registry.ts', 'client/net/alone-host.worker.ts', 'client/judge/judge.worker.ts'],
+    files: [
+      'client/protocols/registry.ts',
+      'client/platform/net/solo/alone-host.worker.ts',
+      'client/replay/judge/judge.worker.ts',
+    ],
     rules: fence(NODE, PAGES, NOT_FOR_CLIENT),
   },
   ...PROTOCOLS.flatMap((protocol) => {
@@ -208,7 +212,7 @@ export const FENCES = [
       { files: [`client/${protocol}/**`], rules: fence(NODE, PAGES, rivals, NOT_FOR_CLIENT) },
     ];
   }),
-  // The past may know the protocols. test/tooling/compat-edges.test.ts lists who may import it.
+  // The past may know the protocols. test/tools/compat-edges.test.ts lists who may import it.
   { files: ['shared/compat/**'], rules: fence(NODE, never(OUTSIDE)) },
   { files: ['client/compat/**'], rules: fence(NODE, PAGES, NOT_FOR_CLIENT) },
   { files: ['tools/**', 'bench/**'], rules: fence() },

@@ -30,7 +30,14 @@ export default defineConfig({
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   // What is in public/ and site/ goes to the browser as it is, and the starters to students: plain scripts that no build and no type check sees.
   ignorePatterns: [
-    ...['client/public/', 'client/site/', 'examples/starters/', 'client/i18n/generated/', 'dist/', 'test/tooling/bad/'],
+    ...[
+      'client/public/',
+      'client/platform/site/',
+      'examples/starters/',
+      'client/platform/i18n/generated/',
+      'dist/',
+      'test/tools/bad/',
+    ],
     ...['test-results/', 'playwright-report/', 'coverage/', '**/*.svelte', '**/*.svelte.ts'],
   ],
   rules: named(RULES),

@@ -14,7 +14,7 @@ export default defineConfig({
   build: {
     outDir: '../dist/client',
     emptyOutDir: true,
-    // The oldest supported browsers. client/browser/older-browsers.ts has their polyfills.
+    // The oldest supported browsers. client/platform/browser/older-browsers.ts has their polyfills.
     target: ['chrome109', 'edge109', 'firefox115', 'safari15.4'],
     // A data: address would need a hole in the content security policy.
     assetsInlineLimit: 0,

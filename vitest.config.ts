@@ -7,19 +7,19 @@ import { SHORT_RUN } from './tools/command.ts';
 /** Tests that need modules and globals of their own: they start servers and programs. */
 const APART = [
   'test/compat/**/*.test.ts',
-  'test/host/**/*.test.ts',
+  'test/shared/host/**/*.test.ts',
   'test/server/**/*.test.ts',
-  'test/tooling/**/*.test.ts',
   'test/tools/**/*.test.ts',
 ];
 /** Tests that start many processes or search through many games. `npm run test:rest` runs them, and `npm test` doesn't. */
 const SLOW = [
-  'test/bench/teaching.test.ts',
-  'test/programs/{breakdowns,faults,languages,mutants,scores,variants}.test.ts',
-  'test/server/{fleet,kill,many-servers,store-processes,two-versions}.test.ts',
+  'test/tools/bench/teaching.test.ts',
+  'test/server/programs/{breakdowns,faults,languages,mutants,scores,variants}.test.ts',
+  'test/server/{fleet,kill,many-servers,store/store-processes,two-versions}.test.ts',
   'test/server/trust/{hostile,silent-line}.test.ts',
-  'test/tooling/fences.test.ts',
-  'test/tools/{backup,check-command,judge-command,package,start}.test.ts',
+  'test/tools/fences.test.ts',
+  'test/server/commands/{backup,check-command,judge-command}.test.ts',
+  'test/tools/{package,start}.test.ts',
 ];
 /** Longer than any wait within a test, so that the wait says first what did not come. */
 const LONGEST_MS = 5 * PATIENCE_MS;

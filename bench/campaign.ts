@@ -4,9 +4,9 @@
  * Six impatient friends play Paxos's old campaign (shared/compat/campaign) on the real host in simulated time. Prints
  * tables, then one line of JSON. It stays because a release offered it.
  */
-import { outline } from '../shared/paxos/outline.ts';
+import { outline } from '../shared/protocols/paxos/outline.ts';
 import { oldCampaignSettings } from '../shared/compat/campaign/settings.ts';
-import type { RoomSettings } from '../shared/room/settings.ts';
+import type { RoomSettings } from '../shared/engine/room/settings.ts';
 import { gather, pass, type Habits } from './support/friend.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
 import { missionSettings } from '../shared/compat/rounds/ladder.ts';

@@ -7,9 +7,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
-import { CORE_COUNTS } from '../shared/course/core-counts.ts';
-import { FIRST_TRACK, trackOf, ITEMS, TRACKS } from '../shared/course/course.ts';
-import { minutesFor } from '../shared/course/duration.ts';
+import { CORE_COUNTS } from '../shared/learning/course/core-counts.ts';
+import { FIRST_TRACK, trackOf, ITEMS, TRACKS } from '../shared/learning/course/course.ts';
+import { minutesFor } from '../shared/learning/course/duration.ts';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { PHONE, walkCourse } from './support/course-walk.ts';
@@ -72,9 +72,9 @@ if (options.write === true) {
     const key = id.includes('-') ? `'${id}'` : id;
     return `  ${key}: { presses: ${presses}, words: ${words}, filmSeconds: ${filmSeconds} },\n`;
   });
-  rewrite('shared/course/core-counts.ts', /(?<= = \{\n)[^]*(?=^\})/m, lines.join(''));
+  rewrite('shared/learning/course/core-counts.ts', /(?<= = \{\n)[^]*(?=^\})/m, lines.join(''));
   const minutes = String(total.minutes);
-  rewrite('docs/course.md', new RegExp(`(?<=track=${track.id}\` \\| )\\d+`), minutes);
+  rewrite('docs/players/course.md', new RegExp(`(?<=track=${track.id}\` \\| )\\d+`), minutes);
   for (const file of track === FIRST_TRACK ? ['README.md', 'README.zh.md'] : []) {
     rewrite(file, /(?<=core path of about |主线约 )\d+/, minutes);
   }

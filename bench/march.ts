@@ -2,24 +2,24 @@
  * npm run --silent bench -- march [MARCHES] [--records DIR]
  *
  * Six players march on the real host in simulated time, in each way of playing. Prints tables, then one line of JSON.
- * docs/benchmarks.md explains the figures.
+ * docs/contributors/benchmarks.md explains the figures.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { writeRecord } from '../shared/game/record.ts';
-import { isAcceptor } from '../shared/game/seats.ts';
-import { readRecord } from '../shared/judge/judge.ts';
-import { isRequest } from '../shared/paxos/letters.ts';
-import { isMoot, nextMove, USUAL, type Way } from '../shared/paxos/march/bots.ts';
-import { mayAccuse } from '../shared/paxos/march/decide.ts';
-import { isVanguards, stepsOf, type MarchMove, type PageAnswer } from '../shared/paxos/march/events.ts';
-import { atFort, ownerOf } from '../shared/paxos/march/header.ts';
-import { outline } from '../shared/paxos/march/outline.ts';
-import { protocol } from '../shared/paxos/march/protocol.ts';
-import { gapIn, type MarchView } from '../shared/paxos/march/view.ts';
-import { adviceOn, hintsOn } from '../shared/paxos/play/help.ts';
-import { campaignSettings } from '../shared/room/campaign.ts';
+import { writeRecord } from '../shared/engine/game/record.ts';
+import { isAcceptor } from '../shared/engine/game/seats.ts';
+import { readRecord } from '../shared/engine/judge/judge.ts';
+import { isRequest } from '../shared/protocols/paxos/letters.ts';
+import { isMoot, nextMove, USUAL, type Way } from '../shared/protocols/paxos/march/bots.ts';
+import { mayAccuse } from '../shared/protocols/paxos/march/decide.ts';
+import { isVanguards, stepsOf, type MarchMove, type PageAnswer } from '../shared/protocols/paxos/march/events.ts';
+import { atFort, ownerOf } from '../shared/protocols/paxos/march/header.ts';
+import { outline } from '../shared/protocols/paxos/march/outline.ts';
+import { protocol } from '../shared/protocols/paxos/march/protocol.ts';
+import { gapIn, type MarchView } from '../shared/protocols/paxos/march/view.ts';
+import { adviceOn, hintsOn } from '../shared/protocols/paxos/play/help.ts';
+import { campaignSettings } from '../shared/engine/room/campaign.ts';
 import { march, muster, type Habits } from './support/marcher.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
 

@@ -6,9 +6,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
-import { blankWork } from '../client/workshop/stored-work.ts';
-import { Dice } from '../shared/game/dice.ts';
-import { CHOICES } from '../shared/raft/design.ts';
+import { blankWork } from '../client/learning/workshop/stored-work.ts';
+import { Dice } from '../shared/engine/game/dice.ts';
+import { CHOICES } from '../shared/protocols/raft/design.ts';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { PHONE } from './support/course-walk.ts';

@@ -5,16 +5,16 @@
  * a table, then one line of JSON.
  */
 import { performance } from 'node:perf_hooks';
-import { pictureOf } from '../shared/diagram/picture.ts';
-import type { Words } from '../shared/diagram/picture-labels.ts';
-import { draw, newSpaceTime, numberIn, type SpaceTime } from '../shared/diagram/space-time.ts';
-import { IN_VIEW, wholeOf } from '../shared/diagram/viewport.ts';
-import { newWatchedGame, watchEvent } from '../shared/diagram/watched-game.ts';
-import type { GameEvent } from '../shared/game/events.ts';
-import { protocolIn } from '../shared/game/protocol-id.ts';
-import { paxos } from '../shared/paxos/index.ts';
-import { notation } from '../shared/paxos/notation.ts';
-import { PROTOCOLS } from '../shared/registry.ts';
+import { pictureOf } from '../shared/engine/diagram/picture.ts';
+import type { Words } from '../shared/engine/diagram/picture-labels.ts';
+import { draw, newSpaceTime, numberIn, type SpaceTime } from '../shared/engine/diagram/space-time.ts';
+import { IN_VIEW, wholeOf } from '../shared/engine/diagram/viewport.ts';
+import { newWatchedGame, watchEvent } from '../shared/engine/diagram/watched-game.ts';
+import type { GameEvent } from '../shared/engine/game/events.ts';
+import { protocolIn } from '../shared/engine/game/protocol-id.ts';
+import { paxos } from '../shared/protocols/paxos/index.ts';
+import { notation } from '../shared/protocols/paxos/notation.ts';
+import { PROTOCOLS } from '../shared/protocols/registry.ts';
 import { longRecord } from './support/long-record.ts';
 
 const WORDS: Words = {

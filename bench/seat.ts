@@ -7,9 +7,9 @@
 import { setTimeout } from 'node:timers/promises';
 import { chromium, type Page } from '@playwright/test';
 import { newToken } from '../server/system/random-ids.ts';
-import type { Seat } from '../shared/game/seats.ts';
-import { outline } from '../shared/paxos/march/outline.ts';
-import { campaignSettings } from '../shared/room/campaign.ts';
+import type { Seat } from '../shared/engine/game/seats.ts';
+import { outline } from '../shared/protocols/paxos/march/outline.ts';
+import { campaignSettings } from '../shared/engine/room/campaign.ts';
 import { WIRE_VERSION } from '../shared/wire/wire.ts';
 import { buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';

@@ -2,10 +2,10 @@
  * npm run --silent bench -- teaching [SEEDS]
  *
  * Takes simulated classes of 36 through the 50-minute plan and one generated homework, on the real server in simulated
- * time. Prints a table, then one line of JSON. docs/benchmarks.md explains the figures.
+ * time. Prints a table, then one line of JSON. docs/contributors/benchmarks.md explains the figures.
  */
-import { CONCEPTS } from '../shared/paxos/questions/concepts.ts';
-import { outline } from '../shared/paxos/outline.ts';
+import { CONCEPTS } from '../shared/protocols/paxos/questions/concepts.ts';
+import { outline } from '../shared/protocols/paxos/outline.ts';
 import { teachClass, type Behaviour, type StudentResult } from './support/simulated-class.ts';
 
 const SEEDS = Number(process.argv[2] ?? 4);

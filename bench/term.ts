@@ -2,7 +2,7 @@
  * npm run --silent bench -- term [STUDENTS] [WEEKS]
  *
  * Takes a simulated class through a term under the default limits, and measures what it costs to open a class and to
- * keep its dashboard up to date. Prints tables, then one line of JSON. docs/benchmarks.md explains the figures.
+ * keep its dashboard up to date. Prints tables, then one line of JSON. docs/contributors/benchmarks.md explains the figures.
  */
 import { constants, createDeflateRaw } from 'node:zlib';
 import { COMPRESSIBLE, COMPRESSION } from '../server/socket/batching-websocket.ts';

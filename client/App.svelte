@@ -1,9 +1,9 @@
 <script lang="ts">
   import { Router } from 'sv-router';
-  import { BASE } from './browser/base.ts';
-  import { latePage } from './browser/late-page.svelte.ts';
-  import { m } from './i18n/generated/messages.js';
-  import { language } from './i18n/language.svelte.ts';
+  import { BASE } from './platform/browser/base.ts';
+  import { latePage } from './platform/browser/late-page.svelte.ts';
+  import { m } from './platform/i18n/generated/messages.js';
+  import { language } from './platform/i18n/language.svelte.ts';
   import PageNotices from './PageNotices.svelte';
 
   $effect(() => {

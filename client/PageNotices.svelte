@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { unsaved, type RescueKind } from './browser/unsaved.svelte.ts';
-  import { update } from './browser/update.svelte.ts';
-  import { m } from './i18n/generated/messages.js';
+  import { unsaved, type RescueKind } from './platform/browser/unsaved.svelte.ts';
+  import { update } from './platform/browser/update.svelte.ts';
+  import { m } from './platform/i18n/generated/messages.js';
 
   /** The notices that any page can show: data that this browser could not store, and a new version. */
   const DOWNLOADS: Readonly<Record<RescueKind, () => string>> = {

@@ -2,8 +2,8 @@
  * The build passes every `import()` through here, so no code runs before its styles and messages have arrived. This
  * replaces Vite's own helper, which knows no messages and never retries a stylesheet.
  */
-import { onceEach } from './browser/once-each.ts';
-import { loadMessages } from './i18n/catalogues.ts';
+import { onceEach } from './platform/browser/once-each.ts';
+import { loadMessages } from './platform/i18n/catalogues.ts';
 
 function addLink(rel: string, href: string): HTMLLinkElement {
   return document.head.appendChild(Object.assign(document.createElement('link'), { rel, href, crossOrigin: '' }));

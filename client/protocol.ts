@@ -1,28 +1,28 @@
-/** What a protocol supplies to the page, and how the router hands that down. docs/adding-a-protocol.md is the guide. */
+/** What a protocol supplies to the page, and how the router hands that down. docs/contributors/adding-a-protocol.md is the guide. */
 import { getContext, setContext, type Component, type Snippet } from 'svelte';
 import type { Slide } from '../shared/class/model/plan.ts';
-import type { WorkshopId } from '../shared/course/course.ts';
+import type { WorkshopId } from '../shared/learning/course/course.ts';
 import type { FullProtocol, Erasable, BaseProtocol } from '../shared/full-protocol.ts';
-import type { Move } from '../shared/game/commands.ts';
-import type { Outline } from '../shared/game/outline.ts';
-import type { Protocol } from '../shared/game/protocol.ts';
-import type { Referee } from '../shared/game/state.ts';
-import type { Verdict } from '../shared/game/verdict.ts';
-import type { PlayerView } from '../shared/game/view.ts';
-import type { Lesson } from '../shared/lessons/lesson.ts';
-import type { Lessons } from '../shared/lessons/part.ts';
-import type { PlayerLog } from '../shared/replay/perspective.ts';
-import type { Lazy } from './browser/lazy.svelte.ts';
-import type { ClassWords, DashboardPart, Lecture } from './class/protocol-parts.ts';
-import type { DiagramPart } from './diagram/diagram-part.ts';
-import type { Kit } from './puzzles/kit.ts';
-import type { Presenter } from './questions/presenter.ts';
-import type { ReplayPanels } from './replay/replay-panels.ts';
-import type { ReplayPart } from './replay/replay-part.ts';
-import type { EndingProps, SettingsProps, StatePart } from './room/protocol-parts.ts';
-import type { DeskProps } from './seat/desk-props.ts';
-import type { Cast, Words } from './words/protocol-words.ts';
-import type { RoadPart } from './replay/road-part.ts';
+import type { Move } from '../shared/engine/game/commands.ts';
+import type { Outline } from '../shared/engine/game/outline.ts';
+import type { Protocol } from '../shared/engine/game/protocol.ts';
+import type { Referee } from '../shared/engine/game/state.ts';
+import type { Verdict } from '../shared/engine/game/verdict.ts';
+import type { PlayerView } from '../shared/engine/game/view.ts';
+import type { Lesson } from '../shared/learning/lessons/lesson.ts';
+import type { Lessons } from '../shared/learning/lessons/part.ts';
+import type { PlayerLog } from '../shared/engine/replay/perspective.ts';
+import type { Lazy } from './platform/browser/lazy.svelte.ts';
+import type { ClassWords, DashboardPart, Lecture } from './class/model/protocol-parts.ts';
+import type { DiagramPart } from './ui/diagram/diagram-part.ts';
+import type { Kit } from './learning/puzzles/kit.ts';
+import type { Presenter } from './learning/questions/presenter.ts';
+import type { ReplayPanels } from './replay/viewer/replay-panels.ts';
+import type { ReplayPart } from './replay/viewer/replay-part.ts';
+import type { EndingProps, SettingsProps, StatePart } from './game/room/protocol-parts.ts';
+import type { DeskProps } from './game/seat/desk-props.ts';
+import type { Cast, Words } from './ui/words/protocol-words.ts';
+import type { RoadPart } from './replay/viewer/road-part.ts';
 
 interface TableParts<View extends PlayerView = PlayerView, Command extends Move = Move, Log = PlayerLog> {
   readonly lessons?: Lessons;

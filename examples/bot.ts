@@ -1,5 +1,5 @@
 /**
- * An honest general, by docs/protocol.md alone: joins a room, takes a seat, and answers as Paxos asks.
+ * An honest general, by docs/reference/protocol.md alone: joins a room, takes a seat, and answers as Paxos asks.
  *
  *     npm run --silent bot -- http://localhost:3000 ROOMCODE A2
  */

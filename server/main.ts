@@ -13,7 +13,7 @@ import { memoryStore } from '../shared/host/base/memory-store.ts';
 import { nameOf, openDatabase } from './store/open-postgres.ts';
 import { openFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
-import { ALL_PROTOCOLS } from '../shared/registry.ts';
+import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
 
 const ROOT = packageRoot();
 

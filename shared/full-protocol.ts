@@ -1,22 +1,22 @@
 /**
  * Everything that a protocol supplies to a host: what the engine needs, and a part for each layer above it. The layer that
- * uses a part defines its interface. docs/adding-a-protocol.md is the guide.
+ * uses a part defines its interface. docs/contributors/adding-a-protocol.md is the guide.
  */
 import * as v from 'valibot';
 import type { Teaching } from './class/part.ts';
-import { CALM_VALLEY } from './game/network.ts';
-import type { Outline } from './game/outline.ts';
-import type { Protocol } from './game/protocol.ts';
-import { networkSchemas } from './game/schemas.ts';
-import type { LessonFiles, Lessons } from './lessons/part.ts';
-import { lessonId } from './lessons/schema.ts';
-import type { Model } from './puzzles/part.ts';
-import type { Workshop } from './puzzles/workshop.ts';
-import type { Questions } from './questions/part.ts';
-import type { DealtNight, Forking, Hosting, HostingDefinition } from './room/hosting.ts';
-import { isSoundBattle } from './room/battle.ts';
-import { settingSchemas, withFirstNight } from './room/settings-schema.ts';
-import type { RoomSettings } from './room/settings.ts';
+import { CALM_VALLEY } from './engine/game/network.ts';
+import type { Outline } from './engine/game/outline.ts';
+import type { Protocol } from './engine/game/protocol.ts';
+import { networkSchemas } from './engine/game/schemas.ts';
+import type { LessonFiles, Lessons } from './learning/lessons/part.ts';
+import { lessonId } from './learning/lessons/schema.ts';
+import type { Model } from './learning/puzzles/part.ts';
+import type { Workshop } from './learning/puzzles/workshop.ts';
+import type { Questions } from './learning/questions/part.ts';
+import type { DealtNight, Forking, Hosting, HostingDefinition } from './engine/room/hosting.ts';
+import { isSoundBattle } from './engine/room/battle.ts';
+import { settingSchemas, withFirstNight } from './engine/room/settings-schema.ts';
+import type { RoomSettings } from './engine/room/settings.ts';
 
 /** What a protocol can supply without being playable in a room. */
 export interface BaseProtocol {

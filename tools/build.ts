@@ -14,8 +14,8 @@ const SOURCES = [
   'shared',
   'messages',
   'examples',
-  'docs/lab.md',
-  'docs/lab.zh.md',
+  'docs/players/lab.md',
+  'docs/players/lab.zh.md',
   'LICENSE',
   'vite.config.ts',
   'tools/build.ts',
@@ -27,7 +27,7 @@ const SOURCES = [
   'tools/page-in-node.ts',
   'package-lock.json',
 ];
-const MADE = path.join('client', 'i18n', 'generated');
+const MADE = path.join('client', 'platform', 'i18n', 'generated');
 /** Worker entry points. Their built files take the place of their loaders in the source. */
 const THREADS = ['judge-thread', 'sqlite-thread'];
 const STAMP = path.join(ROOT, 'dist', 'build.stamp');
@@ -93,7 +93,7 @@ async function build(): Promise<void> {
       },
     },
   });
-  cpSync(path.join(ROOT, 'client', 'site'), SITE_OVERLAY, { recursive: true });
+  cpSync(path.join(ROOT, 'client', 'platform', 'site'), SITE_OVERLAY, { recursive: true });
   // This step comes last, because it makes this process look like a browser.
   await (await import('./first-screen.ts')).writeFirstScreens(path.join(SITE_OVERLAY, 'index.html'));
   writeFileSync(STAMP, print);

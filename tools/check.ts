@@ -13,11 +13,12 @@ const git = (...args: readonly string[]): readonly string[] =>
     .stdout.split('\n')
     .filter((line) => line !== '');
 
-/** shared/game/decide.ts is tested in test/game/, everything of the server in test/server/. */
+/** shared/engine/game/decide.ts is tested in test/shared/engine/, everything of the server in test/server/. */
 function testsOf(file: string): string {
   const [top = '', folder = ''] = file.split('/');
   if (top === 'test' && folder === 'support') return 'test/';
-  return top === 'shared' || top === 'test' ? `test/${folder}/` : `test/${top}/`;
+  if (top === 'shared') return `test/shared/${folder}/`;
+  return `test/${top === 'test' ? folder : top}/`;
 }
 
 // Without a main branch, check the uncommitted changes.

@@ -11,14 +11,14 @@ const FIRST_VISIT = {
   first: ['index.html'],
   start: ['pages/HomePage.svelte', 'pages/CoursePage.svelte'],
   LessonsPage: ['pages/LessonsPage.svelte'],
-  'paxos-table': ['paxos/table.ts'],
+  'paxos-table': ['protocols/paxos/table.ts'],
   LessonPage: ['pages/LessonPage.svelte'],
   RoomPage: ['pages/RoomPage.svelte'],
   ClassPage: ['pages/ClassPage.svelte'],
   PuzzlePage: ['pages/PuzzlePage.svelte'],
   StudentPages: ['pages/StudentPages.svelte'],
-  'paxos-puzzles': ['paxos/puzzles.ts'],
-  'paxos-index': ['paxos/index.ts', 'paxos/viewer.ts'],
+  'paxos-puzzles': ['protocols/paxos/puzzles.ts'],
+  'paxos-index': ['protocols/paxos/index.ts', 'protocols/paxos/viewer.ts'],
   ReplayPage: ['pages/ReplayPage.svelte'],
 };
 
@@ -32,9 +32,12 @@ const OF_GAMES = {
 
 /** The march, a replay and a puzzle skip that order, so what they need from a bundle moves to the first one named here. */
 const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: Readonly<Record<string, string>> }[] = [
-  { files: ['paxos/march/table.ts'], moves: { PuzzlePage: 'game', 'paxos-puzzles': 'game', 'paxos-index': 'game' } },
   {
-    files: ['pages/ReplayPage.svelte', 'paxos/viewer.ts', 'paxos/march/viewer.ts'],
+    files: ['protocols/paxos/march/table.ts'],
+    moves: { PuzzlePage: 'game', 'paxos-puzzles': 'game', 'paxos-index': 'game' },
+  },
+  {
+    files: ['pages/ReplayPage.svelte', 'protocols/paxos/viewer.ts', 'protocols/paxos/march/viewer.ts'],
     moves: {
       ...OF_GAMES,
       start: 'first',
@@ -44,7 +47,10 @@ const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: R
       'paxos-index': 'paxos-viewer',
     },
   },
-  { files: ['pages/PuzzlePage.svelte', 'paxos/puzzles.ts'], moves: { ...OF_GAMES, StudentPages: 'PuzzlePage' } },
+  {
+    files: ['pages/PuzzlePage.svelte', 'protocols/paxos/puzzles.ts'],
+    moves: { ...OF_GAMES, StudentPages: 'PuzzlePage' },
+  },
 ];
 
 function withImports(files: readonly string[], graph: Rolldown.ChunkingContext): ReadonlySet<string> {
@@ -74,7 +80,7 @@ export function codeSplitting(): Rolldown.CodeSplittingOptions {
 }
 
 /** Lists show a protocol by its outline and its cast, so every page has those. */
-const OF_RAFT = /\/(?:client|shared)\/raft\/(?!outline\.ts|cast\.ts)/;
+const OF_RAFT = /\/protocols\/raft\/(?!outline\.ts|cast\.ts)/;
 
 /** A file with any of Raft's code says so in its name, which lets tests check that no other page loads it. */
 export const chunkFileNames = ({ moduleIds }: Rolldown.PreRenderedChunk): string =>

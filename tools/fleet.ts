@@ -30,7 +30,7 @@ process.on('exit', () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-let recipe = recipeIn(readFileSync(path.join(ROOT, 'docs/many-servers.md'), 'utf8')).replace(
+let recipe = recipeIn(readFileSync(path.join(ROOT, 'docs/hosting/many-servers.md'), 'utf8')).replace(
   'listen 80',
   `listen ${port}`,
 );

@@ -1,5 +1,5 @@
 /**
- * Compiles messages/*.json into client/i18n/generated/: a catalogue for each language, and a type for each message, so
+ * Compiles messages/*.json into client/platform/i18n/generated/: a catalogue for each language, and a type for each message, so
  * that the compiler finds a wrong key, a missing parameter, or a plural that isn't given a number. It also writes
  * the messages and lesson texts that read differently in the textbook's words.
  */
@@ -7,12 +7,12 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
 import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
-import { protocolIdOf } from '../shared/game/protocol-id.ts';
-import { builtInLessons } from '../shared/lessons/built-in.ts';
+import { protocolIdOf } from '../shared/engine/game/protocol-id.ts';
+import { builtInLessons } from '../shared/learning/lessons/built-in.ts';
 import { ROOT } from './command.ts';
-import { PROTOCOLS } from '../shared/registry.ts';
+import { PROTOCOLS } from '../shared/protocols/registry.ts';
 
-const FOLDER = path.join(ROOT, 'client/i18n/generated');
+const FOLDER = path.join(ROOT, 'client/platform/i18n/generated');
 
 type Entry = readonly [key: string, message: string];
 

@@ -8,9 +8,9 @@ process.exitCode = await runPackage('vitest/vitest.mjs', [
   'run',
   '--project',
   'core',
-  'test/scenarios/scenes',
-  'test/two-phase-commit/scenes',
-  'test/puzzles/puzzles',
-  'test/puzzles/two-phase-commit',
+  'test/conformance/scenarios/scenes',
+  'test/shared/protocols/two-phase-commit/scenes',
+  'test/shared/learning/puzzles/puzzles',
+  'test/shared/learning/puzzles/two-phase-commit',
   '--update',
 ]);

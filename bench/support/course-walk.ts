@@ -1,11 +1,11 @@
 /** A track's core path, as a student who makes no mistakes takes it on a phone. */
 import type { Page } from '@playwright/test';
-import { examQuestions } from '../../client/paxos/course/exam-questions.ts';
-import { addressOn, FIRST_TRACK, type Item } from '../../shared/course/course.ts';
-import { CHOICES } from '../../shared/paxos/puzzles/design.ts';
-import { HEAD_STARTS } from '../../shared/paxos/puzzles/puzzles.ts';
-import { modelOf, shortestSolution } from '../../shared/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS } from '../../shared/registry.ts';
+import { examQuestions } from '../../client/protocols/paxos/course/exam-questions.ts';
+import { addressOn, FIRST_TRACK, type Item } from '../../shared/learning/course/course.ts';
+import { CHOICES } from '../../shared/protocols/paxos/puzzles/design.ts';
+import { HEAD_STARTS } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { modelOf, shortestSolution } from '../../shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { Reader, type Visit } from './reader.ts';
 
 export const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US' };

@@ -16,7 +16,7 @@ import { Session, type SessionDeps } from '../../server/socket/session.ts';
 import type { Socket } from '../../server/socket/subscriber.ts';
 import { newMetrics } from '../../server/system/metrics.ts';
 import { randomIds } from '../../server/system/random-ids.ts';
-import { Dice } from '../../shared/game/dice.ts';
+import { Dice } from '../../shared/engine/game/dice.ts';
 import { jsonOf } from '../../shared/host/base/json-text.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -25,7 +25,7 @@ import { createHost, type Host } from '../../shared/host/host.ts';
 import { requestSchemas, type RequestName, type Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
 /** A whole campus shares one address, which is the hardest case for the limits. */

@@ -1,11 +1,11 @@
 /** Lawful games of any length, made in linear time: officers take turns with ever higher numbers, generals oblige. */
-import { RECORD_FORMAT } from '../../shared/game/header.ts';
-import type { RecordEvent } from '../../shared/game/record.ts';
-import type { SessionRecord } from '../../shared/paxos/play/record.ts';
-import { dutifulAnswer, toReply } from '../../shared/paxos/answer.ts';
-import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';
-import type { Pair, Reply, Request } from '../../shared/paxos/letters.ts';
-import { acceptorsOf, armyOf, proposerOf, type Acceptor } from '../../shared/game/seats.ts';
+import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
+import type { RecordEvent } from '../../shared/engine/game/record.ts';
+import type { SessionRecord } from '../../shared/protocols/paxos/play/record.ts';
+import { dutifulAnswer, toReply } from '../../shared/protocols/paxos/answer.ts';
+import { castVote, grant, newAcceptorState } from '../../shared/protocols/paxos/acceptor-state.ts';
+import type { Pair, Reply, Request } from '../../shared/protocols/paxos/letters.ts';
+import { acceptorsOf, armyOf, proposerOf, type Acceptor } from '../../shared/engine/game/seats.ts';
 
 /** At least `length` events; every seventh letter is captured, every eleventh comes twice. */
 export function longRecord(length: number, armies = 3): SessionRecord {

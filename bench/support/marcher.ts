@@ -2,11 +2,11 @@
 import type { Json } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
-import type { MarchMove, SeenEvent } from '../../shared/paxos/march/events.ts';
-import type { PlayerHeader } from '../../shared/paxos/march/header.ts';
-import { newView, viewEvent, type MarchView } from '../../shared/paxos/march/view.ts';
-import type { RoomCommand } from '../../shared/room/commands.ts';
-import type { Member } from '../../shared/room/events.ts';
+import type { MarchMove, SeenEvent } from '../../shared/protocols/paxos/march/events.ts';
+import type { PlayerHeader } from '../../shared/protocols/paxos/march/header.ts';
+import { newView, viewEvent, type MarchView } from '../../shared/protocols/paxos/march/view.ts';
+import type { RoomCommand } from '../../shared/engine/room/commands.ts';
+import type { Member } from '../../shared/engine/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { SimulatedHost } from './simulated-host.ts';

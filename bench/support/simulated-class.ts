@@ -5,7 +5,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { io, type Socket } from 'socket.io-client';
 import { isTeachable } from '../../shared/class/protocol.ts';
-import { paxos } from '../../shared/paxos/index.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
 import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
@@ -13,8 +13,8 @@ import { STAGES } from '../../shared/class/model/discussion.ts';
 import { PLANS, type StepKind } from '../../shared/class/model/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { conceptsOf, type Concept } from '../../shared/questions/concepts.ts';
-import { Dice } from '../../shared/game/dice.ts';
+import { conceptsOf, type Concept } from '../../shared/learning/questions/concepts.ts';
+import { Dice } from '../../shared/engine/game/dice.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';
@@ -23,7 +23,7 @@ import type { MarksView } from '../../shared/wire/marks-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
-import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 /** The time that a student takes for a move or an answer, in milliseconds. */
 const PACE = [8000, 25_000] as const;

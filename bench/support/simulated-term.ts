@@ -4,15 +4,15 @@ import { isTeachable } from '../../shared/class/protocol.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
 import { PLANS, type Step } from '../../shared/class/model/plan.ts';
-import { Dice } from '../../shared/game/dice.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
+import { Dice } from '../../shared/engine/game/dice.ts';
+import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
-import { questionAt } from '../../shared/lessons/scene-questions.ts';
-import { paxos } from '../../shared/paxos/index.ts';
-import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
-import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
-import { conceptsOf } from '../../shared/questions/concepts.ts';
+import { questionAt } from '../../shared/learning/lessons/scene-questions.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
+import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
+import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
+import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
+import { conceptsOf } from '../../shared/learning/questions/concepts.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
@@ -21,8 +21,8 @@ import { frozenClass, type FrozenClass } from './frozen-class.ts';
 import { InProcessServer } from './in-process-server.ts';
 import { photo } from './photo.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
-import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 
 interface Rhythm {
   /** The clock's step, in milliseconds. */

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { plainText } from '../../shared/room/typed-text.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import { codeFrom } from '../net/credentials.ts';
-  import Page from '../parts/Page.svelte';
-  import RoomNote from '../parts/RoomNote.svelte';
-  import { route } from '../browser/navigation.ts';
-  import OpenAssignment from '../class/OpenAssignment.svelte';
-  import StudentIdentity, { type Identity } from '../class/StudentIdentity.svelte';
+  import { plainText } from '../../shared/engine/room/typed-text.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { codeFrom } from '../platform/net/credentials.ts';
+  import Page from '../ui/parts/Page.svelte';
+  import RoomNote from '../ui/parts/RoomNote.svelte';
+  import { route } from '../platform/browser/navigation.ts';
+  import OpenAssignment from '../class/student/OpenAssignment.svelte';
+  import StudentIdentity, { type Identity } from '../class/student/StudentIdentity.svelte';
 
   /** Describes an assignment to anyone who has its link. The visitor need not be in the class. */
   const code = $derived(codeFrom(String(route.params.code ?? '')));

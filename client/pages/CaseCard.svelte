@@ -1,14 +1,14 @@
 <script lang="ts">
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { readText } from '../browser/read-file.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import Icon from '../parts/Icon.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
+  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+  import { readText } from '../platform/browser/read-file.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Icon from '../ui/parts/Icon.svelte';
+  import WithProtocol from '../ui/parts/WithProtocol.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { openRecord, type FullSession } from '../replay/open-session.ts';
-  import type { Case } from '../judge/judged-files.svelte.ts';
-  import FlawNote from '../judge/FlawNote.svelte';
-  import VerdictSheet from '../replay/VerdictSheet.svelte';
+  import { openRecord, type FullSession } from '../replay/viewer/open-session.ts';
+  import type { Case } from '../replay/judge/judged-files.svelte.ts';
+  import FlawNote from '../replay/judge/FlawNote.svelte';
+  import VerdictSheet from '../replay/viewer/VerdictSheet.svelte';
 
   let { one, onclose, onreplay }: { one: Case; onclose: () => void; onreplay: (fort?: number) => void } = $props();
 

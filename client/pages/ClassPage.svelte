@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
-  import { codeFrom } from '../net/credentials.ts';
-  import Page from '../parts/Page.svelte';
-  import RoomNote from '../parts/RoomNote.svelte';
-  import { route } from '../browser/navigation.ts';
-  import StudentIdentity, { type Identity } from '../class/StudentIdentity.svelte';
-  import EnterByCode from '../room/EnterByCode.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { codeFrom } from '../platform/net/credentials.ts';
+  import Page from '../ui/parts/Page.svelte';
+  import RoomNote from '../ui/parts/RoomNote.svelte';
+  import { route } from '../platform/browser/navigation.ts';
+  import StudentIdentity, { type Identity } from '../class/student/StudentIdentity.svelte';
+  import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import InClass from './InClass.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));

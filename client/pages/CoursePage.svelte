@@ -1,25 +1,25 @@
 <script lang="ts">
   import type { Component } from 'svelte';
-  import { itemWith, type PageId } from '../../shared/course/course.ts';
-  import { route } from '../browser/navigation.ts';
-  import CourseBar from '../course/CourseBar.svelte';
-  import Opening from '../course/Opening.svelte';
-  import Later from '../parts/Later.svelte';
-  import Page from '../parts/Page.svelte';
-  import WithAnyProtocol from '../parts/WithAnyProtocol.svelte';
+  import { itemWith, type PageId } from '../../shared/learning/course/course.ts';
+  import { route } from '../platform/browser/navigation.ts';
+  import CourseBar from '../learning/course/CourseBar.svelte';
+  import Opening from '../learning/course/Opening.svelte';
+  import Later from '../ui/parts/Later.svelte';
+  import Page from '../ui/parts/Page.svelte';
+  import WithAnyProtocol from '../ui/parts/WithAnyProtocol.svelte';
   import { offeredProtocols } from '../protocol.ts';
-  import { itemTitle } from '../words/course.ts';
+  import { itemTitle } from '../ui/words/course.ts';
   import NotFoundPage from './NotFoundPage.svelte';
 
   /** The body of each page. It takes no props, and has its own heading and its own link to the next item. */
   const BODIES: Readonly<Record<Exclude<PageId, 'replicas'>, () => Promise<{ readonly default: Component }>>> = {
-    'who-knows': () => import('../paxos/course/WhoKnows.svelte'),
-    'why-highest': () => import('../paxos/course/WhyHighest.svelte'),
-    'replicated-log': () => import('../paxos/course/ReplicatedLog.svelte'),
-    exam: () => import('../paxos/course/PaxosExam.svelte'),
-    'quiet-term': () => import('../raft/course/QuietTerm.svelte'),
-    'raft-and-paxos': () => import('../raft/course/RaftAndPaxos.svelte'),
-    'side-by-side': () => import('../course/OneRaid.svelte'),
+    'who-knows': () => import('../protocols/paxos/course/WhoKnows.svelte'),
+    'why-highest': () => import('../protocols/paxos/course/WhyHighest.svelte'),
+    'replicated-log': () => import('../protocols/paxos/course/ReplicatedLog.svelte'),
+    exam: () => import('../protocols/paxos/course/PaxosExam.svelte'),
+    'quiet-term': () => import('../protocols/raft/course/QuietTerm.svelte'),
+    'raft-and-paxos': () => import('../protocols/raft/course/RaftAndPaxos.svelte'),
+    'side-by-side': () => import('../learning/course/OneRaid.svelte'),
   };
 
   const protocols = offeredProtocols();

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
-  import { codeFrom, type Credential } from '../net/credentials.ts';
-  import Page from '../parts/Page.svelte';
-  import RoomNote from '../parts/RoomNote.svelte';
-  import { goToDesk, route } from '../browser/navigation.ts';
-  import { recallOwnClass, takeNext } from '../net/instructor-credentials.ts';
-  import InstructorLink from '../dashboard/InstructorLink.svelte';
-  import NoLink from '../dashboard/NoLink.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { codeFrom, type Credential } from '../platform/net/credentials.ts';
+  import Page from '../ui/parts/Page.svelte';
+  import RoomNote from '../ui/parts/RoomNote.svelte';
+  import { goToDesk, route } from '../platform/browser/navigation.ts';
+  import { recallOwnClass, takeNext } from '../platform/net/instructor-credentials.ts';
+  import InstructorLink from '../class/dashboard/InstructorLink.svelte';
+  import NoLink from '../class/dashboard/NoLink.svelte';
   import InDashboard from './InDashboard.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));

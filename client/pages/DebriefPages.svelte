@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { showNewScreen } from '../browser/keep-focus.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import Notice from '../room/Notice.svelte';
-  import type { DebriefFollow } from '../net/debrief-follow.svelte.ts';
-  import Later from '../parts/Later.svelte';
+  import { showNewScreen } from '../platform/browser/keep-focus.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Notice from '../game/room/notices/Notice.svelte';
+  import type { DebriefFollow } from '../platform/net/debrief-follow.svelte.ts';
+  import Later from '../ui/parts/Later.svelte';
 
   /**
    * Shows the debrief while the user follows one, and the normal page otherwise. A debrief never interrupts a game.

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '../../shared/lessons/lesson.ts';
-  import { showFragment } from '../browser/navigation.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import Page from '../parts/Page.svelte';
-  import PrintButton from '../parts/PrintButton.svelte';
-  import { definitionName, definitionWords } from '../words/definitions.ts';
-  import GlossaryTable from '../paxos/lessons/GlossaryTable.svelte';
-  import RuleLines from '../lessons/RuleLines.svelte';
+  import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '../../shared/learning/lessons/lesson.ts';
+  import { showFragment } from '../platform/browser/navigation.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Page from '../ui/parts/Page.svelte';
+  import PrintButton from '../ui/parts/PrintButton.svelte';
+  import { definitionName, definitionWords } from '../ui/words/definitions.ts';
+  import GlossaryTable from '../protocols/paxos/lessons/GlossaryTable.svelte';
+  import RuleLines from '../learning/lessons/RuleLines.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { subjectsAmong } from '../../shared/game/outline.ts';
+  import { subjectsAmong } from '../../shared/engine/game/outline.ts';
 
   type Entries = readonly (readonly [name: () => string, means: () => string])[];
 

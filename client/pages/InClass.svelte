@@ -1,26 +1,26 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { focusContent } from '../browser/keep-focus.ts';
-  import OwnTerm from '../class/OwnTerm.svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import { Connection } from '../net/connection.svelte.ts';
-  import { openSocket } from '../net/open-socket.ts';
-  import { formatCode, type Credential } from '../net/credentials.ts';
+  import { focusContent } from '../platform/browser/keep-focus.ts';
+  import OwnTerm from '../class/student/OwnTerm.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Later from '../ui/parts/Later.svelte';
+  import { Connection } from '../platform/net/connection.svelte.ts';
+  import { openSocket } from '../platform/net/open-socket.ts';
+  import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
-  import { refusalWords } from '../words/refusals.ts';
-  import { isPersonalLink } from '../net/student-credentials.ts';
-  import Dialog from '../parts/Dialog.svelte';
-  import Page from '../parts/Page.svelte';
-  import RoomNote from '../parts/RoomNote.svelte';
-  import ClassBar from '../class/ClassBar.svelte';
-  import { ClassModel } from '../class/class-model.svelte.ts';
-  import JoinMeeting from '../class/JoinMeeting.svelte';
-  import NoticeBoard from '../room/NoticeBoard.svelte';
-  import RehearsalBadge from '../class/RehearsalBadge.svelte';
-  import { tabTitle } from '../room/tab-title.ts';
-  import SeatBar, { hasSeatBar } from '../seat/SeatBar.svelte';
-  import SoundSwitch from '../seat/SoundSwitch.svelte';
+  import { refusalWords } from '../ui/words/refusals.ts';
+  import { isPersonalLink } from '../platform/net/student-credentials.ts';
+  import Dialog from '../ui/parts/Dialog.svelte';
+  import Page from '../ui/parts/Page.svelte';
+  import RoomNote from '../ui/parts/RoomNote.svelte';
+  import ClassBar from '../class/student/ClassBar.svelte';
+  import { ClassModel } from '../class/model/class-model.svelte.ts';
+  import JoinMeeting from '../class/student/JoinMeeting.svelte';
+  import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
+  import RehearsalBadge from '../class/student/RehearsalBadge.svelte';
+  import { tabTitle } from '../game/room/tab-title.ts';
+  import SeatBar, { hasSeatBar } from '../game/seat/SeatBar.svelte';
+  import SoundSwitch from '../game/seat/SoundSwitch.svelte';
 
   let { place, onsignout, onswitch }: { place: Credential; onsignout: () => void; onswitch: () => void } = $props();
 

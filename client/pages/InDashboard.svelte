@@ -1,52 +1,52 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { DebriefPlace } from '../../shared/wire/debrief.ts';
-  import { keepFocusNear } from '../browser/keep-focus.ts';
-  import { ClassModel } from '../class/class-model.svelte.ts';
-  import { provideClassReplays } from '../class/replays.ts';
-  import OwnLink from '../dashboard/OwnLink.svelte';
-  import PlanRail from '../dashboard/plan/PlanRail.svelte';
-  import TeachTab from '../dashboard/plan/TeachTab.svelte';
-  import RoomFull from '../dashboard/rooms/RoomFull.svelte';
-  import StudentsTab from '../dashboard/students/StudentsTab.svelte';
-  import MarksTab from '../dashboard/term/MarksTab.svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import { Connection } from '../net/connection.svelte.ts';
-  import { openDeskSocket } from '../net/patched-socket.ts';
-  import { formatCode, type Credential } from '../net/credentials.ts';
+  import { keepFocusNear } from '../platform/browser/keep-focus.ts';
+  import { ClassModel } from '../class/model/class-model.svelte.ts';
+  import { provideClassReplays } from '../class/model/replays.ts';
+  import OwnLink from '../class/dashboard/OwnLink.svelte';
+  import PlanRail from '../class/dashboard/plan/PlanRail.svelte';
+  import TeachTab from '../class/dashboard/plan/TeachTab.svelte';
+  import RoomFull from '../class/rooms/RoomFull.svelte';
+  import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
+  import MarksTab from '../class/dashboard/term/MarksTab.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Later from '../ui/parts/Later.svelte';
+  import { Connection } from '../platform/net/connection.svelte.ts';
+  import { openDeskSocket } from '../platform/net/patched-socket.ts';
+  import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
-  import Notice from '../room/Notice.svelte';
-  import NoticeBoard from '../room/NoticeBoard.svelte';
-  import { refusalWords } from '../words/refusals.ts';
-  import CodeAndStatus from '../parts/CodeAndStatus.svelte';
-  import Page from '../parts/Page.svelte';
-  import { startOf } from '../net/debrief-follow.svelte.ts';
-  import RoomNote from '../parts/RoomNote.svelte';
-  import LimitWarnings from '../dashboard/LimitWarnings.svelte';
-  import DashboardTabs from '../dashboard/DashboardTabs.svelte';
-  import { forgetOwnClass } from '../net/instructor-credentials.ts';
-  import NoLink from '../dashboard/NoLink.svelte';
-  import ClaimList from '../dashboard/students/ClaimList.svelte';
-  import DamagedRecords from '../dashboard/students/DamagedRecords.svelte';
-  import RecordNotices from '../dashboard/students/RecordNotices.svelte';
-  import type { Filter } from '../dashboard/students/student-list.ts';
-  import { attendanceOf } from '../words/identities.ts';
-  import { rehearsalOf } from '../dashboard/rehearsal/rehearsal.ts';
-  import { gameWords } from '../dashboard/sessions/session-words.ts';
-  import { DashboardAddress } from '../dashboard/dashboard-address.ts';
-  import { provideCast } from '../parts/cast.ts';
-  import { listed } from '../words/text.ts';
+  import Notice from '../game/room/notices/Notice.svelte';
+  import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
+  import { refusalWords } from '../ui/words/refusals.ts';
+  import CodeAndStatus from '../ui/parts/CodeAndStatus.svelte';
+  import Page from '../ui/parts/Page.svelte';
+  import { startOf } from '../platform/net/debrief-follow.svelte.ts';
+  import RoomNote from '../ui/parts/RoomNote.svelte';
+  import LimitWarnings from '../class/dashboard/LimitWarnings.svelte';
+  import DashboardTabs from '../class/dashboard/DashboardTabs.svelte';
+  import { forgetOwnClass } from '../platform/net/instructor-credentials.ts';
+  import NoLink from '../class/dashboard/NoLink.svelte';
+  import ClaimList from '../class/dashboard/students/ClaimList.svelte';
+  import DamagedRecords from '../class/dashboard/students/DamagedRecords.svelte';
+  import RecordNotices from '../class/dashboard/students/RecordNotices.svelte';
+  import type { Filter } from '../class/dashboard/students/student-list.ts';
+  import { attendanceOf } from '../ui/words/identities.ts';
+  import { rehearsalOf } from '../class/dashboard/rehearsal/rehearsal.ts';
+  import { gameWords } from '../class/dashboard/sessions/session-words.ts';
+  import { DashboardAddress } from '../class/dashboard/dashboard-address.ts';
+  import { provideCast } from '../ui/parts/cast.ts';
+  import { listed } from '../ui/words/text.ts';
   import LeadDebrief from './LeadDebrief.svelte';
-  import TeamCard from '../dashboard/team/TeamCard.svelte';
-  import DeleteClass from '../dashboard/DeleteClass.svelte';
-  import { positionWords, teacherName } from '../dashboard/team/team-words.ts';
-  import { provideUpload } from '../net/pictures.ts';
-  import { currentSittingWords } from '../words/gradebook.ts';
-  import CurrentSitting from '../dashboard/sections/CurrentSitting.svelte';
-  import NextSitting from '../dashboard/sections/NextSitting.svelte';
-  import SittingDialog from '../dashboard/sections/SittingDialog.svelte';
-  import { ownSections } from '../dashboard/sections/sections.ts';
+  import TeamCard from '../class/dashboard/team/TeamCard.svelte';
+  import DeleteClass from '../class/dashboard/DeleteClass.svelte';
+  import { positionWords, teacherName } from '../class/dashboard/team/team-words.ts';
+  import { provideUpload } from '../platform/net/pictures.ts';
+  import { currentSittingWords } from '../ui/words/gradebook.ts';
+  import CurrentSitting from '../class/meetings/CurrentSitting.svelte';
+  import NextSitting from '../class/meetings/NextSitting.svelte';
+  import SittingDialog from '../class/meetings/SittingDialog.svelte';
+  import { ownSections } from '../class/meetings/sections.ts';
 
   interface Props {
     place: Credential;
@@ -165,7 +165,7 @@
           />{/if}
         <div class="board">
           {#if rehearsalOf(view) !== undefined}
-            <Later part={() => import('../dashboard/rehearsal/Rehearsal.svelte')}>
+            <Later part={() => import('../class/dashboard/rehearsal/Rehearsal.svelte')}>
               {#snippet children(Rehearsal)}<Rehearsal {model} {view} />{/snippet}
             </Later>
           {/if}

@@ -1,22 +1,22 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { replayOf } from '../replay/replay-part.ts';
-  import { countMistakes } from '../replay/story.ts';
-  import { namedCast } from '../words/named-cast.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import { keeperOf } from '../library/store-session.ts';
-  import { library } from '../library/library.ts';
-  import Valley from '../home/Valley.svelte';
-  import Page from '../parts/Page.svelte';
-  import { goToReplay } from '../browser/navigation.ts';
+  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+  import { replayOf } from '../replay/viewer/replay-part.ts';
+  import { countMistakes } from '../replay/viewer/story.ts';
+  import { namedCast } from '../ui/words/named-cast.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { keeperOf } from '../replay/library/store-session.ts';
+  import { library } from '../replay/library/library.ts';
+  import Valley from './home/Valley.svelte';
+  import Page from '../ui/parts/Page.svelte';
+  import { goToReplay } from '../platform/browser/navigation.ts';
   import CaseCard from './CaseCard.svelte';
-  import { JudgedFiles, type Case, type JudgedFile } from '../judge/judged-files.svelte.ts';
-  import DropZone from '../judge/DropZone.svelte';
-  import ExampleList from '../judge/ExampleList.svelte';
-  import { judgeInWorker } from '../judge/judge-in-worker.ts';
+  import { JudgedFiles, type Case, type JudgedFile } from '../replay/judge/judged-files.svelte.ts';
+  import DropZone from '../replay/judge/DropZone.svelte';
+  import ExampleList from '../replay/judge/ExampleList.svelte';
+  import { judgeInWorker } from '../replay/judge/judge-in-worker.ts';
   import { playableProtocols } from '../protocol.ts';
-  import { recordErrorWords } from '../words/by-id.ts';
+  import { recordErrorWords } from '../ui/words/by-id.ts';
 
   const protocols = playableProtocols();
   // Most records are of the default protocol.

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import en from '../../docs/lab.md?raw';
-  import zh from '../../docs/lab.zh.md?raw';
+  import en from '../../docs/players/lab.md?raw';
+  import zh from '../../docs/players/lab.zh.md?raw';
   import { PACKAGE_FILE } from '../../shared/wire/page-addresses.ts';
-  import { blocksOf, type Line } from '../course/handout.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import { language } from '../i18n/language.svelte.ts';
-  import Page from '../parts/Page.svelte';
-  import PrintButton from '../parts/PrintButton.svelte';
+  import { blocksOf, type Line } from '../learning/course/handout.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { language } from '../platform/i18n/language.svelte.ts';
+  import Page from '../ui/parts/Page.svelte';
+  import PrintButton from '../ui/parts/PrintButton.svelte';
 
   const blocks = $derived(blocksOf({ en, zh }[language.locale]));
 </script>

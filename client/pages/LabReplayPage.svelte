@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { BASE } from '../browser/base.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import WithViewer from '../parts/WithViewer.svelte';
+  import { BASE } from '../platform/browser/base.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import ReplayNote from '../replay/ReplayNote.svelte';
-  import { settingOf, openRecord } from '../replay/open-session.ts';
+  import ReplayNote from '../replay/viewer/ReplayNote.svelte';
+  import { settingOf, openRecord } from '../replay/viewer/open-session.ts';
   import OpenSession from './OpenSession.svelte';
   const protocols = playableProtocols();
 

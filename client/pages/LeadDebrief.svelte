@@ -1,13 +1,13 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import { refusalWords } from '../words/refusals.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { refusalWords } from '../ui/words/refusals.ts';
   import DebriefBar from '../replay/debrief/DebriefBar.svelte';
-  import { startOf, type DebriefFollow } from '../net/debrief-follow.svelte.ts';
+  import { startOf, type DebriefFollow } from '../platform/net/debrief-follow.svelte.ts';
   import LeadReplay from '../replay/debrief/LeadReplay.svelte';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
-  import { instanceId, splitId } from '../../shared/judge/instances.ts';
-  import { withFortName } from '../replay/forts.ts';
+  import { instanceId, splitId } from '../../shared/engine/judge/instances.ts';
+  import { withFortName } from '../replay/viewer/forts.ts';
 
   /** The presenter's page of a debrief. Leaving the page ends the debrief. Reloading it does not. */
   interface Props {

@@ -1,22 +1,22 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { itemWith, standingOf, STORY, trackOf, type Item, type Track } from '../../shared/course/course.ts';
-  import { askedTrack } from '../browser/asked-track.ts';
-  import { showFragment, showTrack } from '../browser/navigation.ts';
-  import CourseItem from '../course/CourseItem.svelte';
-  import CourseStart from '../course/CourseStart.svelte';
-  import TrackChoice from '../course/TrackChoice.svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import Fold from '../parts/Fold.svelte';
-  import Icon from '../parts/Icon.svelte';
-  import Page from '../parts/Page.svelte';
+  import { itemWith, standingOf, STORY, trackOf, type Item, type Track } from '../../shared/learning/course/course.ts';
+  import { askedTrack } from '../platform/browser/asked-track.ts';
+  import { showFragment, showTrack } from '../platform/browser/navigation.ts';
+  import CourseItem from '../learning/course/CourseItem.svelte';
+  import CourseStart from '../learning/course/CourseStart.svelte';
+  import TrackChoice from '../learning/course/TrackChoice.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Fold from '../ui/parts/Fold.svelte';
+  import Icon from '../ui/parts/Icon.svelte';
+  import Page from '../ui/parts/Page.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { chapterTitle, trackTitle, trackWords } from '../words/course.ts';
-  import { toPractise } from '../lessons/recommendation.ts';
-  import { progress } from '../lessons/progress.svelte.ts';
-  import ProgressFile from '../lessons/ProgressFile.svelte';
-  import Said from '../lessons/Said.svelte';
-  import { ruleWords } from '../words/by-id.ts';
+  import { chapterTitle, trackTitle, trackWords } from '../ui/words/course.ts';
+  import { toPractise } from '../learning/lessons/recommendation.ts';
+  import { progress } from '../learning/lessons/progress.svelte.ts';
+  import ProgressFile from '../learning/lessons/ProgressFile.svelte';
+  import Said from '../ui/parts/Said.svelte';
+  import { ruleWords } from '../ui/words/by-id.ts';
 
   const linked = itemWith(location.hash.slice(1));
   let track = $state.raw(linked === null ? (askedTrack() ?? progress.track) : trackOf(linked, askedTrack()));

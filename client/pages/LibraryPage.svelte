@@ -7,30 +7,38 @@
 
 <script lang="ts">
   import { tick } from 'svelte';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import SureButton from '../parts/SureButton.svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import { JudgedFiles, type JudgedFile } from '../judge/judged-files.svelte.ts';
-  import DropZone from '../judge/DropZone.svelte';
-  import ExampleList from '../judge/ExampleList.svelte';
-  import { judgeInWorker } from '../judge/judge-in-worker.ts';
-  import Page from '../parts/Page.svelte';
-  import { goToReplay } from '../browser/navigation.ts';
-  import IntakeList from '../library/IntakeList.svelte';
-  import type { SessionSummary, Origin } from '../library/stored-session.ts';
-  import { keeperOf, ownOf } from '../library/store-session.ts';
-  import { withLesson } from '../library/lesson-title.ts';
-  import { downloadSession, library } from '../library/library.ts';
-  import SessionCard from '../past-games/SessionCard.svelte';
-  import { NO_FILTER, filterSessions, type Filter } from '../library/filter.ts';
-  import FilterFields from '../library/FilterFields.svelte';
-  import { campaignTitle, sizeWords, titleOf } from '../library/words.ts';
-  import CampaignCard from '../library/CampaignCard.svelte';
-  import { campaignsIn, gamesIn, hasMistakes, idsOf, isNight, type Campaign, type Game } from '../library/games.ts';
-  import { wayBack, type WayBack } from '../library/way-back.ts';
-  import { awaitedGames } from '../library/awaited-games.ts';
-  import { fetchAwaited } from '../library/fetch-game.ts';
-  import Fold from '../parts/Fold.svelte';
+  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+  import SureButton from '../ui/parts/SureButton.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { JudgedFiles, type JudgedFile } from '../replay/judge/judged-files.svelte.ts';
+  import DropZone from '../replay/judge/DropZone.svelte';
+  import ExampleList from '../replay/judge/ExampleList.svelte';
+  import { judgeInWorker } from '../replay/judge/judge-in-worker.ts';
+  import Page from '../ui/parts/Page.svelte';
+  import { goToReplay } from '../platform/browser/navigation.ts';
+  import IntakeList from '../replay/library/IntakeList.svelte';
+  import type { SessionSummary, Origin } from '../replay/library/stored-session.ts';
+  import { keeperOf, ownOf } from '../replay/library/store-session.ts';
+  import { withLesson } from '../replay/library/lesson-title.ts';
+  import { downloadSession, library } from '../replay/library/library.ts';
+  import SessionCard from '../replay/viewer/SessionCard.svelte';
+  import { NO_FILTER, filterSessions, type Filter } from '../replay/library/filter.ts';
+  import FilterFields from '../replay/library/FilterFields.svelte';
+  import { campaignTitle, sizeWords, titleOf } from '../replay/library/words.ts';
+  import CampaignCard from '../replay/library/CampaignCard.svelte';
+  import {
+    campaignsIn,
+    gamesIn,
+    hasMistakes,
+    idsOf,
+    isNight,
+    type Campaign,
+    type Game,
+  } from '../replay/library/games.ts';
+  import { wayBack, type WayBack } from '../replay/library/way-back.ts';
+  import { awaitedGames } from '../replay/library/awaited-games.ts';
+  import { fetchAwaited } from '../replay/library/fetch-game.ts';
+  import Fold from '../ui/parts/Fold.svelte';
   import { playableProtocols } from '../protocol.ts';
 
   const protocols = playableProtocols();

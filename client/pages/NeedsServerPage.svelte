@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
-  import NeedsServer from '../parts/NeedsServer.svelte';
-  import Page from '../parts/Page.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import NeedsServer from '../ui/parts/NeedsServer.svelte';
+  import Page from '../ui/parts/Page.svelte';
 </script>
 
 <Page title={m.serverless_title()}>

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
-  import Page from '../parts/Page.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Page from '../ui/parts/Page.svelte';
 </script>
 
 <Page title={m.lost_title()}>

@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { BASE } from '../browser/base.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import Page from '../parts/Page.svelte';
-  import type { WayBack } from '../library/way-back.ts';
-  import { addressOf as addressOfPlace } from '../net/recent-places.ts';
-  import type { Names } from '../words/named-cast.ts';
-  import { backWords } from '../words/places.ts';
-  import Soon from '../parts/Soon.svelte';
-  import { placeIn, searchWith } from '../replay/address.ts';
-  import ByFort from '../replay/ByFort.svelte';
-  import { fortNames, placeOfEvent, withFortName } from '../replay/forts.ts';
-  import type { Session } from '../replay/open-session.ts';
+  import { BASE } from '../platform/browser/base.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Page from '../ui/parts/Page.svelte';
+  import type { WayBack } from '../replay/library/way-back.ts';
+  import { addressOf as addressOfPlace } from '../platform/net/recent-places.ts';
+  import type { Names } from '../ui/words/named-cast.ts';
+  import { backWords } from '../ui/words/places.ts';
+  import Soon from '../ui/parts/Soon.svelte';
+  import { placeIn, searchWith } from '../replay/viewer/address.ts';
+  import ByFort from '../replay/viewer/ByFort.svelte';
+  import { fortNames, placeOfEvent, withFortName } from '../replay/viewer/forts.ts';
+  import type { Session } from '../replay/viewer/open-session.ts';
   import SessionDesk from './SessionDesk.svelte';
 
   interface Props {

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
-  import { formatCode, type Credential } from '../net/credentials.ts';
-  import { goToDesk } from '../browser/navigation.ts';
-  import DashboardNote from '../dashboard/DashboardNote.svelte';
-  import { ownClasses } from '../net/instructor-credentials.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { formatCode, type Credential } from '../platform/net/credentials.ts';
+  import { goToDesk } from '../platform/browser/navigation.ts';
+  import DashboardNote from '../class/dashboard/DashboardNote.svelte';
+  import { ownClasses } from '../platform/net/instructor-credentials.ts';
 
   const codes = ownClasses();
 </script>

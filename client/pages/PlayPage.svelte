@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
-  import { providePresence } from '../board/absence.ts';
-  import { keepAwake } from '../browser/wake-lock.ts';
-  import Later from '../parts/Later.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
-  import { isAlone } from '../play/room-view.ts';
+  import { providePresence } from '../ui/board/absence.ts';
+  import { keepAwake } from '../platform/browser/wake-lock.ts';
+  import Later from '../ui/parts/Later.svelte';
+  import WithProtocol from '../ui/parts/WithProtocol.svelte';
+  import { isAlone } from '../game/model/room-view.ts';
   import { tableProtocol } from '../protocol.ts';
-  import RedTable from '../red/RedTable.svelte';
-  import { namesAt } from '../words/named-cast.ts';
-  import { provideCast } from '../parts/cast.ts';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
+  import RedTable from '../game/red-army/RedTable.svelte';
+  import { namesAt } from '../ui/words/named-cast.ts';
+  import { provideCast } from '../ui/parts/cast.ts';
+  import type { RoomModel } from '../game/model/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';
 
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
@@ -61,7 +61,7 @@
 {:else if model.watch !== null}
   {@const { watch } = model}
   <WithProtocol of={watch.header} full>
-    <Later part={() => import('../room/WatchRoom.svelte')}>
+    <Later part={() => import('../game/room/watching/WatchRoom.svelte')}>
       {#snippet children(WatchRoom)}
         <WatchRoom {model} {view} {watch} />
       {/snippet}

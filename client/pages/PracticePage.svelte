@@ -1,17 +1,17 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { protocolOfTopic, allConcepts, type Concept } from '../../shared/questions/concepts.ts';
-  import { newQuestion, type Question } from '../../shared/questions/question.ts';
-  import { searchOf } from '../browser/navigation.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import { progress } from '../lessons/progress.svelte.ts';
-  import Icon from '../parts/Icon.svelte';
-  import Page from '../parts/Page.svelte';
-  import PracticeSet from '../practice/PracticeSet.svelte';
-  import { nextSet, SET_SIZE, SOLID_STREAK, standingsOf, type Level } from '../practice/standing.ts';
+  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+  import { protocolOfTopic, allConcepts, type Concept } from '../../shared/learning/questions/concepts.ts';
+  import { newQuestion, type Question } from '../../shared/learning/questions/question.ts';
+  import { searchOf } from '../platform/browser/navigation.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { progress } from '../learning/lessons/progress.svelte.ts';
+  import Icon from '../ui/parts/Icon.svelte';
+  import Page from '../ui/parts/Page.svelte';
+  import PracticeSet from '../learning/practice/PracticeSet.svelte';
+  import { nextSet, SET_SIZE, SOLID_STREAK, standingsOf, type Level } from '../learning/practice/standing.ts';
   import { offeredProtocols, type Offered } from '../protocol.ts';
-  import { conceptWords } from '../words/by-id.ts';
+  import { conceptWords } from '../ui/words/by-id.ts';
 
   const LEVEL_WORDS: Readonly<Record<Level, () => string>> = {
     weak: m.practice_weak,

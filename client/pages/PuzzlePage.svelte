@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { protocolOfPuzzle, allPuzzles } from '../../shared/puzzles/puzzles.ts';
-  import { lighterOf } from '../browser/lazy.svelte.ts';
-  import { route, searchOf } from '../browser/navigation.ts';
-  import Later from '../parts/Later.svelte';
+  import { protocolOfPuzzle, allPuzzles } from '../../shared/learning/puzzles/puzzles.ts';
+  import { lighterOf } from '../platform/browser/lazy.svelte.ts';
+  import { route, searchOf } from '../platform/browser/navigation.ts';
+  import Later from '../ui/parts/Later.svelte';
   import { offeredProtocols, type PuzzleParts } from '../protocol.ts';
-  import PuzzlePlay from '../puzzles/PuzzlePlay.svelte';
+  import PuzzlePlay from '../learning/puzzles/PuzzlePlay.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
   const protocols = offeredProtocols();

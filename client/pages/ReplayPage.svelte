@@ -1,23 +1,23 @@
 <script lang="ts">
-  import type { Seat } from '../../shared/game/seats.ts';
-  import { perspectiveOf } from '../../shared/replay/perspective.ts';
-  import { findWhole } from '../library/whole-game.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import FlawNote from '../judge/FlawNote.svelte';
-  import { withLesson } from '../library/lesson-title.ts';
-  import { library } from '../library/library.ts';
-  import { titleOf } from '../library/words.ts';
-  import { route } from '../browser/navigation.ts';
-  import ReplayNote from '../replay/ReplayNote.svelte';
-  import { settingOf, openSession, type Session } from '../replay/open-session.ts';
-  import { namesOn } from '../library/stored-names.ts';
-  import { wayBackFromReplay } from '../library/way-back.ts';
-  import ShareButton from '../library/ShareButton.svelte';
-  import WithViewer from '../parts/WithViewer.svelte';
+  import type { Seat } from '../../shared/engine/game/seats.ts';
+  import { perspectiveOf } from '../../shared/engine/replay/perspective.ts';
+  import { findWhole } from '../replay/library/whole-game.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import FlawNote from '../replay/judge/FlawNote.svelte';
+  import { withLesson } from '../replay/library/lesson-title.ts';
+  import { library } from '../replay/library/library.ts';
+  import { titleOf } from '../replay/library/words.ts';
+  import { route } from '../platform/browser/navigation.ts';
+  import ReplayNote from '../replay/viewer/ReplayNote.svelte';
+  import { settingOf, openSession, type Session } from '../replay/viewer/open-session.ts';
+  import { namesOn } from '../replay/library/stored-names.ts';
+  import { wayBackFromReplay } from '../replay/library/way-back.ts';
+  import ShareButton from '../replay/library/ShareButton.svelte';
+  import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import Later from '../parts/Later.svelte';
+  import Later from '../ui/parts/Later.svelte';
   import OpenSession from './OpenSession.svelte';
-  import DownloadButton from '../replay/DownloadButton.svelte';
+  import DownloadButton from '../replay/viewer/DownloadButton.svelte';
 
   const LACK_WORDS = {
     withheld: m.library_lack_withheld,
@@ -58,7 +58,7 @@
 {:then result}
   {#if result === null}
     <ReplayNote title={m.replay_title()}>
-      <Later part={() => import('../replay/UnknownSession.svelte')}>
+      <Later part={() => import('../replay/viewer/UnknownSession.svelte')}>
         {#snippet children(UnknownSession)}<UnknownSession />{/snippet}
       </Later>
     </ReplayNote>

@@ -1,20 +1,20 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import { BASE } from '../browser/base.ts';
-  import { isAlone } from '../net/alone-room-code.ts';
-  import StallNotice from '../room/StallNotice.svelte';
-  import ForkNotice from '../room/ForkNotice.svelte';
-  import AdmissionNotice from '../room/AdmissionNotice.svelte';
-  import HostGoneNotice from '../room/HostGoneNotice.svelte';
-  import TurnedAwayNotice from '../room/TurnedAwayNotice.svelte';
-  import Notice from '../room/Notice.svelte';
-  import NoticeBoard from '../room/NoticeBoard.svelte';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { Ticking } from '../parts/ticking.svelte.ts';
-  import RoomSound from '../seat/RoomSound.svelte';
-  import { hasSeatBar } from '../seat/SeatBar.svelte';
-  import { refusalWords } from '../words/refusals.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { BASE } from '../platform/browser/base.ts';
+  import { isAlone } from '../platform/net/alone-room-code.ts';
+  import StallNotice from '../game/room/notices/StallNotice.svelte';
+  import ForkNotice from '../game/room/notices/ForkNotice.svelte';
+  import AdmissionNotice from '../game/room/notices/AdmissionNotice.svelte';
+  import HostGoneNotice from '../game/room/notices/HostGoneNotice.svelte';
+  import TurnedAwayNotice from '../game/room/notices/TurnedAwayNotice.svelte';
+  import Notice from '../game/room/notices/Notice.svelte';
+  import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
+  import type { RoomModel } from '../game/model/room-model.svelte.ts';
+  import { Ticking } from '../ui/parts/ticking.svelte.ts';
+  import RoomSound from '../game/seat/RoomSound.svelte';
+  import { hasSeatBar } from '../game/seat/SeatBar.svelte';
+  import { refusalWords } from '../ui/words/refusals.ts';
 
   interface Props {
     model: RoomModel;

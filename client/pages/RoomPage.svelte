@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import { codeFrom, forgetPlace, recallPlace, roomCredentials, type Credential } from '../net/credentials.ts';
-  import Page from '../parts/Page.svelte';
-  import { route, searchOf, showInRoom } from '../browser/navigation.ts';
-  import { HAS_SERVER } from '../browser/base.ts';
-  import { isAlone } from '../net/alone-room-code.ts';
-  import EnterByCode from '../room/EnterByCode.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { codeFrom, forgetPlace, recallPlace, roomCredentials, type Credential } from '../platform/net/credentials.ts';
+  import Page from '../ui/parts/Page.svelte';
+  import { route, searchOf, showInRoom } from '../platform/browser/navigation.ts';
+  import { HAS_SERVER } from '../platform/browser/base.ts';
+  import { isAlone } from '../platform/net/alone-room-code.ts';
+  import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import InRoom from './InRoom.svelte';
-  import RoomNote from '../parts/RoomNote.svelte';
+  import RoomNote from '../ui/parts/RoomNote.svelte';
   import NeedsServerPage from './NeedsServerPage.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));

@@ -1,19 +1,19 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
-  import { showNewScreen } from '../browser/keep-focus.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import WithProtocol from '../parts/WithProtocol.svelte';
-  import LessonBar from '../lessons/LessonBar.svelte';
+  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+  import { showNewScreen } from '../platform/browser/keep-focus.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import Later from '../ui/parts/Later.svelte';
+  import WithProtocol from '../ui/parts/WithProtocol.svelte';
+  import LessonBar from '../learning/lessons/LessonBar.svelte';
   import { offeredProtocols } from '../protocol.ts';
-  import Lobby from '../room/Lobby.svelte';
+  import Lobby from '../game/room/lobby/Lobby.svelte';
   import RoomNotices from './RoomNotices.svelte';
   import PlayPage from './PlayPage.svelte';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { awaitsFirstNight } from '../play/room-view.ts';
-  import { seatNewcomer } from '../room/seat-newcomer.svelte.ts';
-  import { provideCast } from '../parts/cast.ts';
+  import type { RoomModel } from '../game/model/room-model.svelte.ts';
+  import { awaitsFirstNight } from '../game/model/room-view.ts';
+  import { seatNewcomer } from '../game/room/seat-newcomer.svelte.ts';
+  import { provideCast } from '../ui/parts/cast.ts';
 
   /** The pages of a joined room: before, during and after a game. A different room creates a new component. */
   interface Props {
@@ -87,7 +87,7 @@
 <RoomNotices {model} children={notices} />
 {#if model.replay !== null}
   {@const { id, seq } = model.replay}
-  <Later part={() => import('../room/RoomReplay.svelte')}>
+  <Later part={() => import('../game/room/RoomReplay.svelte')}>
     {#snippet children(RoomReplay)}<RoomReplay {model} {id} {seq} />{/snippet}
   </Later>
 {/if}
@@ -106,7 +106,7 @@
     {#if play !== null && model.view.you.role === 'player' && (hasScene || asking || play.view.cue?.task === 'ask')}
       {#key play}
         <WithProtocol of={named} full>
-          <Later part={() => import('../lessons/SceneQuestion.svelte')}>
+          <Later part={() => import('../learning/lessons/SceneQuestion.svelte')}>
             {#snippet children(SceneQuestion)}
               <SceneQuestion {model} {play} bind:open={asking} />
             {/snippet}

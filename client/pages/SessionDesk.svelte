@@ -1,22 +1,22 @@
 <script lang="ts">
   import { type Snippet } from 'svelte';
-  import { addressOf } from '../../shared/course/course.ts';
-  import { after } from '../../shared/course/paths.ts';
-  import { isMistake } from '../../shared/game/verdict.ts';
-  import { BASE } from '../browser/base.ts';
-  import { goBack } from '../browser/navigation.ts';
-  import Icon from '../parts/Icon.svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import { progress } from '../lessons/progress.svelte.ts';
-  import { placeIn } from '../replay/address.ts';
-  import { keepAddress } from '../replay/sync-address.svelte.ts';
-  import { puzzleOf } from '../replay/plan-game.ts';
-  import { Playhead } from '../replay/playhead.svelte.ts';
-  import ReplayDesk from '../replay/ReplayDesk.svelte';
-  import { seatsIn, stampsOf, type Session } from '../replay/open-session.ts';
-  import type { Viewpoint } from '../replay/track.ts';
-  import { ReplayedGame } from '../replay/game.svelte.ts';
-  import type { Names } from '../words/named-cast.ts';
+  import { addressOf } from '../../shared/learning/course/course.ts';
+  import { after } from '../../shared/learning/course/paths.ts';
+  import { isMistake } from '../../shared/engine/game/verdict.ts';
+  import { BASE } from '../platform/browser/base.ts';
+  import { goBack } from '../platform/browser/navigation.ts';
+  import Icon from '../ui/parts/Icon.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { progress } from '../learning/lessons/progress.svelte.ts';
+  import { placeIn } from '../replay/viewer/address.ts';
+  import { keepAddress } from '../replay/viewer/sync-address.svelte.ts';
+  import { puzzleOf } from '../replay/viewer/plan-game.ts';
+  import { Playhead } from '../replay/viewer/playhead.svelte.ts';
+  import ReplayDesk from '../replay/viewer/ReplayDesk.svelte';
+  import { seatsIn, stampsOf, type Session } from '../replay/viewer/open-session.ts';
+  import type { Viewpoint } from '../replay/viewer/track.ts';
+  import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
+  import type { Names } from '../ui/words/named-cast.ts';
   import { viewerProtocol } from '../protocol.ts';
 
   interface Props {

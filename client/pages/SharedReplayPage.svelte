@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
-  import { refusalWords } from '../words/refusals.ts';
-  import { openLink } from '../net/replay-links.ts';
-  import ReplayNote from '../replay/ReplayNote.svelte';
-  import { settingOf, openSession } from '../replay/open-session.ts';
-  import { deadlineWords } from '../words/dates.ts';
-  import WithViewer from '../parts/WithViewer.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { refusalWords } from '../ui/words/refusals.ts';
+  import { openLink } from '../platform/net/replay-links.ts';
+  import ReplayNote from '../replay/viewer/ReplayNote.svelte';
+  import { settingOf, openSession } from '../replay/viewer/open-session.ts';
+  import { deadlineWords } from '../ui/words/dates.ts';
+  import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import OpenSession from './OpenSession.svelte';
   const ADVICE: Partial<Record<string, () => string>> = {

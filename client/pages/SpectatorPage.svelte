@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
-  import NightTrack from '../room/NightTrack.svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import { wantsSeat } from '../net/wanted-seat.ts';
-  import LeaveButton from '../room/LeaveButton.svelte';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
-  import SeatBoard from '../room/SeatBoard.svelte';
-  import WatcherList from '../room/WatcherList.svelte';
+  import NightTrack from '../game/room/NightTrack.svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { wantsSeat } from '../platform/net/wanted-seat.ts';
+  import LeaveButton from '../game/room/LeaveButton.svelte';
+  import type { RoomModel } from '../game/model/room-model.svelte.ts';
+  import SeatBoard from '../game/room/lobby/SeatBoard.svelte';
+  import WatcherList from '../game/room/lobby/WatcherList.svelte';
 
   /** The spectator's view. It shows only that a game is running, and who plays. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();

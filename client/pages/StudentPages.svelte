@@ -1,27 +1,27 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { protocolIn } from '../../shared/game/protocol-id.ts';
+  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
-  import { showNewScreen } from '../browser/keep-focus.ts';
-  import { tabMemory } from '../browser/storage.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { showNewScreen } from '../platform/browser/keep-focus.ts';
+  import { tabMemory } from '../platform/browser/storage.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
   import { hasTable, offeredProtocols } from '../protocol.ts';
-  import Phone from '../steps/Phone.svelte';
-  import { formatCode } from '../net/credentials.ts';
-  import { stepName } from '../words/by-id.ts';
-  import { refusalWords } from '../words/refusals.ts';
+  import Phone from '../class/steps/Phone.svelte';
+  import { formatCode } from '../platform/net/credentials.ts';
+  import { stepName } from '../ui/words/by-id.ts';
+  import { refusalWords } from '../ui/words/refusals.ts';
   import DebriefPages from './DebriefPages.svelte';
-  import Notice from '../room/Notice.svelte';
-  import NoticeBoard from '../room/NoticeBoard.svelte';
-  import ResumedNotice from '../room/ResumedNotice.svelte';
-  import { classCredentials } from '../net/student-credentials.ts';
+  import Notice from '../game/room/notices/Notice.svelte';
+  import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
+  import ResumedNotice from '../game/room/notices/ResumedNotice.svelte';
+  import { classCredentials } from '../platform/net/student-credentials.ts';
   import RoomPages from './RoomPages.svelte';
-  import type { ClassModel } from '../class/class-model.svelte.ts';
-  import HomeworkList from '../class/HomeworkList.svelte';
-  import NewSeat from '../class/NewSeat.svelte';
-  import NudgeNotice from '../class/NudgeNotice.svelte';
-  import { stumbles } from '../class/stumbles.ts';
-  import WaitingRoom from '../class/WaitingRoom.svelte';
+  import type { ClassModel } from '../class/model/class-model.svelte.ts';
+  import HomeworkList from '../class/student/HomeworkList.svelte';
+  import NewSeat from '../class/student/NewSeat.svelte';
+  import NudgeNotice from '../class/student/NudgeNotice.svelte';
+  import { stumbles } from '../class/student/stumbles.ts';
+  import WaitingRoom from '../class/student/WaitingRoom.svelte';
 
   interface Props {
     model: ClassModel;

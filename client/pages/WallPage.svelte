@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
-  import { codeFrom, formatCode, type Credential } from '../net/credentials.ts';
-  import Page from '../parts/Page.svelte';
-  import RoomNote from '../parts/RoomNote.svelte';
-  import { route } from '../browser/navigation.ts';
-  import { recallOwnClass } from '../net/instructor-credentials.ts';
-  import InstructorLink from '../dashboard/InstructorLink.svelte';
-  import { projected } from '../dashboard/rehearsal/rehearsal.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { codeFrom, formatCode, type Credential } from '../platform/net/credentials.ts';
+  import Page from '../ui/parts/Page.svelte';
+  import RoomNote from '../ui/parts/RoomNote.svelte';
+  import { route } from '../platform/browser/navigation.ts';
+  import { recallOwnClass } from '../platform/net/instructor-credentials.ts';
+  import InstructorLink from '../class/dashboard/InstructorLink.svelte';
+  import { projected } from '../class/dashboard/rehearsal/rehearsal.ts';
   import InWall from './InWall.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));

@@ -1,7 +1,7 @@
 /** Prefetches the code that a visitor of the first pages needs next: the course, a lesson, or a multiplayer room. */
-import { HAS_SERVER } from '../browser/base.ts';
-import { readyPuzzle, readyRoom } from '../browser/navigation.ts';
-import { readyAlone } from '../net/alone-worker-socket.ts';
+import { HAS_SERVER } from '../platform/browser/base.ts';
+import { readyPuzzle, readyRoom } from '../platform/browser/navigation.ts';
+import { readyAlone } from '../platform/net/alone-worker-socket.ts';
 
 /** Many visitors have left by this time, and need no prefetch. */
 const STAYS_MS = 3000;

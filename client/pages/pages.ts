@@ -1,10 +1,10 @@
 /** Which page each address shows, and which protocols load with it. */
-import { protocolIn } from '../../shared/game/protocol-id.ts';
-import { loadWithRetry } from '../browser/late-page.svelte.ts';
-import type { Lazy } from '../browser/lazy.svelte.ts';
-import type { Pages } from '../browser/navigation.ts';
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { loadWithRetry } from '../platform/browser/late-page.svelte.ts';
+import type { Lazy } from '../platform/browser/lazy.svelte.ts';
+import type { Pages } from '../platform/browser/navigation.ts';
 import { hasTable } from '../protocol.ts';
-import { OFFERED } from '../registry.ts';
+import { OFFERED } from '../protocols/registry.ts';
 
 type Code = Pages['*'];
 
@@ -31,10 +31,10 @@ export const PAGES: Pages = {
   '/course/:id': () => page(() => import('./CoursePage.svelte')),
   '/lessons': () => page(() => import('./LessonsPage.svelte')),
   '/lessons/:id': () => pageExpecting('table', () => import('./LessonPage.svelte')),
-  '/lessons/edit': () => page(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte')),
-  '/lessons/edit/:id': () => page(() => import('../paxos/lessons/edit/EditLessonPage.svelte')),
+  '/lessons/edit': () => page(() => import('../protocols/paxos/lessons/edit/OwnLessonsPage.svelte')),
+  '/lessons/edit/:id': () => page(() => import('../protocols/paxos/lessons/edit/EditLessonPage.svelte')),
   '/puzzles/:id': () => pageExpecting('puzzleParts', () => import('./PuzzlePage.svelte')),
-  '/sandbox': () => page(() => import('../paxos/workshop/SandboxPage.svelte')),
+  '/sandbox': () => page(() => import('../protocols/paxos/workshop/SandboxPage.svelte')),
   '/glossary': () => page(() => import('./GlossaryPage.svelte')),
   '/practice': () => pageExpecting('full', () => import('./PracticePage.svelte')),
   '/lab': () => page(() => import('./LabPage.svelte')),
@@ -42,8 +42,8 @@ export const PAGES: Pages = {
   '/replay': () => page(() => import('./LibraryPage.svelte')),
   '/replay/shared': () => page(() => import('./SharedReplayPage.svelte')),
   '/replay/:id': () => pageExpecting('viewer', () => import('./ReplayPage.svelte')),
-  '/replay/:id/retry': () => page(() => import('../paxos/replay/retry/RetryPage.svelte')),
-  '/retry': () => page(() => import('../paxos/replay/retry/RetryPage.svelte')),
+  '/replay/:id/retry': () => page(() => import('../protocols/paxos/replay/retry/RetryPage.svelte')),
+  '/retry': () => page(() => import('../protocols/paxos/replay/retry/RetryPage.svelte')),
   '/room/:code': () => pageExpecting('table', () => import('./RoomPage.svelte')),
   '/desk': () => page(() => import('./OwnClassesPage.svelte')),
   '/desk/:code': () => page(() => import('./DashboardPage.svelte'), ...ALL),

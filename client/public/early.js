@@ -1,7 +1,7 @@
 // Before the first paint: the remembered theme, the reader's language, and the files that this address needs.
 {
   const page = document.documentElement;
-  // Storage may be forbidden. The names are those of client/browser/storage.ts.
+  // Storage may be forbidden. The names are those of client/platform/browser/storage.ts.
   const recall = (key) => {
     try {
       return localStorage.getItem((page.dataset.base ?? '') + key);
@@ -22,12 +22,12 @@
   // The first page keeps room for the way back to a room or a class.
   if (recall('desks') || recall('recent')) page.dataset.leads = '';
 
-  // As in client/i18n/language.svelte.ts.
+  // As in client/platform/i18n/language.svelte.ts.
   const preferred = [recall('language') ?? '', ...navigator.languages].map((tag) => tag.toLowerCase().split('-')[0]);
   page.lang = preferred.find((tag) => tag === 'en' || tag === 'zh') === 'zh' ? 'zh-CN' : 'en';
 
   // The prerendered home page can be tapped before the app runs. client/main.ts then starts at a link's address, and
-  // client/browser/navigation.ts presses the real control.
+  // client/platform/browser/navigation.ts presses the real control.
   addEventListener('click', (event) => {
     const tapped = event.target.closest?.('#first a:not([target]), #first [data-early]');
     if (!tapped || (tapped.href && (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey))) return;

@@ -1,9 +1,9 @@
-/** The `check` command. docs/programs.md describes what it plays and what it prints. */
+/** The `check` command. docs/reference/programs.md describes what it plays and what it prints. */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { writeRecord } from '../../shared/game/record.ts';
+import { writeRecord } from '../../shared/engine/game/record.ts';
 import {
   AREAS,
   brokenRules,
@@ -11,11 +11,11 @@ import {
   type Area,
   type Checked,
   type Scores,
-} from '../../shared/paxos/programs/check.ts';
-import { explainBreakdown, explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
-import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
-import { explainHarm } from '../../shared/paxos/programs/harm.ts';
-import { cut } from '../../shared/paxos/programs/lines.ts';
+} from '../../shared/protocols/paxos/programs/check.ts';
+import { explainBreakdown, explainFailure, explainRemark } from '../../shared/protocols/paxos/programs/explain.ts';
+import { ROLES, type Role } from '../../shared/protocols/paxos/programs/games.ts';
+import { explainHarm } from '../../shared/protocols/paxos/programs/harm.ts';
+import { cut } from '../../shared/protocols/paxos/programs/lines.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
 import { absentProgram } from '../programs/grading/command-words.ts';
 import { Run } from '../programs/program-run.ts';

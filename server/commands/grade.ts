@@ -1,9 +1,9 @@
-/** The `grade` command. docs/grading.md describes it. */
+/** The `grade` command. docs/instructors/grading.md describes it. */
 import { existsSync, mkdtempSync, realpathSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
-import { explainRemark } from '../../shared/paxos/programs/explain.ts';
-import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
+import { explainRemark } from '../../shared/protocols/paxos/programs/explain.ts';
+import { ROLES, type Role } from '../../shared/protocols/paxos/programs/games.ts';
 import { ArchiveError } from '../programs/grading/archives.ts';
 import { withSlashes } from '../programs/grading/command-words.ts';
 import { openDownload, type Entry } from '../programs/grading/download.ts';
@@ -45,7 +45,7 @@ It finds acceptor.py, acceptor.mjs, acceptor.js or an executable named acceptor,
   ${name} submissions --acceptor "ruby acceptor.rb" --proposer "ruby proposer.rb"
   ${name} acceptor submissions -- python3 acceptor.py
 
-Submissions are NOT sandboxed: they run with all the rights of your account. docs/grading.md has a recipe for a container.
+Submissions are NOT sandboxed: they run with all the rights of your account. docs/instructors/grading.md has a recipe for a container.
 
 Options:
   --out FILE           The CSV file (default: ${DEFAULT_OUT}). Feedback goes beside it, as in grades-feedback/

@@ -7,13 +7,13 @@ import compile from 'icu-minify/compile';
 import messages from '../../messages/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { decodeFile, FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
-import type { SessionRecord } from '../../shared/game/record.ts';
-import type { RecordError } from '../../shared/game/record-error.ts';
-import { readRecordFile } from '../../shared/judge/judge.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import type { SessionRecord } from '../../shared/engine/game/record.ts';
+import type { RecordError } from '../../shared/engine/game/record-error.ts';
+import { readRecordFile } from '../../shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { UsageError, type Command } from './command.ts';
-import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 
 const options = { timeline: { type: 'boolean' } } as const;
 

@@ -1,7 +1,7 @@
 /** The `play` command: seats a student's program in a live room. */
-import { MAX_ARMIES, seatsOf, type Seat } from '../../shared/game/seats.ts';
-import { LONGEST_NAME, tidyName } from '../../shared/room/names.ts';
-import { CODE, plainCode } from '../../shared/room/typed-text.ts';
+import { MAX_ARMIES, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { LONGEST_NAME, tidyName } from '../../shared/engine/room/names.ts';
+import { CODE, plainCode } from '../../shared/engine/room/typed-text.ts';
 import { LivePlay } from '../programs/live-play.ts';
 import { Program } from '../programs/program.ts';
 import { SeatError, type Destination } from '../programs/room-connection.ts';

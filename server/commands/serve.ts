@@ -32,7 +32,7 @@ Other commands, each with its own --help:
   three-armies restore FILE     Restore a backup
   three-armies site [FOLDER]    Write the static site, which needs no server
 
-Other settings are environment variables. See ${path.join(packageRoot(), 'docs', 'configuration.md')}`,
+Other settings are environment variables. See ${path.join(packageRoot(), 'docs', 'reference', 'configuration.md')}`,
   options,
   async run({ version, ...settings }, [operand], { defaultData }) {
     if (operand !== undefined) {

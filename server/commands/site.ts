@@ -3,13 +3,13 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { addressOf, FORMER_IDS, ITEMS } from '../../shared/course/course.ts';
-import { builtInLessons } from '../../shared/lessons/built-in.ts';
+import { addressOf, FORMER_IDS, ITEMS } from '../../shared/learning/course/course.ts';
+import { builtInLessons } from '../../shared/learning/lessons/built-in.ts';
 import { PACKAGE_FILE, PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { built } from '../system/package-root.ts';
 import { packageTar } from '../system/package-tar.ts';
 import { CommandError, UsageError, type Command } from './command.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 /** Marks a folder as one that this command may overwrite. */
 const MARK = '.three-armies-site';
@@ -37,7 +37,7 @@ const WRITTEN = [
 /** Only classes show formulas, and they need a server. */
 const MATHS = /^assets\/(katex|typeset)/i;
 
-/** The constants that client/site/offline.js describes. */
+/** The constants that client/platform/site/offline.js describes. */
 function workerConstants(files: Files, version: string): string {
   // Hosts may rewrite HTML, so it has no reliable hash.
   const cached = [...files].filter(([name]) => name !== 'offline.js' && !name.endsWith('.html') && !MATHS.test(name));

@@ -49,8 +49,8 @@ Options:
     const sources = {
       [acceptor]: `examples/starters/${name.toLowerCase()}/${acceptor}`,
       [proposer]: `examples/starters/${name.toLowerCase()}/${proposer}`,
-      'LAB.md': 'docs/lab.md',
-      'LAB.zh.md': 'docs/lab.zh.md',
+      'LAB.md': 'docs/players/lab.md',
+      'LAB.zh.md': 'docs/players/lab.zh.md',
     };
     try {
       mkdirSync(path.resolve(cwd, folder), { recursive: true });

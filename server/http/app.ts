@@ -40,7 +40,7 @@ const POLICY = {
   defaultSrc: ["'none'"],
   scriptSrc: ["'self'"],
   styleSrc: ["'self'"],
-  // The PNG export loads the page's own drawing as a blob image (client/diagram/png.ts).
+  // The PNG export loads the page's own drawing as a blob image (client/ui/diagram/png.ts).
   imgSrc: ["'self'", 'blob:'],
   fontSrc: ["'self'"],
   connectSrc: ["'self'"],

@@ -1,10 +1,10 @@
 /** Replay links: checks share rights, creates links and opens them. */
-import type { GameEvent } from '../../shared/game/events.ts';
-import type { GameHeader } from '../../shared/game/header.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
+import type { GameEvent } from '../../shared/engine/game/events.ts';
+import type { GameHeader } from '../../shared/engine/game/header.ts';
+import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { findGame } from '../../shared/class/state/games.ts';
 import { DAY_MS } from '../../shared/host/class/retention-policy.ts';
-import { memberWith } from '../../shared/room/state.ts';
+import { memberWith } from '../../shared/engine/room/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { SHARE_DAYS, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { Classes } from '../../shared/host/class/classes.ts';
@@ -17,10 +17,10 @@ import { inSteps } from '../../shared/host/base/time-slicing.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { grantIn, linkFor } from './signed-link.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
-import type { Protocol } from '../../shared/game/protocol.ts';
-import { protocolIn } from '../../shared/game/protocol-id.ts';
+import type { Protocol } from '../../shared/engine/game/protocol.ts';
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import { storedRecord } from '../../shared/host/room/verdict-cache.ts';
-import { splitId } from '../../shared/judge/instances.ts';
+import { splitId } from '../../shared/engine/judge/instances.ts';
 import { teacherWith } from '../../shared/class/state/students.ts';
 
 export interface Sharing {

@@ -6,7 +6,7 @@ import { decodeFile } from '../../shared/files/text-file.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
 import { DamagedStream, type Store } from '../../shared/host/base/store.ts';
 import type { Forks } from '../../shared/host/room/fork.ts';
-import { tidyName } from '../../shared/room/names.ts';
+import { tidyName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT, FORK, PICTURE_UPLOAD } from '../../shared/wire/schemas.ts';
 import { SHARES, type ShareAnswers, type ShareRequests } from '../../shared/wire/shares.ts';

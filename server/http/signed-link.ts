@@ -1,6 +1,6 @@
 /** A replay link holds a grant and its signature. It names no person. Verifying it needs no lookup. */
 import { createHmac, timingSafeEqual, randomBytes } from 'node:crypto';
-import type { Seat } from '../../shared/game/seats.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 
 export interface Grant {

@@ -3,9 +3,9 @@ import { parentPort } from 'node:worker_threads';
 import { protocolOfItem } from '../../shared/class/course-work.ts';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
-import { passes } from '../../shared/puzzles/workshop.ts';
+import { passes } from '../../shared/learning/puzzles/workshop.ts';
 import { channelTo } from '../system/thread-channel.ts';
-import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 const FUNCTIONS = {
   judgeGame: (text: string) => judgeGame(PROTOCOLS, text),

@@ -3,15 +3,15 @@ import compile from 'icu-minify/compile';
 import messages from '../../messages/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { inTextbookWords } from '../../messages/textbook/rewrite.ts';
-import type { Violation } from '../../shared/game/verdict.ts';
-import { accountOf } from '../../shared/paxos/account/account.ts';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
-import type { Letter, Pair } from '../../shared/paxos/letters.ts';
-import { RULES } from '../../shared/paxos/rules.ts';
-import type { Seat } from '../../shared/game/seats.ts';
-import type { Input } from '../../shared/paxos/programs/lines.ts';
-import type { Move } from '../../shared/paxos/programs/seat.ts';
+import type { Violation } from '../../shared/engine/game/verdict.ts';
+import { accountOf } from '../../shared/protocols/paxos/account/account.ts';
+import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
+import type { Verdict } from '../../shared/protocols/paxos/judge/verdict.ts';
+import type { Letter, Pair } from '../../shared/protocols/paxos/letters.ts';
+import { RULES } from '../../shared/protocols/paxos/rules.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
+import type { Input } from '../../shared/protocols/paxos/programs/lines.ts';
+import type { Move } from '../../shared/protocols/paxos/programs/seat.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 
 export function inputWords(input: Input): string {

@@ -1,8 +1,8 @@
 /** Writes Gradescope's results.json: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { AREAS, type Area, type Scores } from '../../shared/paxos/programs/check.ts';
-import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
+import { AREAS, type Area, type Scores } from '../../shared/protocols/paxos/programs/check.ts';
+import { ROLES, type Role } from '../../shared/protocols/paxos/programs/games.ts';
 
 interface Test {
   readonly name: string;

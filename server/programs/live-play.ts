@@ -1,18 +1,18 @@
 /** Plays a student's program in a live room, game after game, until it is stopped or loses its seat. */
-import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
-import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import { isAcceptor } from '../../shared/game/seats.ts';
-import { outline } from '../../shared/paxos/outline.ts';
-import { protocolIdOf } from '../../shared/game/protocol-id.ts';
-import { explainIgnored } from '../../shared/paxos/programs/ignored-fields.ts';
-import { ProgramSeat, type Move, type Turn } from '../../shared/paxos/programs/seat.ts';
+import type { Verdict } from '../../shared/protocols/paxos/judge/verdict.ts';
+import type { PlayerHeader } from '../../shared/protocols/paxos/play/header.ts';
+import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
+import { isAcceptor } from '../../shared/engine/game/seats.ts';
+import { outline } from '../../shared/protocols/paxos/outline.ts';
+import { protocolIdOf } from '../../shared/engine/game/protocol-id.ts';
+import { explainIgnored } from '../../shared/protocols/paxos/programs/ignored-fields.ts';
+import { ProgramSeat, type Move, type Turn } from '../../shared/protocols/paxos/programs/seat.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
 import { eventWords, inputWords, refusedMoveWords, verdictWords } from './commentary.ts';
 import type { Program } from './program.ts';
 import { OTHER_PROTOCOL, RoomConnection, SeatError, type Destination } from './room-connection.ts';
-import type { SeatOrders } from '../../shared/paxos/play/stage.ts';
+import type { SeatOrders } from '../../shared/protocols/paxos/play/stage.ts';
 
 /** How often an idle proposer checks whether its round has stalled. */
 const POLL_MS = 250;

@@ -1,10 +1,15 @@
 /** Takes a student's program through `check`, in as many processes as that needs. */
-import { Breakdown, ForeignValue, type Subject } from '../../shared/paxos/programs/breakdown.ts';
-import { check as checkProgram, NO_SCORES, type Checked, type Scores } from '../../shared/paxos/programs/check.ts';
-import type { Role } from '../../shared/paxos/programs/games.ts';
-import type { Input, Output } from '../../shared/paxos/programs/lines.ts';
-import { playOn } from '../../shared/paxos/programs/play-on.ts';
-import { Trial } from '../../shared/paxos/programs/trial.ts';
+import { Breakdown, ForeignValue, type Subject } from '../../shared/protocols/paxos/programs/breakdown.ts';
+import {
+  check as checkProgram,
+  NO_SCORES,
+  type Checked,
+  type Scores,
+} from '../../shared/protocols/paxos/programs/check.ts';
+import type { Role } from '../../shared/protocols/paxos/programs/games.ts';
+import type { Input, Output } from '../../shared/protocols/paxos/programs/lines.ts';
+import { playOn } from '../../shared/protocols/paxos/programs/play-on.ts';
+import { Trial } from '../../shared/protocols/paxos/programs/trial.ts';
 import { Program, ProgramError, type Patience } from './program.ts';
 import { errorMessageIn, showStderr } from './stderr.ts';
 import type { TimeLimit } from './time-limit.ts';

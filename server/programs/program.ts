@@ -1,7 +1,13 @@
 /** A student's program as a child process. It is asked one line at a time, and never outlives this process. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { readOutput, writeInput, type Init, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
+import {
+  readOutput,
+  writeInput,
+  type Init,
+  type Input,
+  type Output,
+} from '../../shared/protocols/paxos/programs/lines.ts';
 import { launch, type Launched } from './launch.ts';
 import { bannerAdvice, cannotRun, fileFault, printable } from './start-advice.ts';
 

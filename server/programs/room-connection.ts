@@ -1,9 +1,9 @@
 /** A program's connection to a live room. It joins, sits, follows the seat's log, and reconnects by itself. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
-import type { Seat } from '../../shared/game/seats.ts';
-import { outline } from '../../shared/paxos/outline.ts';
-import { protocolIdOf } from '../../shared/game/protocol-id.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
+import { outline } from '../../shared/protocols/paxos/outline.ts';
+import { protocolIdOf } from '../../shared/engine/game/protocol-id.ts';
 import { RETRY, type Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests, WireCommand } from '../../shared/wire/schemas.ts';

@@ -1,6 +1,6 @@
 /** Which games a client can play, as far as its handshake tells. */
 import type { Socket } from 'socket.io';
-import { protocolField, type Named } from '../../shared/game/protocol-id.ts';
+import { protocolField, type Named } from '../../shared/engine/game/protocol-id.ts';
 import { MARCH_SINCE, PROTOCOLS_SINCE, RAFT_SINCE } from '../../shared/wire/wire.ts';
 
 type Client = Pick<Socket, 'handshake'>;

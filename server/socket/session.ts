@@ -7,7 +7,7 @@ import { Json } from '../../shared/host/base/json-text.ts';
 import { give, type Reply, type Result } from '../../shared/host/requests/result.ts';
 import { EnteredRooms, type RoomReader } from '../../shared/host/requests/entered-rooms.ts';
 import type { Room } from '../../shared/host/room/room.ts';
-import type { Member } from '../../shared/room/events.ts';
+import type { Member } from '../../shared/engine/room/events.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT, type RequestName, type Requests, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import type { LastViews } from '../../shared/wire/view-patches.ts';
@@ -20,7 +20,7 @@ import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucke
 import type { Deputy } from '../../shared/host/room/room-view.ts';
 import type { Authorship, TeacherId } from '../../shared/class/model/team.ts';
 import type { DesignChecks } from '../judge/design-checks.ts';
-import type { Named } from '../../shared/game/protocol-id.ts';
+import type { Named } from '../../shared/engine/game/protocol-id.ts';
 import { givesUp, isTooOld } from './known-protocols.ts';
 import { checkAccess } from './access.ts';
 

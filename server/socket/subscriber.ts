@@ -1,6 +1,6 @@
 /** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
 import type { Socket as BareSocket } from 'socket.io';
-import type { Member } from '../../shared/room/events.ts';
+import type { Member } from '../../shared/engine/room/events.ts';
 import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LastViews } from '../../shared/wire/view-patches.ts';

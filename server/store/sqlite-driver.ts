@@ -27,6 +27,6 @@ export function driverFailure(): string | null {
 Build the driver on this machine, which takes a few minutes, and try again:
   npm run build-release --prefix "${folder}"
 That needs Python 3.9 or newer, make and a C++20 compiler, such as GCC 10 or newer.${caveat}
-"Building the SQLite driver" in docs/deployment.md has the steps for RHEL 8, and alternatives.`;
+"Building the SQLite driver" in docs/hosting/deployment.md has the steps for RHEL 8, and alternatives.`;
   }
 }

@@ -9,7 +9,7 @@ const BUILT = ['client', 'server', 'site-overlay'];
 /** Listed one by one, so that nothing that an instructor has added to a clone is handed out. */
 const OTHERS = [
   'LICENSE',
-  ...['lab', 'lab.zh', 'configuration'].map((name) => `docs/${name}.md`),
+  ...['players/lab', 'players/lab.zh', 'reference/configuration'].map((name) => `docs/${name}.md`),
   ...['acceptor', 'proposer'].flatMap((role) => [
     `examples/starters/python/${role}.py`,
     `examples/starters/javascript/${role}.mjs`,

@@ -1,9 +1,9 @@
 /** The parts of the course that can be homework: those that the server can judge. */
-import { ITEMS, type Item } from '../course/course.ts';
+import { ITEMS, type Item } from '../learning/course/course.ts';
 import type { BaseProtocols } from '../full-protocol.ts';
-import type { Outlined } from '../game/outline.ts';
-import { lessonWith } from '../lessons/built-in.ts';
-import { conceptsOf } from '../questions/concepts.ts';
+import type { Outlined } from '../engine/game/outline.ts';
+import { lessonWith } from '../learning/lessons/built-in.ts';
+import { conceptsOf } from '../learning/questions/concepts.ts';
 import type { Task } from './model/homework.ts';
 
 /** The puzzles that can be won, the lessons and the workshop's tasks, in the order of the course. */

@@ -1,16 +1,16 @@
 /** What a protocol supplies for teaching a class: the `teaching` part. Its types are erased, like the engine's. */
-import type { Move } from '../game/commands.ts';
-import type { GameEvent } from '../game/events.ts';
-import type { GameHeader } from '../game/header.ts';
-import type { Letter } from '../game/message-log.ts';
-import type { SessionRecord } from '../game/record.ts';
-import type { Seat } from '../game/seats.ts';
-import type { Verdict, RuleId } from '../game/verdict.ts';
-import type { PlayerView } from '../game/view.ts';
-import type { Lesson } from '../lessons/lesson.ts';
-import type { Concept } from '../questions/concepts.ts';
-import type { Question } from '../questions/question.ts';
-import type { Aided } from '../room/events.ts';
+import type { Move } from '../engine/game/commands.ts';
+import type { GameEvent } from '../engine/game/events.ts';
+import type { GameHeader } from '../engine/game/header.ts';
+import type { Letter } from '../engine/game/message-log.ts';
+import type { SessionRecord } from '../engine/game/record.ts';
+import type { Seat } from '../engine/game/seats.ts';
+import type { Verdict, RuleId } from '../engine/game/verdict.ts';
+import type { PlayerView } from '../engine/game/view.ts';
+import type { Lesson } from '../learning/lessons/lesson.ts';
+import type { Concept } from '../learning/questions/concepts.ts';
+import type { Question } from '../learning/questions/question.ts';
+import type { Aided } from '../engine/room/events.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
 export interface Test {

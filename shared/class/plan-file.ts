@@ -1,11 +1,11 @@
-/** A plan as a file, for next term or for a colleague. docs/teaching.md describes the format. */
+/** A plan as a file, for next term or for a colleague. docs/instructors/teaching.md describes the format. */
 import * as v from 'valibot';
 import { faultInJson } from '../files/json-fault.ts';
 import { decodeFile, sizeFault, type FileFault } from '../files/text-file.ts';
-import { customLessonIn, lessonWith } from '../lessons/built-in.ts';
-import type { Lesson } from '../lessons/lesson.ts';
+import { customLessonIn, lessonWith } from '../learning/lessons/built-in.ts';
+import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { FullProtocol } from '../full-protocol.ts';
-import { protocolIn, protocolIdOf, findProtocol, type Named } from '../game/protocol-id.ts';
+import { protocolIn, protocolIdOf, findProtocol, type Named } from '../engine/game/protocol-id.ts';
 import { PLAN_LIMITS, type Step } from './model/plan.ts';
 import { misfitOf, planSteps, rulesOf } from './steps/table.ts';
 import { picturesIn } from '../files/picture.ts';

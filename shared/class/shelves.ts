@@ -2,7 +2,7 @@
  * Settled work leaves the state of a class for a shelf, one for each meeting and assignment. Only requests for its details
  * need it again. Unfinished homework stays in the state, because a deadline can always be extended.
  */
-import type { Outlined } from '../game/outline.ts';
+import type { Outlined } from '../engine/game/outline.ts';
 import { withCurrentKeys } from './state/answer-keys.ts';
 import { assignmentIn } from './state/assignments.ts';
 import { firstAttempts, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';

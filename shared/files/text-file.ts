@@ -2,7 +2,7 @@
 
 export const MEGABYTE = 1_000_000;
 
-/** In megabytes. docs/configuration.md lists them. */
+/** In megabytes. docs/reference/configuration.md lists them. */
 export const FILE_LIMITS = {
   record: 20,
   lesson: 1,

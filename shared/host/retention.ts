@@ -3,7 +3,7 @@
  * An instructor may choose how long the games of a class are kept.
  */
 import type { LegacyGrades } from '../class/model/marks.ts';
-import type { Outlined } from '../game/outline.ts';
+import type { Outlined } from '../engine/game/outline.ts';
 import { classStream, roomStream, sessionStream } from './base/stream-names.ts';
 import { KEEP_DAYS } from '../class/model/commands.ts';
 import type { ClassEvent } from '../class/model/events.ts';
@@ -11,7 +11,7 @@ import type { Scope } from '../class/model/evidence.ts';
 import { hasUnstoredGrades } from '../class/state/games.ts';
 import { scopesOf } from '../class/shelves.ts';
 import type { ClassState } from '../class/model/state.ts';
-import type { RoomEvent } from '../room/events.ts';
+import type { RoomEvent } from '../engine/room/events.ts';
 import type { Clock } from './base/clock.ts';
 import { inSteps } from './base/time-slicing.ts';
 import { readClass } from './class/snapshots.ts';

@@ -1,10 +1,10 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
 import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/model/questions.ts';
 import { playedIn, type ClassProtocols } from '../class/protocol.ts';
-import type { Move } from '../game/commands.ts';
-import type { Dice } from '../game/dice.ts';
-import type { PlayerView } from '../game/view.ts';
-import { protocolOfTopic, conceptOfRule, type Concept } from '../questions/concepts.ts';
+import type { Move } from '../engine/game/commands.ts';
+import type { Dice } from '../engine/game/dice.ts';
+import type { PlayerView } from '../engine/game/view.ts';
+import { protocolOfTopic, conceptOfRule, type Concept } from '../learning/questions/concepts.ts';
 
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for

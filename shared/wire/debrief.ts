@@ -1,5 +1,5 @@
 /** A presented debrief: everybody shares one cursor in a finished game. The cursor is not written to any log. */
-import type { Seat } from '../game/seats.ts';
+import type { Seat } from '../engine/game/seats.ts';
 
 export interface DebriefCursor {
   readonly session: string;

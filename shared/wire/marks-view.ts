@@ -9,8 +9,8 @@ import type { ClassState } from '../class/model/state.ts';
 import type { OwnResult } from '../class/questions/ticket-contents.ts';
 import { marksFor } from '../class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '../class/state/answer-keys.ts';
-import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
-import { generateQuestion, type QuestionSources } from '../questions/question.ts';
+import { isAboutOwnGame, type Concept, type Misconception } from '../learning/questions/concepts.ts';
+import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
 
 /** Everyone's marks in a meeting or an assignment. */
 export interface MarksView {

@@ -1,8 +1,8 @@
 /** Why a request is not carried out. Codes are stable; each has a sentence in every language. */
 import type { ClassRefusal } from '../class/model/decision.ts';
-import type { RefusalCode } from '../game/refusal.ts';
-import type { RoomRefusal } from '../room/commands.ts';
-import { isNamesake, sameName } from '../room/names.ts';
+import type { RefusalCode } from '../engine/game/refusal.ts';
+import type { RoomRefusal } from '../engine/room/commands.ts';
+import { isNamesake, sameName } from '../engine/room/names.ts';
 
 export type WireRefusal =
   /** The request does not match the schema of this wire version. `at` names the field. */

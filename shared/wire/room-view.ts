@@ -1,13 +1,13 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
-import type { Parent, PlayerHeader } from '../game/header.ts';
-import type { LessonForPlayers } from '../lessons/for-players.ts';
-import type { Seat } from '../game/seats.ts';
-import type { Progress, Stars, RuleId } from '../game/verdict.ts';
-import type { BestMarch } from '../room/best-march.ts';
-import type { Member, Reaction } from '../room/events.ts';
-import type { PartView } from '../room/hosting.ts';
-import type { RoomSettings } from '../room/settings.ts';
-import { type MarchTotal, type Phase, type Sight } from '../room/state.ts';
+import type { Parent, PlayerHeader } from '../engine/game/header.ts';
+import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
+import type { Seat } from '../engine/game/seats.ts';
+import type { Progress, Stars, RuleId } from '../engine/game/verdict.ts';
+import type { BestMarch } from '../engine/room/best-march.ts';
+import type { Member, Reaction } from '../engine/room/events.ts';
+import type { PartView } from '../engine/room/hosting.ts';
+import type { RoomSettings } from '../engine/room/settings.ts';
+import { type MarchTotal, type Phase, type Sight } from '../engine/room/state.ts';
 
 export interface SeatView {
   readonly seat: Seat;

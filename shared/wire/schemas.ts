@@ -11,13 +11,13 @@ import {
   type AnyClassCommand,
   type AnyStudentCommand,
 } from '../compat/class/commands.ts';
-import { isEngineCommand, type Move } from '../game/commands.ts';
-import { letterId, milliseconds, number, numberOrNone, seat } from '../game/schemas.ts';
-import { lessonId, MOST_QUESTIONS } from '../lessons/schema.ts';
-import { MAX_ARMIES } from '../game/seats.ts';
-import { CODE, plainCode } from '../room/typed-text.ts';
-import { roomSettings, type SettingsSchema } from '../room/settings-schema.ts';
-import { SPEEDS } from '../room/settings.ts';
+import { isEngineCommand, type Move } from '../engine/game/commands.ts';
+import { letterId, milliseconds, number, numberOrNone, seat } from '../engine/game/schemas.ts';
+import { lessonId, MOST_QUESTIONS } from '../learning/lessons/schema.ts';
+import { MAX_ARMIES } from '../engine/game/seats.ts';
+import { CODE, plainCode } from '../engine/room/typed-text.ts';
+import { roomSettings, type SettingsSchema } from '../engine/room/settings-schema.ts';
+import { SPEEDS } from '../engine/room/settings.ts';
 import { planSteps } from '../class/steps/table.ts';
 import { SESSIONS_AT_ONCE } from '../class/marks/activity-by-person.ts';
 import { STANCES, type DebriefCursor } from './debrief.ts';
@@ -33,7 +33,7 @@ import {
   student,
   uploadCommand,
 } from './student-schemas.ts';
-import { REACTIONS } from '../room/events.ts';
+import { REACTIONS } from '../engine/room/events.ts';
 import { classSchemas } from './class-schemas.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import { COLLEAGUE_ID, COLLEAGUE_ROLES } from '../class/model/team.ts';

@@ -3,10 +3,10 @@
  * Opening it needs only the link.
  */
 import * as v from 'valibot';
-import { seat } from '../game/schemas.ts';
-import type { PlayerHeader } from '../game/header.ts';
-import type { PlayerEvent } from '../game/redact.ts';
-import type { Seat } from '../game/seats.ts';
+import { seat } from '../engine/game/schemas.ts';
+import type { PlayerHeader } from '../engine/game/header.ts';
+import type { PlayerEvent } from '../engine/game/redact.ts';
+import type { Seat } from '../engine/game/seats.ts';
 import { code, session, token } from './schemas.ts';
 
 /** How many days a link may last. */

@@ -5,8 +5,8 @@ import { LONGEST_NOTE } from '../class/students/adjustments.ts';
 import type { RecordCommand } from '../class/students/records.ts';
 import type { RosterEntry } from '../class/students/roster.ts';
 import type { UploadCommand } from '../class/students/uploaded-marks.ts';
-import { number } from '../game/schemas.ts';
-import { MOST_NAMES, tidyText } from '../room/names.ts';
+import { number } from '../engine/game/schemas.ts';
+import { MOST_NAMES, tidyText } from '../engine/room/names.ts';
 
 export const rawName = v.pipe(v.string(), v.maxLength(200));
 export const student = v.pipe(v.string(), v.regex(/^s[1-9]\d{0,8}$/));

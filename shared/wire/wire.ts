@@ -1,19 +1,19 @@
 /**
  * The wire protocol: every Socket.IO event between a browser and the server. The client sends requests, and each gets
- * its response through an acknowledgement. The server pushes frames. See docs/protocol.md.
+ * its response through an acknowledgement. The server pushes frames. See docs/reference/protocol.md.
  */
-import type { ViewEvent } from '../game/redact.ts';
-import type { Verdict } from '../game/verdict.ts';
+import type { ViewEvent } from '../engine/game/redact.ts';
+import type { Verdict } from '../engine/game/verdict.ts';
 import type { Gradebook } from '../class/marks/gradebook.ts';
 import type { RecordId, Student } from '../class/model/people.ts';
 import type { RecordView } from '../class/students/records.ts';
 import type { RuleBreak, StudentActivity } from '../class/marks/activity-by-person.ts';
-import type { Lesson } from '../lessons/lesson.ts';
-import type { Extent } from '../judge/judge.ts';
+import type { Lesson } from '../learning/lessons/lesson.ts';
+import type { Extent } from '../engine/judge/judge.ts';
 import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discussion-views.ts';
 import type { SheetView } from '../compat/sheets/sheets.ts';
 import type { WorksheetView } from '../class/questions/worksheets.ts';
-import type { Member } from '../room/events.ts';
+import type { Member } from '../engine/room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
 import type { AssignmentCard, AttemptView, ClassCard, ClassView, WorksheetResult } from './class-view.ts';
 import type { Followers, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';

@@ -6,7 +6,7 @@ import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { cellOf } from '../../shared/class/marks/gradebook.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { lessonWith } from '../../shared/lessons/built-in.ts';
+import { lessonWith } from '../../shared/learning/lessons/built-in.ts';
 import { instructorAt } from '../support/live-class.ts';
 import { startServer } from '../support/live-server.ts';
 import { isLong } from '../support/seeds.ts';
@@ -17,7 +17,7 @@ import { unexplained } from './known-differences.ts';
 import { tokenOf } from './recording.ts';
 import { differences, drive, replay } from './replay.ts';
 import { CASES_FOLDER, parseLines, type Step } from './transcript.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 const read = (file: string): string => readFileSync(path.join(CASES_FOLDER, file), 'utf8');
 const VERSION_1 = { store: memoryStore, start: FIRST_VISIT, wireVersion: 1 };

@@ -1,13 +1,13 @@
 /** Builds the dashboard's CSV files from a release's stored classes, as the instructor's buttons do. */
-import type { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
-import type { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
-import type { byAlias } from '../../client/dashboard/gradebook/students.ts';
-import type { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import type { withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
-import type { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
+import type { fetchDetails } from '../../client/class/dashboard/gradebook/column-details.ts';
+import type { gradeFile } from '../../client/class/dashboard/gradebook/grade-files.ts';
+import type { byAlias } from '../../client/class/dashboard/gradebook/students.ts';
+import type { attemptsCsv } from '../../client/class/dashboard/gradebook/attempts-csv.ts';
+import type { withStudents } from '../../client/class/dashboard/gradebook/best-attempts.ts';
+import type { csvOf } from '../../client/class/dashboard/sessions/acts-csv.ts';
 import type { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
 import type { countedColumns } from '../../shared/class/marks/gradebook.ts';
-import type { ReadResult } from '../../shared/game/record.ts';
+import type { ReadResult } from '../../shared/engine/game/record.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';

@@ -1,17 +1,17 @@
 /** A version-1 program that does a built-in lesson as homework. It plays against a release's server and today's alike. */
-import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
+import { isAcceptor, type Seat } from '../../shared/engine/game/seats.ts';
 import type { Question } from '../../shared/compat/lessons/format.ts';
 import { keyOf, hasCome } from '../../shared/compat/lessons/questions.ts';
-import { matches } from '../../shared/game/network.ts';
-import { generalBot, unanswered } from '../../shared/paxos/play/bots/general-bot.ts';
-import { honestBot } from '../../shared/paxos/play/bots/honest-bot.ts';
+import { matches } from '../../shared/engine/game/network.ts';
+import { generalBot, unanswered } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
 import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
-import { officerBot } from '../../shared/paxos/play/bots/officer-bot.ts';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+import { officerBot } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
+import type { PlayerHeader } from '../../shared/protocols/paxos/play/header.ts';
 import type { Cue } from '../../shared/compat/lessons/script.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
-import type { Result } from '../../shared/lessons/result.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/protocols/paxos/play/view.ts';
+import type { Result } from '../../shared/learning/lessons/result.ts';
 import type { AttemptView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { Driver } from './driver.ts';

@@ -21,9 +21,9 @@ import { SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
 import { kindOf, REMOVED, type Step } from './transcript.ts';
 import type { Protocols } from '../../shared/full-protocol.ts';
-import { protocolIn, type Named } from '../../shared/game/protocol-id.ts';
-import type { Lesson } from '../../shared/lessons/lesson.ts';
-import type { RoomSettings } from '../../shared/room/settings.ts';
+import { protocolIn, type Named } from '../../shared/engine/game/protocol-id.ts';
+import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
+import type { RoomSettings } from '../../shared/engine/room/settings.ts';
 
 /** The modules that the recorder takes from a release, under every path that they have had. */
 const MODULES = [
@@ -46,6 +46,14 @@ const MODULES = [
   ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
   ...['shared/registry.ts', 'shared/puzzles/puzzles.ts', 'shared/course/course.ts', 'shared/class/plan-file.ts'],
   ...['shared/class/marks/acts-spreadsheet.ts', 'shared/class/marks/gradebook.ts'],
+  ...['shared/engine/game/record.ts', 'shared/engine/judge/judge.ts', 'shared/protocols/registry.ts'],
+  ...['lessons/built-in', 'lessons/settings-of', 'puzzles/puzzles', 'course/course'].map(
+    (file) => `shared/learning/${file}.ts`,
+  ),
+  ...['client/learning/lessons/progress.svelte.ts', 'client/class/dashboard/sessions/acts-csv.ts'],
+  ...['attempts-csv', 'best-attempts', 'grade-files', 'column-details', 'students'].map(
+    (file) => `client/class/dashboard/gradebook/${file}.ts`,
+  ),
 ];
 
 /** Room and class codes, sessions, tokens, links and letter ids. */

@@ -6,7 +6,7 @@ import type { StudentView } from '../../shared/wire/class-view.ts';
 import { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
 import { kindOf, parseLines, REMOVED, type Action, type Step } from './transcript.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 export interface Difference {
   /** The client, its request and the path of the field, as in `host enter: answer.room.seats.0.name`. */

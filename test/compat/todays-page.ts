@@ -1,14 +1,14 @@
 /** Today's exporters, in the form in which the recorders load a release's. */
-import { withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
-import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
-import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
-import { byAlias } from '../../client/dashboard/gradebook/students.ts';
-import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
+import { withStudents } from '../../client/class/dashboard/gradebook/best-attempts.ts';
+import { fetchDetails } from '../../client/class/dashboard/gradebook/column-details.ts';
+import { gradeFile } from '../../client/class/dashboard/gradebook/grade-files.ts';
+import { byAlias } from '../../client/class/dashboard/gradebook/students.ts';
+import { attemptsCsv } from '../../client/class/dashboard/gradebook/attempts-csv.ts';
+import { csvOf } from '../../client/class/dashboard/sessions/acts-csv.ts';
 import { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
 import { countedColumns } from '../../shared/class/marks/gradebook.ts';
-import { readRecord } from '../../shared/judge/judge.ts';
-import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/registry.ts';
+import { readRecord } from '../../shared/engine/judge/judge.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 export const TODAYS_PAGE = {
   ...{ readRecord: (text: string) => readRecord(PROTOCOLS, text), actRows, attemptsCsv },

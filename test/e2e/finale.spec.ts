@@ -1,6 +1,6 @@
 /** The proof, the exam and the workshop, by keyboard alone. */
 import type { Locator, Page } from '@playwright/test';
-import { examQuestions } from '../../client/paxos/course/exam-questions.ts';
+import { examQuestions } from '../../client/protocols/paxos/course/exam-questions.ts';
 import { expect, test } from './fixtures.ts';
 import { check, PHONE } from './table/look.ts';
 

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test as base } from '@playwright/test';
-import type { Acceptor } from '../../shared/game/seats.ts';
+import type { Acceptor } from '../../shared/engine/game/seats.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { expect } from './fixtures.ts';

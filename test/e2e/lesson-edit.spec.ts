@@ -1,9 +1,9 @@
 /** An instructor's own lesson: brought with faults, mended, tried with bots, saved in a class, played by its rooms. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
-import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
-import type { Lesson } from '../../shared/lessons/lesson.ts';
+import { parseLesson } from '../../shared/protocols/paxos/lessons/files/check.ts';
+import { oneOfficer } from '../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { planOneGame } from './table/class.ts';

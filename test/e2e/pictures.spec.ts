@@ -1,8 +1,8 @@
 /** Plays a class up to the moment that the manual shows. `npm run screens -- pictures` saves the pictures. */
 import type { Browser } from '@playwright/test';
 import { PLANS } from '../../shared/class/model/plan.ts';
-import type { Seat } from '../../shared/game/seats.ts';
-import { nextMove } from '../../shared/paxos/march/bots.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
+import { nextMove } from '../../shared/protocols/paxos/march/bots.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';

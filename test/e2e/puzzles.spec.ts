@@ -1,8 +1,8 @@
 /** The puzzles and the sandbox, played through the page on a phone. */
 import { test as unwatched, type Page } from '@playwright/test';
-import { Dice } from '../../shared/game/dice.ts';
-import { moveId } from '../../shared/paxos/puzzles/moves.ts';
-import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
+import { Dice } from '../../shared/engine/game/dice.ts';
+import { moveId } from '../../shared/protocols/paxos/puzzles/moves.ts';
+import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { shortestWin } from '../support/puzzles.ts';
 import { expect, test } from './fixtures.ts';
 import { check, lookAround } from './table/look.ts';

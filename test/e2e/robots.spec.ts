@@ -1,7 +1,7 @@
 /** Following the rules reaches every lesson's goals with little paperwork. Pressing the most prominent control doesn't. */
 import type { Page } from '@playwright/test';
 import { LESSONS } from '../support/built-in-lessons.ts';
-import type { Role } from '../../shared/lessons/goals.ts';
+import type { Role } from '../../shared/learning/lessons/goals.ts';
 import { expect, test } from './fixtures.ts';
 import { endNow, recordGame, startLesson, verdictOn } from './table/lesson.ts';
 import { Person } from './table/person.ts';

@@ -1,6 +1,6 @@
 /** A seat's screen under a thumb: controls keep their places, a stray tap does nothing, and five armies fit. */
 import type { Locator } from '@playwright/test';
-import { acceptorsOf, proposersOf } from '../../shared/game/seats.ts';
+import { acceptorsOf, proposersOf } from '../../shared/engine/game/seats.ts';
 import { seatTable, settingsWith, type LiveTable } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
 import { preparePromise, promise } from './table/general.ts';

@@ -1,8 +1,8 @@
 /** The story's scenes, played by six people at six browsers, with nothing but what the page offers. */
-import type { ScriptLine } from '../../shared/game/network.ts';
-import type { Acceptor } from '../../shared/game/seats.ts';
-import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
+import type { ScriptLine } from '../../shared/engine/game/network.ts';
+import type { Acceptor } from '../../shared/engine/game/seats.ts';
+import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
+import { crossing } from '../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { expect, test } from './fixtures.ts';
 import { accept, promise, refuse } from './table/general.ts';
 import { watchForChores } from './table/in-sight.ts';
@@ -10,7 +10,7 @@ import { optionsOn, questionOn, verdictOn } from './table/lesson.ts';
 import { announce, ask, propose, writeFreely } from './table/officer.ts';
 import type { Person } from './table/person.ts';
 import { endGame, judgedTwice, onPhones, sitDown, sixPeople } from './table/table.ts';
-import { paxos } from '../../shared/paxos/index.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
 const CAPTURES: readonly ScriptLine[] = [

@@ -11,7 +11,7 @@ import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { openDatabase } from '../../server/store/open-postgres.ts';
 import { repairFile } from '../../server/store/sqlite-repair.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
-import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
+import { gradeFile } from '../../client/class/dashboard/gradebook/grade-files.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { eventually } from '../support/eventually.ts';
 import { PATIENCE_MS } from '../support/patience.ts';

@@ -116,7 +116,7 @@ test('a server that is stopped hands over all of its rooms in time, however many
 });
 
 describe('the load balancers in the manual', () => {
-  const manual = readFileSync(path.join(import.meta.dirname, '../../docs/many-servers.md'), 'utf8');
+  const manual = readFileSync(path.join(import.meta.dirname, '../../docs/hosting/many-servers.md'), 'utf8');
   const millisecondsOf = (count, unit) => Number(count) * (unit === 's' ? 1000 : 1);
   const setting = (pattern) => millisecondsOf(...pattern.exec(manual).slice(1));
   const silence = setting(/location \/socket\.io\/ \{[^}]*proxy_read_timeout (\d+)(m?s)/);

@@ -27,7 +27,7 @@ test('what Docker starts has the very nginx of the documents', () => {
   const names = ['one', 'two', 'three'];
   const wanted = names.reduce(
     (text, name, i) => text.replace(`10.0.0.${i + 1}`, name),
-    recipeIn(readFileSync(path.join(ROOT, 'docs/many-servers.md'), 'utf8')),
+    recipeIn(readFileSync(path.join(ROOT, 'docs/hosting/many-servers.md'), 'utf8')),
   );
   expect(said.replaceAll(/^ {6}/gm, '').replaceAll('$$', '$')).toBe(wanted);
 });

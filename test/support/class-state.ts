@@ -2,10 +2,10 @@
 import type { ClassSettings } from '../../shared/class/model/events.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import { evolveStored, type StoredClass, type StoredEvent } from '../../shared/compat/class/log.ts';
-import { outline } from '../../shared/paxos/outline.ts';
-import { conceptsOf } from '../../shared/questions/concepts.ts';
-import { defaultSettings } from '../../shared/room/settings.ts';
-import { outline as twoPhaseCommit } from '../../shared/two-phase-commit/outline.ts';
+import { outline } from '../../shared/protocols/paxos/outline.ts';
+import { conceptsOf } from '../../shared/learning/questions/concepts.ts';
+import { defaultSettings } from '../../shared/engine/room/settings.ts';
+import { outline as twoPhaseCommit } from '../../shared/protocols/two-phase-commit/outline.ts';
 
 export const CLASS_DEFAULTS: ClassSettings = { room: defaultSettings(outline), leftovers: 'bots' };
 

@@ -1,6 +1,6 @@
 import { gradeGuess } from '../../shared/compat/poll/grade-guess.ts';
 import type { GroundTruth, Guess, SeatDeduction } from '../../shared/compat/poll/model.ts';
-import type { Seat } from '../../shared/game/seats.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
 import type { AskView } from '../../shared/compat/wire/views.ts';
 
 /** Fills in what the seats in `known`, `told` and `ruledOut` can deduce. Announcements come from the first in `known`. */

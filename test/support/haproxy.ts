@@ -8,7 +8,7 @@ import { eventually } from './eventually.ts';
 import type { Balancer } from './nginx.ts';
 import { PATIENCE_MS } from './patience.ts';
 
-const PAGE = path.join(import.meta.dirname, '../../docs/many-servers.md');
+const PAGE = path.join(import.meta.dirname, '../../docs/hosting/many-servers.md');
 const ENV = { ...process.env, PATH: `${process.env['PATH'] ?? ''}:/usr/sbin` };
 
 export const hasHaproxy = spawnSync('haproxy', ['-v'], { env: ENV }).status === 0;

@@ -1,13 +1,13 @@
 /** A player at the other end of a real socket: what it sends, and everything that it receives. */
 import { io, type Socket } from 'socket.io-client';
-import { protocolIn } from '../../shared/game/protocol-id.ts';
-import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import type { PlayerEvent, ViewEvent } from '../../shared/paxos/play/redact.ts';
-import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import type { Seat } from '../../shared/game/seats.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
-import type { RoomCommand } from '../../shared/room/commands.ts';
-import type { RoomSettings } from '../../shared/room/settings.ts';
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
+import type { PlayerEvent, ViewEvent } from '../../shared/protocols/paxos/play/redact.ts';
+import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import type { RoomCommand } from '../../shared/engine/room/commands.ts';
+import type { RoomSettings } from '../../shared/engine/room/settings.ts';
 import type { ClassView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests, WireCommand } from '../../shared/wire/schemas.ts';

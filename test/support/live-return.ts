@@ -1,5 +1,5 @@
 /** Further sockets for a place that somebody has in a room already. */
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import { RETRY } from '../../shared/wire/refusal.ts';
 import { LivePlayer } from './live-player.ts';
 

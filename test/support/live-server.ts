@@ -10,7 +10,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { TEST_LIMITS } from './patience.ts';
-import { ALL_PROTOCOLS } from '../../shared/registry.ts';
+import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 export interface LiveServer {
   readonly origin: string;

@@ -1,13 +1,13 @@
 /** A night of the march in the engine alone, with each seat's log as it would be sent. */
 import { fakeClock } from '../../bench/support/fake-clock.ts';
-import { sha256 } from '../../shared/game/chance.ts';
-import { Dice } from '../../shared/game/dice.ts';
-import { seatsOf } from '../../shared/game/seats.ts';
+import { sha256 } from '../../shared/engine/game/chance.ts';
+import { Dice } from '../../shared/engine/game/dice.ts';
+import { seatsOf } from '../../shared/engine/game/seats.ts';
 import { Game } from '../../shared/host/room/game.ts';
-import { nextMove } from '../../shared/paxos/march/bots.ts';
-import { hosted } from '../../shared/paxos/march/hosted.ts';
-import { campaignSettings } from '../../shared/room/campaign.ts';
-import { gameHeader } from '../../shared/room/settings.ts';
+import { nextMove } from '../../shared/protocols/paxos/march/bots.ts';
+import { hosted } from '../../shared/protocols/paxos/march/hosted.ts';
+import { campaignSettings } from '../../shared/engine/room/campaign.ts';
+import { gameHeader } from '../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 
 export class Night {

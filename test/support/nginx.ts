@@ -27,7 +27,7 @@ async function start(folder: string, httpAt: (port: number) => string): Promise<
 }
 
 const recipe = (name: string): string =>
-  recipeIn(readFileSync(path.join(import.meta.dirname, '../../docs', name), 'utf8'));
+  recipeIn(readFileSync(path.join(import.meta.dirname, '../../docs/hosting', name), 'utf8'));
 
 /** In front of one server. `change`: what another recipe would have instead. */
 export function startNginx(

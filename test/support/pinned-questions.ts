@@ -1,11 +1,11 @@
-/** Pins generated questions by their hashes, in test/questions/pinned (ADR 39). */
+/** Pins generated questions by their hashes, in test/shared/learning/questions/pinned (ADR 39). */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
 import { isLong } from './seeds.ts';
 
-export const PINNED = path.join(import.meta.dirname, '../questions/pinned');
+export const PINNED = path.join(import.meta.dirname, '../shared/learning/questions/pinned');
 
 const BATCHES = 10;
 const BATCHES_IN_SHORT_RUN = 4;
@@ -28,7 +28,9 @@ export function pinnedText(name: string, create: () => string): string {
   mkdirSync(path.dirname(file), { recursive: true });
   const text = create();
   writeFileSync(file, text);
-  expect.soft(false, `These questions are new. Commit test/questions/pinned/${name}, which pins them.`).toBe(true);
+  expect
+    .soft(false, `These questions are new. Commit test/shared/learning/questions/pinned/${name}, which pins them.`)
+    .toBe(true);
   return text;
 }
 
@@ -39,6 +41,6 @@ export function expectPinned(name: string, questionsIn: (batch: number) => unkno
   const count = isLong ? BATCHES : BATCHES_IN_SHORT_RUN;
   const message = `The questions of ${name} have changed. Stored answers hold only a seed, so students would be shown questions that they never saw.
 Undo the change, which may be in code that the generator imports. ${remedy}
-Only if no release has had these questions, delete test/questions/pinned/${name}.txt to pin them again.`;
+Only if no release has had these questions, delete test/shared/learning/questions/pinned/${name}.txt to pin them again.`;
   expect(hashes(count), message).toEqual(pinned.slice(0, count));
 }

@@ -1,20 +1,20 @@
 /** Plays whole games through the one door: commands are decided, events evolved, views folded from redacted logs. */
-import type { Actor } from '../../shared/game/commands.ts';
-import type { Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { honestBot } from '../../shared/paxos/play/bots/honest-bot.ts';
-import { nextDeadline } from '../../shared/game/delivery.ts';
-import { decide, evolve, newGame } from '../../shared/paxos/play/game.ts';
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { RECORD_FORMAT } from '../../shared/game/header.ts';
-import { playerHeader, type GameHeader } from '../../shared/paxos/play/header.ts';
-import { redactForPlayer, type PlayerEvent, type RedactionContext } from '../../shared/paxos/play/redact.ts';
-import { hasEnded } from '../../shared/game/state.ts';
-import type { GameState } from '../../shared/paxos/play/state.ts';
-import { CALM_VALLEY, type NetworkSettings } from '../../shared/game/network.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
-import { armyOf, seatsOf, type Seat } from '../../shared/game/seats.ts';
-import { generalIn } from '../../shared/paxos/referee.ts';
-import { letterOf } from '../../shared/game/message-log.ts';
+import type { Actor } from '../../shared/engine/game/commands.ts';
+import type { Command, PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
+import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
+import { nextDeadline } from '../../shared/engine/game/delivery.ts';
+import { decide, evolve, newGame } from '../../shared/protocols/paxos/play/game.ts';
+import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
+import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
+import { playerHeader, type GameHeader } from '../../shared/protocols/paxos/play/header.ts';
+import { redactForPlayer, type PlayerEvent, type RedactionContext } from '../../shared/protocols/paxos/play/redact.ts';
+import { hasEnded } from '../../shared/engine/game/state.ts';
+import type { GameState } from '../../shared/protocols/paxos/play/state.ts';
+import { CALM_VALLEY, type NetworkSettings } from '../../shared/engine/game/network.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/protocols/paxos/play/view.ts';
+import { armyOf, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { generalIn } from '../../shared/protocols/paxos/referee.ts';
+import { letterOf } from '../../shared/engine/game/message-log.ts';
 
 export interface Play {
   readonly header: GameHeader;

@@ -1,14 +1,14 @@
 /** A random night of the march, whose players choose freely, or also slip. */
-import { outline } from '../../shared/paxos/march/outline.ts';
+import { outline } from '../../shared/protocols/paxos/march/outline.ts';
 import { nextAmbush } from '../../shared/compat/march/hosting.ts';
-import { Dice } from '../../shared/game/dice.ts';
-import { acceptorsOf, isAcceptor, proposersOf } from '../../shared/game/seats.ts';
-import { nextMove, USUAL } from '../../shared/paxos/march/bots.ts';
-import { SIGNALS } from '../../shared/paxos/march/events.ts';
-import { hasLongLetters } from '../../shared/paxos/march/header.ts';
-import { TIMES } from '../../shared/paxos/march/nights.ts';
-import { newNumber, prepareFor } from '../../shared/paxos/march/view.ts';
-import { adviceOn } from '../../shared/paxos/play/help.ts';
+import { Dice } from '../../shared/engine/game/dice.ts';
+import { acceptorsOf, isAcceptor, proposersOf } from '../../shared/engine/game/seats.ts';
+import { nextMove, USUAL } from '../../shared/protocols/paxos/march/bots.ts';
+import { SIGNALS } from '../../shared/protocols/paxos/march/events.ts';
+import { hasLongLetters } from '../../shared/protocols/paxos/march/header.ts';
+import { TIMES } from '../../shared/protocols/paxos/march/nights.ts';
+import { newNumber, prepareFor } from '../../shared/protocols/paxos/march/view.ts';
+import { adviceOn } from '../../shared/protocols/paxos/play/help.ts';
 import { Night } from './march.ts';
 
 /** Within the rules, but not what a bot would do. */

@@ -1,10 +1,10 @@
 /** When somebody in a room commands something, then … */
 import { expect } from 'vitest';
 import { decideRoom } from '../../shared/compat/rounds/next-mission.ts';
-import type { RoomCommand, RoomRefusal } from '../../shared/room/commands.ts';
-import type { RoomEvent } from '../../shared/room/events.ts';
-import type { RoomState } from '../../shared/room/state.ts';
-import { paxos } from '../../shared/paxos/index.ts';
+import type { RoomCommand, RoomRefusal } from '../../shared/engine/room/commands.ts';
+import type { RoomEvent } from '../../shared/engine/room/events.ts';
+import type { RoomState } from '../../shared/engine/room/state.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
 
 export function refused(room: RoomState, by: string, command: RoomCommand, code: RoomRefusal): void {
   expect(decideRoom(paxos, room, command, by, 'next')).toEqual({ ok: false, code });

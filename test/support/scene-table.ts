@@ -1,23 +1,23 @@
 /** A scene that a test plays move by move. After each move, the game runs on until it needs a person. */
-import type { Actor, ChooseCommand } from '../../shared/game/commands.ts';
-import type { Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { nextArrival } from '../../shared/game/delivery.ts';
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import type { GameHeader } from '../../shared/paxos/play/header.ts';
-import { direct, playPrologue } from '../../shared/paxos/play/game.ts';
-import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
-import type { Scene } from '../../shared/paxos/play/scene/scene.ts';
+import type { Actor, ChooseCommand } from '../../shared/engine/game/commands.ts';
+import type { Command, PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
+import { nextArrival } from '../../shared/engine/game/delivery.ts';
+import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
+import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
+import { direct, playPrologue } from '../../shared/protocols/paxos/play/game.ts';
+import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
+import type { Scene } from '../../shared/protocols/paxos/play/scene/scene.ts';
 import type { Stage } from '../../shared/compat/lessons/script.ts';
-import { hasEnded } from '../../shared/game/state.ts';
-import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import type { Lesson } from '../../shared/lessons/lesson.ts';
-import { questionAt } from '../../shared/lessons/scene-questions.ts';
-import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { seatsOf, type Seat } from '../../shared/game/seats.ts';
-import { gameHeader } from '../../shared/room/settings.ts';
+import { hasEnded } from '../../shared/engine/game/state.ts';
+import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
+import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
+import { questionAt } from '../../shared/learning/lessons/scene-questions.ts';
+import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
+import { seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { gameHeader } from '../../shared/engine/room/settings.ts';
 import { act, headerFor, newPlay, take, viewOf, type Play } from './play.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
-import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 
 export const sceneHeader = (scene: Scene, further: Partial<GameHeader> = {}): GameHeader =>
   headerFor('scene', { walk: [1000, 1000] }, { scene, ...further });

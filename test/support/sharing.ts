@@ -1,5 +1,5 @@
 /** Asking for links to replays, and opening them, as the page does: by plain requests. */
-import type { Seat } from '../../shared/game/seats.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
 import type { SharedLog } from '../../shared/wire/shares.ts';
 import type { LivePlayer } from './live-player.ts';
 import type { LiveServer } from './live-server.ts';

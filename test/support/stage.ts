@@ -1,22 +1,22 @@
 /** Plays the games of lessons: like `playWithBots`, with a cue for whoever has a part. */
-import { honestBot } from '../../shared/paxos/play/bots/honest-bot.ts';
+import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
 import { stageBot } from '../../shared/compat/lessons/script-bot.ts';
-import type { ChooseCommand } from '../../shared/game/commands.ts';
-import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { direct, playPrologue } from '../../shared/paxos/play/game.ts';
-import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
-import { questionAt } from '../../shared/lessons/scene-questions.ts';
-import { adviceForOfficer } from '../../shared/paxos/play/help.ts';
-import { nextDeadline } from '../../shared/game/delivery.ts';
+import type { ChooseCommand } from '../../shared/engine/game/commands.ts';
+import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
+import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
+import { direct, playPrologue } from '../../shared/protocols/paxos/play/game.ts';
+import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
+import { questionAt } from '../../shared/learning/lessons/scene-questions.ts';
+import { adviceForOfficer } from '../../shared/protocols/paxos/play/help.ts';
+import { nextDeadline } from '../../shared/engine/game/delivery.ts';
 import { followEvent, isOver, newParts, type Parts } from '../../shared/compat/lessons/script-progress.ts';
 import type { Stage } from '../../shared/compat/lessons/script.ts';
-import { hasEnded } from '../../shared/game/state.ts';
-import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/game/seats.ts';
-import { letterOf } from '../../shared/game/message-log.ts';
+import { hasEnded } from '../../shared/engine/game/state.ts';
+import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/engine/game/seats.ts';
+import { letterOf } from '../../shared/engine/game/message-log.ts';
 import { act, take, viewOf, type Play } from './play.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
-import { protocolIn } from '../../shared/game/protocol-id.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 
 export interface StageTable {
   /** Which seats bots play; all by default. */

@@ -3,8 +3,8 @@
  * This is what the page does, without the page.
  */
 import { setTimeout } from 'node:timers/promises';
-import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import type { ViewEvent } from '../../shared/paxos/play/redact.ts';
+import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
+import type { ViewEvent } from '../../shared/protocols/paxos/play/redact.ts';
 import { RETRY } from '../../shared/wire/refusal.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
 import type { LivePlayer } from './live-player.ts';

@@ -3,10 +3,10 @@ import type { ClassEvent } from '../../shared/class/model/events.ts';
 import type { Evidence, Scope } from '../../shared/class/model/evidence.ts';
 import { PLANS } from '../../shared/class/model/plan.ts';
 import { CLASS_DEFAULTS, PAXOS_QUESTIONS } from './class-state.ts';
-import { Dice } from '../../shared/game/dice.ts';
-import { lessonWith } from '../../shared/lessons/built-in.ts';
-import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
-import { PROTOCOLS } from '../../shared/registry.ts';
+import { Dice } from '../../shared/engine/game/dice.ts';
+import { lessonWith } from '../../shared/learning/lessons/built-in.ts';
+import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
+import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 export interface TermShape {
   readonly code: string;

@@ -1,12 +1,12 @@
 /** What a watcher makes of a game: its events as the referee saw them, and the space-time diagram folded from them. */
-import { draw, newSpaceTime, type SpaceTime } from '../../shared/diagram/space-time.ts';
-import { paxos } from '../../shared/paxos/index.ts';
-import { watcher, type JudgedEvent } from '../../shared/paxos/judged-event.ts';
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { readRecord } from '../../shared/paxos/play/record.ts';
-import { newReferee } from '../../shared/paxos/referee.ts';
-import { notation } from '../../shared/paxos/notation.ts';
-import type { RuleSettings } from '../../shared/paxos/settings.ts';
+import { draw, newSpaceTime, type SpaceTime } from '../../shared/engine/diagram/space-time.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
+import { watcher, type JudgedEvent } from '../../shared/protocols/paxos/judged-event.ts';
+import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
+import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
+import { newReferee } from '../../shared/protocols/paxos/referee.ts';
+import { notation } from '../../shared/protocols/paxos/notation.ts';
+import type { RuleSettings } from '../../shared/protocols/paxos/settings.ts';
 import { exampleText } from './example-text.ts';
 
 export interface WitnessedGame {

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
-import { settingsOf } from '../../shared/lessons/settings-of.ts';
+import { oneOfficer } from '../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
 import { isBuilt } from '../../tools/build.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { build, type Container } from '../support/dockerfile.ts';
@@ -20,7 +20,7 @@ import { newDatabase } from '../support/postgres.ts';
 import { isLong } from '../support/seeds.ts';
 import { readyAt } from '../support/server-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { paxos } from '../../shared/paxos/index.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const BIN = 'node_modules/.bin/three-armies';
@@ -190,7 +190,7 @@ test('it writes the starters, which fail only for making no progress, and passes
   const next = 'three-armies check acceptor -- node acceptor.mjs';
   expect(run('starter', 'javascript')).toMatchObject({ status: 0, stdout: expect.stringContaining(next) });
   expect(run('starter', 'python').status).toBe(0);
-  expect(readFileSync(path.join(cwd, 'LAB.md'), 'utf8')).toBe(read('docs/lab.md'));
+  expect(readFileSync(path.join(cwd, 'LAB.md'), 'utf8')).toBe(read('docs/players/lab.md'));
 
   const check = (role: string, file: string) => {
     const { status, stdout } = run('check', role, '--json', '--', process.execPath, file);
@@ -211,7 +211,7 @@ test('a server and a site offer the same package, which npm installs without a n
   expect(download.equals(readFileSync(path.join(cwd, 'site/three-armies.tgz')))).toBe(true);
   expect(readFileSync(path.join(cwd, 'site/offline.js'), 'utf8')).not.toContain('.tgz');
 
-  const [, install] = /^npm (install --global .+)$/m.exec(read('docs/lab.md'));
+  const [, install] = /^npm (install --global .+)$/m.exec(read('docs/players/lab.md'));
   const flags = ['--prefix', path.join(cwd, 'global'), '--offline', '--cache', path.join(cwd, 'cache')];
   execFileSync('npm', [...install.split(' '), ...flags], { cwd: path.join(cwd, 'site'), stdio: 'pipe' });
   const student = commandIn(cwd, path.join(cwd, 'global/bin/three-armies'));

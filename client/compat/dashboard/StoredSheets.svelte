@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import CsvButton from '../../dashboard/gradebook/CsvButton.svelte';
-  import { m } from '../../i18n/generated/messages.js';
-  import { withRetry } from '../../net/retry-when-busy.ts';
+  import type { ClassModel } from '../../class/model/class-model.svelte.ts';
+  import CsvButton from '../../class/dashboard/gradebook/CsvButton.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { withRetry } from '../../platform/net/retry-when-busy.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import { sheetsCsv } from './sheets-csv.ts';
 

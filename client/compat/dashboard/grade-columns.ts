@@ -7,10 +7,10 @@ import { contentsOf } from '../../../shared/class/model/homework.ts';
 import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
-import type { Connection } from '../../net/connection.svelte.ts';
-import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
-import { bestAttempts } from '../../dashboard/gradebook/best-attempts.ts';
-import type { Details } from '../../dashboard/gradebook/grade-files.ts';
+import type { Connection } from '../../platform/net/connection.svelte.ts';
+import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+import { bestAttempts } from '../../class/dashboard/gradebook/best-attempts.ts';
+import type { Details } from '../../class/dashboard/gradebook/grade-files.ts';
 
 type Request = Connection['request'];
 type Desk = Pick<DeskView, 'meeting' | 'students' | 'played' | 'assignments'> & Partial<Pick<OldDeskView, 'asks'>>;

@@ -1,7 +1,7 @@
-/** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/exports.md lists the columns. */
+/** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/reference/exports.md lists the columns. */
 import type { SheetView } from '../../../shared/compat/sheets/sheets.ts';
-import { subjectsAmong, type Outlined } from '../../../shared/game/outline.ts';
-import { csvText } from '../../dashboard/csv-text.ts';
+import { subjectsAmong, type Outlined } from '../../../shared/engine/game/outline.ts';
+import { csvText } from '../../class/model/csv-text.ts';
 
 const COLUMNS = ['sheet', 'name', 'what', 'id', 'step', 'times', 'goals_reached', 'goals', 'done', 'done_at'] as const;
 type Cells = Readonly<Record<(typeof COLUMNS)[number], string | number>>;

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+  import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
   import { keyOf } from '../../../shared/compat/lessons/questions.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
-  import { reasonWords } from '../../paxos/questions/words.ts';
-  import { capitalised } from '../../words/text.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { reasonWords } from '../../protocols/paxos/questions/words.ts';
+  import { capitalised } from '../../ui/words/text.ts';
   import type { Answered } from './answers.ts';
 
   /** Shows at once whether an answer is right, and why. The grade uses only the letters that this player has read. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Answer } from '../../../shared/compat/lessons/questions.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import { seatLabel } from '../../words/seats.ts';
-  import Icon from '../../parts/Icon.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { seatLabel } from '../../ui/words/seats.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
   import type { Answered } from './answers.ts';
   import { askWords } from './script-words.ts';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Ask } from '../../../shared/compat/lessons/format.ts';
   import type { Answer } from '../../../shared/compat/lessons/questions.ts';
-  import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import SeatName from '../../parts/SeatName.svelte';
+  import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import SeatName from '../../ui/parts/SeatName.svelte';
   import { askWords } from './script-words.ts';
 
   /** The answer buttons for a question. One press answers, except for the question of who knows a time. */

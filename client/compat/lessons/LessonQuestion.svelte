@@ -1,22 +1,22 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Question } from '../../../shared/compat/lessons/format.ts';
-  import { lessons } from '../../../shared/paxos/lessons/lessons.ts';
+  import { lessons } from '../../../shared/protocols/paxos/lessons/lessons.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import AskSheet from '../../parts/AskSheet.svelte';
-  import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import AskSheet from '../../ui/parts/AskSheet.svelte';
+  import type { RoomModel } from '../../game/model/room-model.svelte.ts';
   import { isRight, hasCome, type Answer } from '../../../shared/compat/lessons/questions.ts';
   import { answers, type Answered } from './answers.ts';
   import AnswerGrade from './AnswerGrade.svelte';
   import AskForm from './AskForm.svelte';
-  import { isAlone, lessonAt } from '../../play/room-view.ts';
+  import { isAlone, lessonAt } from '../../game/model/room-view.ts';
   import { askWords } from './script-words.ts';
-  import type { PlayerGame } from '../../paxos/player-game.ts';
-  import { positionOf } from '../../../shared/paxos/questions/knowledge.ts';
-  import { pictureOfPosition } from '../../paxos/questions/picture.ts';
-  import PositionBoard from '../../questions/PositionBoard.svelte';
+  import type { PlayerGame } from '../../protocols/paxos/player-game.ts';
+  import { positionOf } from '../../../shared/protocols/paxos/questions/knowledge.ts';
+  import { pictureOfPosition } from '../../protocols/paxos/questions/picture.ts';
+  import PositionBoard from '../../learning/questions/PositionBoard.svelte';
 
   /** Asks a solo player the lesson's questions at their set moments. The game pauses for each question. */
   let { model, view, session }: { model: RoomModel; view: RoomView; session: string } = $props();

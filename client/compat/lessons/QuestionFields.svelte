@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { Until } from '../../../shared/game/network.ts';
+  import type { Until } from '../../../shared/engine/game/network.ts';
   import { ASKS } from '../../../shared/compat/lessons/format.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../platform/i18n/generated/messages.js';
   import { askWords } from './script-words.ts';
-  import type { EditedLesson } from '../../paxos/lessons/edit/edited-lesson.svelte.ts';
-  import ListOf from '../../lessons/form/ListOf.svelte';
-  import { anyLetter, anySeat } from '../../paxos/lessons/edit/options.ts';
-  import PickField from '../../lessons/form/PickField.svelte';
-  import PlainField from '../../lessons/form/PlainField.svelte';
+  import type { EditedLesson } from '../../protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
+  import ListOf from '../../learning/lessons/form/ListOf.svelte';
+  import { anyLetter, anySeat } from '../../protocols/paxos/lessons/edit/options.ts';
+  import PickField from '../../learning/lessons/form/PickField.svelte';
+  import PlainField from '../../learning/lessons/form/PlainField.svelte';
 
   /** Edits a version-1 lesson's questions and the moments when they are asked. */
   let { editing }: { editing: EditedLesson } = $props();

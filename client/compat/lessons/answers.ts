@@ -1,7 +1,7 @@
 /** Stores a learner's answers to a version-1 lesson's questions, and whether each was right given the letters read. */
 import { ASKS, type Ask } from '../../../shared/compat/lessons/format.ts';
 import type { Answer } from '../../../shared/compat/lessons/questions.ts';
-import { GameNotes, type Note } from '../../lessons/game-notes.ts';
+import { GameNotes, type Note } from '../../learning/lessons/game-notes.ts';
 
 export interface Answered extends Note {
   readonly ask: Ask;

@@ -1,14 +1,14 @@
 /** A version-1 lesson's questions and scripted moves, in the reader's language. */
-import type { LetterMatch } from '../../../shared/game/network.ts';
-import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
+import type { LetterMatch } from '../../../shared/engine/game/network.ts';
+import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
 import type { Ask } from '../../../shared/compat/lessons/format.ts';
-import type { LetterKind } from '../../../shared/paxos/letters.ts';
-import type { NotebookChange } from '../../../shared/paxos/play/commands.ts';
+import type { LetterKind } from '../../../shared/protocols/paxos/letters.ts';
+import type { NotebookChange } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { Answered, CueAction } from '../../../shared/compat/lessons/script.ts';
-import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/seats.ts';
-import { listed } from '../../words/text.ts';
-import { kindWords } from '../../paxos/words/letters.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { seatLabel } from '../../ui/words/seats.ts';
+import { listed } from '../../ui/words/text.ts';
+import { kindWords } from '../../protocols/paxos/words/letters.ts';
 
 export function askWords(ask: Ask): string {
   switch (ask) {

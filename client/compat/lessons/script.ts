@@ -1,15 +1,15 @@
 /** What the script of a version-1 lesson asks of the player at a desk. */
-import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { ScriptView } from '../../../shared/compat/lessons/script.ts';
-import { matches } from '../../../shared/game/network.ts';
-import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import { samePair, type Letter, type Pair, type Request } from '../../../shared/paxos/letters.ts';
-import type { PartView } from '../../../shared/room/hosting.ts';
-import { isAcceptor } from '../../../shared/game/seats.ts';
-import { hintsOn } from '../../../shared/paxos/play/help.ts';
-import { m } from '../../i18n/generated/messages.js';
-import type { LessonContext } from '../../paxos/lessons/lesson-context.svelte.ts';
-import { ask, stepTo, waitFor, waitingWords, type NextStep } from '../../paxos/lessons/next-step.ts';
+import { matches } from '../../../shared/engine/game/network.ts';
+import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
+import { samePair, type Letter, type Pair, type Request } from '../../../shared/protocols/paxos/letters.ts';
+import type { PartView } from '../../../shared/engine/room/hosting.ts';
+import { isAcceptor } from '../../../shared/engine/game/seats.ts';
+import { hintsOn } from '../../../shared/protocols/paxos/play/help.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { LessonContext } from '../../protocols/paxos/lessons/lesson-context.svelte.ts';
+import { ask, stepTo, waitFor, waitingWords, type NextStep } from '../../protocols/paxos/lessons/next-step.ts';
 import { cueActionWords } from './script-words.ts';
 
 /** Replaces the desk's usual next step wherever the script has something to say. `letter` is on a general's desk. */

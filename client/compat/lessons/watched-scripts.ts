@@ -9,14 +9,14 @@ import {
   type Parts,
 } from '../../../shared/compat/lessons/script-progress.ts';
 import type { Stage } from '../../../shared/compat/lessons/script.ts';
-import type { Seat } from '../../../shared/game/seats.ts';
-import type { Letter } from '../../../shared/paxos/letters.ts';
-import { honestBot } from '../../../shared/paxos/play/bots/honest-bot.ts';
-import type { OfficerTemper } from '../../../shared/paxos/play/bots/officer-bot.ts';
-import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
-import type { GameEvent } from '../../../shared/paxos/play/events.ts';
-import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import type { RoomSettings } from '../../../shared/paxos/room/settings.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Letter } from '../../../shared/protocols/paxos/letters.ts';
+import { honestBot } from '../../../shared/protocols/paxos/play/bots/honest-bot.ts';
+import type { OfficerTemper } from '../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
+import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
+import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
+import type { RoomSettings } from '../../../shared/protocols/paxos/room/settings.ts';
 
 export class WatchedScripts {
   readonly #parts: Parts;

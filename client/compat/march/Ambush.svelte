@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Types } from '../../../shared/compat/march/protocol.ts';
-  import type { MarchMove } from '../../../shared/paxos/march/events.ts';
-  import { atFort } from '../../../shared/paxos/march/header.ts';
-  import Stamp from '../../board/Stamp.svelte';
-  import { m } from '../../i18n/generated/messages.js';
-  import type { AtDesk } from '../../paxos/march/seat/at-desk.svelte.ts';
-  import { fortName } from '../../paxos/words/forts.ts';
+  import type { MarchMove } from '../../../shared/protocols/paxos/march/events.ts';
+  import { atFort } from '../../../shared/protocols/paxos/march/header.ts';
+  import Stamp from '../../ui/board/Stamp.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { AtDesk } from '../../protocols/paxos/march/seat/at-desk.svelte.ts';
+  import { fortName } from '../../protocols/paxos/words/forts.ts';
 
   /** The turncoat's desk in the march's first edition. */
   let { at }: { at: AtDesk } = $props();

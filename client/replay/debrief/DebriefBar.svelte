@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
 
   /** Who presents, whether this viewer follows, and the buttons for both. */
   interface Props {

@@ -1,16 +1,16 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import { Playhead } from '../playhead.svelte.ts';
-  import ReplayDesk from '../ReplayDesk.svelte';
-  import { stampsOf, type FullSession } from '../open-session.ts';
-  import type { Viewpoint } from '../track.ts';
-  import { ReplayedGame } from '../game.svelte.ts';
-  import { storedNames } from '../../library/stored-names.ts';
-  import type { Names } from '../../words/named-cast.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { Playhead } from '../viewer/playhead.svelte.ts';
+  import ReplayDesk from '../viewer/ReplayDesk.svelte';
+  import { stampsOf, type FullSession } from '../viewer/open-session.ts';
+  import type { Viewpoint } from '../viewer/track.ts';
+  import { ReplayedGame } from '../viewer/game.svelte.ts';
+  import { storedNames } from '../library/stored-names.ts';
+  import type { Names } from '../../ui/words/named-cast.ts';
   import DebriefBar from './DebriefBar.svelte';
-  import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
+  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
   import { movePlayhead } from './move-playhead.ts';
 
   /** Follows the presenter, until the viewer moves the replay. A button returns to the presenter. */

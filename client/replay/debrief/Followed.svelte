@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
+  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
   import FollowReplay from './FollowReplay.svelte';
   import OpenDebrief from './OpenDebrief.svelte';
   import { untrack } from 'svelte';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../platform/i18n/generated/messages.js';
   import DebriefBar from './DebriefBar.svelte';
-  import { withFortName } from '../forts.ts';
+  import { withFortName } from '../viewer/forts.ts';
 
   /** A follower's debrief: fetches the game, then follows the presenter. */
   interface Props {

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { Playhead } from '../playhead.svelte.ts';
-  import ReplayDesk from '../ReplayDesk.svelte';
-  import { stampsOf, type FullSession } from '../open-session.ts';
-  import type { Viewpoint } from '../track.ts';
-  import { ReplayedGame } from '../game.svelte.ts';
-  import { storedNames } from '../../library/stored-names.ts';
-  import type { Names } from '../../words/named-cast.ts';
-  import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
+  import { Playhead } from '../viewer/playhead.svelte.ts';
+  import ReplayDesk from '../viewer/ReplayDesk.svelte';
+  import { stampsOf, type FullSession } from '../viewer/open-session.ts';
+  import type { Viewpoint } from '../viewer/track.ts';
+  import { ReplayedGame } from '../viewer/game.svelte.ts';
+  import { storedNames } from '../library/stored-names.ts';
+  import type { Names } from '../../ui/words/named-cast.ts';
+  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
   import { movePlayhead } from './move-playhead.ts';
   import { tellHalts } from './tell-halts.svelte.ts';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../i18n/generated/messages.js';
-  import FlawNote from '../../judge/FlawNote.svelte';
-  import { refusalWords } from '../../words/refusals.ts';
-  import { openRecord, type FullSession } from '../open-session.ts';
-  import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
-  import WithProtocol from '../../parts/WithProtocol.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import FlawNote from '../judge/FlawNote.svelte';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import { openRecord, type FullSession } from '../viewer/open-session.ts';
+  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+  import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import { playableProtocols } from '../../protocol.ts';
 
   /** Fetches the presented game. A different game creates a new component. */

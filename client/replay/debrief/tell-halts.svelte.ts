@@ -1,8 +1,8 @@
 /** Gives the debrief the positions at which the presenter pauses, once the presented game is judged. */
-import { countUpTo } from '../../../shared/replay/value-timeline.ts';
-import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
-import type { FullSession } from '../open-session.ts';
-import type { ReplayedGame } from '../game.svelte.ts';
+import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
+import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+import type { FullSession } from '../viewer/open-session.ts';
+import type { ReplayedGame } from '../viewer/game.svelte.ts';
 
 export function tellHalts(debrief: DebriefFollow, game: ReplayedGame<FullSession>): void {
   const { index } = game.session;

@@ -1,7 +1,7 @@
 /** Which files a command needs, as far as its words show. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { ROLES } from '../../../shared/paxos/programs/games.ts';
+import { ROLES } from '../../../shared/protocols/paxos/programs/games.ts';
 import { CODE } from './file-names.ts';
 
 /** The file that a tool reads without being told to. */

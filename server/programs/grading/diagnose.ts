@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, statfsSync } from 'node:fs';
 import path from 'node:path';
 import { MEGABYTE } from '../../../shared/files/text-file.ts';
-import type { Role } from '../../../shared/paxos/programs/games.ts';
+import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';
 import { headOf } from '../start-advice.ts';
 import { errorMessageIn } from '../stderr.ts';
 import { commandFault } from './command-faults.ts';

@@ -1,7 +1,7 @@
 /** Finds what people have typed into an earlier `grades.csv`, and carries it over to the new one. */
 import Papa from 'papaparse';
-import { AREAS } from '../../../shared/paxos/programs/check.ts';
-import { ROLES } from '../../../shared/paxos/programs/games.ts';
+import { AREAS } from '../../../shared/protocols/paxos/programs/check.ts';
+import { ROLES } from '../../../shared/protocols/paxos/programs/games.ts';
 import { ARCHIVE } from './file-names.ts';
 import { columnsFor, type Row } from './grades-csv.ts';
 

@@ -1,7 +1,7 @@
 /** Finds a role's program in the copy of a submission, or says what is in the way. */
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { ROLES, type Role } from '../../../shared/paxos/programs/games.ts';
+import { ROLES, type Role } from '../../../shared/protocols/paxos/programs/games.ts';
 import { packageRoot } from '../../system/package-root.ts';
 import { filesNamedBy, manifestsReadBy, wordsOf } from './command-words.ts';
 import { ARCHIVE, CODE, DOCUMENT, originalName } from './file-names.ts';

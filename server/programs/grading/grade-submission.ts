@@ -1,10 +1,10 @@
 /** Grades one submission in a temporary copy. */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { NO_SCORES, type Scores } from '../../../shared/paxos/programs/check.ts';
-import type { Role } from '../../../shared/paxos/programs/games.ts';
-import { cut } from '../../../shared/paxos/programs/lines.ts';
-import type { Remark } from '../../../shared/paxos/programs/trial.ts';
+import { NO_SCORES, type Scores } from '../../../shared/protocols/paxos/programs/check.ts';
+import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';
+import { cut } from '../../../shared/protocols/paxos/programs/lines.ts';
+import type { Remark } from '../../../shared/protocols/paxos/programs/trial.ts';
 import { errorMessageIn, stderrShownIn } from '../stderr.ts';
 import { timeLimitWords } from '../time-limit.ts';
 import { diagnose, isBeforeFirstAnswer } from './diagnose.ts';

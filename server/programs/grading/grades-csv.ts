@@ -1,7 +1,7 @@
-/** The table that `grade` writes. docs/grading.md describes the columns. */
+/** The table that `grade` writes. docs/instructors/grading.md describes the columns. */
 import { FORMULA } from '../../../shared/files/csv.ts';
-import { AREAS } from '../../../shared/paxos/programs/check.ts';
-import type { Role } from '../../../shared/paxos/programs/games.ts';
+import { AREAS } from '../../../shared/protocols/paxos/programs/check.ts';
+import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';
 import type { Mark } from './grade-submission.ts';
 import type { Submission } from './layouts.ts';
 

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Role } from '../../../shared/paxos/programs/games.ts';
+import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';
 import { absentProgram, withSlashes } from './command-words.ts';
 import { findProgram, listOf, notFound, plainPath, type Launch } from './find-program.ts';
 import { levelsOf, makeWorkingCopy } from './working-copy.ts';

@@ -15,7 +15,7 @@ import path from 'node:path';
 import Papa from 'papaparse';
 import { BYTE_ORDER_MARK } from '../../../shared/files/csv.ts';
 import { decodeFile } from '../../../shared/files/text-file.ts';
-import { ROLES, type Role } from '../../../shared/paxos/programs/games.ts';
+import { ROLES, type Role } from '../../../shared/protocols/paxos/programs/games.ts';
 import { FEEDBACK_MARK } from './download.ts';
 import { readTable, withEdits, type Merged, type Table } from './edits.ts';
 import { unusedName } from './file-names.ts';

@@ -8,7 +8,7 @@ import { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { inRoom } from '../../../shared/host/requests/room-requests.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
-import { tidyName } from '../../../shared/room/names.ts';
+import { tidyName } from '../../../shared/engine/room/names.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
 import { hashOf } from '../../system/random-ids.ts';

@@ -8,7 +8,7 @@ import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers, Session, ClassPlace } from '../session.ts';
-import { splitId } from '../../../shared/judge/instances.ts';
+import { splitId } from '../../../shared/engine/judge/instances.ts';
 
 /** One audience member's access to the debrief. */
 export interface DebriefAccess {

@@ -7,7 +7,7 @@ import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Handlers, Session } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
-import { splitId } from '../../../shared/judge/instances.ts';
+import { splitId } from '../../../shared/engine/judge/instances.ts';
 import type { ClassState } from '../../../shared/class/model/state.ts';
 import type { Subject } from '../../../shared/class/model/discussion.ts';
 

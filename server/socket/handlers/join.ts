@@ -1,8 +1,8 @@
 /** Handlers for opening a room, looking it up by code, and joining it. A member gets a token, and enters with it. */
 import type { Room } from '../../../shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
-import { protocolIdOf } from '../../../shared/game/protocol-id.ts';
-import { numbered, tidyName } from '../../../shared/room/names.ts';
+import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
+import { numbered, tidyName } from '../../../shared/engine/room/names.ts';
 import type { ClassCard } from '../../../shared/wire/class-view.ts';
 import { nameTaken, refused } from '../../../shared/wire/refusal.ts';
 import type { RoomCard } from '../../../shared/wire/room-view.ts';

@@ -10,7 +10,7 @@ import { sheetViews } from '../../../shared/compat/sheets/sheets.ts';
 import { needsUpgrade, workForVersion } from '../../../shared/compat/wire/own-questions.ts';
 import { lessonCard } from '../../../shared/host/class/assignment-views.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import { sameName, tidyName } from '../../../shared/room/names.ts';
+import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import {

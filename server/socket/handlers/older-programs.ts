@@ -1,8 +1,8 @@
 /** Wraps a room's handlers for programs that play only Paxos. If the room plays something else, both sides are told. */
 import { ROOM } from '../../../shared/host/requests/room-requests.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
-import type { Member } from '../../../shared/room/events.ts';
-import { sameName } from '../../../shared/room/names.ts';
+import type { Member } from '../../../shared/engine/room/events.ts';
+import { sameName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { BATTLES_SINCE } from '../../../shared/wire/wire.ts';
 import { newToken } from '../../system/random-ids.ts';

@@ -2,7 +2,7 @@
 import type { Introduction } from '../../../shared/class/students/identify.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { isNamesake, sameName, tidyName } from '../../../shared/room/names.ts';
+import { isNamesake, sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import type { Session } from '../session.ts';

@@ -6,7 +6,7 @@ import { nameIn, recordViews, recordWithLink } from '../../../shared/class/stude
 import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/students/roster.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
-import { sameName, tidyName } from '../../../shared/room/names.ts';
+import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { MARK_DETAILS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashOf, newToken } from '../../system/random-ids.ts';

@@ -1,10 +1,10 @@
 /** Turns a command from the instructor or a student into events of the class's log, or a refusal code. */
-import { subjectsAmong, type Outline, type Outlined } from '../../game/outline.ts';
-import { protocolIn, protocolIdOf, findProtocol } from '../../game/protocol-id.ts';
-import { lessonWith } from '../../lessons/built-in.ts';
-import { allClassPuzzles } from '../../puzzles/puzzles.ts';
-import { allConcepts } from '../../questions/concepts.ts';
-import { defaultSettings } from '../../room/settings.ts';
+import { subjectsAmong, type Outline, type Outlined } from '../../engine/game/outline.ts';
+import { protocolIn, protocolIdOf, findProtocol } from '../../engine/game/protocol-id.ts';
+import { lessonWith } from '../../learning/lessons/built-in.ts';
+import { allClassPuzzles } from '../../learning/puzzles/puzzles.ts';
+import { allConcepts } from '../../learning/questions/concepts.ts';
+import { defaultSettings } from '../../engine/room/settings.ts';
 import { solvableItems } from '../course-work.ts';
 import { homeworkColumn } from '../marks/gradebook.ts';
 import type { ClassCommand, StudentCommand } from '../model/commands.ts';

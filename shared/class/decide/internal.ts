@@ -1,5 +1,5 @@
 /** Decides the commands that the server issues itself. */
-import type { Outline } from '../../game/outline.ts';
+import type { Outline } from '../../engine/game/outline.ts';
 import type { InternalClassCommand } from '../model/commands.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';

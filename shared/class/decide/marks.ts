@@ -1,6 +1,6 @@
 /** Decides what changes the marks: a marked game, a corrected key, the end of a meeting, and the choices in the gradebook. */
-import type { Outlined } from '../../game/outline.ts';
-import { sameName } from '../../room/names.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import { sameName } from '../../engine/room/names.ts';
 import { countingAt } from '../marks/counting.ts';
 import { meetingMarks } from '../marks/scope-marks.ts';
 import type { ChangeUpload, CorrectKey, CountActivity, CountColumn, GradeBy, MarkGame } from '../model/commands.ts';

@@ -1,6 +1,6 @@
 /** Ends a sitting and prepares the next: another meeting, or the same one for another section. */
-import { protocolIn } from '../../game/protocol-id.ts';
-import { defaultSettings } from '../../room/settings.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
+import { defaultSettings } from '../../engine/room/settings.ts';
 import { currentMarks } from '../marks/scope-marks.ts';
 import type { NextMeeting } from '../model/commands.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';

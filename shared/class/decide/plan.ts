@@ -1,5 +1,5 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
-import { campaignOutline, type Outline } from '../../game/outline.ts';
+import { campaignOutline, type Outline } from '../../engine/game/outline.ts';
 import type { Go, ShowSlide, ClassCommand } from '../model/commands.ts';
 import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';

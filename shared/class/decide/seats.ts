@@ -1,5 +1,5 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
-import { hasSeats, type Outline } from '../../game/outline.ts';
+import { hasSeats, type Outline } from '../../engine/game/outline.ts';
 import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';

@@ -1,5 +1,5 @@
 /** Decides the changes to a class's sections. */
-import { sameName } from '../../room/names.ts';
+import { sameName } from '../../engine/room/names.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import {
   MOST_SECTIONS,

@@ -1,12 +1,12 @@
 /** What each person did in a game, and which rules they broke. These summaries are small enough to keep. */
-import type { GameHeader } from '../../game/header.ts';
-import type { Outline } from '../../game/outline.ts';
-import type { SessionRecord } from '../../game/record.ts';
-import type { Seat } from '../../game/seats.ts';
-import type { RuleId, Violation } from '../../game/verdict.ts';
-import { hasActed } from '../../lessons/decisions.ts';
-import type { Member } from '../../room/events.ts';
-import type { Sight } from '../../room/state.ts';
+import type { GameHeader } from '../../engine/game/header.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import type { SessionRecord } from '../../engine/game/record.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import type { RuleId, Violation } from '../../engine/game/verdict.ts';
+import { hasActed } from '../../learning/lessons/decisions.ts';
+import type { Member } from '../../engine/room/events.ts';
+import type { Sight } from '../../engine/room/state.ts';
 import type { Student } from '../model/people.ts';
 import type { PlayedProtocol } from '../protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';

@@ -1,8 +1,8 @@
 /** The acts of a game as rows for a spreadsheet, one for each act of each player. Players are named by pseudonym. */
-import { isRain, type GameEvent } from '../../game/events.ts';
-import type { RecordEvent, SessionRecord } from '../../game/record.ts';
-import type { Seat } from '../../game/seats.ts';
-import type { RuleId, Violation } from '../../game/verdict.ts';
+import { isRain, type GameEvent } from '../../engine/game/events.ts';
+import type { RecordEvent, SessionRecord } from '../../engine/game/record.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import type { RuleId, Violation } from '../../engine/game/verdict.ts';
 
 export interface Broken {
   readonly rule: RuleId;

@@ -1,7 +1,7 @@
 /** What a class found hardest in a meeting or a homework, who needs to practise it, and who needs help now. */
-import type { Outlined } from '../../game/outline.ts';
-import type { RuleId } from '../../game/verdict.ts';
-import { allConcepts, type Concept, type Misconception } from '../../questions/concepts.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import type { RuleId } from '../../engine/game/verdict.ts';
+import { allConcepts, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import { grouped } from '../collections.ts';
 import { isUnanswered, workIn, type Evidence, type Work } from '../model/evidence.ts';
 import type { ClassState } from '../model/state.ts';

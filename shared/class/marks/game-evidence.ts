@@ -1,16 +1,16 @@
 /** Finds each person's first attempts in a finished game, from its record and the aid that their pages reported. */
-import type { Move } from '../../game/commands.ts';
-import { personSeated, type GameEvent } from '../../game/events.ts';
-import { evolve, newGame, newRedactor } from '../../game/evolve.ts';
-import type { GameHeader } from '../../game/header.ts';
-import type { SessionRecord } from '../../game/record.ts';
-import type { PlayerEvent } from '../../game/redact.ts';
-import type { Seat } from '../../game/seats.ts';
-import type { PlayerView } from '../../game/view.ts';
-import { seedAt } from '../../lessons/scene-questions.ts';
-import { conceptOfRule, type Topic } from '../../questions/concepts.ts';
-import type { Question } from '../../questions/question.ts';
-import type { Aided, Member } from '../../room/events.ts';
+import type { Move } from '../../engine/game/commands.ts';
+import { personSeated, type GameEvent } from '../../engine/game/events.ts';
+import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
+import type { GameHeader } from '../../engine/game/header.ts';
+import type { SessionRecord } from '../../engine/game/record.ts';
+import type { PlayerEvent } from '../../engine/game/redact.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import type { PlayerView } from '../../engine/game/view.ts';
+import { seedAt } from '../../learning/lessons/scene-questions.ts';
+import { conceptOfRule, type Topic } from '../../learning/questions/concepts.ts';
+import type { Question } from '../../learning/questions/question.ts';
+import type { Aided, Member } from '../../engine/room/events.ts';
 import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
 import type { Decisions, Marking } from '../part.ts';
 import { playedIn, markedAs, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';

@@ -2,7 +2,7 @@
  * The gradebook of a term: a row for each record, and a column for each meeting, homework and upload. Every table and
  * export reads it through `cellOf`, so they cannot disagree.
  */
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Scope } from '../model/evidence.ts';
 import type { Task } from '../model/homework.ts';
 import type { ColumnId, MarkKind, MarkPair, UploadSettings } from '../model/marks.ts';

@@ -1,6 +1,6 @@
-/** A student's two marks, computed from their stored work. docs/marking.md explains the rule to instructors. */
-import type { Outlined } from '../../game/outline.ts';
-import { allConcepts, type Concept } from '../../questions/concepts.ts';
+/** A student's two marks, computed from their stored work. docs/instructors/marking.md explains the rule to instructors. */
+import type { Outlined } from '../../engine/game/outline.ts';
+import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import { NO_WORK, isUnanswered, type Evidence, type Work } from '../model/evidence.ts';
 import type { ConceptCount, Marks } from '../model/marks.ts';

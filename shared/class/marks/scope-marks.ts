@@ -1,5 +1,5 @@
 /** Everyone's marks in one meeting or one assignment, under the rule that applies there. */
-import type { Outlined } from '../../game/outline.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
 import { NO_WORK, workIn, type Scope, type Work } from '../model/evidence.ts';
 import { contentsOf, type Task, type Worksheet } from '../model/homework.ts';
 import type { Marks, Meeting } from '../model/marks.ts';

@@ -1,5 +1,5 @@
 /** How the sittings of a meeting make one column: which of them counts for a student, and who isn't due yet. */
-import type { Outlined } from '../../game/outline.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
 import type { Scope } from '../model/evidence.ts';
 import type { Meeting } from '../model/marks.ts';
 import type { Section, Sitting } from '../model/sections.ts';

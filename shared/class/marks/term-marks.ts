@@ -1,5 +1,5 @@
 /** Fills the gradebook from the log and the register. */
-import type { Outlined } from '../../game/outline.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
 import { grouped, memo } from '../collections.ts';
 import { hasEvidence, scopeKey, workIn, type Scope } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';

@@ -1,8 +1,8 @@
 /** The commands of a class. The sender is a separate argument, never part of the command. */
-import type { Lesson } from '../../lessons/lesson.ts';
-import type { Result } from '../../lessons/result.ts';
-import type { PuzzleId } from '../../puzzles/puzzles.ts';
-import type { Member } from '../../room/events.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import type { Result } from '../../learning/lessons/result.ts';
+import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
+import type { Member } from '../../engine/room/events.ts';
 import type { DiscussionStage } from './discussion.ts';
 import type {
   ActivityCounted,

@@ -1,6 +1,6 @@
 /** A discussion by peer instruction: students vote alone, talk to a neighbour, vote again, and then see the answer. */
-import type { Seat } from '../../game/seats.ts';
-import type { RuleId } from '../../game/verdict.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import type { RuleId } from '../../engine/game/verdict.ts';
 import type { Student } from './people.ts';
 import type { ClassQuestion } from './questions.ts';
 

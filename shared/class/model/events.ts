@@ -1,10 +1,10 @@
 /** The log of a class: students, rooms, seats and questions. Names are stored elsewhere. */
-import type { Role } from '../../lessons/goals.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
-import type { Result } from '../../lessons/result.ts';
-import type { PuzzleId } from '../../puzzles/puzzles.ts';
-import type { Member } from '../../room/events.ts';
-import type { RoomSettings } from '../../room/settings.ts';
+import type { Role } from '../../learning/lessons/goals.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import type { Result } from '../../learning/lessons/result.ts';
+import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
+import type { Member } from '../../engine/room/events.ts';
+import type { RoomSettings } from '../../engine/room/settings.ts';
 import type { DiscussionStage, Film, Subject } from './discussion.ts';
 import type { Activity, Evidence, Scope } from './evidence.ts';
 import type { Beginning, Homework } from './homework.ts';

@@ -2,12 +2,12 @@
  * The evidence behind the marks: each student's first attempts, and the activities that they were offered. It is stored in
  * the class's log, so it outlives the games.
  */
-import type { Move } from '../../game/commands.ts';
-import type { Letter } from '../../game/message-log.ts';
-import type { Seat } from '../../game/seats.ts';
-import type { RuleId } from '../../game/verdict.ts';
-import type { Concept, Misconception, Topic } from '../../questions/concepts.ts';
-import type { Question } from '../../questions/question.ts';
+import type { Move } from '../../engine/game/commands.ts';
+import type { Letter } from '../../engine/game/message-log.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import type { RuleId } from '../../engine/game/verdict.ts';
+import type { Concept, Misconception, Topic } from '../../learning/questions/concepts.ts';
+import type { Question } from '../../learning/questions/question.ts';
 
 /** A decision in a game. It holds enough to describe the move after the game has been deleted. */
 export interface MoveSource {

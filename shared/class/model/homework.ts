@@ -1,9 +1,9 @@
 /** Homework: a lesson, puzzles, questions or parts of the course that students do alone by a link. The server marks it. */
-import type { Role } from '../../lessons/goals.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
-import type { Result } from '../../lessons/result.ts';
-import type { PuzzleId } from '../../puzzles/puzzles.ts';
-import type { Concept } from '../../questions/concepts.ts';
+import type { Role } from '../../learning/lessons/goals.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import type { Result } from '../../learning/lessons/result.ts';
+import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
+import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Person, RecordId } from './people.ts';
 import type { KeyedOwn, OwnQuestion } from './questions.ts';
 import type { Section, SectionDeadline } from './sections.ts';

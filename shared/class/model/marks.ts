@@ -1,6 +1,6 @@
 /** A student's two marks, and what a class stores about the marks of its term. */
-import type { Named } from '../../game/protocol-id.ts';
-import type { Concept } from '../../questions/concepts.ts';
+import type { Named } from '../../engine/game/protocol-id.ts';
+import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Activity, Scope } from './evidence.ts';
 import type { Student } from './people.ts';
 import type { KeyedOwn } from './questions.ts';

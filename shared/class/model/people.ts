@@ -1,5 +1,5 @@
 /** The people of a class: students' pseudonyms and places, and the instructor's passphrase. */
-import type { Seat } from '../../game/seats.ts';
+import type { Seat } from '../../engine/game/seats.ts';
 
 /** A pseudonym, `s1`, `s2` …, in order of arrival. */
 export type Student = string;

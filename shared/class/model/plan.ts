@@ -1,8 +1,8 @@
 /** A meeting is a list of steps. This is the list, and the class's position in it. `steps/` has the rules of each kind of step. */
-import type { Outline } from '../../game/outline.ts';
-import type { RoomSettings } from '../../room/settings.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import type { RoomSettings } from '../../engine/room/settings.ts';
 import type { Markup, OwnQuestion } from './questions.ts';
-import type { CLOCKS } from '../../room/campaign.ts';
+import type { CLOCKS } from '../../engine/room/campaign.ts';
 
 export interface StepBase<Kind extends string> {
   readonly kind: Kind;

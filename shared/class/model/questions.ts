@@ -1,7 +1,7 @@
 /** A question as a class meets it, in a vote or an exit ticket. It is either generated, or written by the instructor. */
-import type { Outline } from '../../game/outline.ts';
-import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
-import type { PosedQuestion, Question } from '../../questions/question.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
+import type { PosedQuestion, Question } from '../../learning/questions/question.ts';
 
 export interface Markup {
   /**

@@ -1,7 +1,7 @@
 /** The state of a class. `state/evolve.ts` computes it from the log. */
-import type { Lesson } from '../../lessons/lesson.ts';
-import type { Member } from '../../room/events.ts';
-import { COMMON_DEFAULTS } from '../../room/settings.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import type { Member } from '../../engine/room/events.ts';
+import { COMMON_DEFAULTS } from '../../engine/room/settings.ts';
 import type { Discussion } from './discussion.ts';
 import type { ClassSettings, MissionSet, RehearsalStatus } from './events.ts';
 import type { Portfolio } from './evidence.ts';

@@ -1,7 +1,7 @@
 /** Which concepts a set of questions asks about. Everybody who takes a graded set gets the same ones, in the same order. */
-import { Dice } from '../../game/dice.ts';
-import type { Outlined } from '../../game/outline.ts';
-import { isCore, type Concept } from '../../questions/concepts.ts';
+import { Dice } from '../../engine/game/dice.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import { isCore, type Concept } from '../../learning/questions/concepts.ts';
 import { isUnanswered, type Evidence } from '../model/evidence.ts';
 
 /** A core concept is asked about this many times as often as another. */

@@ -1,5 +1,5 @@
 /** What students, the projector and the instructor see of a discussion. */
-import type { Verdict } from '../../game/verdict.ts';
+import type { Verdict } from '../../engine/game/verdict.ts';
 import { memo } from '../collections.ts';
 import type { Discussion, DiscussionStage, FilmView, Origin, Subject, Votes } from '../model/discussion.ts';
 import type { Student } from '../model/people.ts';

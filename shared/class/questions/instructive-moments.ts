@@ -1,10 +1,10 @@
 /** Finds the moments of a class's games that are most worth discussing, and turns each into a question. */
-import { personSeated, type GameEvent } from '../../game/events.ts';
-import type { GameHeader } from '../../game/header.ts';
-import type { Verdict } from '../../game/verdict.ts';
-import { conceptsOf, conceptOfRule, type Concept } from '../../questions/concepts.ts';
-import { newQuestion, type Question } from '../../questions/question.ts';
-import type { Member } from '../../room/events.ts';
+import { personSeated, type GameEvent } from '../../engine/game/events.ts';
+import type { GameHeader } from '../../engine/game/header.ts';
+import type { Verdict } from '../../engine/game/verdict.ts';
+import { conceptsOf, conceptOfRule, type Concept } from '../../learning/questions/concepts.ts';
+import { newQuestion, type Question } from '../../learning/questions/question.ts';
+import type { Member } from '../../engine/room/events.ts';
 import { memo } from '../collections.ts';
 import type { Film, Origin, Subject } from '../model/discussion.ts';
 import type { MoveSource } from '../model/evidence.ts';

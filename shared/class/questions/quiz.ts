@@ -4,9 +4,9 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { Outline, Outlined } from '../../game/outline.ts';
-import { conceptsOf, type Concept, type Misconception } from '../../questions/concepts.ts';
-import { generateQuestion, newSeed, type Question, type QuestionSources } from '../../questions/question.ts';
+import type { Outline, Outlined } from '../../engine/game/outline.ts';
+import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
+import { generateQuestion, newSeed, type Question, type QuestionSources } from '../../learning/questions/question.ts';
 import { memo } from '../collections.ts';
 import { closing } from '../marks/counting.ts';
 import type { QuizCommand } from '../model/commands.ts';

@@ -1,5 +1,5 @@
 /** What a meeting's exit ticket asks. It follows the plan until the first answer, and is then fixed for every section. */
-import type { Outline } from '../../game/outline.ts';
+import type { Outline } from '../../engine/game/outline.ts';
 import { memo } from '../collections.ts';
 import type { Evidence } from '../model/evidence.ts';
 import type { StoredStep } from '../model/plan.ts';

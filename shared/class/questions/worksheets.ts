@@ -2,9 +2,9 @@
  * Worksheets: a person's work on an assignment of questions, puzzles or parts of the course. Each
  * person has only one, which they can continue until the assignment closes.
  */
-import { solves, type PuzzleSources } from '../../puzzles/puzzles.ts';
-import type { Result } from '../../lessons/result.ts';
-import type { QuestionSources } from '../../questions/question.ts';
+import { solves, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
+import type { Result } from '../../learning/lessons/result.ts';
+import type { QuestionSources } from '../../learning/questions/question.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
 import type { BeginWorksheet, CheckedCommand, QuizCommand } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';

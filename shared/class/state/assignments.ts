@@ -1,10 +1,10 @@
 /** A class's assignments, with the attempts at their lessons and the worksheets of their questions and puzzles. */
-import type { Lesson } from '../../lessons/lesson.ts';
-import { itemWith } from '../../course/course.ts';
-import { roleInLesson } from '../../course/lesson-outlines.ts';
-import type { Role } from '../../lessons/goals.ts';
-import { askingSteps } from '../../lessons/scene-questions.ts';
-import type { Concept } from '../../questions/concepts.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import { itemWith } from '../../learning/course/course.ts';
+import { roleInLesson } from '../../learning/course/lesson-outlines.ts';
+import type { Role } from '../../learning/lessons/goals.ts';
+import { askingSteps } from '../../learning/lessons/scene-questions.ts';
+import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo, withEntry } from '../collections.ts';
 import type { ClassEvent, WorksheetEvent } from '../model/events.ts';
 import { workIn } from '../model/evidence.ts';

@@ -4,7 +4,7 @@ import { STAGES, type Discussion, type DiscussionStage, type FilmView, type Subj
 import type { DiscussionEvent } from '../model/events.ts';
 import { stepId } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
-import { splitId } from '../../judge/instances.ts';
+import { splitId } from '../../engine/judge/instances.ts';
 
 export const isDiscussStep = ({ plan }: ClassState): boolean => plan.steps[plan.at]?.kind === 'discuss';
 export const isVotingStep = (state: ClassState): boolean =>

@@ -1,8 +1,8 @@
 /** The fold of a class's log into its state. */
-import type { Outlined } from '../../game/outline.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
-import type { RoomSettings } from '../../room/settings.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import type { RoomSettings } from '../../engine/room/settings.ts';
 import { withEntry, withoutEntry } from '../collections.ts';
 import type { ClassEvent, EvidenceEvent, QuizEvent, WarmUpEvent } from '../model/events.ts';
 import { NO_WORK, firstAttempts, scopeKey, workIn, type Portfolio } from '../model/evidence.ts';

@@ -2,7 +2,7 @@
  * The meetings of a class. `ClassState.students` holds only those who have come to the current meeting, so nothing
  * seats, asks or marks the others. They wait in `absent` with their identities until they open the class again.
  */
-import { protocolField } from '../../game/protocol-id.ts';
+import { protocolField } from '../../engine/game/protocol-id.ts';
 import { withEntry } from '../collections.ts';
 import type { ActivityCounted, MeetingEvent, PlanEvent } from '../model/events.ts';
 import { isUnanswered, scopeKey, workIn, type Portfolio } from '../model/evidence.ts';

@@ -1,9 +1,9 @@
 /** How students are spread over rooms, and how they change roles between rounds. */
-import type { Outline } from '../../game/outline.ts';
-import { armyOf, type Seat } from '../../game/seats.ts';
-import { placeAfter, ringOf } from '../../room/rotation.ts';
-import { seatingFor } from '../../room/seating.ts';
-import type { RoomSettings } from '../../room/settings.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import { armyOf, type Seat } from '../../engine/game/seats.ts';
+import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
+import { seatingFor } from '../../engine/room/seating.ts';
+import type { RoomSettings } from '../../engine/room/settings.ts';
 import { memo } from '../collections.ts';
 import type { Leftovers, SeatPlace, Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';

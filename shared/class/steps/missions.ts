@@ -1,9 +1,9 @@
 /** The missions: each room plays a campaign at its own pace. This decides which night a room is seated for, and how seats change. */
 import * as v from 'valibot';
-import { campaignOutline, type Outlined, type Outline } from '../../game/outline.ts';
-import { isProposer, type Seat } from '../../game/seats.ts';
-import { CLOCKS, newRoad, FEWEST_WITH_RED, nightOf } from '../../room/campaign.ts';
-import { defaultSettings } from '../../room/settings.ts';
+import { campaignOutline, type Outlined, type Outline } from '../../engine/game/outline.ts';
+import { isProposer, type Seat } from '../../engine/game/seats.ts';
+import { CLOCKS, newRoad, FEWEST_WITH_RED, nightOf } from '../../engine/room/campaign.ts';
+import { defaultSettings } from '../../engine/room/settings.ts';
 import type { NextMission } from '../model/commands.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
@@ -20,8 +20,8 @@ import {
   type RoomPlaces,
 } from '../state/seating.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
-import { Dice } from '../../game/dice.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
+import { Dice } from '../../engine/game/dice.ts';
 
 export const missions: StepRules<MissionsStep> = {
   schema: (protocols) => {

@@ -1,12 +1,12 @@
 /** Everyone plays one game: a lesson, or a free game with the given settings. */
 import * as v from 'valibot';
-import { subjectsAmong, type Outline } from '../../game/outline.ts';
-import { protocolIdOf } from '../../game/protocol-id.ts';
-import { lessonWith } from '../../lessons/built-in.ts';
-import { lessonId } from '../../lessons/schema.ts';
-import { settingsOf } from '../../lessons/settings-of.ts';
-import { roomSettings } from '../../room/settings-schema.ts';
-import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
+import { subjectsAmong, type Outline } from '../../engine/game/outline.ts';
+import { protocolIdOf } from '../../engine/game/protocol-id.ts';
+import { lessonWith } from '../../learning/lessons/built-in.ts';
+import { lessonId } from '../../learning/lessons/schema.ts';
+import { settingsOf } from '../../learning/lessons/settings-of.ts';
+import { roomSettings } from '../../engine/room/settings-schema.ts';
+import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import { move, newRound } from '../decide/seats.ts';
 import { eventsOf } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';

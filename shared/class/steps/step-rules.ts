@@ -1,14 +1,14 @@
 /** What a kind of step tells the class about itself, and the schemas that several kinds share. */
 import * as v from 'valibot';
-import type { Outline, Outlined } from '../../game/outline.ts';
-import type { Named } from '../../game/protocol-id.ts';
-import { number, numberOrNone } from '../../game/schemas.ts';
-import { allConcepts } from '../../questions/concepts.ts';
+import type { Outline, Outlined } from '../../engine/game/outline.ts';
+import type { Named } from '../../engine/game/protocol-id.ts';
+import { number, numberOrNone } from '../../engine/game/schemas.ts';
+import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { PLAN_LIMITS, type Activity, type SlidePlace } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
-import type { SettingsSources } from '../../room/settings-schema.ts';
+import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import type { ClassProtocol } from '../protocol.ts';
 
 export interface StepRules<Step> {

@@ -1,7 +1,7 @@
 /** The rules of every kind of step. To add a kind, list it in `Step`; the compiler then asks for its rules and its views. */
 import * as v from 'valibot';
-import { hasSeats, type Outline } from '../../game/outline.ts';
-import { classPuzzlesOf } from '../../puzzles/puzzles.ts';
+import { hasSeats, type Outline } from '../../engine/game/outline.ts';
+import { classPuzzlesOf } from '../../learning/puzzles/puzzles.ts';
 import {
   PLAN_LIMITS,
   stepId,
@@ -19,7 +19,7 @@ import { stepSchema, type StepRules } from './step-rules.ts';
 import { ticket } from './ticket.ts';
 import { vote } from './vote.ts';
 import { warmUp } from './warm-up.ts';
-import type { SettingsSources } from '../../room/settings-schema.ts';
+import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 
 /** A kind that has no fields of its own, and does nothing when the class enters or leaves it. */
 const plain = <Kind extends string>(kind: Kind): StepRules<StepBase<Kind>> => ({

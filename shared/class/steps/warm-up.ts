@@ -1,8 +1,8 @@
 /** The warm-up: every student solves a puzzle alone, and the instructor shows the shortest solution. */
 import * as v from 'valibot';
-import type { Outline } from '../../game/outline.ts';
-import { protocolIdOf } from '../../game/protocol-id.ts';
-import { allClassPuzzles, classPuzzlesOf, isAttempt, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import { protocolIdOf } from '../../engine/game/protocol-id.ts';
+import { allClassPuzzles, classPuzzlesOf, isAttempt, solves, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import { closing, warmUpActivity } from '../marks/counting.ts';
 import type { ShowSolution, Solve, Try } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';

@@ -2,7 +2,7 @@
  * Which student is this? A name is only a label: it is matched to a record once, when somebody joins or when the roster
  * arrives, and from then on the record decides.
  */
-import { MOST_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../room/names.ts';
+import { MOST_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
 import { clashesBetween } from './adjustments.ts';
 import {

@@ -2,7 +2,7 @@
  * The register of a class: one record for each student. The log knows only pseudonyms, `s1` in meetings and `p1` in
  * homework, and each of them belongs to exactly one record. Records hold personal data, so they are stored with the names.
  */
-import { sameName } from '../../room/names.ts';
+import { sameName } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';

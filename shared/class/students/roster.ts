@@ -1,5 +1,5 @@
 /** The roster of a class: the expected students with their ids in the school's system, and what an upload changes. */
-import { nameKey, tidyName, tidyText } from '../../room/names.ts';
+import { nameKey, tidyName, tidyText } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
 import { LONGEST_SECTION } from '../model/sections.ts';
 

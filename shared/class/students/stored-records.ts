@@ -1,5 +1,5 @@
 /** The register as rows of the store, and the records that are made from the rosters and names of earlier releases. */
-import { nameKey, sameName } from '../../room/names.ts';
+import { nameKey, sameName } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
 import type { RecordId } from '../model/people.ts';
 import { indexRoster } from './identify.ts';

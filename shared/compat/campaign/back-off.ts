@@ -2,10 +2,10 @@
  * Back-off in a campaign. A ballot takes five hand-offs between people, so officers start one after another, and each
  * retry waits for the rivals' turns. The waits depend only on the officer's own letters, and so reveal nothing.
  */
-import type { NightRules } from '../../game/header.ts';
-import { armyOf, type Seat } from '../../game/seats.ts';
-import type { SentLetter } from '../../paxos/events.ts';
-import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import type { NightRules } from '../../engine/game/header.ts';
+import { armyOf, type Seat } from '../../engine/game/seats.ts';
+import type { SentLetter } from '../../protocols/paxos/events.ts';
+import type { PlayerCommand } from '../../protocols/paxos/play/commands.ts';
 
 /** How long officers must wait, so that they don't drown the generals in letters. */
 export interface BackOff {

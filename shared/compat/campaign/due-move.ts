@@ -1,9 +1,9 @@
 /** What a night of a campaign asks of a seat, judged by that seat's own view. */
-import { isAcceptor } from '../../game/seats.ts';
+import { isAcceptor } from '../../engine/game/seats.ts';
 import { notBefore } from './back-off.ts';
-import { dutifully, orderAsTold, unanswered } from '../../paxos/play/bots/general-bot.ts';
-import { officerBot } from '../../paxos/play/bots/officer-bot.ts';
-import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import { dutifully, orderAsTold, unanswered } from '../../protocols/paxos/play/bots/general-bot.ts';
+import { officerBot } from '../../protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../protocols/paxos/play/commands.ts';
 import type { NightView } from './protocol.ts';
 
 /** The officer gives the army's order. Its announcement may have been caught, so the general steps in after this long. */

@@ -1,13 +1,13 @@
 /** Hosts a night of Paxos's campaign: its plot, its raid, its bots, and who is holding it up. */
-import { armyOf, isAcceptor, isProposer, type Seat } from '../../game/seats.ts';
-import type { PlayerCommand } from '../../paxos/play/commands.ts';
-import { isMoveDue } from '../../paxos/play/mission.ts';
-import type { GameState } from '../../paxos/play/state.ts';
-import type { PlayerView } from '../../paxos/play/view.ts';
-import { generalIn, officerIn } from '../../paxos/referee.ts';
-import { botTiming } from '../../paxos/room/bot-policy.ts';
-import type { hosting as paxosHosting } from '../../paxos/room/hosting.ts';
-import type { BotPolicy, BotTable } from '../../room/hosting.ts';
+import { armyOf, isAcceptor, isProposer, type Seat } from '../../engine/game/seats.ts';
+import type { PlayerCommand } from '../../protocols/paxos/play/commands.ts';
+import { isMoveDue } from '../../protocols/paxos/play/mission.ts';
+import type { GameState } from '../../protocols/paxos/play/state.ts';
+import type { PlayerView } from '../../protocols/paxos/play/view.ts';
+import { generalIn, officerIn } from '../../protocols/paxos/referee.ts';
+import { botTiming } from '../../protocols/paxos/room/bot-policy.ts';
+import type { hosting as paxosHosting } from '../../protocols/paxos/room/hosting.ts';
+import type { BotPolicy, BotTable } from '../../engine/room/hosting.ts';
 import { backOffIn, nextBallotAt } from './back-off.ts';
 import { dueInCampaign } from './due-move.ts';
 import { dealNight } from './nights.ts';

@@ -1,15 +1,15 @@
 /** Hunches: a waiting player's guesses about the night that is on, which are scored at dawn. */
 import * as v from 'valibot';
-import { protocolIdOf } from '../../game/protocol-id.ts';
-import { isProposer, type Seat } from '../../game/seats.ts';
-import type { GameState, Referee } from '../../game/state.ts';
-import type * as Paxos from '../../paxos/referee.ts';
-import type { RoomCommand } from '../../room/commands.ts';
-import type { RoomDecision } from '../../room/decide.ts';
-import type { Member } from '../../room/events.ts';
-import { sightOf, type RoomState } from '../../room/state.ts';
-import { OFFICER } from '../../two-phase-commit/outline.ts';
-import { inDoubt, seatIn, type Referee as CommitReferee } from '../../two-phase-commit/referee.ts';
+import { protocolIdOf } from '../../engine/game/protocol-id.ts';
+import { isProposer, type Seat } from '../../engine/game/seats.ts';
+import type { GameState, Referee } from '../../engine/game/state.ts';
+import type * as Paxos from '../../protocols/paxos/referee.ts';
+import type { RoomCommand } from '../../engine/room/commands.ts';
+import type { RoomDecision } from '../../engine/room/decide.ts';
+import type { Member } from '../../engine/room/events.ts';
+import { sightOf, type RoomState } from '../../engine/room/state.ts';
+import { OFFICER } from '../../protocols/two-phase-commit/outline.ts';
+import { inDoubt, seatIn, type Referee as CommitReferee } from '../../protocols/two-phase-commit/referee.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 
 export const hunchCommand = v.strictObject({ type: v.literal('hunch'), yes: v.boolean() });

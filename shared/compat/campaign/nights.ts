@@ -1,9 +1,9 @@
 /** The five nights of a campaign of Paxos. Times are milliseconds of game time; `bench -- campaign` measures their effect. */
-import type { Dice } from '../../game/dice.ts';
-import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../../game/network.ts';
-import { acceptorsOf, isAcceptor, isProposer, proposersOf, quorumOf, type Seat } from '../../game/seats.ts';
-import type { DealtNight, NightTable } from '../../room/hosting.ts';
-import { outline } from '../../paxos/outline.ts';
+import type { Dice } from '../../engine/game/dice.ts';
+import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../../engine/game/network.ts';
+import { acceptorsOf, isAcceptor, isProposer, proposersOf, quorumOf, type Seat } from '../../engine/game/seats.ts';
+import type { DealtNight, NightTable } from '../../engine/room/hosting.ts';
+import { outline } from '../../protocols/paxos/outline.ts';
 import type { BackOff } from './back-off.ts';
 
 interface Stage extends NightTable {

@@ -1,9 +1,9 @@
 /** The rules that a night of Paxos's campaign adds to a mission: back-off, and its own way to end. */
-import { defineProtocol } from '../../game/protocol.ts';
-import { armiesOf, type Seat } from '../../game/seats.ts';
-import type { GameState } from '../../paxos/play/state.ts';
-import type { PlayerView } from '../../paxos/play/view.ts';
-import { definition as today, type Types } from '../../paxos/protocol.ts';
+import { defineProtocol } from '../../engine/game/protocol.ts';
+import { armiesOf, type Seat } from '../../engine/game/seats.ts';
+import type { GameState } from '../../protocols/paxos/play/state.ts';
+import type { PlayerView } from '../../protocols/paxos/play/view.ts';
+import { definition as today, type Types } from '../../protocols/paxos/protocol.ts';
 import { newSendings, notBefore, noteSending, type Sender, type Sendings } from './back-off.ts';
 
 export interface NightState extends GameState {

@@ -1,7 +1,7 @@
 /** A night of Paxos's campaign in a class. */
-import { isProposer } from '../../game/seats.ts';
-import type { teaching as paxosTeaching } from '../../paxos/class/teaching.ts';
-import { patienceOf } from '../../paxos/play/patience.ts';
+import { isProposer } from '../../engine/game/seats.ts';
+import type { teaching as paxosTeaching } from '../../protocols/paxos/class/teaching.ts';
+import { patienceOf } from '../../protocols/paxos/play/patience.ts';
 import { newSendings, nextBallotAt } from './back-off.ts';
 import { dueInCampaign } from './due-move.ts';
 import type { NightView } from './protocol.ts';

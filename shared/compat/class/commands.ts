@@ -4,11 +4,11 @@ import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../c
 import type { Student } from '../../class/model/people.ts';
 import { PLAN_LIMITS } from '../../class/model/plan.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
-import type { Outlined } from '../../game/outline.ts';
-import { findProtocol } from '../../game/protocol-id.ts';
-import { number, numberOrNone, seat, some } from '../../game/schemas.ts';
-import { lessonId } from '../../lessons/schema.ts';
-import { protocolId } from '../../room/settings-schema.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import { findProtocol } from '../../engine/game/protocol-id.ts';
+import { number, numberOrNone, seat, some } from '../../engine/game/schemas.ts';
+import { lessonId } from '../../learning/lessons/schema.ts';
+import { protocolId } from '../../engine/room/settings-schema.ts';
 import type { Guess } from '../poll/model.ts';
 import { OLD_KINDS, WALL_SCENES, type OldStep, type RoundsCommand } from '../rounds/model.ts';
 import type { HandIn, Sheet, SheetCommand } from '../sheets/sheets.ts';

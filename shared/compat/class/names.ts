@@ -8,7 +8,7 @@ import {
   type Register,
   type StudentRecord,
 } from '../../class/students/records.ts';
-import { sameName } from '../../room/names.ts';
+import { sameName } from '../../engine/room/names.ts';
 
 /** A record that an instructor has merged, adjusted or given a link is known to be one student. */
 function isTiedByName({ listed, parts: [own, ...merged], adjustments }: StudentRecord): boolean {

@@ -1,6 +1,6 @@
 /** The single grade from 0 to 100 that earlier releases gave, with its breakdown. Exports still have its columns. */
 import type { Grade, Part, Standing } from '../../class/model/marks.ts';
-import type { Result } from '../../lessons/result.ts';
+import type { Result } from '../../learning/lessons/result.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { StudentActivity } from '../../class/marks/activity-by-person.ts';
 import { QUESTIONS } from '../poll/guess-grades.ts';

@@ -3,7 +3,7 @@ import type { LegacyGrades } from '../../class/model/marks.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { assignmentIn, attemptsAt, questionCount } from '../../class/state/assignments.ts';
 import { activityByGame, type ActivityDeps } from '../../host/class/student-activity.ts';
-import { isBetter, type Result } from '../../lessons/result.ts';
+import { isBetter, type Result } from '../../learning/lessons/result.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
 import { assignmentGrade, classGrade } from './grade.ts';
 

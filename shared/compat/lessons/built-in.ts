@@ -3,7 +3,7 @@
  * answer the questions of a scene, so these are the lessons that it assigns and gets as homework. They never change.
  */
 import type { Assignment } from '../../class/model/homework.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
 import { SCENES_SINCE } from '../../wire/wire.ts';
 import lessons from './built-in.json' with { type: 'json' };
 

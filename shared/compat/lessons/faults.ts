@@ -1,12 +1,12 @@
 /** Finds what can't be played in a version-1 lesson, such as a script in which an officer answers. */
 import type { CueAction, SeatScript, Stage } from './script.ts';
-import { armyOf, isAcceptor, type Seat } from '../../game/seats.ts';
-import { RULES } from '../../paxos/rules.ts';
-import type { LessonFault } from '../../lessons/fault.ts';
-import { momentFaults, seatFaults, wayFaults } from '../../paxos/lessons/files/letter-faults.ts';
-import { againstGuided, isBlockedWhenGuided } from '../../paxos/lessons/files/guided-faults.ts';
-import type { Shape } from '../../paxos/lessons/files/sense.ts';
-import type { Lesson } from '../../paxos/lessons/lesson.ts';
+import { armyOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
+import { RULES } from '../../protocols/paxos/rules.ts';
+import type { LessonFault } from '../../learning/lessons/fault.ts';
+import { momentFaults, seatFaults, wayFaults } from '../../protocols/paxos/lessons/files/letter-faults.ts';
+import { againstGuided, isBlockedWhenGuided } from '../../protocols/paxos/lessons/files/guided-faults.ts';
+import type { Shape } from '../../protocols/paxos/lessons/files/sense.ts';
+import type { Lesson } from '../../protocols/paxos/lessons/lesson.ts';
 import type { ScriptLesson } from './format.ts';
 import { witnessOf } from './questions.ts';
 

@@ -1,8 +1,8 @@
 /** Version 1 of the lesson format, which has a script for each seat and fixed questions in place of a scene. */
-import type { Lesson } from '../../paxos/lessons/lesson.ts';
+import type { Lesson } from '../../protocols/paxos/lessons/lesson.ts';
 import type { LetterEvent, Stage } from './script.ts';
-import type { Role } from '../../lessons/goals.ts';
-import type { Lesson as AnyLesson } from '../../lessons/lesson.ts';
+import type { Role } from '../../learning/lessons/goals.ts';
+import type { Lesson as AnyLesson } from '../../learning/lessons/lesson.ts';
 
 export const SCRIPT_FORMAT = 'three-armies.lesson/1';
 

@@ -1,17 +1,17 @@
 /** Grades the answers to a lesson's in-game questions. Each grade depends on what the player had read by then. */
-import type { SessionRecord as AnyRecord } from '../../game/record.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
-import type { GameEvent } from '../../paxos/play/events.ts';
-import { playerHeader, type GameHeader } from '../../paxos/play/header.ts';
-import { isProtocolEvent, type SessionRecord } from '../../paxos/play/record.ts';
-import { redactForPlayer, redactionContext } from '../../paxos/play/redact.ts';
-import { newView, viewEvent } from '../../paxos/play/view.ts';
-import type { Role } from '../../lessons/goals.ts';
+import type { SessionRecord as AnyRecord } from '../../engine/game/record.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import type { GameEvent } from '../../protocols/paxos/play/events.ts';
+import { playerHeader, type GameHeader } from '../../protocols/paxos/play/header.ts';
+import { isProtocolEvent, type SessionRecord } from '../../protocols/paxos/play/record.ts';
+import { redactForPlayer, redactionContext } from '../../protocols/paxos/play/redact.ts';
+import { newView, viewEvent } from '../../protocols/paxos/play/view.ts';
+import type { Role } from '../../learning/lessons/goals.ts';
 import type { Question } from './format.ts';
 import { isRight, hasCome } from './questions.ts';
-import type { Mark } from '../../lessons/result.ts';
-import { advance, newReferee } from '../../paxos/referee.ts';
-import type { Reply } from '../../room/events.ts';
+import type { Mark } from '../../learning/lessons/result.ts';
+import { advance, newReferee } from '../../protocols/paxos/referee.ts';
+import type { Reply } from '../../engine/room/events.ts';
 import type { Evidence } from '../../class/model/evidence.ts';
 
 /** The fixed questions are all about what the player can know in their own game. Only Paxos's lessons have any. */

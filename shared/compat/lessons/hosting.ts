@@ -1,12 +1,12 @@
 /** Plays the scripts of version-1 lessons in a room: bots follow them, and people are shown them. */
-import { letterOf } from '../../game/message-log.ts';
-import { isAcceptor, type Seat } from '../../game/seats.ts';
-import { honestBot } from '../../paxos/play/bots/honest-bot.ts';
-import type { PlayerCommand } from '../../paxos/play/commands.ts';
-import type { PlayerView } from '../../paxos/play/view.ts';
-import { botTiming } from '../../paxos/room/bot-policy.ts';
-import type { hosting as paxosHosting } from '../../paxos/room/hosting.ts';
-import type { BotPolicy, BotTable } from '../../room/hosting.ts';
+import { letterOf } from '../../engine/game/message-log.ts';
+import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
+import { honestBot } from '../../protocols/paxos/play/bots/honest-bot.ts';
+import type { PlayerCommand } from '../../protocols/paxos/play/commands.ts';
+import type { PlayerView } from '../../protocols/paxos/play/view.ts';
+import { botTiming } from '../../protocols/paxos/room/bot-policy.ts';
+import type { hosting as paxosHosting } from '../../protocols/paxos/room/hosting.ts';
+import type { BotPolicy, BotTable } from '../../engine/room/hosting.ts';
 import { stageBot } from './script-bot.ts';
 import { dueCue, followEvent, newParts, type Part } from './script-progress.ts';
 import { LEAST_PATIENCE, type ScriptView, type Stage } from './script.ts';

@@ -1,12 +1,12 @@
 /** When a version-1 lesson's fixed questions are due, and which answers the player can deduce (SPEC.md, "Answer keys"). */
-import type { PlayerView } from '../../paxos/play/view.ts';
-import { deduce } from '../../paxos/questions/deductions.ts';
-import { isChosen, isOpen, positionOf } from '../../paxos/questions/knowledge.ts';
-import type { Reason } from '../../paxos/questions/question.ts';
-import type { Reply } from '../../room/events.ts';
+import type { PlayerView } from '../../protocols/paxos/play/view.ts';
+import { deduce } from '../../protocols/paxos/questions/deductions.ts';
+import { isChosen, isOpen, positionOf } from '../../protocols/paxos/questions/knowledge.ts';
+import type { Reason } from '../../protocols/paxos/questions/question.ts';
+import type { Reply } from '../../engine/room/events.ts';
 import type { Ask } from './format.ts';
-import { matches } from '../../game/network.ts';
-import type { Seat } from '../../game/seats.ts';
+import { matches } from '../../engine/game/network.ts';
+import type { Seat } from '../../engine/game/seats.ts';
 import type { LetterEvent } from './script.ts';
 
 export type Answer = Reply['answer'];

@@ -2,11 +2,11 @@
 import * as v from 'valibot';
 import { ASKS, SCRIPT_FORMAT, type ScriptLesson } from './format.ts';
 import { LEAST_PATIENCE, TEMPERS, type CueAction, type LetterEvent, type SeatScript, type Stage } from './script.ts';
-import { acceptor, milliseconds, number, seat, some } from '../../game/schemas.ts';
-import { LESSON_FORMAT } from '../../lessons/lesson.ts';
-import { MOST_QUESTIONS } from '../../lessons/schema.ts';
-import { LESSON_FIELDS, listOf, rule, PLAYER_FIELDS } from '../../paxos/lessons/files/schema.ts';
-import { entry, reply, time, happening, match } from '../../paxos/play/command-schemas.ts';
+import { acceptor, milliseconds, number, seat, some } from '../../engine/game/schemas.ts';
+import { LESSON_FORMAT } from '../../learning/lessons/lesson.ts';
+import { MOST_QUESTIONS } from '../../learning/lessons/schema.ts';
+import { LESSON_FIELDS, listOf, rule, PLAYER_FIELDS } from '../../protocols/paxos/lessons/files/schema.ts';
+import { entry, reply, time, happening, match } from '../../protocols/paxos/play/command-schemas.ts';
 
 const moment: v.GenericSchema<unknown, LetterEvent> = v.strictObject({ ...happening, times: v.exactOptional(number) });
 

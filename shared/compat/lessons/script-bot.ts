@@ -2,18 +2,18 @@
  * A bot that follows a lesson's script. Between scripted acts it plays like any bot, or makes the mistakes of its
  * temper. It sees only its seat's redacted log. The caller sees more and decides when a scripted act is due.
  */
-import { dutifulAnswer } from '../../paxos/answer.ts';
-import { dutyByNotebook } from '../../paxos/acceptor-state.ts';
-import type { Request } from '../../paxos/letters.ts';
-import { isAcceptor } from '../../game/seats.ts';
-import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import { dutifulAnswer } from '../../protocols/paxos/answer.ts';
+import { dutyByNotebook } from '../../protocols/paxos/acceptor-state.ts';
+import type { Request } from '../../protocols/paxos/letters.ts';
+import { isAcceptor } from '../../engine/game/seats.ts';
+import type { PlayerCommand } from '../../protocols/paxos/play/commands.ts';
 import { answerCue, dueCue, isOver, type Part } from './script-progress.ts';
 import type { CueAction } from './script.ts';
-import type { PlayerView } from '../../paxos/play/view.ts';
-import { hintsOn } from '../../paxos/play/help.ts';
-import { dutifully, orderAsTold, unanswered } from '../../paxos/play/bots/general-bot.ts';
-import { claimOf, officerBot, type OfficerTemper } from '../../paxos/play/bots/officer-bot.ts';
-import { echo, honestBot } from '../../paxos/play/bots/honest-bot.ts';
+import type { PlayerView } from '../../protocols/paxos/play/view.ts';
+import { hintsOn } from '../../protocols/paxos/play/help.ts';
+import { dutifully, orderAsTold, unanswered } from '../../protocols/paxos/play/bots/general-bot.ts';
+import { claimOf, officerBot, type OfficerTemper } from '../../protocols/paxos/play/bots/officer-bot.ts';
+import { echo, honestBot } from '../../protocols/paxos/play/bots/honest-bot.ts';
 
 /** The next act, or null while there is nothing to do. `now` is game time. */
 export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, now: number): PlayerCommand | null {

@@ -2,14 +2,14 @@
  * Each seat's progress in the lesson's script, as a fold of the game's log. A seat that acts out of turn continues
  * after that act. So a person may leave the script without getting stuck.
  */
-import type { Letter } from '../../paxos/letters.ts';
-import type { Notebook } from '../../paxos/notebook.ts';
-import { armyOf, type Seat } from '../../game/seats.ts';
-import type { NotebookChange } from '../../paxos/play/commands.ts';
-import { letterSentBy, type GameEvent } from '../../paxos/play/events.ts';
+import type { Letter } from '../../protocols/paxos/letters.ts';
+import type { Notebook } from '../../protocols/paxos/notebook.ts';
+import { armyOf, type Seat } from '../../engine/game/seats.ts';
+import type { NotebookChange } from '../../protocols/paxos/play/commands.ts';
+import { letterSentBy, type GameEvent } from '../../protocols/paxos/play/events.ts';
 import type { Cue, CueAction, SeatScript, Stage } from './script.ts';
-import { fulfils, lettersMoved } from '../../game/state.ts';
-import { matches } from '../../game/network.ts';
+import { fulfils, lettersMoved } from '../../engine/game/state.ts';
+import { matches } from '../../engine/game/network.ts';
 
 /** One seat's script and its progress. */
 export interface Part {

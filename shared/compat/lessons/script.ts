@@ -2,12 +2,12 @@
  * The script of a version-1 lesson: which seats act by it, and which bots err on purpose. Bots follow it, and people are shown
  * it. Neither `decide` nor the referee reads it. Records call it `stage`, and its acts `cues`.
  */
-import type { Acceptor, Seat } from '../../game/seats.ts';
-import type { ReplyDraft } from '../../paxos/answer.ts';
-import type { NotebookChange } from '../../paxos/play/commands.ts';
-import type { LetterMatch, Until } from '../../game/network.ts';
-import type { SeatOrders } from '../../paxos/play/stage.ts';
-import type { PartView } from '../../room/hosting.ts';
+import type { Acceptor, Seat } from '../../engine/game/seats.ts';
+import type { ReplyDraft } from '../../protocols/paxos/answer.ts';
+import type { NotebookChange } from '../../protocols/paxos/play/commands.ts';
+import type { LetterMatch, Until } from '../../engine/game/network.ts';
+import type { SeatOrders } from '../../protocols/paxos/play/stage.ts';
+import type { PartView } from '../../engine/room/hosting.ts';
 
 /** This many events (by default 1) of this type with a matching letter, counted from the beginning of the game. */
 export interface LetterEvent extends Until {

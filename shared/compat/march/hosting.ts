@@ -1,11 +1,11 @@
 /** Deals a night of the march's first edition to a room with an older client, and plays its turncoat. */
 import * as v from 'valibot';
-import { number } from '../../game/schemas.ts';
-import { viewAt } from '../../game/state.ts';
-import type { MarchHeader } from '../../paxos/march/header.ts';
-import { dealNight } from '../../paxos/march/nights.ts';
-import type { Types as Today } from '../../paxos/march/protocol.ts';
-import type { HostingDefinition, NightTable } from '../../room/hosting.ts';
+import { number } from '../../engine/game/schemas.ts';
+import { viewAt } from '../../engine/game/state.ts';
+import type { MarchHeader } from '../../protocols/paxos/march/header.ts';
+import { dealNight } from '../../protocols/paxos/march/nights.ts';
+import type { Types as Today } from '../../protocols/paxos/march/protocol.ts';
+import type { HostingDefinition, NightTable } from '../../engine/room/hosting.ts';
 import { LONG_LETTERS_SINCE } from '../../wire/wire.ts';
 import { FIRST_EDITION } from './nights.ts';
 import { isFirstEdition, type Types } from './protocol.ts';

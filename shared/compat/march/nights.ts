@@ -1,9 +1,9 @@
 /** How the march's first edition deals its nights, so that a road stays the same for an older client. */
-import type { Dice } from '../../game/dice.ts';
-import { acceptorsOf, proposersOf, type Seat } from '../../game/seats.ts';
-import { fortsOf, RAID_MS, type MarchHeader } from '../../paxos/march/header.ts';
-import type { Recipe } from '../../paxos/march/nights.ts';
-import { barred, half, type Leftover } from '../../paxos/march/vanguard.ts';
+import type { Dice } from '../../engine/game/dice.ts';
+import { acceptorsOf, proposersOf, type Seat } from '../../engine/game/seats.ts';
+import { fortsOf, RAID_MS, type MarchHeader } from '../../protocols/paxos/march/header.ts';
+import type { Recipe } from '../../protocols/paxos/march/nights.ts';
+import { barred, half, type Leftover } from '../../protocols/paxos/march/vanguard.ts';
 
 const SHORT = { goals: [4, 8], length: 180_000 } as const;
 const LONG = { ...SHORT, goals: [6, 10] } as const;

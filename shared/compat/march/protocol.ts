@@ -2,15 +2,15 @@
  * The march, with the rules of its first edition for a night whose header names no other. There, armies obey any order, one
  * player can accuse, a flood is seen only by its general, and the turncoat stops writing and ambushes replies.
  */
-import { chanceOf } from '../../game/chance.ts';
-import type { Stamp } from '../../game/events.ts';
-import { letterOf } from '../../game/message-log.ts';
-import type { Messenger } from '../../game/network.ts';
-import { defineProtocol } from '../../game/protocol.ts';
-import type { At } from '../../game/redact.ts';
-import type { Seat } from '../../game/seats.ts';
-import { messengerKey, viewAt } from '../../game/state.ts';
-import { carryOut, obstacleTo, waitFor } from '../../paxos/march/decide.ts';
+import { chanceOf } from '../../engine/game/chance.ts';
+import type { Stamp } from '../../engine/game/events.ts';
+import { letterOf } from '../../engine/game/message-log.ts';
+import type { Messenger } from '../../engine/game/network.ts';
+import { defineProtocol } from '../../engine/game/protocol.ts';
+import type { At } from '../../engine/game/redact.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import { messengerKey, viewAt } from '../../engine/game/state.ts';
+import { carryOut, obstacleTo, waitFor } from '../../protocols/paxos/march/decide.ts';
 import {
   envelopeOf,
   fortOfLetter,
@@ -18,13 +18,13 @@ import {
   type MarchEvent,
   type MarchMove,
   type SeenEvent,
-} from '../../paxos/march/events.ts';
-import type { Table } from '../../paxos/march/header.ts';
-import { definition as today, type Types as Today } from '../../paxos/march/protocol.ts';
-import { reveal, type MarchReferee } from '../../paxos/march/referee.ts';
-import { vanguardOf } from '../../paxos/march/vanguard.ts';
-import type { MarchView } from '../../paxos/march/view.ts';
-import { isFlooded, nextInValley, ON_FOOT_MS, type MarchState } from '../../paxos/march/world.ts';
+} from '../../protocols/paxos/march/events.ts';
+import type { Table } from '../../protocols/paxos/march/header.ts';
+import { definition as today, type Types as Today } from '../../protocols/paxos/march/protocol.ts';
+import { reveal, type MarchReferee } from '../../protocols/paxos/march/referee.ts';
+import { vanguardOf } from '../../protocols/paxos/march/vanguard.ts';
+import type { MarchView } from '../../protocols/paxos/march/view.ts';
+import { isFlooded, nextInValley, ON_FOOT_MS, type MarchState } from '../../protocols/paxos/march/world.ts';
 import { leftoversOn } from './nights.ts';
 
 export const isFirstEdition = ({ march }: Pick<Table, 'march'>): boolean => march.edition === undefined;

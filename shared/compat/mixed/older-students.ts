@@ -1,7 +1,7 @@
 /** Does for students with older clients what they can't ask for: to attend the next meeting, and to sit where they can play. */
 import type { Student } from '../../class/model/people.ts';
 import { isGuest, sittingOf } from '../../class/state/sittings.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { oneAtATime } from '../../host/base/one-at-a-time.ts';
 import type { ClassLog } from '../../host/class/class-log.ts';
 import type { ClassNames } from '../../host/class/class-names.ts';

@@ -1,5 +1,5 @@
 /** Grades a student's guess during a pause, against the room's ground truth and what the student could know. */
-import type { Seat } from '../../game/seats.ts';
+import type { Seat } from '../../engine/game/seats.ts';
 import { legacyGrades } from './legacy-grades.ts';
 import type { Guess, GuessGrade, GuessGrades, GroundTruth, SeatDeduction } from './model.ts';
 

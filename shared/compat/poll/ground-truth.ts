@@ -1,11 +1,11 @@
 /** Computes the true state of a game, and what each player can deduce about it. It is the key for a `Guess`. */
-import { playerHeader, type GameHeader } from '../../paxos/play/header.ts';
-import { choosable } from '../../paxos/choosable.ts';
-import { isDelivered } from '../../game/message-log.ts';
-import { knowledgeOf, roundsIn, type Referee } from '../../paxos/referee.ts';
-import { seatsOf, type Seat } from '../../game/seats.ts';
-import { deduce } from '../../paxos/questions/deductions.ts';
-import { positionFrom } from '../../paxos/questions/knowledge.ts';
+import { playerHeader, type GameHeader } from '../../protocols/paxos/play/header.ts';
+import { choosable } from '../../protocols/paxos/choosable.ts';
+import { isDelivered } from '../../engine/game/message-log.ts';
+import { knowledgeOf, roundsIn, type Referee } from '../../protocols/paxos/referee.ts';
+import { seatsOf, type Seat } from '../../engine/game/seats.ts';
+import { deduce } from '../../protocols/paxos/questions/deductions.ts';
+import { positionFrom } from '../../protocols/paxos/questions/knowledge.ts';
 import type { GroundTruth, SeatDeduction } from './model.ts';
 
 /** Runs a search for every seat, so call it only when a question is asked. */

@@ -2,7 +2,7 @@
  * Grades for answers that were logged without one, by the rules of the release that logged them. Never change these
  * rules or share code with `gradeGuess`: instructors have already handed out the grades.
  */
-import type { Seat } from '../../game/seats.ts';
+import type { Seat } from '../../engine/game/seats.ts';
 import type { GroundTruth, Guess, GuessGrade, GuessGrades } from './model.ts';
 
 export function legacyGrades(guess: Guess, truth: GroundTruth, seat: Seat | null): GuessGrades {

@@ -1,7 +1,7 @@
 /** The poll's questions, answers and events, and its part of a class's state. */
 import type { SeatPlace, Student } from '../../class/model/people.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import type { Seat } from '../../game/seats.ts';
+import type { Seat } from '../../engine/game/seats.ts';
 
 export interface ClassWithPolls extends ClassState {
   /** The current meeting's polls, counted from 1. Missing if the class has never had one. */

@@ -1,6 +1,6 @@
 /** The poll of older clients: the games stop, every student guesses what has been chosen, and the class then sees the truth. */
-import { protocolIdOf } from '../../game/protocol-id.ts';
-import { outline as paxos } from '../../paxos/outline.ts';
+import { protocolIdOf } from '../../engine/game/protocol-id.ts';
+import { outline as paxos } from '../../protocols/paxos/outline.ts';
 import { done, refuse, type StoredDecision } from '../class/log.ts';
 import { gradeGuess } from './grade-guess.ts';
 import { type DecisionContext } from '../../class/model/decision.ts';

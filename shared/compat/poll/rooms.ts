@@ -4,7 +4,7 @@ import type { ClassState } from '../../class/model/state.ts';
 import type { ClassLog } from '../../host/class/class-log.ts';
 import { ClassRooms, LAST_ORDERS } from '../../host/class/class-rooms.ts';
 import type { Room } from '../../host/room/room.ts';
-import type { GameState } from '../../paxos/play/state.ts';
+import type { GameState } from '../../protocols/paxos/play/state.ts';
 import { groundTruthOf } from './ground-truth.ts';
 import type { ClassWithPolls, GroundTruth, Moment, PolledGames } from './model.ts';
 import { askThatIsOn } from './poll.ts';

@@ -1,8 +1,8 @@
 /** The ladder of missions that rooms play if their settings have a `mission` but no `campaign`, as older clients' do. */
-import type { HelpLevel } from '../../game/header.ts';
-import { CALM_VALLEY, type NetworkSettings, type ScriptAction, type ScriptLine } from '../../game/network.ts';
-import { acceptorsOf, quorumOf } from '../../game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../paxos/room/settings.ts';
+import type { HelpLevel } from '../../engine/game/header.ts';
+import { CALM_VALLEY, type NetworkSettings, type ScriptAction, type ScriptLine } from '../../engine/game/network.ts';
+import { acceptorsOf, quorumOf } from '../../engine/game/seats.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../protocols/paxos/room/settings.ts';
 
 /** From easiest to hardest. The last one repeats, with a new seed each time. */
 export const MISSIONS = ['rivals', 'lost-proposal', 'stragglers', 'storm'] as const;

@@ -1,10 +1,10 @@
-import type { Outline } from '../../game/outline.ts';
-import type { RoomCommand } from '../../room/commands.ts';
-import * as today from '../../room/decide.ts';
-import type { Member, RoomEvent } from '../../room/events.ts';
-import type { Hosting } from '../../room/hosting.ts';
-import { placeAfter, ringOf } from '../../room/rotation.ts';
-import { programSeats, type RoomState } from '../../room/state.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import type { RoomCommand } from '../../engine/room/commands.ts';
+import * as today from '../../engine/room/decide.ts';
+import type { Member, RoomEvent } from '../../engine/room/events.ts';
+import type { Hosting } from '../../engine/room/hosting.ts';
+import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
+import { programSeats, type RoomState } from '../../engine/room/state.ts';
 
 /** Like today's `decideRoom`, except that `start` after a mission of the ladder begins the next one. */
 export function decideRoom(

@@ -10,9 +10,17 @@ import type { ClassProtocol } from '../../class/protocol.ts';
 import { inTurn } from '../../class/state/evolve.ts';
 import type { RoomPlaces } from '../../class/state/seating.ts';
 import { settleFor, undraft } from '../../class/steps/play.ts';
-import type { Outline } from '../../game/outline.ts';
-import { acceptorOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
-import { placeAfter, ringOf } from '../../room/rotation.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import {
+  acceptorOf,
+  armyOf,
+  isAcceptor,
+  isProposer,
+  proposerOf,
+  type Proposer,
+  type Seat,
+} from '../../engine/game/seats.ts';
+import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
 
 /** Null unless this `go` starts the games of a play step. */
 export function oldPlayChange(

@@ -3,7 +3,7 @@ import { memo } from '../../class/collections.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { Plan, StoredStep } from '../../class/model/plan.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
-import type { Seat } from '../../game/seats.ts';
+import type { Seat } from '../../engine/game/seats.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import type { StoredClass } from '../class/log.ts';
 import type { Ask, GroundTruth, Guess, GuessGrades } from '../poll/model.ts';

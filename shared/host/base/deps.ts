@@ -3,7 +3,7 @@
  * or networks.
  */
 import type { JudgeGame } from './judge-game.ts';
-import type { Sha256 } from '../../game/chance.ts';
+import type { Sha256 } from '../../engine/game/chance.ts';
 import type { Clock } from './clock.ts';
 import type { Store } from './store.ts';
 import type { Protocols } from '../../full-protocol.ts';

@@ -1,8 +1,8 @@
 /** Judges the record of a game for a host. The host does not depend on where this runs. */
 import { ruleBreaksOf, activityIn, type RuleBreak, type GameActivity } from '../../class/marks/activity-by-person.ts';
 import { isPlayed } from '../../class/protocol.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
-import { judge, readRecord, type Judged } from '../../judge/judge.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
+import { judge, readRecord, type Judged } from '../../engine/judge/judge.ts';
 import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
 import type { Upset } from '../../class/part.ts';
 import type { Protocols } from '../../full-protocol.ts';

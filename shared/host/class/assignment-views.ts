@@ -17,9 +17,9 @@ import type { StudentRecord } from '../../class/students/records.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import { findGame } from '../../class/state/games.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import type { Outlined } from '../../game/outline.ts';
-import { forPlayers } from '../../lessons/for-players.ts';
-import { examOf, type Lesson } from '../../lessons/lesson.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import { forPlayers } from '../../learning/lessons/for-players.ts';
+import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
 import { worksheetScore } from '../../class/marks/scope-marks.ts';
 import type {
   AssignmentCard,

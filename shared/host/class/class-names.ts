@@ -19,7 +19,7 @@ import type { RecordId } from '../../class/model/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/students/roster.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { registerIn, rowsOf } from '../../class/students/stored-records.ts';
-import { isNamesake, numbered } from '../../room/names.ts';
+import { isNamesake, numbered } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { withFirstSections } from '../../compat/class/first-sections.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';

@@ -7,7 +7,7 @@ import type { Student } from '../../class/model/people.ts';
 import { outlineInPlay, decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
 import { isPaused } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import type { Outline } from '../../game/outline.ts';
+import type { Outline } from '../../engine/game/outline.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -17,8 +17,8 @@ import type { Attempt } from '../../class/model/homework.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { isSeatedByCompany, placesIn, placesOf, settingsIn } from '../../class/state/seating.ts';
-import type { RoomSettings } from '../../room/settings.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
+import type { RoomSettings } from '../../engine/room/settings.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
 
 /** A value that matches no token's hash. */
 const NOBODY = '';

@@ -24,7 +24,7 @@ import { assignmentViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { AdmissionRequests } from '../base/admission-requests.ts';
-import { protocolField } from '../../game/protocol-id.ts';
+import { protocolField } from '../../engine/game/protocol-id.ts';
 import { outlineInPlay } from '../../class/steps/missions.ts';
 import { hasEarlierTicket, isGuest, sittingOf } from '../../class/state/sittings.ts';
 

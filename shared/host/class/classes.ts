@@ -1,7 +1,7 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
 import { misfitIn } from '../../class/steps/table.ts';
-import { findProtocol } from '../../game/protocol-id.ts';
-import { defaultSettings } from '../../room/settings.ts';
+import { findProtocol } from '../../engine/game/protocol-id.ts';
+import { defaultSettings } from '../../engine/room/settings.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { ClassSettings } from '../../class/model/events.ts';
@@ -14,7 +14,7 @@ import { readNames } from './class-names.ts';
 import { Classroom, type ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
-import { hasSeats, subjectsAmong } from '../../game/outline.ts';
+import { hasSeats, subjectsAmong } from '../../engine/game/outline.ts';
 import type { Pass } from '../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './class-removal.ts';
 import { scopesOf } from '../../class/shelves.ts';

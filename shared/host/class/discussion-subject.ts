@@ -19,15 +19,15 @@ import { memo } from '../../class/collections.ts';
 import type { Upset } from '../../class/part.ts';
 import { highlightedIn, type ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import type { ClassState, Played } from '../../class/model/state.ts';
-import type { GameEvent } from '../../game/events.ts';
-import type { GameHeader } from '../../game/header.ts';
-import { protocolIdOf } from '../../game/protocol-id.ts';
-import { sightsIn } from '../../room/state.ts';
+import type { GameEvent } from '../../engine/game/events.ts';
+import type { GameHeader } from '../../engine/game/header.ts';
+import { protocolIdOf } from '../../engine/game/protocol-id.ts';
+import { sightsIn } from '../../engine/room/state.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
-import { splitId } from '../../judge/instances.ts';
+import { splitId } from '../../engine/judge/instances.ts';
 
 type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'log' | 'verdicts'>;
 

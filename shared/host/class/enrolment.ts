@@ -37,7 +37,7 @@ import {
   type UploadMode,
 } from '../../class/students/roster.ts';
 import { isFull } from '../../class/students/stored-records.ts';
-import { MOST_NAMES, sameName } from '../../room/names.ts';
+import { MOST_NAMES, sameName } from '../../engine/room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames, Newcomer } from './class-names.ts';

@@ -8,7 +8,7 @@ import { scopeKey, type Scope } from '../../class/model/evidence.ts';
 import type { Shelf } from '../../class/shelves.ts';
 import { NO_CLASS, type ClassState } from '../../class/model/state.ts';
 import { evolveStored, type StoredEvent } from '../../compat/class/log.ts';
-import type { Outlined } from '../../game/outline.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
 import { sizeOf, type Store, type Stretch } from '../base/store.ts';

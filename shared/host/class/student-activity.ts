@@ -1,8 +1,8 @@
 /** Computes each student's activity in the games of a class, from the records and the room logs. */
 import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
 import type { ClassState, Played } from '../../class/model/state.ts';
-import type { Outlined } from '../../game/outline.ts';
-import { sightsIn } from '../../room/state.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import { sightsIn } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
 

@@ -10,8 +10,8 @@ import {
 } from '../../class/model/team.ts';
 import { findGame } from '../../class/state/games.ts';
 import { studentWith, teacherWith } from '../../class/state/students.ts';
-import { splitId } from '../../judge/instances.ts';
-import { sameName, tidyName } from '../../room/names.ts';
+import { splitId } from '../../engine/judge/instances.ts';
+import { sameName, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Requests } from '../../wire/schemas.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';

@@ -1,5 +1,5 @@
 /** The rooms that one connection has entered, and its subscription in each. */
-import type { Member } from '../../room/events.ts';
+import type { Member } from '../../engine/room/events.ts';
 import type { RoomSubscriber } from '../room/room-presence.ts';
 import type { Room } from '../room/room.ts';
 import type { Deputy } from '../room/room-view.ts';

@@ -1,8 +1,8 @@
 /** Handlers for room requests: entering a room, sending commands, and fetching the record. */
-import type { Named } from '../../game/protocol-id.ts';
-import { isAtClosingQuestions } from '../../lessons/scene-questions.ts';
-import { mayOpenGame } from '../../room/finished-nights.ts';
-import { seatOf } from '../../room/state.ts';
+import type { Named } from '../../engine/game/protocol-id.ts';
+import { isAtClosingQuestions } from '../../learning/lessons/scene-questions.ts';
+import { mayOpenGame } from '../../engine/room/finished-nights.ts';
+import { seatOf } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { Json, jsonObject } from '../base/json-text.ts';
@@ -12,7 +12,7 @@ import type { Room } from '../room/room.ts';
 import type { Rooms } from '../room/rooms.ts';
 import { carriedOut, type Result } from './result.ts';
 import type { RoomPlace, EnteredRooms } from './entered-rooms.ts';
-import { splitId } from '../../judge/instances.ts';
+import { splitId } from '../../engine/judge/instances.ts';
 
 /** The caller: a socket of the server, or the page itself if the host runs in a browser. */
 export interface RoomSession {

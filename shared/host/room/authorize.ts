@@ -1,12 +1,12 @@
 /** Checks a member's game command. Its actor follows from the member's role in the room, never from the request. */
 import * as v from 'valibot';
-import type { Actor, Move } from '../../game/commands.ts';
-import type { Refusal } from '../../game/refusal.ts';
-import type { Member } from '../../room/events.ts';
-import { seatOf, type RoomState } from '../../room/state.ts';
+import type { Actor, Move } from '../../engine/game/commands.ts';
+import type { Refusal } from '../../engine/game/refusal.ts';
+import type { Member } from '../../engine/room/events.ts';
+import { seatOf, type RoomState } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { WireCommand } from '../../wire/schemas.ts';
-import type { Hosting } from '../../room/hosting.ts';
+import type { Hosting } from '../../engine/room/hosting.ts';
 
 /** Null if this is a move of the protocol. The wire's schema has checked only that it has a type. */
 export function faultInMove(hosting: Hosting, move: Move, request: 'act' | 'arrange'): Refused | null {

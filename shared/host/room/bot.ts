@@ -2,10 +2,10 @@
  * A bot in a seat. It sees only the seat's own log. It sends the moves of its protocol's policy at a human pace, through
  * the same checks as people. All its times are game time.
  */
-import type { Move } from '../../game/commands.ts';
-import type { PlayerView } from '../../game/view.ts';
-import type { BotPolicy } from '../../room/hosting.ts';
-import type { RoomSettings } from '../../room/settings.ts';
+import type { Move } from '../../engine/game/commands.ts';
+import type { PlayerView } from '../../engine/game/view.ts';
+import type { BotPolicy } from '../../engine/room/hosting.ts';
+import type { RoomSettings } from '../../engine/room/settings.ts';
 
 export interface BotOptions {
   readonly view: Pick<PlayerView, 'down'>;

@@ -2,11 +2,11 @@
  * The bots of a room, one for each bot seat. A bot acts once it has read the seat's log. It stops as soon as a person
  * takes the seat.
  */
-import type { Move } from '../../game/commands.ts';
-import type { PlayerEvent } from '../../game/redact.ts';
-import type { PlayerView } from '../../game/view.ts';
-import { isAcceptor, type Seat } from '../../game/seats.ts';
-import type { RoomState } from '../../room/state.ts';
+import type { Move } from '../../engine/game/commands.ts';
+import type { PlayerEvent } from '../../engine/game/redact.ts';
+import type { PlayerView } from '../../engine/game/view.ts';
+import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
+import type { RoomState } from '../../engine/room/state.ts';
 import type { HostDeps } from '../base/deps.ts';
 import { Bot } from './bot.ts';
 import { withLog } from './catch-up.ts';

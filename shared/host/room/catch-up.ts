@@ -1,15 +1,15 @@
 /** Reads a viewer's log as JSON. The tail comes from memory, and the rest from the store. */
 import { sessionStream } from '../base/stream-names.ts';
-import type { GameEvent } from '../../game/events.ts';
-import { evolve, newGame, newRedactor } from '../../game/evolve.ts';
-import type { GameHeader } from '../../game/header.ts';
-import type { Viewer } from '../../game/redact.ts';
+import type { GameEvent } from '../../engine/game/events.ts';
+import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
+import type { GameHeader } from '../../engine/game/header.ts';
+import type { Viewer } from '../../engine/game/redact.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Stretch } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import type { Game } from './game.ts';
 import type { ViewerStream } from './viewer-stream.ts';
-import type { Protocol } from '../../game/protocol.ts';
+import type { Protocol } from '../../engine/game/protocol.ts';
 
 /**
  * Passes a viewer's events after the first `from` to `use`. The list is complete at the moment of that call. Every

@@ -1,18 +1,18 @@
 /** The operations that a class performs on one of its rooms. They are idempotent. */
-import type { GameState } from '../../game/state.ts';
-import { reconcileMembers, type DesiredMember } from '../../room/reconcile-members.ts';
-import { campaignSettings } from '../../room/campaign.ts';
+import type { GameState } from '../../engine/game/state.ts';
+import { reconcileMembers, type DesiredMember } from '../../engine/room/reconcile-members.ts';
+import { campaignSettings } from '../../engine/room/campaign.ts';
 import type { MissionSet } from '../../class/model/events.ts';
-import type { RoomCommand } from '../../room/commands.ts';
-import type { Member } from '../../room/events.ts';
-import type { RoomSettings } from '../../room/settings.ts';
-import { memberWith, type Sight } from '../../room/state.ts';
+import type { RoomCommand } from '../../engine/room/commands.ts';
+import type { Member } from '../../engine/room/events.ts';
+import type { RoomSettings } from '../../engine/room/settings.ts';
+import { memberWith, type Sight } from '../../engine/room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
-import type { Outline } from '../../game/outline.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
 
 interface ControlCallbacks {
   readonly isStalled: () => boolean;

@@ -4,23 +4,23 @@
  */
 import * as v from 'valibot';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
-import type { GameEvent, UnstampedEvent } from '../../game/events.ts';
-import type { GameHeader } from '../../game/header.ts';
-import { readByLine } from '../../game/record.ts';
-import { formatsOf } from '../../judge/judge.ts';
-import type { Seat } from '../../game/seats.ts';
-import { beginningOf } from '../../replay/fork.ts';
-import { replayable } from '../../replay/tolerant-reader.ts';
-import { asBattle } from '../../room/battle.ts';
-import type { RoomEvent } from '../../room/events.ts';
-import { gameHeader } from '../../room/settings.ts';
+import type { GameEvent, UnstampedEvent } from '../../engine/game/events.ts';
+import type { GameHeader } from '../../engine/game/header.ts';
+import { readByLine } from '../../engine/game/record.ts';
+import { formatsOf } from '../../engine/judge/judge.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import { beginningOf } from '../../engine/replay/fork.ts';
+import { replayable } from '../../engine/replay/tolerant-reader.ts';
+import { asBattle } from '../../engine/room/battle.ts';
+import type { RoomEvent } from '../../engine/room/events.ts';
+import { gameHeader } from '../../engine/room/settings.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { finishInSteps, inSteps } from '../base/time-slicing.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Append } from '../base/store.ts';
 import type { RoomDeps } from './deps.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
 
 export interface Fork {
   /** The host's name, as it is stored. */

@@ -2,11 +2,11 @@
  * The timers of a room that plays missions or battles: a bot covers for a player who holds up the game, a planned raid
  * strikes, and the next mission follows the result. They keep nothing durable, so after a restart they begin again.
  */
-import type { Seat } from '../../game/seats.ts';
-import { FIRST_READY_MS, PREVIEW_MS, READY_MS } from '../../room/campaign.ts';
-import type { RoomCommand } from '../../room/commands.ts';
-import type { Member } from '../../room/events.ts';
-import { seatOf, sightOf } from '../../room/state.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import { FIRST_READY_MS, PREVIEW_MS, READY_MS } from '../../engine/room/campaign.ts';
+import type { RoomCommand } from '../../engine/room/commands.ts';
+import type { Member } from '../../engine/room/events.ts';
+import { seatOf, sightOf } from '../../engine/room/state.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { Game } from './game.ts';

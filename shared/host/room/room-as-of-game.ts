@@ -1,10 +1,10 @@
-import type { RoomEvent } from '../../room/events.ts';
-import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
+import type { RoomEvent } from '../../engine/room/events.ts';
+import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
 import type { Clock } from '../base/clock.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import type { Store } from '../base/store.ts';
 import { roomStream } from '../base/stream-names.ts';
-import type { Outlined } from '../../game/outline.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
 
 /**
  * The room's last state during this game. The next game resets the list of who played. Null if the room never had this

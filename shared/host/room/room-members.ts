@@ -1,8 +1,8 @@
 /** The members of a running room: their names, how they join, and who is waiting to be admitted. */
-import { decideRoomInternal } from '../../room/decide.ts';
-import type { Member } from '../../room/events.ts';
-import { sameName } from '../../room/names.ts';
-import { isOpen, memberWith } from '../../room/state.ts';
+import { decideRoomInternal } from '../../engine/room/decide.ts';
+import type { Member } from '../../engine/room/events.ts';
+import { sameName } from '../../engine/room/names.ts';
+import { isOpen, memberWith } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { KnockView } from '../../wire/room-view.ts';
 import type { Answer as WireAnswer } from '../../wire/wire.ts';

@@ -1,7 +1,7 @@
 /** Tracks the room's subscribers, how much of the game each was sent, and whether the host has gone. */
-import type { Member } from '../../room/events.ts';
-import type { PartView } from '../../room/hosting.ts';
-import { heldBy, sightOf } from '../../room/state.ts';
+import type { Member } from '../../engine/room/events.ts';
+import type { PartView } from '../../engine/room/hosting.ts';
+import { heldBy, sightOf } from '../../engine/room/state.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';

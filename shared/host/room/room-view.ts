@@ -1,13 +1,13 @@
 /** Builds one member's view of the room. It is an allowlist: a new room field stays hidden until listed here. */
-import { protocolIdOf, protocolIn } from '../../game/protocol-id.ts';
-import type { LessonForPlayers } from '../../lessons/for-players.ts';
-import type { Seat } from '../../game/seats.ts';
-import { nextLineup } from '../../room/campaign-seating.ts';
-import { nightOf } from '../../room/campaign.ts';
-import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../room/finished-nights.ts';
-import type { Member } from '../../room/events.ts';
-import type { PartView } from '../../room/hosting.ts';
-import { seatOf, type FinishedNight, type RoomState } from '../../room/state.ts';
+import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
+import type { LessonForPlayers } from '../../learning/lessons/for-players.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import { nextLineup } from '../../engine/room/campaign-seating.ts';
+import { nightOf } from '../../engine/room/campaign.ts';
+import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/room/finished-nights.ts';
+import type { Member } from '../../engine/room/events.ts';
+import type { PartView } from '../../engine/room/hosting.ts';
+import { seatOf, type FinishedNight, type RoomState } from '../../engine/room/state.ts';
 import type { CampaignView, LessonView, NightView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { DurableRoom } from './uncommitted-room.ts';

@@ -1,10 +1,10 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
 import { decideHunch, updatesViews, withHunches, type AnyRoomCommand } from '../../compat/campaign/hunches.ts';
 import { decideRoom } from '../../compat/rounds/next-mission.ts';
-import { isEngineCommand } from '../../game/commands.ts';
-import type { Member } from '../../room/events.ts';
-import type { RoomSettings } from '../../room/settings.ts';
-import { memberWith, type RoomState } from '../../room/state.ts';
+import { isEngineCommand } from '../../engine/game/commands.ts';
+import type { Member } from '../../engine/room/events.ts';
+import type { RoomSettings } from '../../engine/room/settings.ts';
+import { memberWith, type RoomState } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { WireCommand } from '../../wire/schemas.ts';
@@ -24,7 +24,7 @@ import { TurnedAway } from './turned-away.ts';
 import { UncommittedRoom, type RoomPast } from './uncommitted-room.ts';
 import { RoomPresence } from './room-presence.ts';
 import { viewFor, type RoomViewer } from './room-view.ts';
-import type { Hosting } from '../../room/hosting.ts';
+import type { Hosting } from '../../engine/room/hosting.ts';
 
 /** The class that a room belongs to, and the hash of its instructor's token. */
 export interface OfClass {

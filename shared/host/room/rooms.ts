@@ -1,8 +1,8 @@
 /** The registry of a host's rooms. It creates rooms and loads them from the store. */
 import { roomStream, sessionStream } from '../base/stream-names.ts';
-import type { RoomEvent } from '../../room/events.ts';
-import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
-import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
+import type { RoomEvent } from '../../engine/room/events.ts';
+import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
+import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
 import { sizeOf, DamagedStream } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';

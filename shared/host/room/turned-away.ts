@@ -1,7 +1,7 @@
 /** The programs that couldn't play what a room is set to, so that its host can be told. This is in no log. */
-import { protocolIdOf } from '../../game/protocol-id.ts';
-import type { Member } from '../../room/events.ts';
-import type { RoomState } from '../../room/state.ts';
+import { protocolIdOf } from '../../engine/game/protocol-id.ts';
+import type { Member } from '../../engine/room/events.ts';
+import type { RoomState } from '../../engine/room/state.ts';
 
 export class TurnedAway {
   /** Programs that lost their seats, and haven't entered since. */

@@ -3,25 +3,25 @@
  * log have one owner, so all commands are decided in one order.
  */
 import { roomStream } from '../base/stream-names.ts';
-import type { Move } from '../../game/commands.ts';
-import { Dice } from '../../game/dice.ts';
-import type { GameHeader } from '../../game/header.ts';
-import type { Seat } from '../../game/seats.ts';
-import { nightOf } from '../../room/campaign.ts';
-import { redIn } from '../../room/finished-nights.ts';
-import type { InternalRoomCommand } from '../../room/commands.ts';
-import { decideRoomInternal } from '../../room/decide.ts';
-import type { Member, RoomEvent } from '../../room/events.ts';
-import type { NightTable } from '../../room/hosting.ts';
-import { gameHeader } from '../../room/settings.ts';
-import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
+import type { Move } from '../../engine/game/commands.ts';
+import { Dice } from '../../engine/game/dice.ts';
+import type { GameHeader } from '../../engine/game/header.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import { nightOf } from '../../engine/room/campaign.ts';
+import { redIn } from '../../engine/room/finished-nights.ts';
+import type { InternalRoomCommand } from '../../engine/room/commands.ts';
+import { decideRoomInternal } from '../../engine/room/decide.ts';
+import type { Member, RoomEvent } from '../../engine/room/events.ts';
+import type { NightTable } from '../../engine/room/hosting.ts';
+import { gameHeader } from '../../engine/room/settings.ts';
+import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { Bots } from './bots.ts';
 import { Game } from './game.ts';
 import type { FullProtocol } from '../../full-protocol.ts';
-import { protocolIn } from '../../game/protocol-id.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
 
 /** A room as loaded from the store. */
 export interface RoomPast {

@@ -2,14 +2,14 @@
  * Caches the verdicts of finished games. Each game is judged once, and the result stays in memory for a while. Every
  * method also takes the id of one instance of a game.
  */
-import type { GameEvent } from '../../game/events.ts';
+import type { GameEvent } from '../../engine/game/events.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { GameSummary, JudgeGame } from '../base/judge-game.ts';
 import type { Ending, VerdictFrame } from '../../wire/wire.ts';
 import type { Game } from './game.ts';
 import type { Store } from '../base/store.ts';
-import type { Protocol } from '../../game/protocol.ts';
-import { instanceText, splitId } from '../../judge/instances.ts';
+import type { Protocol } from '../../engine/game/protocol.ts';
+import { instanceText, splitId } from '../../engine/judge/instances.ts';
 
 /** Cache sizes. More summaries are kept, because they are short and are requested for whole classes. */
 const VERDICTS_KEPT = 200;

@@ -1,5 +1,5 @@
 /** One viewer's redacted log, with its own numbering. The tail of the log stays in memory. */
-import type { Viewer, ViewEvent } from '../../game/redact.ts';
+import type { Viewer, ViewEvent } from '../../engine/game/redact.ts';
 
 /** An instructor sees everything and gets the lines of the record. Other viewers get events. */
 export type Seen = ViewEvent | string;

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { providePresence } from '../../../client/board/absence.ts';
-  import Board from '../../../client/board/Board.svelte';
-  import { namesAt } from '../../../client/words/named-cast.ts';
-  import { provideCast } from '../../../client/parts/cast.ts';
+  import { providePresence } from '../../../client/ui/board/absence.ts';
+  import Board from '../../../client/ui/board/Board.svelte';
+  import { namesAt } from '../../../client/ui/words/named-cast.ts';
+  import { provideCast } from '../../../client/ui/parts/cast.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
 
   /** The board with the context that a room's page gives it. */

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { DeskProps } from '../../../client/seat/desk-props.ts';
+  import type { DeskProps } from '../../../client/game/seat/desk-props.ts';
   import { tableProtocol } from '../../../client/protocol.ts';
-  import type { PlayerView } from '../../../shared/game/view.ts';
-  import type { Move } from '../../two-armies/protocol.ts';
+  import type { PlayerView } from '../../../shared/engine/game/view.ts';
+  import type { Move } from '../../conformance/two-armies/protocol.ts';
 
   /** The first general's desk in the smallest protocol. */
   let { play, act }: DeskProps<PlayerView, Move> = $props();

@@ -2,13 +2,13 @@
 import { agenda, FIRST_STEP } from './plan.ts';
 import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
-import type { GameEvent } from '../../../shared/paxos/play/events.ts';
-import { ROOM_DEFAULTS } from '../../../shared/paxos/room/settings.ts';
+import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
+import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { RoomView, SeatView } from '../../../shared/wire/room-view.ts';
-import type { ClassModel } from '../../../client/class/class-model.svelte.ts';
-import { Connection } from '../../../client/net/connection.svelte.ts';
-import { RoomModel } from '../../../client/play/room-model.svelte.ts';
+import type { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
+import { Connection } from '../../../client/platform/net/connection.svelte.ts';
+import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
 import { FakeLine, settled } from './fake-socket.ts';
 import { OFFERED } from './render.ts';
 import { roomView } from './rooms.ts';

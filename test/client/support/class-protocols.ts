@@ -1,5 +1,5 @@
 /** The protocols as the instructor's pages have them. */
-import { OFFERED } from '../../../client/registry.ts';
+import { OFFERED } from '../../../client/protocols/registry.ts';
 import './render.ts';
 
 export const CLASS_PROTOCOLS = OFFERED.map(({ cast, full }) => ({ ...full.value, cast }));

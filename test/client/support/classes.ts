@@ -1,8 +1,8 @@
 /** Classes as the server shows them, as short as a test can say it. */
 import type { StudentDiscussion } from '../../../shared/class/questions/discussion-views.ts';
-import type { Question } from '../../../shared/paxos/questions/question.ts';
+import type { Question } from '../../../shared/protocols/paxos/questions/question.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
-import { PROTOCOLS } from '../../../shared/registry.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { agenda, FIRST_STEP } from './plan.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DeskView, StudentView } from '../../../shared/wire/class-view.ts';

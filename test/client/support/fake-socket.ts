@@ -5,7 +5,7 @@
 import { expect } from 'vitest';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer, Answered } from '../../../shared/wire/wire.ts';
-import type { ServerFrames, ClientSocket, SocketEvents } from '../../../client/net/socket-interface.ts';
+import type { ServerFrames, ClientSocket, SocketEvents } from '../../../client/platform/net/socket-interface.ts';
 
 interface Request {
   readonly name: RequestName;

@@ -1,4 +1,4 @@
-import type { Seat } from '../../../shared/game/seats.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
 import { roomView } from './rooms.ts';
 

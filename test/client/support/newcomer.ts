@@ -1,12 +1,12 @@
 /** What each file of tests finds: patience, and the page of a newcomer. Files of a worker share that page. */
 import { configure } from '@testing-library/svelte';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
-import { language } from '../../../client/i18n/language.svelte.ts';
-import '../../../client/i18n/preloaded.ts';
-import { terms } from '../../../client/i18n/terms.svelte.ts';
-import { progress } from '../../../client/lessons/progress.svelte.ts';
-import { roomCredentials } from '../../../client/net/credentials.ts';
-import { classCredentials } from '../../../client/net/student-credentials.ts';
+import { language } from '../../../client/platform/i18n/language.svelte.ts';
+import '../../../client/platform/i18n/preloaded.ts';
+import { terms } from '../../../client/platform/i18n/terms.svelte.ts';
+import { progress } from '../../../client/learning/lessons/progress.svelte.ts';
+import { roomCredentials } from '../../../client/platform/net/credentials.ts';
+import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import './render.ts';
 

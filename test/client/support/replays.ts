@@ -1,18 +1,18 @@
 /** Sessions as they are opened, for tests of the replay. */
 import { fireEvent, screen, render, paxos, twoPhaseCommit } from './render.ts';
-import { ReplayedGame } from '../../../client/replay/game.svelte.ts';
-import { Playhead } from '../../../client/replay/playhead.svelte.ts';
-import ReplayDesk from '../../../client/replay/ReplayDesk.svelte';
-import { judge } from '../../../shared/judge/judge.ts';
+import { ReplayedGame } from '../../../client/replay/viewer/game.svelte.ts';
+import { Playhead } from '../../../client/replay/viewer/playhead.svelte.ts';
+import ReplayDesk from '../../../client/replay/viewer/ReplayDesk.svelte';
+import { judge } from '../../../shared/engine/judge/judge.ts';
 import {
   stampsOf,
   sessionFrom,
   type Session,
   type OwnSession,
   type FullSession,
-} from '../../../client/replay/open-session.ts';
-import type { Seat } from '../../../shared/game/seats.ts';
-import { perspectiveOf } from '../../../shared/replay/perspective.ts';
+} from '../../../client/replay/viewer/open-session.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
 import { exampleText } from '../../support/example-text.ts';
 
 export function sessionOf(text: string): FullSession {

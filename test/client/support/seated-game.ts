@@ -1,18 +1,18 @@
 /** A game of either protocol on the real engine, without a server. One seat has its desk, and the test moves for the rest. */
-import { protocolIn } from '../../../shared/game/protocol-id.ts';
-import { PROTOCOLS } from '../../../shared/registry.ts';
+import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { render } from './render.ts';
-import PaxosDesk from '../../../client/paxos/desk/Desk.svelte';
-import { LivePlayerGame } from '../../../client/play/live-player-game.svelte.ts';
-import CommitDesk from '../../../client/two-phase-commit/desk/Desk.svelte';
-import { decide } from '../../../shared/game/decide.ts';
-import { evolve, newGame, newRedactor } from '../../../shared/game/evolve.ts';
-import type { Seat } from '../../../shared/game/seats.ts';
-import { generalBot } from '../../../shared/paxos/play/bots/general-bot.ts';
-import { nextMove } from '../../../shared/two-phase-commit/help.ts';
+import PaxosDesk from '../../../client/protocols/paxos/desk/Desk.svelte';
+import { LivePlayerGame } from '../../../client/game/model/live-player-game.svelte.ts';
+import CommitDesk from '../../../client/protocols/two-phase-commit/desk/Desk.svelte';
+import { decide } from '../../../shared/engine/game/decide.ts';
+import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { generalBot } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { nextMove } from '../../../shared/protocols/two-phase-commit/help.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { headerFor } from '../../support/play.ts';
-import { headerOf } from '../../two-phase-commit/scene.ts';
+import { headerOf } from '../../shared/protocols/two-phase-commit/scene.ts';
 import { settled } from './desk.ts';
 import InCast from './InCast.svelte';
 

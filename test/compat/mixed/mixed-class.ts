@@ -2,7 +2,7 @@
 import { InProcessServer } from '../../../bench/support/in-process-server.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { isTeachable } from '../../../shared/class/protocol.ts';
-import { PROTOCOLS } from '../../../shared/registry.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { SimulatedStudent, type StudentSocket } from '../../../shared/simulation/student.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';

@@ -1,10 +1,10 @@
 /** Each release's sample bot and `play` command, in a room that today's page hosts. */
 import { describe, expect, test } from 'vitest';
 import { InProcessServer } from '../../../bench/support/in-process-server.ts';
-import { outline as march } from '../../../shared/paxos/march/outline.ts';
-import { outline as paxos } from '../../../shared/paxos/outline.ts';
-import { battleSettings } from '../../../shared/room/battle.ts';
-import { campaignSettings } from '../../../shared/room/campaign.ts';
+import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
+import { outline as paxos } from '../../../shared/protocols/paxos/outline.ts';
+import { battleSettings } from '../../../shared/engine/room/battle.ts';
+import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { Client, RELEASES } from './clients.ts';
 

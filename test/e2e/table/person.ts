@@ -1,6 +1,6 @@
 /** Somebody at a browser of their own, who does what people do: with a mouse, a finger or the keyboard. */
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
-import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
+import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
 import { expect } from '../fixtures.ts';
 
 export function nameOf(seat: Seat): string {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { RoomCommand } from '../../../shared/room/commands.ts';
-import { ROOM_DEFAULTS } from '../../../shared/paxos/room/settings.ts';
+import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
+import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
 import type { WireCommand } from '../../../shared/wire/schemas.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { allHeard, wholeLog } from '../../support/live-return.ts';
@@ -139,7 +139,7 @@ describe('letters of others', () => {
     }
   });
 
-  // What fits a letter is asked before whether it has arrived: shared/game/act.ts.
+  // What fits a letter is asked before whether it has arrived: shared/engine/game/act.ts.
   test('cannot be told apart by what would answer them', async () => {
     for (const id of [letters.underWay, letters.theirs, 'nosuchletter']) {
       const command = { type: 'answer', re: id, entry: {}, reply: { kind: 'accepted' } } as const;

@@ -7,7 +7,7 @@ import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, type LiveTable } from '../../support/live-table.ts';
 import { shareOf } from '../../support/seeds.ts';
 import { requestSchemas } from '../../../shared/wire/schemas.ts';
-import { PROTOCOLS } from '../../../shared/registry.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 

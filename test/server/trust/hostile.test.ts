@@ -12,7 +12,7 @@ import { isLong } from '../../support/seeds.ts';
 import { startProcess } from '../../support/server-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { requestSchemas } from '../../../shared/wire/schemas.ts';
-import { PROTOCOLS } from '../../../shared/registry.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 

@@ -6,16 +6,16 @@ import { newToken } from '../../../server/system/random-ids.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { sizeOf, type Store } from '../../../shared/host/base/store.ts';
-import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
-import { MOVES } from '../../../shared/paxos/room/hosting.ts';
-import type { RoomCommand } from '../../../shared/room/commands.ts';
-import type { RoomSettings } from '../../../shared/room/settings.ts';
+import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { MOVES } from '../../../shared/protocols/paxos/room/hosting.ts';
+import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
+import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { ENGINE_COMMANDS, requestSchemas, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../../support/live-table.ts';
-import { PROTOCOLS } from '../../../shared/registry.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 

@@ -34,7 +34,7 @@ describe('a host who plays', () => {
     host.close();
   });
 
-  // Whoever stands up as host sees everything from then on: shared/room/state.ts still remembers the seat as its own.
+  // Whoever stands up as host sees everything from then on: shared/engine/room/state.ts still remembers the seat as its own.
   test('who stood up and saw everything does not sit down again', async () => {
     const host = await new LivePlayer(server.origin, 'curious host').open(settingsWith({ walk: [HOUR, HOUR] }));
     await host.sit('A1');

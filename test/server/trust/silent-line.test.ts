@@ -2,7 +2,7 @@
 import { createServer, connect, type AddressInfo, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
 import { LIMITS } from '../../../server/limits/limits.ts';
-import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead, sentBy } from '../../support/live-record.ts';
 import { comeBack } from '../../support/live-return.ts';

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../../shared/paxos/play/events.ts';
-import type { RoomSettings } from '../../../shared/room/settings.ts';
+import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
+import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { WireCommand } from '../../../shared/wire/schemas.ts';
 import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
 import { allHeard, wholeLog } from '../../support/live-return.ts';

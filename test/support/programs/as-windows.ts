@@ -1,5 +1,5 @@
 /** Asks the command in the arguments one line, as Windows would start it, and prints the answer or the error. */
-import { initFor } from '../../../shared/paxos/programs/lines.ts';
+import { initFor } from '../../../shared/protocols/paxos/programs/lines.ts';
 import { PATIENCE_MS } from '../patience.ts';
 
 Object.defineProperty(process, 'platform', { value: 'win32' });

@@ -1,5 +1,5 @@
 /**
- * node paxos.mjs [TRAIT…]: Basic Paxos for either role, written from docs/programs.md. Without traits it is correct.
+ * node paxos.mjs [TRAIT…]: Basic Paxos for either role, written from docs/reference/programs.md. Without traits it is correct.
  * A trait is a bug or a harmless variation. `five` and `crashed` switch the other traits on only with five acceptors,
  * or only after a crash.
  */

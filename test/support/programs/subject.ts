@@ -1,9 +1,9 @@
 /** Runs a program in this process, through the same text as over a pipe. */
-import { Breakdown } from '../../../shared/paxos/programs/breakdown.ts';
-import { check } from '../../../shared/paxos/programs/check.ts';
-import type { Role } from '../../../shared/paxos/programs/games.ts';
-import { readOutput } from '../../../shared/paxos/programs/lines.ts';
-import type { Subject, Trial } from '../../../shared/paxos/programs/trial.ts';
+import { Breakdown } from '../../../shared/protocols/paxos/programs/breakdown.ts';
+import { check } from '../../../shared/protocols/paxos/programs/check.ts';
+import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';
+import { readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
+import type { Subject, Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
 import { paxos } from './paxos.mjs';
 
 /** `start` stands for a new process, and returns the function that answers its inputs. */

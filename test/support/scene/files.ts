@@ -5,7 +5,7 @@ import { parseScene } from './parse.ts';
 import type { Scene } from './scene.ts';
 
 const root = path.join(import.meta.dirname, '..', '..', '..');
-const SCENES = 'test/scenarios';
+const SCENES = 'test/conformance/scenarios';
 
 export function readScenes(): readonly Scene[] {
   const names = readdirSync(path.join(root, SCENES)).filter((name) => name.endsWith('.scene'));

@@ -1,10 +1,15 @@
 /** A general of the exploration with slips: unlike an acceptor of Paxos.tla, its notebook may belie what it did. */
-import { toReply, type ReplyDraft } from '../../../../shared/paxos/answer.ts';
-import { castVote, grant, newAcceptorState, type AcceptorState } from '../../../../shared/paxos/acceptor-state.ts';
-import { voteOf } from '../../../../shared/paxos/general-rules.ts';
-import { samePair, type Pair, type Request } from '../../../../shared/paxos/letters.ts';
-import { EMPTY_NOTEBOOK, type Notebook } from '../../../../shared/paxos/notebook.ts';
-import type { Proposer } from '../../../../shared/game/seats.ts';
+import { toReply, type ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
+import {
+  castVote,
+  grant,
+  newAcceptorState,
+  type AcceptorState,
+} from '../../../../shared/protocols/paxos/acceptor-state.ts';
+import { voteOf } from '../../../../shared/protocols/paxos/general-rules.ts';
+import { samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
+import type { Proposer } from '../../../../shared/engine/game/seats.ts';
 import { otherValue } from '../setting.ts';
 
 export interface SentPromise {

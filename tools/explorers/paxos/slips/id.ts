@@ -1,7 +1,7 @@
 /** The slips that an exploration can let happen: rules by their id, and G1 apart for its two severities. */
-import type { Finding } from '../../../../shared/paxos/finding.ts';
-import type { RuleId } from '../../../../shared/paxos/rules.ts';
-import type { Severity } from '../../../../shared/game/verdict.ts';
+import type { Finding } from '../../../../shared/protocols/paxos/finding.ts';
+import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
+import type { Severity } from '../../../../shared/engine/game/verdict.ts';
 
 /** `G1` is the unsafe one, where the notebook fell with the promise; with `G1-odd` it still shows the higher number. */
 export const GENERAL_SLIPS = [

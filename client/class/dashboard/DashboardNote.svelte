@@ -1,0 +1,102 @@
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { codeFrom, formatCode, type Credential } from '../../platform/net/credentials.ts';
+  import { secretIn } from '../../platform/net/link-secrets.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import Page from '../../ui/parts/Page.svelte';
+  import TextField from '../../ui/parts/TextField.svelte';
+  import { adoptLink, recallOwnClass, recoverDesk } from '../../platform/net/instructor-credentials.ts';
+
+  /** Stands in for a dashboard that can't be opened. It says why, and recovers a class with its passphrase. */
+  interface Props {
+    title: string;
+    heading: string;
+    /** The class code, if already known. */
+    code: string;
+    onrecovered: (place: Credential) => void;
+    children: Snippet;
+  }
+  let { title, heading, code, onrecovered, children }: Props = $props();
+
+  let passphrase = $state('');
+  let error = $state.raw<{ readonly at: 'code' | 'passphrase'; readonly words: () => string } | null>(null);
+  let recovering = $state(false);
+  // Holds the code from the URL until the user types another.
+  let typed = $derived(code === '' ? '' : formatCode(code));
+
+  async function recover(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (recovering) return;
+    const wanted = codeFrom(typed);
+    // The instructor's own link needs no passphrase.
+    const secret = passphrase === '' ? secretIn(typed) : null;
+    if (wanted === null) error = { at: 'code', words: m.join_code_missing };
+    else if (passphrase === '' && secret === null) error = { at: 'passphrase', words: m.desk_passphrase_missing };
+    else {
+      recovering = true;
+      const reply = await (secret === null ? recoverDesk(wanted, passphrase) : adoptLink(wanted, secret));
+      recovering = false;
+      const place = reply.ok ? recallOwnClass(wanted) : null;
+      if (place !== null) return onrecovered(place);
+      if (!reply.ok) {
+        const words = reply.code === 'bad-token' ? m.desk_link_refused : () => refusalWords(reply);
+        error = { at: reply.code === 'unknown-class' ? 'code' : 'passphrase', words };
+      }
+    }
+    await tick();
+    document.getElementById(error?.at ?? 'passphrase')?.focus();
+  }
+</script>
+
+<Page {title}>
+  <section class="stack-4">
+    <h1 class="heading-6">{heading}</h1>
+    {@render children()}
+    <form class="slip stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
+      <TextField
+        id="code"
+        class="code"
+        label={m.desk_code()}
+        bind:value={typed}
+        error={error?.at === 'code' ? error.words() : null}
+        autocomplete="off"
+        autocapitalize="characters"
+        spellcheck={false}
+      />
+      <TextField
+        id="passphrase"
+        type="password"
+        label={m.desk_passphrase_of_class()}
+        bind:value={passphrase}
+        error={error?.at === 'passphrase' ? error.words() : null}
+        maxlength={200}
+        autocomplete="off"
+      />
+      <button class="button primary" aria-disabled={recovering}>{m.desk_recover()}</button>
+      <p class="quiet small">{m.desk_recover_words()}</p>
+    </form>
+    <p><a class="button" href="/">{m.lost_home()}</a></p>
+  </section>
+</Page>
+
+<style>
+  section {
+    max-width: 34rem;
+    margin: 0 auto;
+    padding: var(--s-6) var(--s-4);
+  }
+  h1 {
+    text-wrap: balance;
+  }
+  section > :global(p) {
+    color: var(--ink-2);
+    font-size: var(--text-3);
+  }
+  form {
+    padding: 1rem 1.1rem 1.15rem;
+  }
+  form .button {
+    min-height: 3rem;
+  }
+</style>

@@ -1,0 +1,77 @@
+<script lang="ts">
+  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { TABS, type Tab } from './dashboard-address.ts';
+
+  /** `panel`: the id of the tab panel. Each tab's id begins with it. */
+  let { tab = $bindable(), panel }: { tab: Tab; panel: string } = $props();
+
+  const WORDS: Readonly<Record<Tab, () => string>> = {
+    teach: m.desk_tab_teach,
+    students: m.desk_tab_students,
+    marks: m.desk_tab_marks,
+  };
+
+  /** Only one tab is in the tab order. Arrow keys move between the tabs and wrap around. */
+  function move(event: KeyboardEvent): void {
+    const at = TABS.indexOf(tab);
+    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: TABS.length - 1 }[keyOf(event)];
+    if (to === undefined) return;
+    event.preventDefault();
+    tab = TABS[(to + TABS.length) % TABS.length] ?? tab;
+    document.getElementById(`${panel}-${tab}`)?.focus();
+  }
+</script>
+
+<div class="tabs" role="tablist" aria-label={m.desk_tabs()}>
+  {#each TABS as one (one)}
+    <button
+      class="muted bare-button"
+      id="{panel}-{one}"
+      role="tab"
+      aria-selected={tab === one}
+      aria-controls={panel}
+      tabindex={tab === one ? 0 : -1}
+      onclick={() => (tab = one)}
+      onkeydown={move}
+    >
+      {WORDS[one]()}
+    </button>
+  {/each}
+</div>
+
+<style>
+  .tabs {
+    display: flex;
+    min-width: 0;
+    overflow-x: auto;
+    scrollbar-width: none;
+  }
+  button {
+    min-height: var(--touch);
+    padding: 0 var(--s-4);
+    border-bottom: 3px solid transparent;
+    font-weight: 600;
+  }
+  button:hover {
+    background: var(--sunk);
+  }
+  [aria-selected='true'] {
+    border-bottom-color: var(--action);
+    color: var(--ink);
+  }
+  @media (max-width: 420px) {
+    .tabs {
+      width: 100%;
+    }
+    button {
+      flex: 1 1 auto;
+      padding: 0 var(--s-1);
+    }
+  }
+  @media (forced-colors: active) {
+    button {
+      border-bottom-color: Canvas;
+    }
+  }
+</style>

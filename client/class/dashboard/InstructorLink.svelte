@@ -1,0 +1,71 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import { adoptLink, recallOwnClass } from '../../platform/net/instructor-credentials.ts';
+  import { forgetLink, takeLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
+  import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+  import Page from '../../ui/parts/Page.svelte';
+  import RoomNote from '../../ui/parts/RoomNote.svelte';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+
+  /** Holds an instructor's page back until a person confirms its link, because mail scanners open links too. */
+  interface Props {
+    code: string;
+    /** Called when the link has become this browser's. */
+    onadopted: () => void;
+    children: Snippet;
+  }
+  let { code, onadopted, children }: Props = $props();
+
+  let link = $state.raw<(OpenedLink & { readonly refusal?: Refusal }) | null>(null);
+  let isBusy = $state(false);
+
+  function close(): void {
+    forgetLink('desk', code);
+    link = null;
+  }
+
+  function look(): void {
+    link = takeLink('desk', code);
+    const secret = link?.secret ?? null;
+    if (secret !== null && recallOwnClass(code)?.token.startsWith(secret) === true) close();
+  }
+
+  async function adopt(secret: string): Promise<void> {
+    if (isBusy) return;
+    isBusy = true;
+    const reply = await withRetry(() => adoptLink(code, secret));
+    isBusy = false;
+    if (link?.secret !== secret) return;
+    if (reply.ok) {
+      onadopted();
+      close();
+    } else link = { secret, refusal: reply };
+  }
+
+  untrack(look);
+</script>
+
+<svelte:window onhashchange={look} />
+
+{#if link === null}
+  {@render children()}
+{:else}
+  {@const { secret, refusal } = link}
+  {@const title = m.desk_title({ code: formatCode(code) })}
+  <Page {title}>
+    {#if secret === null || refusal?.code === 'bad-token'}
+      <RoomNote heading={m.link_failed()} words={secret === null ? m.desk_link_damaged() : m.desk_link_refused()}>
+        <button class="button primary" onclick={close}>{m.link_without()}</button>
+      </RoomNote>
+    {:else}
+      <RoomNote heading={title} words={refusal === undefined ? m.desk_link_confirm_words() : refusalWords(refusal)}>
+        <button class="button primary" aria-disabled={isBusy} onclick={() => void adopt(secret)}>
+          {m.desk_link_confirm()}
+        </button>
+        <button class="button" onclick={close}>{m.link_without()}</button>
+      </RoomNote>
+    {/if}
+  </Page>
+{/if}

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode, type Credential } from '../../platform/net/credentials.ts';
+  import DashboardNote from './DashboardNote.svelte';
+
+  interface Props {
+    code: string;
+    /** True if there was a link that is no longer valid. */
+    replaced?: boolean;
+    onrecovered: (place: Credential) => void;
+  }
+  let { code, replaced = false, onrecovered }: Props = $props();
+</script>
+
+<DashboardNote
+  title={m.desk_title({ code: formatCode(code) })}
+  heading={replaced ? m.desk_link_dead() : m.desk_need_link()}
+  {code}
+  {onrecovered}
+>
+  <p>{replaced ? m.desk_link_dead_words() : m.desk_need_link_words()}</p>
+</DashboardNote>

@@ -1,0 +1,84 @@
+/** Stores the current tab and the open room in the URL, so they survive a reload and Back. */
+import { goBack, searchOf, showAtDesk } from '../../platform/browser/navigation.ts';
+
+export const TABS = ['teach', 'students', 'marks'] as const;
+export type Tab = (typeof TABS)[number];
+
+/** Tabs of earlier releases, which bookmarks may still name. The others are now part of the first tab. */
+const FORMER_TABS = new Map<string | null, Tab>([
+  ['people', 'students'],
+  ['seats', 'students'],
+  ['lessons', 'marks'],
+  ['sessions', 'marks'],
+]);
+
+export interface Debrief {
+  readonly session: string;
+  /** Null for the whole class. */
+  readonly room: string | null;
+}
+
+export class DashboardAddress {
+  readonly #code: string;
+  /** The last step in the browser's history led from the board into a room. */
+  #entered = false;
+
+  constructor(code: string) {
+    this.#code = code;
+  }
+
+  get tab(): Tab {
+    const named = searchOf('tab');
+    return TABS.find((tab) => tab === named) ?? FORMER_TABS.get(named) ?? TABS[0];
+  }
+
+  /** Changing the tab keeps the open room open. */
+  set tab(tab: Tab) {
+    this.#show(tab, this.room);
+  }
+
+  /** The code of the room that is shown in full. */
+  get room(): string | null {
+    return searchOf('room');
+  }
+
+  /** Back returns to the board, even after the user has stepped from room to room. */
+  set room(room: string | null) {
+    if (room === null && this.#entered) {
+      this.#entered = false;
+      void goBack();
+      return;
+    }
+    const enters = room !== null && this.room === null;
+    if (enters) this.#enter();
+    this.#show(this.tab, room, !enters);
+  }
+
+  /** Shows the class's current step, closing any room or debrief that covers it. */
+  showStep(): void {
+    this.#show('teach', null);
+  }
+
+  /** The debrief presented from this page. Its audience is the open room, or else the whole class. */
+  get debrief(): Debrief | null {
+    const session = searchOf('debrief');
+    return session === null ? null : { session, room: this.tab === 'teach' ? this.room : null };
+  }
+
+  lead(session: string): void {
+    this.#show(this.tab, this.room, false, { debrief: session });
+  }
+
+  leadNoMore(): void {
+    this.#show(this.tab, this.room);
+  }
+
+  #enter(): void {
+    this.#entered = true;
+    addEventListener('popstate', () => (this.#entered = false), { once: true });
+  }
+
+  #show(tab: Tab, room: string | null, replace = true, more: { readonly debrief?: string } = {}): void {
+    void showAtDesk(this.#code, { ...(tab !== TABS[0] && { tab }), ...(room !== null && { room }), ...more }, replace);
+  }
+}

@@ -1,0 +1,291 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import {
+    cellOf,
+    traitsOf,
+    type Gradebook,
+    type GradebookColumn,
+    type GradebookRow,
+  } from '../../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
+  import {
+    changed,
+    changesTo,
+    conflictsOf,
+    LONGEST_NOTE,
+    type Adjustment,
+    type CellEdit,
+    type Changes,
+    type Field,
+  } from '../../../../shared/class/students/adjustments.ts';
+  import { decimalIn, plainText } from '../../../../shared/engine/room/typed-text.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import { deadlineWords } from '../../../ui/words/dates.ts';
+  import { cellWordsInFull, columnWords } from '../../../ui/words/gradebook.ts';
+  import { markWords } from '../../../ui/words/marks.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import DeadlineField from '../../meetings/DeadlineField.svelte';
+  import { markIn } from '../uploads/marks-sheet.ts';
+  import { dueFor } from '../../../../shared/class/state/assignments.ts';
+
+  /** Edits one cell's overrides, excuse, extension and note. A field follows the server until it is edited. */
+  interface Props {
+    model: Pick<ClassModel, 'request'>;
+    book: Gradebook;
+    row: GradebookRow;
+    column: GradebookColumn;
+    /** The student or the column has been deleted, so nothing can be saved. */
+    isGone: boolean;
+    refresh: () => Promise<unknown>;
+  }
+  let { model, book, row, column, isGone, refresh }: Props = $props();
+
+  const uid = $props.id();
+
+  /** The edited fields. The deadline keeps its own text. */
+  const typed = $state<Partial<Record<MarkKind | 'note', string> & Record<'excused' | 'until', boolean>>>({});
+  /** The adjustment when the editing began, with each edited field as it was just before. */
+  let seen: Adjustment | null = null;
+  let withEarlier = $state(false);
+  let invalid = $state<MarkKind | 'note' | null>(null);
+  let error = $state.raw<(() => string) | null>(null);
+  /** Somebody else's changes, which kept the last save from being stored. */
+  let theirs = $state.raw<{ fields: readonly Field[]; adjustment: Adjustment } | null>(null);
+  let deadline = $state<DeadlineField>();
+  let form = $state<HTMLFormElement>();
+  let isEdited = false;
+
+  const cellAt = (one: GradebookColumn, kind: MarkKind = 'understanding') =>
+    cellOf(book, row, book.columns.indexOf(one), kind);
+  const stored = $derived(cellAt(column).adjustment);
+  /** An uploaded column has one mark, so its one field overrides both. */
+  const { hasOneMark } = $derived(traitsOf(column));
+  const excused = $derived(typed.excused ?? stored.excused === true);
+  const textOf = (field: MarkKind | 'note'): string => typed[field] ?? String(stored[field] ?? '');
+  const isExtensible = $derived(
+    column.kind === 'homework' &&
+      !row.unassigned?.includes(column.id) &&
+      (dueFor(column, row.section ?? null) !== null || column.open !== true),
+  );
+
+  /** The earlier columns that can be excused along with this one, or whose excuse can be withdrawn with it. */
+  const earlier = $derived(
+    book.columns.filter((one) => {
+      if (!isBefore(one, column)) return false;
+      const { state, adjustment } = cellAt(one);
+      if (Object.keys(adjustment).some((field) => field !== 'excused' && field !== 'note')) return false;
+      if (!excused) return stored.excused === true && state === 'excused';
+      const isMissed = state === 'incomplete' || cellAt(one, 'participation').state === 'missing';
+      return isMissed && adjustment.note === undefined;
+    }),
+  );
+
+  /** A meeting and a homework are ordered by their dates, or by their numbers if one has no date. */
+  function isBefore(one: GradebookColumn, other: GradebookColumn): boolean {
+    const [from, to] = [traitsOf(one).place, traitsOf(other).place];
+    if (from === null || to === null) return false;
+    if (one.kind === other.kind) return book.columns.indexOf(one) < book.columns.indexOf(other);
+    return from.date !== null && to.date !== null ? from.date < to.date : from.rank < to.rank;
+  }
+
+  /** What the cell would show without the instructor's adjustments. */
+  function computedWords(kind: MarkKind): string {
+    const index = book.columns.indexOf(column);
+    const { computed = row.marks[index] ?? null } = row.adjusted?.[column.id] ?? {};
+    const plain = { ...row, adjusted: { [column.id]: { adjustment: {}, computed } } };
+    return cellWordsInFull(cellOf(book, plain, index, kind), column);
+  }
+
+  function fieldWords(field: Field, adjustment: Adjustment): string {
+    const { excused: isExcused, note, until } = adjustment;
+    if (field === 'excused') return isExcused ? m.book_excused() : m.book_theirs_unexcused();
+    if (field === 'note') return note === undefined ? m.book_theirs_no_note() : m.book_theirs_note({ note });
+    if (field === 'until')
+      return until === undefined ? m.book_theirs_no_extension() : m.book_theirs_until({ time: deadlineWords(until) });
+    const [kind, mark] = [markWords(field), adjustment[field]];
+    return mark === undefined ? m.book_theirs_no_override({ kind }) : m.book_theirs_override({ kind, mark });
+  }
+
+  /** Warns once about unsaved changes. */
+  export function mayClose(): boolean {
+    if (!isEdited || isGone) return true;
+    [isEdited, error] = [false, m.book_unsaved];
+    form?.querySelector<HTMLElement>('.primary')?.focus();
+    return false;
+  }
+
+  function see(fields: readonly Field[]): void {
+    seen = changed(seen ?? stored, Object.fromEntries(fields.map((field) => [field, stored[field] ?? null])));
+  }
+
+  function edit<Name extends Field>(field: Name, value: NonNullable<(typeof typed)[Name]>): void {
+    if (typed[field] === undefined) see([field]);
+    typed[field] = value;
+  }
+
+  function override(kind: MarkKind, text: string): void {
+    for (const one of hasOneMark ? MARK_KINDS : [kind]) edit(one, text);
+  }
+
+  function isInvalid(field: MarkKind | 'note'): boolean {
+    const text = typed[field]?.trim() ?? '';
+    if (field === 'note') return text !== stored.note && [...text].length > LONGEST_NOTE;
+    return text !== '' && markOf(field) === null;
+  }
+
+  /** Null if it is blank or invalid. A fraction is rounded to fit the column, but a number is never changed. */
+  function markOf(kind: MarkKind): number | null {
+    const text = plainText(textOf(kind));
+    const mark = markIn(text, 100);
+    if (typeof mark !== 'object' || mark.percent > 100) return null;
+    const rounded = hasOneMark ? mark.percent : Math.round(mark.percent);
+    return /[/%]/.test(text) || rounded === decimalIn(text) ? rounded : null;
+  }
+
+  async function save(own: CellEdit, others: readonly CellEdit[] = []): Promise<void> {
+    if (isGone) return;
+    [error, theirs] = [null, null];
+    const command = { type: 'edit', record: row.record, cells: [own, ...others] } as const;
+    const reply = await withRetry(() => model.request('records', { command }));
+    if (reply.ok || reply.code === 'changed-meanwhile') await refresh();
+    // Closing the element, unlike removing it, returns the focus to the cell.
+    if (reply.ok) return form?.closest('dialog')?.close();
+    await tick();
+    const fields = reply.code === 'changed-meanwhile' ? conflictsOf(stored, own) : [];
+    if (fields.length === 0) return void (error = () => refusalWords(reply));
+    theirs = { fields, adjustment: stored };
+    see(fields);
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    invalid = ([...MARK_KINDS, 'note'] as const).find(isInvalid) ?? null;
+    if (invalid !== null) return document.getElementById(`${uid}-${invalid}`)?.focus();
+    const until = deadline ? deadline.read() : null;
+    if (until === 'invalid') return;
+    const note = textOf('note').trim() || null;
+    const shown = {
+      ...{ understanding: markOf('understanding'), participation: markOf('participation') },
+      ...{ excused: excused || null, note, until },
+    };
+    const before = seen ?? stored;
+    const fields = (Object.keys(typed) as Field[]).filter((field) => shown[field] !== (before[field] ?? null));
+    const changes: Changes = Object.fromEntries(fields.map((field) => [field, shown[field]]));
+    const others = (withEarlier ? earlier : []).map((one): CellEdit => {
+      const { adjustment } = cellAt(one);
+      // A withdrawn excuse takes along only the note that it was given with.
+      const withdrawn = { excused: null, ...(adjustment.note === stored.note && { note: null }) };
+      return {
+        column: one.id,
+        seen: adjustment,
+        changes: excused ? { excused, ...(note !== null && { note }) } : withdrawn,
+      };
+    });
+    void save({ column: column.id, seen: before, changes }, others);
+  }
+</script>
+
+<form class="stack-2" novalidate bind:this={form} onsubmit={submit} oninput={() => (isEdited = true)}>
+  <div class="marks">
+    {#each hasOneMark ? MARK_KINDS.slice(0, 1) : MARK_KINDS as kind (kind)}
+      {@const title = hasOneMark ? m.upload_mark() : markWords(kind)}
+      <div class="stack-1">
+        <p id="{uid}-{kind}-computed">
+          <b>{title}</b><br />{(hasOneMark ? m.upload_computed : m.book_computed)({ mark: computedWords(kind) })}
+        </p>
+        <TextField
+          id="{uid}-{kind}"
+          label={m.book_override()}
+          aria-label={m.assign_about({ what: m.book_override(), title })}
+          note="{uid}-{kind}-computed"
+          inputmode={hasOneMark ? 'decimal' : 'numeric'}
+          autocomplete="off"
+          disabled={excused && typed[kind] === undefined}
+          bind:value={() => textOf(kind), (text: string) => override(kind, text)}
+          error={invalid === kind ? (hasOneMark ? m.upload_override_invalid : m.book_override_invalid)() : null}
+        />
+      </div>
+    {/each}
+  </div>
+  <label class="option">
+    <input
+      class="tick-box"
+      type="checkbox"
+      bind:checked={() => excused, (on: boolean) => edit('excused', on)}
+      onchange={() => (withEarlier = false)}
+    />
+    {m.book_excuse()}
+  </label>
+  {#if earlier.length > 0}
+    {@const columns = earlier.map(columnWords).join(m.list_comma())}
+    <label class="option">
+      <input class="tick-box" type="checkbox" bind:checked={withEarlier} />
+      {excused ? m.book_excuse_earlier({ columns }) : m.book_unexcuse_earlier({ columns })}
+    </label>
+  {/if}
+  {#if column.kind === 'homework' && (isExtensible || stored.until !== undefined || typed.until)}
+    {@const due = dueFor(column, row.section ?? null)}
+    <DeadlineField
+      bind:this={deadline}
+      stored={stored.until ?? null}
+      after={due}
+      label={due === null ? m.book_extend() : m.book_extend_from({ time: deadlineWords(due) })}
+      onedit={() => edit('until', true)}
+    />
+  {/if}
+  <TextField
+    id="{uid}-note"
+    label={m.book_note()}
+    maxlength={LONGEST_NOTE}
+    autocomplete="off"
+    bind:value={() => textOf('note'), (text: string) => edit('note', text)}
+    error={invalid === 'note' ? m.book_note_too_long({ most: LONGEST_NOTE }) : null}
+  />
+  {#if isGone}
+    <p class="fault-text" role="alert">{m.book_gone()}</p>
+  {:else if error !== null}
+    <p class="fault-text" role="alert">{error()}</p>
+  {/if}
+  {#if theirs !== null}
+    {@const { fields, adjustment } = theirs}
+    <div
+      class="stack-1 framed pad-4 breaks"
+      role="alert"
+      {@attach (box: HTMLElement) => box.scrollIntoView({ block: 'nearest' })}
+    >
+      <p class="fault-text">{m.book_theirs()}</p>
+      <ul>
+        {#each fields as field (field)}<li class="bold">{fieldWords(field, adjustment)}</li>{/each}
+      </ul>
+      <p>{m.book_theirs_next()}</p>
+    </div>
+  {/if}
+  <p class="line-2">
+    <button class="button primary" aria-disabled={isGone}>{m.book_save()}</button>
+    {#if Object.keys(stored).length > 0 && !isGone}
+      <SureButton
+        sure={m.book_undo_sure()}
+        onsure={() => void save({ column: column.id, seen: stored, changes: changesTo({}) })}
+      >
+        {m.book_undo()}
+      </SureButton>
+      <span class="small quiet">{m.book_undo_one()}</span>
+    {/if}
+  </p>
+</form>
+
+<style>
+  .marks {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    align-items: start;
+    gap: var(--s-3);
+  }
+  .marks :global(input:disabled) {
+    opacity: 0.5;
+  }
+</style>

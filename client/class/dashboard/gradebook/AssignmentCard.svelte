@@ -1,0 +1,157 @@
+<script lang="ts">
+  import { isTaking } from '../../../../shared/class/state/assignments.ts';
+  import type { AssignmentView, DeskView, LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
+  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { chosenHost, hostsFor, joinLink } from '../../../platform/net/invite-address.ts';
+  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+  import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import QrCode from '../../../ui/parts/QrCode.svelte';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import { deadlineWords } from '../../../ui/words/dates.ts';
+  import { homeworkTitle, homeworkWords } from '../../../ui/words/homework.ts';
+  import DeadlineField from '../../meetings/DeadlineField.svelte';
+  import { withStudents } from './best-attempts.ts';
+  import CsvButton from './CsvButton.svelte';
+  import { byAlias } from './students.ts';
+  import { attemptsCsv } from './attempts-csv.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { fileSuffix, inSection } from '../../meetings/sections.ts';
+  import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
+
+  /** One assignment: its link, its deadline and its controls. Its results are a column of the gradebook. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    assignment: AssignmentView;
+    /** Milliseconds since 1970. */
+    now: number;
+    open: boolean;
+    onresults: () => void;
+    ondrop: () => void;
+  }
+  let { model, view, assignment, now, open, onresults, ondrop }: Props = $props();
+
+  const copying = new Copying();
+  let field = $state<HTMLInputElement>();
+  let deadline = $state<DeadlineField>();
+  let section = $state<string | null>(null);
+  let isNameless = $state(false);
+  /** The deadline when the instructor began to edit it. */
+  let editedFrom: number | null | undefined;
+  let hasConflict = $state(false);
+
+  const { assignment: number, until, records, attempts, scored, deadlines = [] } = $derived(assignment);
+  const { sections = [] } = $derived(view);
+  const title = $derived(m.assign_about({ what: m.term_homework({ number }), title: homeworkTitle(assignment) }));
+  const hosts = $derived(hostsFor(location, view.lan));
+  let host = $derived(chosenHost(hosts));
+  const link = $derived(`${joinLink(host, view.code)}/assignment/${number}`);
+  const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= now));
+  const taking = $derived([null, ...sections].some((one) => isTaking(assignment, now, 0, one)));
+  const summary = $derived([
+    taking ? m.assign_open() : m.assign_closed(),
+    ...(until === null ? [] : [m.assign_until_time({ time: deadlineWords(until) })]),
+    ...deadlines.map((one) => m.section_due({ section: one.section, time: deadlineWords(one.until) })),
+    ...(records === undefined ? [] : [m.assign_for({ count: records.length })]),
+    'task' in assignment
+      ? m.assign_sheet_counts({ people: attempts, done: scored })
+      : m.assign_counts({ attempts, over: scored }),
+  ]);
+
+  function set(isOpen: boolean, due: number | null, seen = until) {
+    const terms = { open: isOpen, until: due, seen: { open: assignment.open, until: seen } };
+    return model.teach({ type: 'set-assignment', assignment: number, ...terms });
+  }
+
+  async function saveDeadline(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const due = deadline ? deadline.read() : 'invalid';
+    if (due === 'invalid') return;
+    const saving = set(assignment.open, due, editedFrom);
+    editedFrom = undefined;
+    hasConflict = (await saving)?.code === 'changed-meanwhile';
+    if (hasConflict) model.refusal = null;
+  }
+
+  async function attemptsText(lesson: LessonAssignmentView) {
+    const results = await withRetry(() => model.request('results', { assignment: number }));
+    if (!results.ok) return results;
+    const reply = await withRetry(() => model.request('records', {}));
+    if (!reply.ok) return reply;
+    const students = byAlias(inSection(reply.records, section));
+    const kept = results.attempts.filter(({ person }) => section === null || students.has(person));
+    return attemptsCsv(lesson, withStudents(kept, students), !isNameless);
+  }
+</script>
+
+<article class="stack-1 breaks" aria-label={title}>
+  <Fold heading={title} beside={summary.join(' · ')} {open}>
+    <div class="stack-3">
+      {#if assignment.title !== null}<p class="muted">{homeworkWords(assignment)}</p>{/if}
+      <div class="line-3">
+        <div style:width="8rem"><QrCode text={link} label={m.desk_qr({ address: link })} /></div>
+        <div class="stack-2" style:flex="1 1 15rem">
+          <p>{records === undefined ? m.assign_link_words() : m.assign_link_chosen()}</p>
+          <div class="wrap-2">
+            <input
+              class="link-text"
+              style:flex="1 1 14rem"
+              bind:this={field}
+              readonly
+              value={link}
+              aria-label={m.assign_link()}
+            />
+            <button class="button" onclick={() => void copying.copy(link, () => field)}>
+              <Icon name="copy" />{m.room_copy()}
+            </button>
+          </div>
+          {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
+          <p class="no-gap" role="status">
+            {#if copying.done === 'yes'}{m.assign_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
+          </p>
+        </div>
+      </div>
+      {#if model.may('co-instructor')}<form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
+          <DeadlineField
+            bind:this={deadline}
+            stored={until}
+            onedit={() => (editedFrom = editedFrom === undefined ? until : editedFrom)}
+          />
+          <button class="button">{m.assign_until_save()}</button>
+          <button class="button" aria-disabled={until === null} onclick={() => deadline?.clear()}>
+            {m.assign_until_remove()}
+          </button>
+        </form>
+        {#if sections.length > 1 || deadlines.length > 0}<SectionDeadlines {model} {sections} {assignment} />{/if}{/if}
+      {#if hasConflict}
+        <p class="fault-text" role="alert">
+          {until === null ? m.assign_until_theirs_none() : m.assign_until_theirs({ time: deadlineWords(until) })}
+        </p>
+      {/if}
+      <div class="line-2">
+        <button class="button" onclick={onresults}>{m.assign_results()}</button>
+        {#if model.may('co-instructor')}<button class="button" onclick={() => void set(!taking, isOver ? null : until)}>
+            {taking ? m.assign_close() : isOver ? m.assign_reopen_unlimited() : m.assign_reopen()}
+          </button>
+          <SureButton sure={m.assign_drop_sure()} onsure={ondrop}>{m.assign_drop()}</SureButton>{/if}
+      </div>
+      {#if 'lesson' in assignment && attempts > 0}
+        <div class="line-2">
+          <SectionFilter {view} bind:section />
+          <CsvButton
+            name="assignment-{number}{fileSuffix(section)}.csv"
+            label={m.assign_csv()}
+            text={() => attemptsText(assignment)}
+          />
+          <label class="option">
+            <input class="tick-box" type="checkbox" bind:checked={isNameless} />{m.assign_nameless()}
+          </label>
+        </div>
+      {/if}
+    </div>
+  </Fold>
+</article>

@@ -1,0 +1,161 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import {
+    cellOf,
+    homeworkColumn,
+    traitsOf,
+    type Gradebook,
+    type GradebookColumn,
+    type GradebookRow,
+  } from '../../../../shared/class/marks/gradebook.ts';
+  import { protocolOfLesson } from '../../../../shared/learning/course/lesson-outlines.ts';
+  import { isMistakeIn } from '../../../../shared/engine/game/outline.ts';
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import ActivityList from '../../results/ActivityList.svelte';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { classProtocols } from '../../model/class-protocols.ts';
+  import EvidenceList from '../../results/EvidenceList.svelte';
+  import { replaysHere } from '../../model/replays.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import { conceptWords, namedRules } from '../../../ui/words/by-id.ts';
+  import { dateWords } from '../../../ui/words/dates.ts';
+  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import RestartHomework from '../students/RestartHomework.svelte';
+  import AdjustmentForm from './AdjustmentForm.svelte';
+  import CorrectKey from '../../results/CorrectKey.svelte';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { columnWords } from '../../../ui/words/gradebook.ts';
+  import ItemResults from './ItemResults.svelte';
+  import MarkHistory from './MarkHistory.svelte';
+  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
+  import { markWords } from '../../../ui/words/marks.ts';
+
+  /** One student's meeting or homework: the computed marks, the instructor's adjustments, and the evidence. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    book: Gradebook;
+    row: GradebookRow;
+    column: GradebookColumn;
+    /** Puts the evidence first, and only that for this concept. */
+    concept?: Concept | undefined;
+    /** The student or the column has been deleted since the dialog was opened. */
+    isGone: boolean;
+    refresh: () => Promise<unknown>;
+    onclose: () => void;
+  }
+  let { model, view, book, row, column, concept, isGone, refresh, onclose }: Props = $props();
+
+  const { scope, part } = $derived(traitsOf(column));
+  const work = new Fetched(
+    () => model.request('evidence', { scope: scope ?? { meeting: 0 }, who: row.record }),
+    () => scope && `${row.record} ${view.marking.changes} ${view.records.changes}`,
+    { pause: () => 1000 },
+  );
+
+  const assignment = $derived(view.assignments.find((one) => homeworkColumn(one.assignment) === column.id));
+  const lesson = $derived(assignment && 'lesson' in assignment ? assignment.assignment : null);
+  const results = new Fetched(
+    () => model.request('results', { assignment: lesson ?? 0 }),
+    () => (lesson === null ? null : view.marking.changes),
+    { pause: () => 1000 },
+  );
+  const protocols = classProtocols();
+  const replays = replaysHere();
+
+  const opened = untrack(() => row);
+  const name = $derived(row.name ?? m.room_nameless());
+  const hasNamesake = $derived(book.rows.some((one) => one.record !== row.record && one.name === row.name));
+  const isLegacy = $derived(part === 'legacy');
+
+  let replayError = $state<string | null>(null);
+  let form = $state<AdjustmentForm>();
+</script>
+
+{#snippet evidence()}
+  <section class="stack-2">
+    <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
+    {#if concept === undefined && !isLegacy}<ActivityList activities={work.answer?.activities} />{/if}
+    {#if concept === undefined && assignment && 'lesson' in assignment}
+      {@const { outline, dashboard } = protocolIn(protocols, protocolOfLesson(assignment.lesson.id))}
+      <ol>
+        {#each results.answer?.attempts.filter((one) => one.record === row.record) ?? [] as { room, number, begun, result, session } (room)}
+          {@const replay = result && session !== null ? replays(session) : null}
+          <li class="spread ruled">
+            <p>
+              <b>{m.assign_attempt({ number })}</b> <span class="small quiet">{dateWords(begun)}</span><br />
+              {#if result === null}{m.assign_unfinished()}{:else}
+                {@const rules = result.broken.flatMap(({ rule }) => (isMistakeIn(outline, rule) ? [rule] : []))}
+                {m.assign_goals({ count: result.goals.filter(Boolean).length, all: result.goals.length })} ·
+                {dashboard?.outcomes[result.outcome]?.()} ·
+                {rules.length === 0 ? m.verdict_mistakes({ count: 0 }) : m.board_slips({ rules: namedRules(rules) })}
+              {/if}
+            </p>
+            {#if replay !== null}
+              {@const label = m.assign_about({ what: m.library_replay(), title: m.assign_attempt({ number }) })}
+              <button class="button" aria-label={label} onclick={async () => (replayError = await replay(0))}>
+                {m.library_replay()}
+              </button>
+            {/if}
+          </li>
+        {/each}
+      </ol>
+      {#if results.refusal !== null || replayError !== null}<p class="fault-text" role="alert">
+          {results.refusal === null ? replayError : refusalWords(results.refusal)}
+        </p>{/if}
+    {/if}
+    {#if concept === undefined && assignment && 'task' in assignment && assignment.task.kind === 'course'}
+      <ItemResults {model} {book} rows={[row]} assignment={assignment.assignment} items={assignment.task.items} />
+    {/if}
+    {#if work.refusal !== null}
+      <p class="fault-text" role="alert">{refusalWords(work.refusal)}</p>
+    {:else if work.answer === null}
+      <p class="quiet">{m.keep_coming()}</p>
+    {:else if work.answer.evidence.length === 0}
+      <p class="quiet">{m.book_no_evidence()}</p>
+    {:else}
+      {@const {
+        marks: { graded },
+        evidence: all,
+      } = work.answer}
+      {#if concept === undefined && graded !== undefined && graded.size > 0}<p>{m.book_graded(graded)}</p>{/if}
+      <EvidenceList evidence={all.filter((one) => concept === undefined || one.concept === concept)}>
+        {#snippet belowOwn(question, index)}
+          {#if scope !== null}<CorrectKey {scope} {index} {question} {model} />{/if}
+        {/snippet}
+      </EvidenceList>
+    {/if}
+  </section>
+{/snippet}
+
+<Dialog
+  title={m.assign_about({ what: hasNamesake ? withIdentifier(name, row) : name, title: columnWords(column) })}
+  {onclose}
+  mayClose={() => form?.mayClose() ?? true}
+>
+  {#if row.record !== opened.record}
+    <p role="status">{m.book_merged({ former: opened.name ?? m.room_nameless(), name })}</p>
+  {/if}
+  {#if concept !== undefined}{@render evidence()}{/if}
+  {#if model.may('marker')}<AdjustmentForm bind:this={form} {model} {book} {row} {column} {isGone} {refresh} />{:else}
+    {@const index = book.columns.findIndex(({ id }) => id === column.id)}
+    {@const note = row.adjusted?.[column.id]?.adjustment.note}
+    {#each MARK_KINDS as kind (kind)}<p>
+        <b>{markWords(kind)}</b>
+        {cellOf(book, row, index, kind).grade ?? '–'}
+      </p>{/each}
+    {#if note !== undefined}<p class="breaks">{note}</p>{/if}
+  {/if}
+  {#if !isGone}<MarkHistory {model} {view} record={row.record} {column} />{/if}
+  {#if column.kind === 'homework' && !isGone && !row.unassigned?.includes(column.id) && model.may('co-instructor')}
+    <Fold heading={m.restart_heading()}>
+      <RestartHomework {model} record={row.record} {name} assignment={column.assignment} />
+    </Fold>
+  {/if}
+  {#if concept === undefined && scope !== null && !isGone}{@render evidence()}{/if}
+</Dialog>

@@ -1,0 +1,119 @@
+<script lang="ts">
+  import {
+    cellOf,
+    traitsOf,
+    type Gradebook,
+    type WorkColumn,
+    type GradebookRow,
+  } from '../../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
+  import { allConcepts, type Concept } from '../../../../shared/learning/questions/concepts.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import OwnResults from '../../results/OwnResults.svelte';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import { conceptWords } from '../../../ui/words/by-id.ts';
+  import { markWords } from '../../../ui/words/marks.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { marksFor } from './column-details.ts';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import MarkCell from './MarkCell.svelte';
+  import MarksGrid from './MarksGrid.svelte';
+  import { columnWords } from '../../../ui/words/gradebook.ts';
+  import ItemResults from './ItemResults.svelte';
+
+  /** One column of the gradebook: both marks, and the results by concept. */
+  interface Props {
+    model: Pick<ClassModel, 'request' | 'teach' | 'view' | 'may'>;
+    book: Gradebook;
+    column: WorkColumn;
+    /** The rows that pass the filter. */
+    rows: readonly GradebookRow[];
+    oncell: (row: GradebookRow, column: WorkColumn, concept?: Concept) => void;
+    onstudent: (row: GradebookRow) => void;
+  }
+  let { model, book, column, rows, oncell, onstudent }: Props = $props();
+
+  const protocols = offeredProtocols();
+
+  /** The concepts are fetched with each new gradebook, so they keep its pace. */
+  const fetched = new Fetched(
+    () => model.request('marks', { scope: traitsOf(column).scope }),
+    () => book,
+  );
+
+  const index = $derived(book.columns.indexOf(column));
+  const diagnosis = (row: GradebookRow) => (fetched.answer === null ? undefined : marksFor(fetched.answer, row));
+  const everyone = $derived(book.rows.flatMap((row) => diagnosis(row) ?? []));
+  const concepts = $derived(
+    allConcepts(protocols).filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)),
+  );
+  const homework = $derived(column.kind === 'homework' ? column.what : undefined);
+
+  function understandingRule(): string {
+    if (everyone.some(({ graded }) => graded !== undefined))
+      return `${homework === undefined ? m.book_ticket_rule() : ''} ${m.marks_graded_rule()}`;
+    if (homework === undefined) return m.marks_understanding_rule();
+    if ('lesson' in homework) return `${m.marks_understanding_rule()} ${m.marks_first_attempt()}`;
+    if (homework.task.kind === 'course') return m.assign_rule_course();
+    if (homework.task.kind === 'puzzles') return m.assign_rule_puzzles();
+    return `${m.marks_understanding_rule()} ${m.assign_rule_questions()}`;
+  }
+</script>
+
+{#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+{#if fetched.answer?.own}
+  <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} scope={traitsOf(column).scope} {model} />
+{/if}
+{#if column.kind === 'homework' && 'task' in column.what && column.what.task.kind === 'course'}
+  <ItemResults {model} {book} {rows} assignment={column.assignment} items={column.what.task.items} />
+{/if}
+<MarksGrid label={m.assign_about({ what: m.grades_heading(), title: columnWords(column) })} {rows} {onstudent}>
+  {#snippet headings()}
+    {#each MARK_KINDS as kind (kind)}<th scope="col">{markWords(kind)}</th>{/each}
+    {#each concepts as concept (concept)}<th class="concept" scope="col">{conceptWords(concept)}</th>{/each}
+  {/snippet}
+  {#snippet cells(row: GradebookRow)}
+    {@const marks = diagnosis(row)}
+    {#each MARK_KINDS as kind (kind)}
+      <MarkCell cell={cellOf(book, row, index, kind)} {column} onclick={() => oncell(row, column)} />
+    {/each}
+    {#each concepts as concept (concept)}
+      {@const count = marks?.byConcept[concept]}
+      {@const weak = marks?.weakest.includes(concept) === true}
+      <td class:weak={weak && count !== undefined}>
+        {#if count !== undefined}
+          {@const said = { ...count, name: row.name ?? '', concept: conceptWords(concept) }}
+          <button
+            tabindex="-1"
+            aria-label={weak ? m.marks_cell_weakest(said) : m.marks_cell(said)}
+            onclick={() => oncell(row, column, concept)}
+          >
+            {count.right}/{count.asked}
+          </button>
+        {/if}
+      </td>
+    {/each}
+  {/snippet}
+</MarksGrid>
+{#if concepts.length > 0}<p class="readable small muted">{m.marks_cells()}</p>{/if}
+<p class="readable small muted">
+  {#if fetched.answer?.legacy === true && traitsOf(column).part !== 'continued'}
+    {m.marks_legacy()}
+  {:else if everyone.length > 0}
+    <b>{m.marks_understanding_label()}</b>
+    {understandingRule()}
+    <b>{m.marks_participation_label()}</b>
+    {homework === undefined ? m.marks_participation_rule() : m.marks_participation_homework()}
+  {/if}
+</p>
+
+<style>
+  .concept {
+    max-width: 5rem;
+  }
+  td.weak {
+    box-shadow: inset 0 0 0 2px var(--ink-2);
+    font-weight: 700;
+  }
+</style>

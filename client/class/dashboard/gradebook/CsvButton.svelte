@@ -1,0 +1,20 @@
+<script lang="ts">
+  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
+  import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+
+  /** Downloads a file whose contents have to be fetched first. */
+  let { name, label, text }: { name: string; label: string; text: () => Promise<string | Refusal> } = $props();
+
+  let refusal = $state.raw<Refusal | null>(null);
+
+  async function save(): Promise<void> {
+    const made = await text();
+    refusal = typeof made === 'string' ? null : made;
+    if (typeof made === 'string') saveFile(name, made, FILE_TYPES.csv);
+  }
+</script>
+
+<button class="button" onclick={() => void save()}><Icon name="save" />{label}</button>
+{#if refusal !== null}<span class="fault-text" role="alert">{refusalWords(refusal)}</span>{/if}

@@ -1,0 +1,223 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { countedColumns, type Gradebook, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { markWords } from '../../../ui/words/marks.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { fetchDetails } from './column-details.ts';
+  import { canvasTitle, columnTitle, gradeFile, type FileOptions, type Omission } from './grade-files.ts';
+  import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { fileSuffix } from '../../meetings/sections.ts';
+
+  /** Chooses a format and columns, says who would be left out, and downloads the file. */
+  interface Props {
+    model: Pick<ClassModel, 'request'>;
+    view: DeskView;
+    book: Gradebook;
+    /** The id of the column to start with, if it was opened from one. */
+    only: string | undefined;
+    section: string | null;
+    /** Fetches the gradebook again. Resolves to null if that fails. */
+    refresh: () => Promise<Gradebook | null>;
+    onclose: () => void;
+  }
+  let { model, view, book: shown, only, section = $bindable(), refresh, onclose }: Props = $props();
+
+  const protocols = offeredProtocols();
+
+  const FORMATS = [
+    ['spreadsheet', m.book_spreadsheet],
+    ['moodle', () => 'Moodle'],
+    ['canvas', () => 'Canvas'],
+  ] as const;
+  const OMISSIONS = {
+    unlisted: m.book_omit_unlisted,
+    missing: m.book_omit_missing,
+    shared: m.book_omit_shared,
+    unsafe: m.book_omit_unsafe,
+    blanked: m.book_omit_blanked,
+    namesake: m.book_omit_namesake,
+  } as const satisfies Record<Omission['why'], unknown>;
+
+  let format = $state<FileOptions['format']>('spreadsheet');
+  /** Choosing the file's mark here leaves alone the one that counts for the class, which students see. */
+  let gradeBy = $state(untrack(() => shown.gradeBy));
+  /** Null until the instructor has chosen. */
+  let picked = $state.raw(untrack(() => (only === undefined ? null : [only])));
+  let isDetailed = $state(untrack(() => only !== undefined));
+  let withAverage = $state(false);
+  let hasPlainNames = $state(false);
+  let hasEarlierTitle = $state(false);
+  let isBusy = $state(false);
+  let isSaved = $state(false);
+  let error = $state.raw<(() => string) | null>(null);
+
+  onMount(() => void refresh());
+
+  const book = $derived({ ...shown, gradeBy });
+  const isSheet = $derived(format === 'spreadsheet');
+  const chosen = $derived.by(() => {
+    const counted = countedColumns(book, book.gradeBy);
+    return book.columns.filter(({ id }, i) => picked?.includes(id) ?? (isSheet || counted.includes(i)));
+  });
+  const ids = $derived(chosen.map(({ id }) => id));
+  const single = $derived(chosen.length === 1 ? chosen[0] : undefined);
+  const earlierTitle = $derived(single && earlierTitleOf(single));
+  const options = $derived({
+    format,
+    code: view.code,
+    columns: ids,
+    withAverage,
+    section,
+    namesMark: !hasPlainNames,
+    title: hasEarlierTitle ? earlierTitle : undefined,
+  });
+  const namedMark = $derived(hasPlainNames ? null : book.gradeBy);
+  /** Who is in the file doesn't depend on its columns. */
+  const preview = $derived(gradeFile(book, { format, code: view.code, columns: [], section }));
+  const hasBonus = $derived(
+    chosen.some((one) => book.rows.some(({ marks }) => (marks[book.columns.indexOf(one)]?.[gradeBy] ?? 0) > 100)),
+  );
+  const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
+  const canSave = $derived((chosen.length > 0 || (withAverage && !isSheet)) && preview.students > 0 && !isBusy);
+
+  /** The name that this column had when earlier releases exported it alone, if that was different. */
+  function earlierTitleOf(column: GradebookColumn): string | undefined {
+    if (column.kind === 'homework') return columnDetail(column);
+    return column.kind === 'meeting' && column.meeting === 1 ? `Three Armies ${view.code}` : undefined;
+  }
+
+  function fileStem(column: GradebookColumn | undefined): string {
+    const what = isSheet ? 'grades' : format;
+    if (column === undefined) return `three-armies-${view.code}-term-${what}`;
+    if (column.kind === 'homework') return `assignment-${column.assignment}-${what}`;
+    return `three-armies-${view.code}${column.id === 'meeting_1' ? '' : `-${column.id.replaceAll('_', '-')}`}-${what}`;
+  }
+
+  const fileName = (stem: string, mark: MarkKind | null): string =>
+    `${stem}${fileSuffix(section)}${mark === null ? '' : `-${mark}`}.csv`;
+
+  async function download(): Promise<void> {
+    if (!canSave) return;
+    [isBusy, isSaved, error] = [true, false, null];
+    const column = isSheet && !isDetailed ? undefined : single;
+    const [asked, mark, name] = [options, gradeBy, fileName(fileStem(column), namedMark)];
+    const details =
+      isSheet && column && column.kind !== 'upload'
+        ? await fetchDetails(protocols, model.request, view, column)
+        : undefined;
+    const current = await refresh();
+    isBusy = false;
+    if (details?.ok === false) error = () => refusalWords(details);
+    else if (current === null) error = m.book_export_failed;
+    else {
+      saveFile(name, gradeFile({ ...current, gradeBy: mark }, { ...asked, details }).text, FILE_TYPES.csv);
+      isSaved = true;
+    }
+  }
+</script>
+
+<Dialog title={m.grades_save()} {onclose}>
+  <Choice
+    legend={m.book_format()}
+    options={FORMATS.map(([one, label]) => [one, label()])}
+    value={format}
+    onchange={(one: FileOptions['format']) => ([format, isSaved] = [one, false])}
+  />
+  {#if !isSheet && !hasRoster}
+    <p role="alert">{m.book_needs_roster()}</p>
+  {:else if preview.students === 0 && preview.omissions.every(({ why }) => why === 'missing' || why === 'unlisted')}
+    <p role="alert">{m.grades_moodle_needs()}</p>
+  {:else}
+    <Choice
+      legend={m.book_export_mark()}
+      options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
+      value={gradeBy}
+      onchange={(mark: MarkKind) => ([gradeBy, isSaved] = [mark, false])}
+    />
+    <SectionFilter {view} bind:section />
+    <fieldset>
+      <legend class="legend">{m.book_columns()}</legend>
+      <div class="tick-columns">
+        {#each book.columns as column (column.id)}
+          <label class="option">
+            <input
+              class="tick-box"
+              type="checkbox"
+              checked={ids.includes(column.id)}
+              onchange={({ currentTarget }) =>
+                (picked = currentTarget.checked ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
+            />{columnWords(column)}
+          </label>
+        {/each}
+      </div>
+      {#if book.columns.length > 2}
+        <button class="button" onclick={() => (picked = ids.length > 0 ? [] : book.columns.map(({ id }) => id))}>
+          {ids.length > 0 ? m.book_select_none() : m.book_select_all()}
+        </button>
+      {/if}
+    </fieldset>
+    {#if !isSheet}
+      <label class="option">
+        <input class="tick-box" type="checkbox" bind:checked={withAverage} />{m.book_with_average()}
+      </label>
+    {/if}
+    {#if single && isSheet && single.kind !== 'upload'}
+      <label class="option">
+        <input class="tick-box" type="checkbox" bind:checked={isDetailed} />{m.book_detailed()}
+      </label>
+    {:else if single && earlierTitle !== undefined}
+      <label class="option breaks">
+        <input class="tick-box" type="checkbox" bind:checked={hasEarlierTitle} />
+        {m.book_earlier_title({ earlier: earlierTitle, title: columnTitle(view.code, single, namedMark) })}
+      </label>
+    {/if}
+    <label class="option">
+      <input class="tick-box" type="checkbox" bind:checked={hasPlainNames} />{m.book_plain_names()}
+    </label>
+    {#if !isSheet && chosen[0] !== undefined && options.title === undefined}
+      {@const title = columnTitle(view.code, chosen[0], namedMark)}
+      <p class="small muted breaks">
+        {m.book_column_names({ title: format === 'canvas' ? canvasTitle(title) : title })}
+      </p>
+    {/if}
+    {#each format === 'canvas' ? chosen : [] as column (column.id)}
+      {@const title = options.title ?? columnTitle(view.code, column, namedMark)}
+      {#if canvasTitle(title) !== title}
+        <p class="small breaks">{m.book_canvas_renamed({ name: columnWords(column), title: canvasTitle(title) })}</p>
+      {/if}
+    {/each}
+    {#if format === 'moodle' && hasBonus}<p class="small">{m.book_moodle_bonus()}</p>{/if}
+    {#each Object.entries(OMISSIONS) as [why, words] (why)}
+      {@const names = preview.omissions.flatMap(({ row, why: its }) =>
+        its === why ? [withIdentifier(row.name ?? m.room_nameless(), row)] : [],
+      )}
+      {#if names.length > 0}<p class="small fault-text breaks">{words({ names: names.join(m.list_comma()) })}</p>{/if}
+    {/each}
+    {#if !isSheet}<p class="small">{format === 'moodle' ? m.book_moodle_blanks() : m.book_canvas_blanks()}</p>{/if}
+    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+    <p class="line-2">
+      <button class="button primary" aria-disabled={!canSave} onclick={() => void download()}>
+        <Icon name="save" />{m.book_download()}
+      </button>
+      <span class="small" role="status">
+        {isBusy ? m.keep_coming() : isSaved ? m.book_saved({ count: preview.students }) : ''}
+      </span>
+    </p>
+    {#if preview.mapBy !== undefined}
+      <p class="small muted">{m.grades_moodle_how({ column: preview.mapBy })}</p>
+    {:else if format === 'canvas' && book.rows.every(({ canvasId }) => canvasId === undefined)}
+      <p class="small muted">{m.grades_canvas_how()}</p>
+    {/if}
+  {/if}
+</Dialog>

@@ -1,0 +1,326 @@
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import type { Scope } from '../../../../shared/class/model/evidence.ts';
+  import {
+    averageOf,
+    cellOf,
+    traitsOf,
+    type Gradebook,
+    type GradebookColumn,
+    type GradebookRow,
+  } from '../../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
+  import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import { markWords } from '../../../ui/words/marks.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { byName } from '../../model/by-name.ts';
+  import { fitsSearch } from '../students/search.ts';
+  import StudentDialog from '../students/StudentDialog.svelte';
+  import UploadDialog from '../uploads/UploadDialog.svelte';
+  import UploadSettings from '../uploads/UploadSettings.svelte';
+  import CellDialog from './CellDialog.svelte';
+  import ConceptGrid from './ConceptGrid.svelte';
+  import ExportDialog from './ExportDialog.svelte';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import MarkCell from './MarkCell.svelte';
+  import MarksGrid from './MarksGrid.svelte';
+  import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { inSection } from '../../meetings/sections.ts';
+
+  /** Every student's marks for the term. A column opens by concept. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** Shown for the opened column, or else for the latest meeting. */
+    diagnosis: Snippet<[Scope]>;
+    onassign: () => void;
+  }
+  let { model, view, diagnosis, onassign }: Props = $props();
+
+  const uid = $props.id();
+
+  const fetched = new Fetched(
+    () => model.request('gradebook', {}),
+    // Joined into one string, because the view is replaced much more often than any of these changes.
+    () =>
+      JSON.stringify([
+        view.marking,
+        view.records.changes,
+        view.meeting,
+        view.sittings,
+        view.sittings && view.agenda.at,
+        view.assignments,
+        model.status.state,
+      ]),
+    {
+      // Marks change with every answer during a meeting. The pause keeps the traffic near 50 kB a second.
+      pause: ({ gradebook: { rows, columns } }) => Math.max(1000, rows.length * columns.length),
+      staleIn: ({ gradebook }) => gradebook.staleIn,
+    },
+  );
+
+  let root = $state<HTMLElement>();
+  let section = $state<string | null>(null);
+  let filter = $state('');
+  let openedId = $state<string | null>(null);
+  /** As it was when it was opened. Its dialog may hold typed text, so it outlasts the row and the column. */
+  let cell = $state.raw<{
+    book: Gradebook;
+    row: GradebookRow;
+    column: GradebookColumn;
+    concept: Concept | undefined;
+  } | null>(null);
+  let student = $state<string | null>(null);
+  let isExporting = $state(false);
+  let isUploading = $state(false);
+  let isEditingUpload = $state(false);
+
+  const book = $derived(fetched.answer?.gradebook ?? null);
+  const opened = $derived(book?.columns.find(({ id }) => id === openedId));
+  const upload = $derived(opened?.kind === 'upload' ? opened : undefined);
+  const diagnosed = $derived(opened ?? book?.columns.findLast(({ kind }) => kind === 'meeting'));
+  const sorted = $derived(book?.rows.toSorted(byName) ?? []);
+  const hasMarks = $derived(sorted.length > 0 && book?.columns.length !== 0);
+  const rows = $derived(inSection(sorted, section).filter((row) => filter === '' || fitsSearch(row, filter)));
+
+  /** The open cell as it is now. A merge moves it to another row. */
+  const current = $derived.by(() => {
+    const isIt = ({ record }: { record: string }): boolean => record === cell?.row.record;
+    const row = book?.rows.find((one) => isIt(one) || one.merged.some(isIt));
+    const column = book?.columns.find(({ id }) => id === cell?.column.id);
+    return book && row && column ? { book, row, column } : null;
+  });
+
+  /** Shows a column, or with null the term. The pressed button may disappear, so the focus moves to its counterpart. */
+  export async function open(id: string | null): Promise<void> {
+    const before = openedId;
+    [openedId, isEditingUpload] = [id, false];
+    await tick();
+    root?.querySelector<HTMLElement>(id === null ? `[data-column="${before ?? ''}"]` : 'h2')?.focus();
+  }
+
+  function openCell(row: GradebookRow, column: GradebookColumn, concept?: Concept): void {
+    cell = book && { book, row, column, concept };
+  }
+
+  async function teach(command: Parameters<ClassModel['teach']>[0]): Promise<void> {
+    await model.teach(command);
+    await fetched.refresh();
+  }
+
+  function showUpload(id: string): void {
+    isUploading = false;
+    void open(id);
+  }
+
+  function closeSettings(): void {
+    isEditingUpload = false;
+    void fetched.refresh();
+  }
+
+  const openStudent = ({ record }: GradebookRow): string => (student = record);
+
+  async function closeStudent(): Promise<void> {
+    student = null;
+    await fetched.refresh();
+    await tick();
+    // The row may have been merged or deleted.
+    if (document.activeElement === document.body) root?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+  }
+</script>
+
+<section class="stack-2" aria-labelledby={uid} bind:this={root}>
+  <div class="tools line-1-2">
+    {#if opened}<button class="button" onclick={() => void open(null)}>{m.book_back()}</button>{/if}
+    <h2 class="heading-4 no-outline breaks" class:hidden={!opened} id={uid} tabindex="-1">
+      {opened ? columnWords(opened) : m.term_gradebook()}
+    </h2>
+    {#if book !== null && hasMarks}
+      <input class="select" type="search" aria-label={m.book_find()} placeholder={m.book_find()} bind:value={filter} />
+      <SectionFilter {view} bind:section />
+      {#if !model.may('co-instructor')}
+        {#if !opened}<span class="small muted">{markWords(book.gradeBy)}</span>{/if}
+      {:else if opened}
+        {@const { id, leftOut } = opened}
+        <label class="option">
+          <input
+            class="tick-box"
+            type="checkbox"
+            checked={leftOut !== true}
+            onchange={({ currentTarget }) =>
+              void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
+          />{m.book_counts()}
+        </label>
+      {:else}
+        <span class="small muted" aria-hidden="true">{m.marks_grade_by()}</span>
+        <Choice
+          inline
+          legend={m.marks_grade_by()}
+          options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
+          value={book.gradeBy}
+          onchange={(mark: MarkKind) => void teach({ type: 'grade-by', mark })}
+        />
+      {/if}
+      <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>
+    {/if}
+    {#if !opened && model.may('co-instructor')}<button class="button" aria-haspopup="dialog" onclick={onassign}>
+        {m.assign_new()}
+      </button>{/if}
+    {#if sorted.length > 0 && (!opened || upload) && model.may('marker')}
+      <button class="button" aria-haspopup="dialog" onclick={() => (isUploading = true)}>
+        {upload ? m.upload_again() : m.upload_marks()}
+      </button>
+    {/if}
+    {#if upload && model.may('co-instructor')}<button
+        class="button"
+        aria-haspopup="dialog"
+        onclick={() => (isEditingUpload = true)}
+      >
+        {m.upload_settings()}
+      </button>{/if}
+  </div>
+  {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+  {#if book === null}
+    {#if fetched.refusal === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
+  {:else if !hasMarks}
+    <p class="quiet">{sorted.length === 0 ? m.grades_nobody() : m.term_gradebook_empty()}</p>
+  {:else}
+    {@const shown = book}
+    {@const kind = shown.gradeBy}
+    <p class="small no-gap" role="status">
+      {filter === '' && section === null ? '' : m.book_found({ count: rows.length })}
+    </p>
+    {#if opened?.kind === 'upload'}
+      {@const column = opened}
+      <MarksGrid label={column.title} {rows} onstudent={openStudent}>
+        {#snippet headings()}<th scope="col">{m.upload_mark()}</th>{/snippet}
+        {#snippet cells(row: GradebookRow)}
+          <MarkCell
+            cell={cellOf(shown, row, shown.columns.indexOf(column), kind)}
+            {column}
+            onclick={() => openCell(row, column)}
+          />
+        {/snippet}
+      </MarksGrid>
+      {#if model.may('marker')}<p class="readable small muted">{m.upload_help()}</p>{/if}
+    {:else if opened}
+      {#key opened.id}
+        <ConceptGrid {model} book={shown} column={opened} {rows} oncell={openCell} onstudent={openStudent} />
+      {/key}
+    {:else}
+      {#if kind === 'understanding' && shown.columns.every((column) => traitsOf(column).isUngraded)}
+        <p class="small muted">{m.book_ungraded_why()}</p>
+      {/if}
+      <MarksGrid label={m.term_gradebook_table()} {rows} onstudent={openStudent}>
+        {#snippet headings()}
+          <th scope="col">{m.term_average()}</th>
+          {#each shown.columns as column (column.id)}
+            {@const { isLeftOut } = traitsOf(column)}
+            <th scope="col">
+              <button class="column" tabindex="-1" data-column={column.id} onclick={() => void open(column.id)}>
+                <u data-cuts>{columnWords(column)}</u>
+                <span data-cuts>{isLeftOut ? m.book_left_out() : columnDetail(column)}</span>
+              </button>
+            </th>
+          {/each}
+        {/snippet}
+        {#snippet cells(row: GradebookRow)}
+          <td class="bold">{averageOf(shown, row, kind) ?? '–'}</td>
+          {#each shown.columns as column, i (column.id)}
+            <MarkCell cell={cellOf(shown, row, i, kind)} {column} onclick={() => openCell(row, column)} />
+          {/each}
+        {/snippet}
+      </MarksGrid>
+      {#if model.may('marker')}<p class="small muted">{m.book_help()}</p>{/if}
+    {/if}
+    {#if diagnosed && diagnosed.kind !== 'upload'}{#key diagnosed.id}{@render diagnosis(
+          traitsOf(diagnosed).scope,
+        )}{/key}{/if}
+    {#if isExporting}
+      <ExportDialog
+        {model}
+        {view}
+        book={shown}
+        bind:section
+        only={opened?.id}
+        refresh={async () => (await fetched.refresh())?.gradebook ?? null}
+        onclose={() => (isExporting = false)}
+      />
+    {/if}
+  {/if}
+  {#if isUploading && book !== null}
+    <UploadDialog
+      {model}
+      {book}
+      into={upload?.id}
+      refresh={fetched.refresh}
+      onsaved={showUpload}
+      onclose={() => (isUploading = false)}
+    />
+  {/if}
+  {#if isEditingUpload && upload && book}<UploadSettings
+      {model}
+      {book}
+      refresh={fetched.refresh}
+      column={upload}
+      onclose={closeSettings}
+    />{/if}
+  {#if cell !== null}
+    <CellDialog
+      {model}
+      {view}
+      {...current ?? cell}
+      concept={cell.concept}
+      isGone={current === null}
+      refresh={fetched.refresh}
+      onclose={() => (cell = null)}
+    />
+  {/if}
+  {#if student !== null}<StudentDialog {model} record={student} onclose={() => void closeStudent()} />{/if}
+</section>
+
+<style>
+  @media (pointer: fine) {
+    .tools {
+      --touch: 2.25rem;
+    }
+    /* The tools must fit one line, or a class of usual size no longer fits the screen. */
+    .tools > .button {
+      padding-inline: var(--s-2);
+      font-size: var(--text-1);
+    }
+  }
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  input[type='search'] {
+    width: 10rem;
+  }
+  input::placeholder {
+    color: var(--ink-3);
+    font-weight: 400;
+  }
+  th .column {
+    padding: 0;
+    white-space: nowrap;
+  }
+  .column u {
+    display: block;
+    max-width: 10rem;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .column span {
+    display: block;
+    max-width: 5rem;
+    min-height: 1.2em;
+    margin: auto;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

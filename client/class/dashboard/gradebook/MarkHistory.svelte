@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { traitsOf, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
+  import type { RecordId } from '../../../../shared/class/model/people.ts';
+  import type { MarkChange } from '../../../../shared/class/students/mark-history.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { deadlineWords } from '../../../ui/words/dates.ts';
+  import { markWords } from '../../../ui/words/marks.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { teacherName } from '../team/team-words.ts';
+
+  /** Who has changed one cell of the gradebook, and when. The latest change is first. */
+  let {
+    model,
+    view,
+    record,
+    column,
+  }: { model: ClassModel; view: DeskView; record: RecordId; column: GradebookColumn } = $props();
+
+  const ACTIONS = {
+    restart: m.history_restart,
+    'correct-key': m.history_key,
+    merge: m.history_merge,
+    separate: m.history_separate,
+  };
+
+  const history = new Fetched(
+    () => model.request('markHistory', { record, column: column.id }),
+    () => `${record} ${view.marking.changes} ${view.records.changes}`,
+    { pause: () => 1000 },
+  );
+  const changes = $derived(history.answer?.changes ?? []);
+
+  function changeWords(change: MarkChange): string {
+    const { action, excused, until, note, uploaded } = change;
+    const words: string[] = action === undefined ? [] : [ACTIONS[action]()];
+    if (uploaded !== undefined)
+      words.push(uploaded === null ? m.history_no_upload() : m.upload_computed({ mark: uploaded }));
+    for (const field of MARK_KINDS) {
+      const [kind, mark] = [traitsOf(column).hasOneMark ? m.history_one_mark() : markWords(field), change[field]];
+      if (mark !== undefined) words.push(mark === null ? m.history_no_mark({ kind }) : m.history_mark({ kind, mark }));
+    }
+    if (excused !== undefined) words.push(excused ? m.book_excused() : m.history_no_excuse());
+    if (until !== undefined)
+      words.push(until === null ? m.history_no_until() : m.history_until({ time: deadlineWords(until) }));
+    if (note !== undefined) words.push(note ? m.history_note() : m.history_no_note());
+    // An uploaded column's one mark is stored as both kinds.
+    return [...new Set(words)].join(' · ');
+  }
+</script>
+
+{#if history.refusal !== null}
+  <p class="fault-text">{refusalWords(history.refusal)}</p>
+{:else if changes.length > 0}
+  <section class="stack-2">
+    <h3 class="heading-3">{m.history_heading()}</h3>
+    <ol class="stack-1">
+      {#each changes.toReversed() as change, i (i)}
+        <li class="breaks">
+          {changeWords(change)}<br />
+          <span class="small muted"><bdi>{teacherName(view, change.by)}</bdi> · {deadlineWords(change.at)}</span>
+        </li>
+      {/each}
+    </ol>
+  </section>
+{/if}

@@ -1,0 +1,221 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
+  import { grouped } from '../../../../shared/class/collections.ts';
+  import { identifiersOf } from '../../../../shared/class/students/roster.ts';
+  import { plainKey } from '../../../../shared/engine/room/names.ts';
+  import { keyOf } from '../../../platform/browser/keyboard.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import PersonName from '../../../game/room/PersonName.svelte';
+
+  /**
+   * A table with a row for each student. Names and headings stay in view while it scrolls. It is one tab stop, and the
+   * arrow keys move among its buttons, which must all have a `tabindex` of -1.
+   */
+  interface Props {
+    label: string;
+    rows: readonly GradebookRow[];
+    /** The headings and cells that follow the name. */
+    headings: Snippet;
+    cells: Snippet<[GradebookRow]>;
+    onstudent: (row: GradebookRow) => void;
+  }
+  let { label, rows, headings, cells, onstudent }: Props = $props();
+
+  /** Rows down and columns to the right. A move stops at the edge. */
+  const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = {
+    ...{ ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] },
+    ...{ PageUp: [-15, 0], PageDown: [15, 0], Home: [0, -Infinity], End: [0, Infinity] },
+  };
+
+  /** With 400 students and 30 columns at once, filtering or opening a dialog takes seconds on a slow machine. */
+  const PAGE = 100;
+
+  let chosenPage = $state(0);
+  const starts = $derived(rows.flatMap((_, i) => (i % PAGE === 0 ? [i] : [])));
+  const start = $derived(starts[chosenPage] ?? 0);
+  const shown = $derived(rows.slice(start, start + PAGE));
+
+  /** A class of usual size is split into two blocks if they fit side by side. Otherwise its rows shrink to fit the screen. */
+  const ONE_SCREEN = { least: 16, most: 40 };
+  const widths = $state<Record<number | 'all', number>>({ all: 0 });
+  const isOneScreen = $derived(rows.length >= ONE_SCREEN.least && rows.length <= ONE_SCREEN.most);
+  const isSplit = $derived(isOneScreen && 2 * (widths[0] ?? Infinity) + 32 < widths.all);
+  const half = $derived(Math.ceil(shown.length / 2));
+  const blocks = $derived(isSplit ? [shown.slice(0, half), shown.slice(half)] : [shown]);
+  const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
+
+  let container: HTMLElement;
+  /** Set by hand, so that a key press doesn't update thousands of cells. */
+  let tabStop: HTMLElement | null = null;
+
+  function makeTabStop(button: EventTarget | null): void {
+    if (!(button instanceof HTMLButtonElement)) return;
+    if (tabStop !== null) tabStop.tabIndex = -1;
+    tabStop = button;
+    button.tabIndex = 0;
+  }
+
+  $effect(() => {
+    void blocks;
+    if (tabStop?.isConnected !== true) makeTabStop(container.querySelector('button'));
+  });
+
+  function move(event: KeyboardEvent): void {
+    const [down, right] = MOVES[keyOf(event)] ?? [];
+    const from = (event.target as Element).closest<HTMLTableCellElement>('td, th');
+    if (down === undefined || right === undefined || from === null || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    const row = from.parentElement as HTMLTableRowElement;
+    const lines = [...container.querySelectorAll('tr')].filter(
+      (one) => one.rowIndex > 0 || one === container.querySelector('tr') || one === row,
+    );
+    const [line, at] =
+      down === 0
+        ? [[...row.cells], from.cellIndex]
+        : [lines.map((one) => one.cells[from.cellIndex]), lines.indexOf(row)];
+    const ahead = down + right > 0 ? line.slice(at + 1) : line.slice(0, at).reverse();
+    const buttons = ahead.flatMap((cell) => cell?.querySelector('button') ?? []);
+    (buttons[Math.abs(down + right) - 1] ?? buttons.at(-1))?.focus();
+  }
+</script>
+
+{#if starts.length > 1}
+  <Choice
+    inline
+    legend={m.book_rows()}
+    options={starts.map((first, page) => [page, `${first + 1}–${Math.min(first + PAGE, rows.length)}`])}
+    value={starts.indexOf(start)}
+    onchange={(page: number) => (chosenPage = page)}
+  />
+{/if}
+<div
+  class="blocks"
+  style:--rows={isOneScreen && !isSplit ? rows.length : 1}
+  bind:this={container}
+  bind:clientWidth={widths.all}
+>
+  {#each blocks as block, i (i)}
+    <div class="scrolls">
+      <table
+        role="grid"
+        aria-label={i === 0 ? label : m.book_more_rows({ label })}
+        bind:offsetWidth={widths[i]}
+        onkeydown={move}
+        onfocusin={({ target }) => makeTabStop(target)}
+      >
+        <thead><tr><th scope="col">{m.assign_person()}</th>{@render headings()}</tr></thead>
+        <tbody>
+          {#each block as row (row.record)}
+            <tr>
+              <th scope="row">
+                <button tabindex="-1" onclick={() => onstudent(row)}>
+                  <PersonName name={row.name} />
+                  {#if row.unlisted !== undefined}
+                    <span class="small fault-text">{m.desk_unlisted()}</span>
+                  {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
+                    <span class="small quiet">{identifiersOf(row)[0] ?? ''}</span>
+                  {/if}
+                  {#if row.section !== undefined}<bdi class="small quiet" translate="no">{row.section}</bdi>{/if}
+                </button>
+              </th>
+              {@render cells(row)}
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .blocks {
+    /* The page's header, the tabs, the tools and the headings take the rest of the height. */
+    --row: clamp(1.125rem, (100vh - 13.75rem) / var(--rows), 1.5rem);
+    display: flex;
+    align-items: start;
+    gap: var(--s-4);
+    min-width: 0;
+  }
+  @media (pointer: coarse), (max-width: 40rem) {
+    .blocks {
+      --row: var(--touch);
+    }
+  }
+  .scrolls {
+    position: relative;
+    max-height: calc(100vh - 2rem);
+    /* Keeps the focused cell clear of the headings and the names. */
+    scroll-padding: 4.5rem 0 0 min(17rem, 38vw);
+    background: var(--raised);
+  }
+  table {
+    border-collapse: separate;
+    border-spacing: 0;
+    font-variant-numeric: tabular-nums;
+    font-size: min(var(--text-2), 0.78 * var(--row));
+    line-height: 1.15;
+    text-align: center;
+  }
+  table :global(:where(th, td)) {
+    padding: 0;
+  }
+  table :global(th) {
+    font-weight: 400;
+  }
+  table :global(td) {
+    white-space: nowrap;
+  }
+  table :global(button) {
+    display: block;
+    width: 100%;
+    min-height: var(--row);
+    padding: 0 var(--s-2);
+    border: 0;
+    outline-offset: -3px;
+    background: none;
+    font: inherit;
+    cursor: pointer;
+  }
+  table :global(button:hover) {
+    text-decoration: underline;
+  }
+  tbody tr {
+    --paper: var(--raised);
+    background: var(--paper);
+  }
+  tbody tr:nth-child(even) {
+    --paper: var(--sunk);
+  }
+  thead :global(th) {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    min-width: 3.5rem;
+    padding: var(--s-1);
+    border-bottom: 1px solid var(--line);
+    background: var(--raised);
+    color: var(--ink-2);
+    font-size: var(--text-1);
+    vertical-align: top;
+  }
+  thead th:first-child {
+    left: 0;
+    z-index: 2;
+    padding-inline: var(--s-2);
+    text-align: start;
+  }
+  tbody th {
+    position: sticky;
+    left: 0;
+    background: var(--paper);
+  }
+  tbody th button {
+    width: max-content;
+    min-width: 100%;
+    max-width: min(17rem, 38vw);
+    overflow-wrap: anywhere;
+    text-align: start;
+  }
+</style>

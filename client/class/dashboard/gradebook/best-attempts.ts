@@ -1,0 +1,29 @@
+/** Summarizes an assignment's attempts: each student's best attempt. */
+import { isBetter } from '../../../../shared/learning/lessons/result.ts';
+import type { AttemptView } from '../../../../shared/wire/class-view.ts';
+import type { Students } from './students.ts';
+
+/** An attempt with its student's record, which may hold the attempts of several pseudonyms. */
+export type Attempt = AttemptView & { readonly student?: ReturnType<Students['get']> };
+
+export function withStudents(attempts: readonly AttemptView[], students: Students): readonly Attempt[] {
+  return attempts.map((attempt) => {
+    const student = students.get(attempt.person);
+    return student === undefined ? attempt : { ...attempt, name: student.name, student };
+  });
+}
+
+function ownerOf({ student, person }: Attempt): string {
+  return student?.record ?? person;
+}
+
+/** Each student's best attempt, or the earliest of equals. Ignores unfinished attempts. */
+export function bestAttempts(attempts: readonly Attempt[]): ReadonlySet<Attempt> {
+  const best = new Map<string, Attempt>();
+  for (const attempt of attempts) {
+    const { result } = attempt;
+    const before = best.get(ownerOf(attempt))?.result ?? null;
+    if (result !== null && (before === null || isBetter(result, before))) best.set(ownerOf(attempt), attempt);
+  }
+  return new Set(best.values());
+}

@@ -1,0 +1,60 @@
+/** Fetches what the spreadsheet of one meeting or homework has besides the gradebook's cells. */
+import { traitsOf, type GradebookRow, type WorkColumn } from '../../../../shared/class/marks/gradebook.ts';
+import type { Marks } from '../../../../shared/class/model/marks.ts';
+import type { Outlined } from '../../../../shared/engine/game/outline.ts';
+import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+import { conceptsOf, type Concept } from '../../../../shared/learning/questions/concepts.ts';
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { MarksView } from '../../../../shared/wire/marks-view.ts';
+import { fetchGradeColumns } from '../../../compat/dashboard/grade-columns.ts';
+import type { Connection } from '../../../platform/net/connection.svelte.ts';
+import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+import type { Details } from './grade-files.ts';
+
+type Request = Connection['request'];
+type Desk = Pick<DeskView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster'>;
+
+/** The marks by concept of the work that counts for this student. */
+export function marksFor({ marks, counted }: MarksView, { record }: GradebookRow): Marks | undefined {
+  return marks[counted[record] ?? ''];
+}
+
+export async function fetchDetails(
+  protocols: Outlined,
+  request: Request,
+  desk: Desk,
+  column: WorkColumn,
+): Promise<(Details & { readonly ok: true }) | Refusal> {
+  const view = await withRetry(() => request('marks', { scope: traitsOf(column).scope }));
+  if (!view.ok) return view;
+  const grade = await fetchGradeColumns(request, desk, column, view);
+  if (!grade.ok) return grade;
+  const concepts = conceptsIn(protocols, view);
+  const usernames = desk.roster.some(({ username }) => username !== null) ? ['username'] : [];
+  return {
+    ok: true,
+    columns: [...grade.columns, ...usernames, 'participation', 'understanding', 'weakest', ...concepts],
+    cellsOf: (row) => {
+      const marks = marksFor(view, row);
+      const shares = concepts.map((concept) => {
+        const count = marks?.byConcept[concept];
+        return [concept, count === undefined ? '' : Math.round((100 * count.right) / count.asked)] as const;
+      });
+      return {
+        ...grade.cellsOf(row),
+        ...(marks && { state: marks.activities.done > 0 ? 'active' : 'idle' }),
+        weakest: marks?.weakest.join(' ') ?? '',
+        ...Object.fromEntries(shares),
+      };
+    },
+  };
+}
+
+/** All the concepts of each protocol that anybody was asked about. */
+function conceptsIn(protocols: Outlined, { marks }: MarksView): readonly Concept[] {
+  const isAsked = (concept: Concept): boolean => Object.values(marks).some(({ byConcept }) => concept in byConcept);
+  const asked = protocols
+    .map(({ outline }) => conceptsOf(outline))
+    .flatMap((concepts) => (concepts.some(isAsked) ? concepts : []));
+  return asked.length > 0 ? asked : conceptsOf(protocolIn(protocols, {}).outline);
+}

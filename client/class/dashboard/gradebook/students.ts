@@ -1,0 +1,19 @@
+/** Finds the students' records by pseudonym, for the exports. Only the server decides who is who. */
+import type { RecordView } from '../../../../shared/class/students/records.ts';
+import { IDENTIFIERS, type Identifiers } from '../../../../shared/class/students/roster.ts';
+
+/** Records by pseudonym. */
+export type Students = ReadonlyMap<string, Pick<RecordView, 'record' | 'name' | keyof Identifiers>>;
+
+export function byAlias(records: readonly RecordView[]): Students {
+  return new Map(records.flatMap((record) => record.aliases.map(({ who }) => [who, record] as const)));
+}
+
+/** The identifiers that any of these students has. They become the last columns of the attempts and the moves. */
+export function identifierColumns(students: readonly (Identifiers | undefined)[]): readonly string[] {
+  return IDENTIFIERS.filter((field) => students.some((student) => (student?.[field] ?? null) !== null));
+}
+
+export function identifierCells(student: Identifiers | undefined): Readonly<Record<string, string>> {
+  return Object.fromEntries(IDENTIFIERS.map((field) => [field, student?.[field] ?? '']));
+}

@@ -1,0 +1,80 @@
+<script lang="ts">
+  import { playedIn, readPlan, writePlan, type PlanFile } from '../../../../shared/class/plan-file.ts';
+  import { FILE_LIMITS, sizeFault } from '../../../../shared/files/text-file.ts';
+  import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { saveText } from '../../../platform/browser/save-file.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { classProtocols } from '../../model/class-protocols.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { planFaultWords } from '../../../ui/words/plan-faults.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import type { draftOf } from './plan-draft.ts';
+  import { picturesIn } from '../../../../shared/files/picture.ts';
+  import { downloadPicture, uploadHere } from '../../../platform/net/pictures.ts';
+
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    draft: ReturnType<typeof draftOf>;
+    /** Shows the draft's fault, if it has one. A file with a fault couldn't be loaded again. */
+    check: () => Promise<boolean>;
+    onload: (plan: PlanFile) => void;
+    say: (words: string, kind?: 'fault') => void;
+  }
+  let { model, view, draft, check, onload, say }: Props = $props();
+
+  const protocols = classProtocols();
+  const upload = uploadHere();
+  let input = $state<HTMLInputElement>();
+
+  async function save(): Promise<void> {
+    if (!(await check())) return;
+    const lessons = [...draft.brought];
+    for (const { id } of playedIn(draft.steps, draft.lessons)) {
+      if (lessons.some((one) => one.id === id)) continue;
+      const reply = await model.request('lesson', { lesson: id });
+      if (!reply.ok) return say(refusalWords(reply), 'fault');
+      lessons.push(reply.lesson);
+    }
+    const fetched = await Promise.all(
+      picturesIn(draft.steps).map(async (id) => ({ id, data: await downloadPicture(id) })),
+    );
+    const pictures = fetched.flatMap(({ id, data }) => (data === null ? [] : [[id, data] as const]));
+    const text = writePlan({ ...draft, lessons }, Object.fromEntries(pictures));
+    const tooLarge = sizeFault('plan', new Blob([text]).size);
+    if (tooLarge !== null) return say(m.plan_file_too_many_pictures({ limit: FILE_LIMITS.plan }), 'fault');
+    saveText(`plan-${draft.protocol}-${view.meeting}.json`, text);
+    if (pictures.length === fetched.length) say(m.plan_file_saved());
+    else say(m.plan_file_lacks_pictures({ count: fetched.length - pictures.length }), 'fault');
+  }
+
+  async function load(field: HTMLInputElement): Promise<void> {
+    const file = field.files?.[0];
+    if (file === undefined) return;
+    const refuse = (reason: string): void => say(m.plan_file_refused({ name: file.name, reason }), 'fault');
+    try {
+      const tooLarge = sizeFault('plan', file.size);
+      if (tooLarge !== null) return refuse(planFaultWords(tooLarge));
+      const read = readPlan(protocols, new Uint8Array(await file.arrayBuffer()));
+      if (!read.ok) return refuse(planFaultWords(read.fault));
+      const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
+      if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.plan).cast.title() }));
+      for (const data of Object.values(read.pictures)) {
+        say(m.picture_sending());
+        const reply = await upload(data);
+        if (!reply.ok) return refuse(refusalWords(reply));
+      }
+      onload(read.plan);
+    } catch {
+      refuse(m.file_unread());
+    } finally {
+      // The same file may be chosen again once it is corrected.
+      field.value = '';
+    }
+  }
+</script>
+
+<button class="button plain" type="button" onclick={() => void save()}>{m.plan_file_save()}</button>
+<button class="button plain" type="button" onclick={() => input?.click()}>{m.plan_file_load()}</button>
+<input hidden type="file" bind:this={input} onchange={({ currentTarget }) => void load(currentTarget)} />

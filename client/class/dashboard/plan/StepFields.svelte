@@ -1,0 +1,61 @@
+<script lang="ts">
+  import { PLAN_LIMITS, type StepKind } from '../../../../shared/class/model/plan.ts';
+  import { plainText } from '../../../../shared/engine/room/typed-text.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import LimitedField from '../../../ui/parts/LimitedField.svelte';
+  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
+  import { notesOf, textOf } from '../../steps/step-notes.ts';
+  import type { EditorProps } from '../../steps/step-views.ts';
+  import { viewsOf } from '../../steps/table.ts';
+  import { stepName } from '../../../ui/words/by-id.ts';
+  import NotesField from './NotesField.svelte';
+
+  /** The fields of one step: those that every step has, and its kind's own. */
+  let props: EditorProps<StepKind> = $props();
+
+  const { view, protocol, step, onchange } = $derived(props);
+
+  /** Zero stands for anything that isn't a number of minutes. It can't be saved. */
+  function minutesIn(text: string): number | null {
+    const plain = plainText(text).trim();
+    return plain === '' ? null : /^\d{1,9}$/.test(plain) ? Number(plain) : 0;
+  }
+  let typed = $state('');
+  const isTimeWrong = $derived(step.minutes !== null && (step.minutes < 1 || step.minutes > PLAN_LIMITS.minutes));
+
+  function setTitle(title: string): void {
+    const changed: typeof step & { title?: string } = { ...step, title };
+    if (title.trim() === '') delete changed.title;
+    onchange(changed);
+  }
+</script>
+
+<div class="head">
+  <LimitedField
+    label={m.plan_edit_title()}
+    most={PLAN_LIMITS.title}
+    placeholder={stepName(step.kind)}
+    value={step.title ?? ''}
+    oninput={setTitle}
+  />
+  <LimitedField
+    numeric
+    label={m.plan_edit_minutes()}
+    placeholder={m.plan_free()}
+    fault={isTimeWrong ? m.plan_fault_minutes({ number: PLAN_LIMITS.minutes }) : null}
+    value={minutesIn(typed) === step.minutes ? typed : String(step.minutes ?? '')}
+    oninput={(text) => onchange({ ...step, minutes: minutesIn((typed = text)) })}
+  />
+</div>
+<WithAnyProtocol of={view.settings.room}>{@render viewsOf(step).editor?.(props)}</WithAnyProtocol>
+{#each protocol.lecture ? notesOf(step, protocol.lecture, view) : [] as notes (notes.slide)}
+  <NotesField {notes} value={notes.own ?? textOf(notes.builtIn)} oninput={(text) => onchange(notes.with(text))} />
+{/each}
+
+<style>
+  .head {
+    display: grid;
+    grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
+    gap: var(--s-4);
+  }
+</style>

@@ -1,0 +1,52 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { StepKind } from '../../../../shared/class/model/plan.ts';
+  import { rulesOf } from '../../../../shared/class/steps/table.ts';
+  import { tabMemory } from '../../../platform/browser/storage.ts';
+  import { meetingProtocol, classProtocols } from '../../model/class-protocols.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { isDemo } from '../../../platform/net/demo-class.ts';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
+  import type { DashboardProps } from '../../steps/step-views.ts';
+  import { titleOf, viewsOf } from '../../steps/table.ts';
+  import RehearseButton from '../rehearsal/RehearseButton.svelte';
+  import HelpFirst from '../../rooms/HelpFirst.svelte';
+  import { needsHelp, peopleOf } from '../../rooms/people.ts';
+  import CountsBox from '../../meetings/CountsBox.svelte';
+  import NotesEditor from './NotesEditor.svelte';
+  import PlanSheet from './PlanSheet.svelte';
+
+  /** The current step: its notes, who needs help, and its kind's view. */
+  let props: Omit<DashboardProps<StepKind>, 'protocol' | 'step'> = $props();
+
+  const protocols = classProtocols();
+  const { model, view } = $derived(props);
+  const protocol = $derived(meetingProtocol(protocols, view.settings.room));
+  const { lecture } = $derived(protocol);
+  const step = $derived(view.agenda.steps[view.agenda.at]);
+  /** A step with games has the list among its rooms. Hiding the outcomes there hides it here too. */
+  const listsHelp = $derived(step && rulesOf(step).games === undefined && tabMemory.recall('outcomes') !== 'hidden');
+  const people = $derived(listsHelp ? peopleOf(view, []) : []);
+  /** A demo leads with its rooms. */
+  let open = $state(untrack(() => !isDemo(view.code)));
+  let readsAll = $state(false);
+</script>
+
+{#if step !== undefined}
+  {@const { Dashboard } = viewsOf(step)}
+  {#if step.kind === 'arrive'}<RehearseButton {view} />{/if}
+  <Fold level={2} heading={m.notes_heading()} beside={titleOf(step)} bind:open>
+    {#if lecture}<NotesEditor {model} {view} {lecture}>
+        <button class="button plain" onclick={() => (readsAll = true)}>{m.notes_all()}</button>
+      </NotesEditor>{/if}
+  </Fold>
+  {#if view.counting}<CountsBox {model} counting={view.counting} />{/if}
+  {#key step.id}<WithAnyProtocol of={view.settings.room}>
+      {#if people.some(needsHelp)}<HelpFirst {model} {people} onroom={props.onroom} />{/if}
+      <Dashboard {...props} {protocol} {step} />
+    </WithAnyProtocol>{/key}
+{/if}
+{#if readsAll && lecture}
+  <PlanSheet {view} {lecture} onclose={() => (readsAll = false)} />
+{/if}

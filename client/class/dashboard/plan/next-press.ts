@@ -1,0 +1,81 @@
+/** What Next and Back do, and what they say, wherever the class is. */
+import type { StepKind } from '../../../../shared/class/model/plan.ts';
+import type { ClassModel } from '../../model/class-model.svelte.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Press, AtStep } from '../../steps/step-views.ts';
+import { titleOf, viewsOf } from '../../steps/table.ts';
+import { stepName } from '../../../ui/words/by-id.ts';
+
+/** The class, whichever step it is at. */
+export type Meeting = Omit<AtStep<StepKind>, 'step'>;
+
+/** Null at the end of the plan. */
+export function nextPress(meeting: Meeting): Press | null {
+  const { steps, at } = meeting.view.agenda;
+  const step = steps[at];
+  if (step === undefined) return null;
+  const { debrief } = meeting.model;
+  // A page that hasn't loaded the presented game doesn't know its turning points.
+  if (debrief.goesOn && (debrief.leading || debrief.halts?.session === debrief.cursor?.session))
+    return { name: m.plan_next_stop(), command: () => debrief.step(1) };
+  const press = viewsOf(step).next?.({ ...meeting, step }) ?? pressTo(meeting, at + 1);
+  if (press === null) return endDebrief(meeting.model);
+  return debrief.goesOn ? { ...press, hint: m.plan_next_skips() } : press;
+}
+
+/** Null at the very start. */
+export function backPress(meeting: Meeting): Press | null {
+  const { steps, at } = meeting.view.agenda;
+  const step = steps[at];
+  if (step === undefined) return null;
+  const { debrief } = meeting.model;
+  const { cursor, halts } = debrief;
+  if (cursor !== null && halts?.session === cursor.session && halts.places.some(({ seq }) => seq < cursor.seq))
+    return { name: m.plan_back_stop(), command: () => debrief.step(-1) };
+  return endDebrief(meeting.model) ?? viewsOf(step).back?.({ ...meeting, step }) ?? pressTo(meeting, at - 1);
+}
+
+function endDebrief({ debrief }: ClassModel): Press | null {
+  return debrief.cursor && { name: m.debrief_end(), command: () => debrief.finish() };
+}
+
+/** Goes to another step of the plan. Null if there is no such step. */
+export function pressTo(meeting: Meeting, to: number): Press | null {
+  const { model, view, protocol } = meeting;
+  const { steps, at, gamesAt, finished } = view.agenda;
+  const [step, target] = [steps[at], steps[to]];
+  if (step === undefined || target === undefined || to === at) return null;
+  const [views, here] = [viewsOf(step), { ...meeting, step }];
+  const command = {
+    type: 'go',
+    from: at,
+    to,
+    ...(target.kind === 'missions' && to > at && ({ preview: true } as const)),
+  } as const;
+  if (to < at) {
+    const isOver = to !== gamesAt && finished.includes(target.id) && view.rooms.length > 0;
+    const warnings = [views.backWarning?.(here), isOver && viewsOf(target).returnWarning?.()];
+    return { name: titleOf(target), warning: warnings.filter(Boolean).join(' '), command };
+  }
+  const resumes = to === gamesAt && isPlaying(model);
+  const isNew = to !== gamesAt && !finished.includes(target.id);
+  return {
+    name: resumes
+      ? m.plan_next_resume()
+      : isNew && titleOf(target) === stepName(target.kind)
+        ? viewsOf(target).start()
+        : titleOf(target),
+    hint: isNew ? viewsOf(target).summary(target, view, protocol) : m.plan_next_again(),
+    warning: views.nextWarning?.(here) || (endsGames(meeting, command) ? m.plan_next_ends() : ''),
+    command,
+  };
+}
+
+export function endsGames({ model, view: { agenda } }: Meeting, command: Press['command']): boolean {
+  const isPast = typeof command !== 'function' && command.type === 'go' && command.to > (agenda.gamesAt ?? Infinity);
+  return isPast && isPlaying(model);
+}
+
+function isPlaying({ rooms }: ClassModel): boolean {
+  return [...rooms.values()].some(({ view }) => view?.phase === 'playing');
+}

@@ -1,0 +1,108 @@
+/** Carries out the presses of Next and Back for the dashboard and the projector, from a pointer or from a clicker. */
+import { keyOf } from '../../../platform/browser/keyboard.ts';
+import type { ClassModel } from '../../model/class-model.svelte.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Press } from '../../steps/step-views.ts';
+import { backPress, endsGames, nextPress, type Meeting } from './next-press.ts';
+
+/** Games that have ended can't be brought back, so a press that ends them can be undone for this long. */
+const HOLD_SECONDS = 5;
+/** A press this soon after another is a double click or a bouncing key. Only slides may follow each other quickly. */
+const SLIDE_GAP_MS = 250;
+const STEP_GAP_MS = 600;
+
+const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** Whether the press only turns a page: a slide, a picture of a film, or a turning point. */
+function isLight({ command, warning }: Press): boolean {
+  if (typeof command === 'function') return true;
+  return !warning && (command.type === 'slide' || (command.type === 'show-shot' && command.shot !== null));
+}
+
+/** Create it while a component is being set up. */
+export class Pace {
+  /** The press that is about to end the games, and the seconds left to undo it. */
+  held = $state.raw<{ readonly press: Press; readonly seconds: number } | null>(null);
+  #accepts = $state<'none' | 'light' | 'all'>('all');
+  #presses = 0;
+  readonly #model: ClassModel;
+  readonly #meeting: () => Meeting | null;
+  readonly #onmove: () => void;
+
+  /** `onmove` is called when a press of this page has moved the class on or back. */
+  constructor(model: ClassModel, meeting: () => Meeting | null, onmove = (): void => undefined) {
+    this.#model = model;
+    this.#meeting = meeting;
+    this.#onmove = onmove;
+    // A held press no longer applies once another page has moved the class or rearranged the plan.
+    const agenda = $derived(meeting()?.view.agenda);
+    const position = $derived(JSON.stringify([agenda?.at, agenda?.steps.map(({ id }) => id)]));
+    $effect(() => {
+      void position;
+      this.held = null;
+    });
+    $effect(() => {
+      if (this.held === null) return undefined;
+      const { press, seconds } = this.held;
+      const timer = setTimeout(() => {
+        this.held = seconds > 1 ? { press, seconds: seconds - 1 } : null;
+        if (this.held === null) void this.#settle(press, this.#send(press));
+      }, 1000);
+      return () => clearTimeout(timer);
+    });
+  }
+
+  get next(): Press | null {
+    const meeting = this.#meeting();
+    return meeting && nextPress(meeting);
+  }
+
+  get back(): Press | null {
+    const meeting = this.#meeting();
+    if (this.held !== null) return { name: m.plan_undo(), command: () => (this.held = null) };
+    return meeting && backPress(meeting);
+  }
+
+  get isSettled(): boolean {
+    return this.#accepts === 'all';
+  }
+
+  accepts(press: Press | null): press is Press {
+    if (press === null) return false;
+    if (this.held !== null) return typeof press.command === 'function';
+    return this.#accepts === 'all' || (this.#accepts === 'light' && isLight(press));
+  }
+
+  /** `clicks` is a pointer's count of clicks in a row, which follows the user's own setting for a double click. */
+  take(press: Press | null, clicks = 0): void {
+    const meeting = this.#meeting();
+    if (meeting === null || clicks === 2 || !this.accepts(press)) return;
+    if (endsGames(meeting, press.command)) this.held = { press, seconds: HOLD_SECONDS };
+    else void this.#settle(press, this.#send(press));
+  }
+
+  /** Takes a clicker's key if it is among `keys`, which maps it to a direction. */
+  click(event: KeyboardEvent, keys: Readonly<Record<string, 'next' | 'back'>>): void {
+    const way = keys[keyOf(event)];
+    if (way === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    event.preventDefault();
+    if (!event.repeat) this.take(this[way]);
+  }
+
+  async #send({ command }: Press): Promise<void> {
+    if (typeof command === 'function') return command();
+    // A presented game would go on covering whatever comes next.
+    if (this.#model.debrief.cursor !== null) this.#model.debrief.finish();
+    if ((await this.#model.teach(command)) === null) this.#onmove();
+  }
+
+  /** The gap lasts beyond the server's answer, so a second click can't land on a label that has only just changed. */
+  async #settle(press: Press, sent: Promise<void>): Promise<void> {
+    const turn = ++this.#presses;
+    this.#accepts = 'none';
+    await Promise.all([sent, pause(SLIDE_GAP_MS)]);
+    if (turn === this.#presses && isLight(press)) this.#accepts = 'light';
+    await pause(STEP_GAP_MS - SLIDE_GAP_MS);
+    if (turn === this.#presses) this.#accepts = 'all';
+  }
+}

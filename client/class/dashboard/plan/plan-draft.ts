@@ -1,0 +1,69 @@
+/** The plan as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
+import { digestOf, isSame, keyOf, mergeSteps, withCurrent, withIds } from '../../../../shared/class/plan-edits.ts';
+import { faultInPlan, playedIn, type PlanFault, type PlanFile } from '../../../../shared/class/plan-file.ts';
+import type { Agenda } from '../../../../shared/class/model/plan.ts';
+import type { BaseProtocols } from '../../../../shared/full-protocol.ts';
+import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { Refused } from '../../../../shared/wire/refusal.ts';
+import type { StoredDraft } from '../../../platform/browser/stored-draft.svelte.ts';
+import type { ClassModel } from '../../model/class-model.svelte.ts';
+import type { Edits } from '../../model/unsaved-plan.ts';
+import { newId } from '../../../platform/net/new-id.ts';
+
+type Steps = Agenda['steps'];
+
+/** The stored edits on top of the class's plan as it is now. */
+export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, view: DeskView) {
+  const { agenda } = view;
+  const { base, steps: mine, file } = stored.value ?? { base: agenda.steps, steps: agenda.steps };
+  const { steps: merged, conflicts } = mergeSteps(base, mine, agenda.steps);
+  const steps = withCurrent(merged, agenda);
+  const protocol = file?.protocol ?? protocolIdOf(view.settings.room);
+  const brought = playedIn(steps, file?.lessons ?? []);
+  const lessons = [
+    ...view.lessons.filter(({ id }) => !file?.lessons.some((one) => one.id === id)),
+    ...(file?.lessons ?? []),
+  ];
+
+  return {
+    ...{ steps, conflicts, protocol, brought, lessons },
+    isChanged: !isSame(steps, agenda.steps) || brought.length > 0 || protocol !== protocolIdOf(view.settings.room),
+    /** A conflict stays until the instructor has chosen. */
+    edit(edited: Steps): void {
+      const isUndone = file === undefined && isSame(edited, agenda.steps);
+      stored.value = isUndone ? null : { base: conflicts.length > 0 ? base : agenda.steps, steps: edited, file };
+    },
+    resolve(side: 'mine' | 'theirs'): void {
+      const chosen = side === 'mine' ? steps : mergeSteps(base, agenda.steps, mine).steps;
+      stored.value = { base: agenda.steps, steps: chosen, file };
+    },
+    load: ({ steps: loaded, ...rest }: PlanFile) =>
+      (stored.value = { base: agenda.steps, steps: withIds(loaded, agenda, newId), file: rest }),
+    fault: (): PlanFault | null => faultInPlan(protocols, distinct(steps, agenda), protocol, lessons),
+    async save(model: ClassModel): Promise<Refused | null> {
+      const sent = stored.value;
+      for (const lesson of brought) {
+        const refusal = await model.teach({ type: 'keep-lesson', lesson });
+        if (refusal !== null) return refusal;
+      }
+      const saved = distinct(steps, agenda);
+      const refusal = await model.teach({
+        type: 'set-steps',
+        steps: saved,
+        protocol,
+        replaces: digestOf(agenda.steps),
+      });
+      // Whatever was typed while the server took its time is still a draft.
+      const now = stored.value;
+      if (refusal === null) stored.value = now === null || isSame(now, sent) ? null : { base: saved, steps: now.steps };
+      return refusal;
+    },
+  };
+}
+
+/** A step that is kept from a replaced plan may share its id with a step of the new one. */
+function distinct(steps: Steps, agenda: Agenda): Steps {
+  const isTaken = (step: Steps[number]) => agenda.steps.some((one) => one.id === step.id && keyOf(one) !== keyOf(step));
+  return steps.map((step) => (isTaken(step) ? { ...step, id: newId() } : step));
+}

@@ -1,0 +1,138 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
+  import { isTeachable } from '../../../../shared/class/protocol.ts';
+  import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
+  import type { Habit } from '../../../../shared/simulation/habits.ts';
+  import { SimulatedStudent } from '../../../../shared/simulation/student.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { goHome, goToDesk } from '../../../platform/browser/navigation.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { meetingProtocol, classProtocols, playedProtocols } from '../../model/class-protocols.ts';
+  import RehearsalBadge from '../../student/RehearsalBadge.svelte';
+  import { bringBack } from '../../model/unsaved-plan.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import OpenClass from '../OpenClass.svelte';
+  import { isDemo } from '../../../platform/net/demo-class.ts';
+  import { openSocket } from '../../../platform/net/open-socket.ts';
+  import type { ClientSocket } from '../../../platform/net/socket-interface.ts';
+  import { demoStep, leadProjector, rehearsedIn } from './rehearsal.ts';
+
+  /** Plays the students of a rehearsal for as long as its dashboard is open. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const [played, protocols] = [playedProtocols(), classProtocols()];
+
+  /** Full rooms, less the seat that is left for the instructor's own phone. A number is the place of a misunderstood concept. */
+  const HABITS = ['correct', 4, 'correct', 2, 'guesser', 6, 4, 'correct', 3, 'help-only', 1] as const;
+  /** Several times faster than people, so that an hour takes ten minutes. */
+  const FAST = [1000, 3000] as const;
+  /** Leaves time to play once the instructor has joined as a student. */
+  const SLOW = [5000, 12_000] as const;
+  const TICK_MS = 200;
+
+  const code = untrack(() => view.code);
+  const real = rehearsedIn(code);
+  const isOn = $derived(view.rehearsal !== 'ended');
+  const protocol = $derived(protocolIdOf(view.settings.room));
+  const pace = (): readonly [number, number] => (view.students.length > HABITS.length ? SLOW : FAST);
+
+  $effect(() => (isOn && real !== null ? leadProjector(code, real) : undefined));
+
+  const demo = isDemo(code);
+  /** Where a demo goes once its students are in. Null after the first step has been taken. */
+  const skipsTo = $derived(demo && isOn && view.agenda.elapsed === null ? demoStep(view.agenda.steps) : null);
+  const isFull = $derived(view.students.length >= HABITS.length);
+  $effect(() => {
+    if (isFull && skipsTo !== null) untrack(() => void model.teach({ type: 'go', from: view.agenda.at, to: skipsTo }));
+  });
+
+  async function end(): Promise<void> {
+    if (real !== null) bringBack(code, real, view.agenda.steps, protocol);
+    // The server doesn't know that a class from an earlier release is a rehearsal, so that one is locked instead.
+    const ended = model.teach(view.rehearsal === undefined ? { type: 'lock', on: true } : { type: 'end-rehearsal' });
+    // Leaving closes the connection. Without one, there is nothing to wait for.
+    if (model.status.state === 'online') await ended;
+  }
+
+  async function leave(): Promise<void> {
+    await end();
+    await (real === null ? goHome() : goToDesk(real));
+  }
+
+  // The instructor may still change the protocol, and the same students then return.
+  $effect(() => {
+    const taught = meetingProtocol(protocols, { protocol });
+    if (!isOn || !isTeachable(taught)) return undefined;
+    const concepts = conceptsOf(taught.outline);
+    const habits = HABITS.map((one): Habit =>
+      typeof one === 'number' ? (concepts[one % concepts.length] ?? 'correct') : one,
+    );
+    const known = [taught, ...played.filter(isTeachable)];
+    const sockets: ClientSocket[] = [];
+    const students: SimulatedStudent[] = [];
+
+    function arrive(habit: Habit): void {
+      const number = students.length + 1;
+      const socket = openSocket(code);
+      // The same token after a reload brings the same student back.
+      const token = `rehearsal-${code}-${number}`.padEnd(32, '-');
+      sockets.push(socket);
+      students.push(
+        new SimulatedStudent(known, socket, {
+          code,
+          token,
+          name: m.rehearsal_student({ number }),
+          habit,
+          seed: token,
+          pace,
+        }),
+      );
+    }
+
+    // Students arrive one at a time, because a browser allows only a few connections until they become WebSockets.
+    const timer = setInterval(() => {
+      const habit = habits[students.length];
+      if (habit !== undefined && sockets.at(-1)?.connected !== false) arrive(habit);
+      for (const [index, student] of students.entries()) if (sockets[index]?.connected) void student.tick(Date.now());
+    }, TICK_MS);
+    return () => {
+      clearInterval(timer);
+      for (const socket of sockets) socket.disconnect();
+    };
+  });
+</script>
+
+<RehearsalBadge rehearsal={view.rehearsal ?? 'on'} />
+<aside class="wrap-2 screen-only" aria-label={m.rehearsal_label()}>
+  {#if isOn && demo}
+    <p>
+      <b>{m.rehearsal_heading()}</b>
+      {skipsTo !== null
+        ? m.rehearsal_demo_soon()
+        : view.agenda.games === 'on' && view.marching
+          ? m.rehearsal_demo_words()
+          : m.rehearsal_words()}
+    </p>
+  {:else if isOn}
+    <p><b>{m.rehearsal_heading()}</b> {m.rehearsal_apart()} <span class="muted">{m.rehearsal_words()}</span></p>
+  {:else}
+    <p class="bold">{m.rehearsal_ended()}</p>
+  {/if}
+  {#if demo && real === null}<OpenClass inDemo onopened={end} />{/if}
+  <button class="button" class:primary={demo && real !== null} onclick={() => void leave()}>
+    {real !== null && (demo || !isOn) ? m.rehearsal_back() : isOn ? m.rehearsal_end() : m.lost_home()}
+  </button>
+</aside>
+
+<style>
+  aside {
+    align-items: center;
+    padding: var(--s-2) var(--s-4);
+    border-bottom: 1px solid var(--line);
+    background: var(--sunk);
+  }
+  p {
+    flex: 1 1 18rem;
+  }
+</style>

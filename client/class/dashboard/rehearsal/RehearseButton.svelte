@@ -1,0 +1,75 @@
+<script lang="ts">
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { goToDesk } from '../../../platform/browser/navigation.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { markAsDemo } from '../../../platform/net/demo-class.ts';
+  import type { Reply } from '../../../platform/net/response.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { openRehearsal, rehearsalOf } from './rehearsal.ts';
+
+  let { view }: { view: DeskView } = $props();
+
+  const protocols = offeredProtocols();
+
+  const uid = $props.id();
+
+  let wantsDemo = false;
+  let password = $state('');
+  let isOpening = $state(false);
+  let refusal = $state.raw<Exclude<Reply<'openClass'>, { ok: true }> | null>(null);
+
+  async function open(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (isOpening) return;
+    isOpening = true;
+    const reply = await openRehearsal(protocolIn(protocols, view.settings.room).outline, view, password);
+    isOpening = false;
+    if (reply.ok && wantsDemo) markAsDemo(reply.code);
+    if (reply.ok) await goToDesk(reply.code);
+    else refusal = reply;
+  }
+</script>
+
+{#if rehearsalOf(view) === undefined}
+  <form class="wrap-2" novalidate onsubmit={(event) => void open(event)}>
+    {#if refusal?.code === 'wrong-password'}
+      <TextField
+        id="{uid}-password"
+        type="password"
+        label={m.desk_password()}
+        bind:value={password}
+        maxlength={200}
+        autocomplete="off"
+      />
+      <!-- Enter presses a form's first button, which must not change what was asked for. -->
+      <input type="submit" class="hidden" tabindex="-1" aria-hidden="true" />
+    {/if}
+    <!-- With students in it, this dashboard is the live one. -->
+    {#if view.students.length === 0}<button
+        class="button"
+        aria-disabled={isOpening}
+        aria-describedby="{uid}-words"
+        onclick={() => (wantsDemo = true)}
+      >
+        <Icon name="play" />{m.rehearsal_demo()}
+      </button>{/if}
+    <button class="button" aria-disabled={isOpening} aria-describedby="{uid}-words" onclick={() => (wantsDemo = false)}>
+      {m.rehearsal_start()}
+    </button>
+    <p class="small muted" id="{uid}-words">{m.rehearsal_start_words()}</p>
+    {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+  </form>
+{/if}
+
+<style>
+  form {
+    align-items: center;
+  }
+  p {
+    flex: 1 1 16rem;
+  }
+</style>

@@ -1,0 +1,249 @@
+<script lang="ts">
+  import { MESSAGE_BYTES } from '../../../../shared/wire/wire.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { ROLES, type Role } from './roster-columns.ts';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { groupingOf, NO_CHOICES } from './roster-groups.ts';
+  import RosterGroups from './RosterGroups.svelte';
+  import { parseRoster } from './roster.ts';
+  import RosterRemarks from './RosterRemarks.svelte';
+  import SheetInput from './SheetInput.svelte';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  /** The least time between two previews, because every keystroke and every arrival may change them. */
+  const PAUSE_MS = 400;
+  /** Leaves room for the request's other fields. */
+  const MOST_BYTES = MESSAGE_BYTES - 200;
+
+  let text = $state('');
+  /** The column roles that the user chose. The other roles are guessed. */
+  let chosen = $state.raw<ReadonlyMap<number, Role>>(new Map());
+  let choices = $state.raw(NO_CHOICES);
+  let byName = $state(false);
+  let isSending = $state(false);
+  let input = $state<SheetInput>();
+  /** A step apart from `only`, which would otherwise lose its tick whenever the view is replaced. */
+  const isOnly = $derived(view.rosterOnly);
+  let only = $derived(isOnly);
+  let replaces = $state(false);
+  let sent = $state(false);
+
+  const roster = $derived(parseRoster(text, chosen, byName));
+  const size = $derived(view.roster.length === 0 ? '' : m.people_count({ count: view.roster.length }));
+  const mode: 'add' | 'replace' = $derived(replaces || view.roster.length === 0 ? 'replace' : 'add');
+  /** The view is replaced far more often than these change, and reading the groups takes a while. */
+  const stored = $derived(JSON.stringify({ roster: view.roster, sections: view.sections }));
+  const grouping = $derived(
+    groupingOf(
+      roster.tooMany ? { students: [], groupCells: [] } : roster,
+      JSON.parse(stored) as Pick<DeskView, 'roster' | 'sections'>,
+      choices,
+    ),
+  );
+  const upload = $derived({ students: [...(grouping.students ?? [])], mode });
+  const uploadText = $derived(JSON.stringify(upload));
+  const isTooLarge = $derived(new Blob([uploadText]).size > MOST_BYTES);
+  const isComplete = $derived(upload.students.length > 0 && !isTooLarge);
+
+  // Only the server knows who has been moved by hand, and whose earlier work an entry would get.
+  const fetched = new Fetched(
+    async () => {
+      const [of, request] = [uploadText, { ...upload, only, preview: true }];
+      const reply = isComplete ? await withRetry(() => model.request('roster', request)) : null;
+      return { of, ok: true, reply } as const;
+    },
+    () => (isComplete ? `${model.status.state} ${view.records.changes} ${uploadText}` : null),
+    { pause: () => PAUSE_MS },
+  );
+  const preview = $derived(fetched.answer?.of === uploadText ? fetched.answer.reply : null);
+  const shown = $derived(preview?.ok ? preview : null);
+
+  /** Limits the columns shown, because a gradebook has a column for each assignment. */
+  const MOST_COLUMNS = 8;
+
+  const columns = $derived(
+    roster.roles.map((role, i) => ({ role, i })).filter(({ role, i }) => i < MOST_COLUMNS || role !== 'none'),
+  );
+
+  const ROLE_WORDS: Readonly<Record<Role, () => string>> = {
+    name: m.roster_role_name,
+    first: m.roster_role_first,
+    last: m.roster_role_last,
+    id: m.roster_role_id,
+    email: m.roster_role_email,
+    username: m.roster_role_username,
+    canvasId: m.roster_role_canvas_id,
+    section: m.roster_role_section,
+    none: m.roster_role_none,
+  };
+
+  /** Sets a column's role. No two columns have the same role. */
+  function setRole(column: number, role: Role): void {
+    chosen = new Map([...[...chosen].filter(([other, its]) => other !== column && its !== role), [column, role]]);
+  }
+
+  function read(next: string, isNew: boolean): void {
+    [text, sent] = [next, false];
+    if (isNew) [chosen, choices, byName] = [new Map(), NO_CHOICES, false];
+  }
+
+  async function handIn(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (preview?.ok === false) void fetched.refresh();
+    if (shown?.digest === undefined || isSending) return;
+    isSending = true;
+    const refusal = await model.ask('roster', { ...upload, only, seen: shown.digest });
+    [isSending, fetched.answer] = [false, null];
+    if (refusal !== null) return void fetched.refresh();
+    input?.clear();
+    [sent, replaces] = [true, false];
+  }
+</script>
+
+<Fold heading={m.desk_roster()} beside={size} kept>
+  {#if view.roster.length > 0}
+    <p class="quiet small">{view.rosterOnly ? m.desk_roster_only_on() : m.desk_roster_only_off()}</p>
+    <div>
+      <SureButton
+        sure={m.desk_roster_clear_sure()}
+        onsure={() => void model.ask('roster', { students: [], only: false, mode: 'replace' })}
+      >
+        {m.desk_roster_clear()}
+      </SureButton>
+    </div>
+  {/if}
+  <form class:filled={roster.roles.length > 0} onsubmit={(event) => void handIn(event)}>
+    <div class="stack-2">
+      <SheetInput bind:this={input} label={m.desk_roster_paste()} rows={6} onchange={read} />
+      {#if roster.roles.length > 1}
+        <p class="muted small">{m.roster_columns()}</p>
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
+        <div class="scrolls" tabindex="0" role="region" aria-label={m.roster_columns()}>
+          <table>
+            <thead>
+              <tr>
+                {#each columns as { role, i } (i)}
+                  <td>
+                    <select
+                      class="select"
+                      value={role}
+                      aria-label={m.desk_roster_column_at({
+                        number: i + 1,
+                        head: (roster.head ?? roster.rows[0])?.[i] ?? '',
+                      })}
+                      onchange={({ currentTarget: { value } }) => setRole(i, value as Role)}
+                    >
+                      {#each ROLES as one (one)}<option value={one}>{ROLE_WORDS[one]()}</option>{/each}
+                    </select>
+                  </td>
+                {/each}
+              </tr>
+              {#if roster.head !== null}
+                <tr>
+                  {#each columns as { role, i } (i)}
+                    <th class="muted" class:quiet={role === 'none'} scope="col">{roster.head[i]}</th>
+                  {/each}
+                </tr>
+              {/if}
+            </thead>
+            <tbody>
+              {#each roster.rows as row, line (line)}
+                <tr>
+                  {#each columns as { role, i } (i)}<td class:quiet={role === 'none'}>{row[i]}</td>{/each}
+                </tr>
+              {/each}
+            </tbody>
+          </table>
+        </div>
+      {/if}
+      {#if view.roster.length > 0 && roster.students.length > 0}
+        <Choice
+          legend={m.roster_mode()}
+          options={[
+            [false, m.roster_mode_add()],
+            [true, m.roster_mode_replace()],
+          ]}
+          value={replaces}
+          onchange={(value: boolean) => (replaces = value)}
+        />
+      {/if}
+      {#if byName || roster.doubts.some(({ what }) => what === 'namesake')}
+        <label class="option">
+          <input class="small-tick-box" type="checkbox" bind:checked={byName} />{m.roster_by_name()}
+        </label>
+      {/if}
+    </div>
+    <div class="stack-3">
+      {#if grouping.groups.length > 0}<RosterGroups {grouping} bind:choices />{/if}
+      <div class="stack-2 no-gap" class:ruled={grouping.groups.length > 0} role="status">
+        {#if sent}<p>{m.desk_roster_sent()}</p>{/if}
+        {#if roster.tooMany}
+          <p class="fault-text">{m.desk_roster_too_many({ most: MOST_NAMES })}</p>
+        {:else if roster.roles.length > 0}
+          <p>{m.desk_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}</p>
+          <RosterRemarks {roster} {grouping} change={shown?.effect ?? null} />
+          {#if grouping.students === null}
+            <p class="bold">{grouping.needsTicks ? m.roster_needs_ticks() : m.roster_needs_picks()}</p>
+          {:else if isTooLarge}
+            <p class="fault-text">{m.roster_too_large()}</p>
+          {:else if preview?.ok === false}
+            <p class="fault-text">{refusalWords(preview)}</p>
+          {:else if isComplete && preview === null}
+            <p class="muted">{m.roster_checking()}</p>
+          {/if}
+        {/if}
+      </div>
+      <label class="option">
+        <input class="small-tick-box" type="checkbox" bind:checked={only} />{m.desk_roster_only()}
+      </label>
+      <div>
+        <button class="button" class:primary={shown !== null} aria-disabled={shown === null || isSending}>
+          {m.desk_roster_hand_in()}
+        </button>
+      </div>
+    </div>
+  </form>
+</Fold>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 24rem), 1fr));
+    align-items: start;
+    gap: var(--s-3) var(--s-6);
+    max-width: 72rem;
+    padding-top: var(--s-2);
+  }
+  form > div {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  form:not(.filled) > div {
+    grid-column: 1;
+  }
+  table {
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    max-width: 14rem;
+    padding: var(--s-1) var(--s-3) var(--s-1) 0;
+    font-size: var(--text-1);
+    text-align: start;
+    overflow-wrap: anywhere;
+  }
+  tbody td {
+    border-top: 1px solid var(--edge);
+  }
+  td select {
+    min-width: 6.5rem;
+  }
+</style>

@@ -1,0 +1,125 @@
+<script lang="ts">
+  import { grouped } from '../../../../shared/class/collections.ts';
+  import type { Section } from '../../../../shared/class/model/sections.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { listed } from '../../../ui/words/text.ts';
+  import type { Group, GroupChoices, Grouping, Member } from './roster-groups.ts';
+  import SectionSelect from '../../meetings/SectionSelect.svelte';
+
+  /** Asks which of a roster's groups meet, and where the students go who are in several of those. */
+  let { grouping, choices = $bindable() }: { grouping: Grouping; choices: GroupChoices } = $props();
+
+  /** Longer names get a line each. */
+  const SHORT_NAME = 14;
+
+  const uid = $props.id();
+
+  const { groups, members } = $derived(grouping);
+  const compound = $derived(groups.filter(({ isCompound }) => isCompound));
+  const overlaps = $derived(grouped(members, ({ options }) => (options.length > 1 ? [JSON.stringify(options)] : [])));
+  /** Most of these readings are only lists, and there may be thousands. */
+  let showsCompound = $state(false);
+  $effect.pre(() => {
+    if (compound.some(({ isTicked }) => isTicked)) showsCompound = true;
+  });
+
+  function tick(some: readonly Group[], on: boolean): void {
+    choices = { ...choices, ticks: new Map([...choices.ticks, ...some.map(({ name }) => [name, on] as const)]) };
+  }
+
+  function pick(some: readonly Member[], section: Section | null): void {
+    choices = { ...choices, picks: new Map([...choices.picks, ...some.map(({ key }) => [key, section] as const)]) };
+  }
+</script>
+
+{#snippet boxes(some: readonly Group[])}
+  <div class="list boxes" class:long={some.some(({ name }) => name.length > SHORT_NAME)}>
+    {#each some as group (group.name)}
+      <label class="option">
+        <input
+          class="tick-box"
+          type="checkbox"
+          checked={group.isTicked}
+          onchange={() => tick([group], !group.isTicked)}
+        />
+        <span><bdi translate="no">{group.name}</bdi> <span class="quiet">({group.students})</span></span>
+      </label>
+    {/each}
+  </div>
+{/snippet}
+
+{#snippet picker(label: string, some: readonly Member[])}
+  {@const [first] = some}
+  <div class="picker">
+    <bdi class:bold={some.length > 1} aria-hidden="true">{label}</bdi>
+    <SectionSelect
+      {label}
+      sections={first?.options ?? []}
+      none={m.section_none()}
+      value={some.every(({ section }) => section === first?.section) ? first?.section : undefined}
+      onchange={(section) => pick(some, section)}
+    />
+  </div>
+{/snippet}
+
+<fieldset class="breaks" aria-describedby={uid}>
+  <legend class="heading-4">{m.roster_groups()}</legend>
+  <p class="small muted" id={uid}>{m.roster_groups_words()}</p>
+  {@render boxes(groups.filter(({ isCompound }) => !isCompound))}
+  <button type="button" class="button" onclick={() => tick(groups, false)}>
+    {m.roster_groups_none()}
+  </button>
+  {#if compound.length > 0}
+    <details bind:open={showsCompound}>
+      <summary class="small">{m.roster_groups_compound()}</summary>
+      {#if showsCompound}{@render boxes(compound)}{/if}
+    </details>
+  {/if}
+</fieldset>
+{#each overlaps as [key, some] (key)}
+  <fieldset class="breaks">
+    <legend>
+      {#if some.some(({ section }) => section === undefined)}<Icon name="warn" />{/if}
+      {m.roster_groups_overlap({ count: some.length, groups: listed(some[0]?.options ?? []) })}
+    </legend>
+    <div class="list">
+      {#if some.length > 1}{@render picker(m.roster_groups_everyone(), some)}{/if}
+      {#each some as one, i (i)}{@render picker(withIdentifier(one.entry.name, one.entry), [one])}{/each}
+    </div>
+  </fieldset>
+{/each}
+
+<style>
+  fieldset {
+    min-width: 0;
+  }
+  legend {
+    padding: 0 0 var(--s-1);
+  }
+  .list {
+    max-height: 16rem;
+    padding: var(--s-1);
+    overflow: auto;
+  }
+  .boxes {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr));
+    gap: 0 var(--s-2);
+  }
+  .long {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .picker {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    align-items: center;
+    gap: var(--s-2);
+    padding-block: var(--s-1);
+  }
+  summary {
+    padding-block: var(--s-3);
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,164 @@
+<script lang="ts">
+  import { FILE_LIMITS } from '../../../../shared/files/text-file.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { ENCODING_NAMES, ENCODINGS, type Encoding } from './roster-encoding.ts';
+  import { checkedSheet, LONGEST_LINE, MOST_ROWS, type RosterRefusal, type Sheet } from './roster-table.ts';
+  import { openRoster } from './roster-file.ts';
+  import { likeliestSheet } from './roster.ts';
+
+  /** A table of students, pasted or read from a file. */
+  interface Props {
+    label: string;
+    rows: number;
+    /** `isNew`: it is another table rather than an edit, so choices about its columns no longer apply. */
+    onchange: (text: string, isNew: boolean) => void;
+  }
+  let { label, rows, onchange }: Props = $props();
+
+  interface OpenFile {
+    readonly blob: File;
+    readonly encoding: Encoding | null;
+    readonly sheets: readonly Sheet[];
+    readonly sheet: number;
+  }
+
+  const uid = $props.id();
+
+  let text = $state('');
+  /** The file that the text was read from, until the text is edited. */
+  let file = $state.raw<OpenFile | null>(null);
+  let refusal = $state.raw<RosterRefusal | null>(null);
+  /** Counts changes of the source, so that a slow file doesn't replace a later one. */
+  let changes = 0;
+
+  function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
+    const blob = input.files?.[0];
+    if (blob !== undefined) void open(blob);
+    // The same file may be chosen again after it was corrected.
+    input.value = '';
+  }
+
+  async function open(blob: File, encoding?: Encoding): Promise<void> {
+    const own = (changes += 1);
+    const opened = await openRoster(blob, encoding).catch((): RosterRefusal => ({ refused: 'unread' }));
+    if (own !== changes) return;
+    clear();
+    if ('refused' in opened) refusal = opened;
+    else show({ blob, ...opened, sheet: likeliestSheet(opened.sheets) });
+  }
+
+  function show(opened: OpenFile): void {
+    file = opened;
+    take(opened.sheets[opened.sheet], true);
+  }
+
+  function take(sheet: Sheet | undefined, isNew: boolean): void {
+    text = sheet?.text ?? '';
+    refusal = sheet?.refused === undefined ? null : { refused: sheet.refused };
+    onchange(text, isNew);
+  }
+
+  export function clear(): void {
+    typed('');
+  }
+
+  function typed(next: string): void {
+    changes += 1;
+    file = null;
+    const sheet = checkedSheet('', next);
+    take(sheet, sheet.text === '');
+  }
+
+  /** Checks pasted or dropped text before the browser inserts it. */
+  function insert(event: Event & { currentTarget: HTMLTextAreaElement }, data: DataTransfer | null): void {
+    const added = data?.getData('text/plain') ?? '';
+    const { value, selectionStart, selectionEnd } = event.currentTarget;
+    const next = value.slice(0, selectionStart) + added + value.slice(selectionEnd);
+    const sheet = checkedSheet('', next);
+    if (sheet.text === next) return;
+    event.preventDefault();
+    if (sheet.refused === undefined) typed(sheet.text);
+    else refusal = { refused: sheet.refused };
+  }
+
+  function refusalWords(why: RosterRefusal): string {
+    if (why.refused === 'format') return m.roster_refused_format({ format: why.format });
+    return {
+      'too-large': () => m.file_too_large({ limit: FILE_LIMITS.roster }),
+      'unpacks-too-large': () => m.roster_refused_unpacked({ limit: FILE_LIMITS.unpackedRoster }),
+      'too-long': () => m.roster_refused_rows({ most: MOST_ROWS }),
+      'too-wide': () => m.roster_refused_line({ most: LONGEST_LINE }),
+      encrypted: m.roster_refused_encrypted,
+      damaged: m.roster_refused_damaged,
+      binary: m.roster_refused_binary,
+      empty: m.roster_refused_empty,
+      unread: m.file_unread,
+    }[why.refused]();
+  }
+</script>
+
+<div class="sheet-input stack-2">
+  <label class="muted small" for="{uid}-text">{label}</label>
+  <textarea
+    id="{uid}-text"
+    {rows}
+    bind:value={() => text, typed}
+    spellcheck="false"
+    onpaste={(event) => insert(event, event.clipboardData)}
+    ondrop={(event) => insert(event, event.dataTransfer)}></textarea>
+  <div class="line-2">
+    <!-- Any file can be chosen, so that an unsupported one gets an explanation. -->
+    <label class="button"><input class="hidden" type="file" onchange={choose} />{m.desk_roster_file()}</label>
+    {#if file !== null}<span class="breaks muted small">{file.blob.name}</span>{/if}
+  </div>
+  {#if file !== null}
+    {@const shown = file}
+    {#if shown.encoding !== null}
+      <label class="muted small" for="{uid}-encoding">
+        {shown.encoding.startsWith('utf') ? m.roster_encoding() : m.roster_encoding_guessed()}
+      </label>
+      <select
+        class="select"
+        id="{uid}-encoding"
+        value={shown.encoding}
+        onchange={({ currentTarget: { value } }) => void open(shown.blob, value as Encoding)}
+      >
+        {#each ENCODINGS as one (one)}<option value={one}>{ENCODING_NAMES[one]}</option>{/each}
+      </select>
+    {/if}
+    {#if shown.sheets.length > 1}
+      <label class="muted small" for="{uid}-sheet">{m.roster_sheet({ count: shown.sheets.length })}</label>
+      <select
+        class="select"
+        id="{uid}-sheet"
+        value={shown.sheet}
+        onchange={({ currentTarget: { value } }) => show({ ...shown, sheet: Number(value) })}
+      >
+        {#each shown.sheets as { name }, i (i)}<option value={i}>{name}</option>{/each}
+      </select>
+    {/if}
+  {/if}
+  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+</div>
+
+<style>
+  .sheet-input {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  textarea {
+    padding: var(--s-2) var(--s-3);
+    border: 1px solid var(--line);
+    border-radius: var(--r-control);
+    background: var(--sunk);
+    color: var(--ink);
+    white-space: pre;
+    overflow-wrap: normal;
+  }
+  label.button {
+    position: relative;
+  }
+  label.button:focus-within {
+    outline: 3px solid var(--focus);
+    outline-offset: 2px;
+  }
+</style>

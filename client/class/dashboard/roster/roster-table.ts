@@ -1,0 +1,247 @@
+/** Splits the text of a roster into rows and cells, whatever separates them. */
+import Papa from 'papaparse';
+import { sizeFault } from '../../../../shared/files/text-file.ts';
+import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
+import { headingsIn, isCjk, isId, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
+
+export interface Sheet {
+  readonly name: string;
+  readonly text: string;
+  /** Why the text is left empty. The file's other sheets can still be used. */
+  readonly refused?: Oversize;
+}
+
+/** Too many characters, too many rows, or a line that is too long. */
+type Oversize = 'too-large' | 'too-long' | 'too-wide';
+
+/** Formats that are recognised but not read. They have the same names in every language. */
+export type Format =
+  | 'Excel 97–2003 (.xls)'
+  | 'Excel (.xlsb)'
+  | 'OpenDocument (.ods)'
+  | 'Apple Numbers'
+  | 'PDF'
+  | 'Word'
+  | 'RTF'
+  | 'XML'
+  | 'JSON'
+  | 'MHTML'
+  | 'ZIP';
+
+export type RosterRefusal =
+  | { readonly refused: 'format'; readonly format: Format }
+  | { readonly refused: Oversize | 'unpacks-too-large' | 'encrypted' | 'damaged' | 'binary' | 'empty' | 'unread' };
+
+export interface Row {
+  /** The line of the text or the row of the sheet, from 1. */
+  readonly line: number;
+  readonly cells: Cells;
+}
+
+/** A gradebook's students are in its first columns, and a line with this many names has too many anyway. */
+const MOST_COLUMNS = 500;
+
+/** Leaves room for titles, repeated headings and duplicates. */
+export const MOST_ROWS = 5 * MOST_NAMES;
+/** Has room for a list of a student's groups. The patterns that read a cell would be slow on a very long one. */
+export const LONGEST_CELL = 1000;
+
+/** Includes empty lines, and the line breaks within quoted cells. */
+export const MOST_LINES = 10 * MOST_ROWS;
+export const LONGEST_LINE = 100_000;
+const LINE_BREAK = /\r\n?|[\n\v\u0085\u2028\u2029]/g;
+
+/** Every text passes this check before it is parsed or shown, because a browser takes minutes to lay out a huge one. */
+export function checkedSheet(name: string, whole: string): Sheet {
+  const refuse = (refused: Oversize): Sheet => ({ name, text: '', refused });
+  if (sizeFault('roster', whole.length) !== null) return refuse('too-large');
+  const text = withoutEmptyEnd(whole);
+  const lines = text.split(LINE_BREAK, MOST_LINES + 1);
+  if (lines.length > MOST_LINES) return refuse('too-long');
+  if (lines.some(({ length }) => length > LONGEST_LINE)) return refuse('too-wide');
+  return lines.length > MOST_ROWS && splitText(text).length > MOST_ROWS ? refuse('too-long') : { name, text };
+}
+
+/** A spreadsheet may save a million empty rows below its table. A few stay, because somebody may be typing there. */
+function withoutEmptyEnd(text: string): string {
+  let end = text.length;
+  while (end > 0 && ',;"\t\r\n '.includes(text.charAt(end - 1))) end -= 1;
+  const [rest = '', ...empty] = text.slice(end).split(LINE_BREAK, MOST_ROWS);
+  return empty.length + 1 < MOST_ROWS ? text : text.slice(0, end) + rest;
+}
+
+/** Leaves out the empty rows, because a sheet can have a million of them, and stops at the first row too many. */
+function rowsOf<Line>(lines: readonly Line[], cellsOf: (line: Line) => Cells): readonly Row[] {
+  const rows: Row[] = [];
+  for (let i = 0; i < lines.length && rows.length <= MOST_ROWS; i += 1) {
+    const cells = cellsOf(lines[i] as Line).slice(0, MOST_COLUMNS);
+    if (cells.some((cell) => cell.trim() !== '')) rows.push({ line: i + 1, cells: cells.map(tidyCell) });
+  }
+  return rows;
+}
+
+/** The limit for all sheets of a file together. It counts the empty cells before the last row and column in use. */
+export const MOST_CELLS = 2_000_000;
+
+/** A small file describes more cells or text than any roster has. */
+export class TooLarge extends Error {}
+
+class TooManyRows extends Error {}
+
+/** Writes the sheets of one file as they would be pasted: a line for each row, with tabs between the cells. */
+export class SheetWriter {
+  #rows = new Map<number, string[]>();
+  #height = 0;
+  #width = 0;
+  /** What the finished sheets span. */
+  #cells = 0;
+  #characters = 0;
+
+  /** Rows and columns count from 0. */
+  put(row: number, column: number, content: string): void {
+    if (!Number.isInteger(row) || row < 0) throw new RangeError('A cell has no row.');
+    // Many cells can share one long text, so this is checked before any work on it.
+    this.#characters += content.length;
+    if (sizeFault('roster', this.#characters) !== null) throw new TooLarge();
+    const text = content.replaceAll(/\s+/g, ' ').trim().slice(0, LONGEST_CELL);
+    if (text === '') return;
+    [this.#height, this.#width] = [Math.max(this.#height, row + 1), Math.max(this.#width, column + 1)];
+    if (this.#cells + this.#height * this.#width > MOST_CELLS) throw new TooLarge();
+    const cells = this.#rows.get(row) ?? [];
+    while (cells.length < column) cells.push('');
+    cells[column] = text;
+    this.#rows.set(row, cells);
+    if (this.#rows.size > MOST_ROWS) throw new TooManyRows();
+  }
+
+  /** The sheet whose cells `fill` puts. It is interrupted at the first row too many. */
+  sheet(name: string, fill: () => void): Sheet {
+    try {
+      fill();
+      return checkedSheet(name, this.#finish());
+    } catch (error) {
+      if (!(error instanceof TooManyRows)) throw error;
+      this.#finish();
+      return { name, text: '', refused: 'too-long' };
+    }
+  }
+
+  /** Returns the sheet's text, and begins the next sheet. */
+  #finish(): string {
+    const lines = Array.from({ length: this.#height }, (_, row) => {
+      const cells = this.#rows.get(row) ?? [];
+      const quoted = cells.map((cell) => (cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell));
+      return cells.length === 0 ? '' : quoted.join('\t') + '\t'.repeat(this.#width - cells.length);
+    });
+    this.#cells += this.#height * this.#width;
+    [this.#rows, this.#height, this.#width] = [new Map<number, string[]>(), 0, 0];
+    return lines.join('\n');
+  }
+}
+
+/** Removes what spreadsheets put around a number to keep it as text: ="0012" and '0012. */
+function tidyCell(cell: string): string {
+  const plain = cell
+    .replaceAll(/[\0\u200B\uFEFF]/g, '')
+    .replaceAll(/\s+/g, ' ')
+    .trim()
+    .slice(0, LONGEST_CELL);
+  return plain.replace(/^=?"([^"]*)"$|^'(.*)'$|^'(?=\d)/, '$1$2').trim();
+}
+
+/** In order of preference. The comma comes late, because "Lee, Bo" contains one. */
+const SEPARATORS = ['\t', ';', '|', ',', '，', '；', '、'];
+/** How many lines are inspected to choose the separator. */
+const SAMPLE = 100;
+const LONGEST_SAMPLE = 50_000;
+
+export function splitText(raw: string): readonly Row[] {
+  // Line endings may be mixed, if text was pasted below an export.
+  const whole = raw.replace(/^\uFEFF/, '').replaceAll(LINE_BREAK, '\n');
+  // Excel's hint about the separator. It becomes an empty line, so that the other lines keep their numbers.
+  const [hint = '', declared] = /^"?sep=(.).*/i.exec(whole) ?? [];
+  const text = whole.slice(hint.length);
+  const lines = text.split('\n');
+  const sample = lines
+    .filter((line) => line.trim() !== '')
+    .slice(0, SAMPLE)
+    .map((line) => line.slice(0, LONGEST_SAMPLE));
+  if (sample.every((line) => RECIPIENTS.test(line))) return recipientsIn(lines);
+  const separator = declared !== undefined && text.includes(declared) ? declared : separatorOf(sample);
+  if (separator === null) return listed(rowsOf(lines, hasSpacedColumns(sample) ? splitAtSpaces : (line) => [line]));
+  const grid = gridOf(text, separator);
+  // A spreadsheet that expected another separator saves each line as one quoted cell.
+  const isWrapped = sample.length > 1 && grid.every((cells) => cells.length === 1 && !cells[0]?.includes('\n'));
+  return listed(rowsOf(isWrapped ? gridOf(grid.join('\n'), separator) : grid, (cells) => cells));
+}
+
+/** A line copied from an email program: "Lee, Bo" <bo@x.edu>; Ann Smith <ann@x.edu>. */
+const RECIPIENTS = /^[^\d\t<]+<\S+@.*>[;, ]*$/;
+
+function recipientsIn(lines: readonly string[]): readonly Row[] {
+  return lines.flatMap((text, i) =>
+    (text.match(/[^;, ][^>]*>/g) ?? []).map((one) => ({ line: i + 1, cells: [tidyCell(one)] })),
+  );
+}
+
+/** Null if the text has a single column, or only spaces between its columns. */
+function separatorOf(lines: readonly string[]): string | null {
+  const present = SEPARATORS.filter((one) => lines.some((line) => line.includes(one)));
+  const known = (cells: Cells): number => headingsIn(cells) + Number(cells.some(isSectionHeading));
+  const headings = present.map((one) => Math.max(...lines.map((line) => known(line.split(one, MOST_COLUMNS)))));
+  const most = Math.max(...headings);
+  if (most > 1) return present[headings.indexOf(most)] ?? null;
+  // A list of names, some of them written as "Lee, Bo".
+  const names = lines.filter((line) => /^("[^"\d@]+"|[^\d@,]+(, [^\d@,]+)?)$/.test(line.trim()));
+  const usual = present.find((one) => lines.filter((line) => line.includes(one)).length > lines.length / 2);
+  const separator = usual ?? present[0] ?? null;
+  if (separator !== ',') return separator;
+  const withComma = lines.filter((line) => line.includes(','));
+  const areNames = withComma.filter((line) => names.includes(line)).length > withComma.length / 2;
+  return areNames || (usual === undefined && hasSpacedColumns(lines)) ? null : separator;
+}
+
+function gridOf(text: string, delimiter: string): readonly Cells[] {
+  // The parser ignores a quotation mark that follows a space.
+  const tight = text.replaceAll(/([,;|\t]) +"(?=[^\s,;|])/g, '$1"');
+  const { data, errors } = Papa.parse<string[]>(tight, { delimiter, newline: '\n' });
+  if (errors.length === 0) return data;
+  // A stray quotation mark would swallow the following lines, so each line is parsed alone.
+  return tight.split('\n').map((line) => {
+    const alone = Papa.parse<string[]>(line, { delimiter });
+    return alone.errors.length === 0 ? (alone.data[0] ?? []) : line.replaceAll('"', '').split(delimiter);
+  });
+}
+
+/** Whether most lines have an id or an address before or after a name, as in "20240041 Bo Lee". */
+function hasSpacedColumns(lines: readonly string[]): boolean {
+  const spaced = lines.filter((line) => !line.includes('<') && splitAtSpaces(line).length > 1);
+  return spaced.length > lines.length / 2;
+}
+
+function splitAtSpaces(whole: string): Cells {
+  const line = whole.slice(0, LONGEST_SAMPLE);
+  const words = line.trim().split(/\s+/);
+  const headings = line.trim().match(/(?:(?:student|first|last|full) )?\S+(?: (?:number|address))?/gi) ?? [];
+  const parts = words.some((word) => isId(word) || isMail(word)) || /^\d+\s/.test(line);
+  if (words.length > 2 && words.every((word) => word.length > 1 && isCjk(word))) return words;
+  if (!parts) return headingsIn(headings) > 1 ? headings : [line];
+  // Consecutive words form one cell.
+  const cells: string[] = [];
+  for (const word of words) {
+    const last = cells.at(-1);
+    if (last !== undefined && isWords(last.slice(0, LONGEST_CELL)) && isWords(word))
+      cells[cells.length - 1] = `${last} ${word}`;
+    else cells.push(word);
+  }
+  return cells;
+}
+
+/** A single line of three or more names, or of addresses, is a list of students. */
+function listed(rows: readonly Row[]): readonly Row[] {
+  const [only] = rows;
+  if (only === undefined || rows.length > 1 || headingsIn(only.cells) > 0) return rows;
+  const cells = only.cells.filter((cell) => cell !== '');
+  const isList = (cells.length > 2 && cells.every(isWords)) || cells.every((cell) => cell.includes('@'));
+  return isList ? cells.map((cell) => ({ line: only.line, cells: [cell] })) : rows;
+}

@@ -1,0 +1,336 @@
+/** Reads the students from a pasted or exported roster. Every row is a student or a heading, or has a remark. */
+import {
+  identifierKey,
+  LONGEST_EMAIL,
+  LONGEST_ID,
+  type RosterEntry,
+} from '../../../../shared/class/students/roster.ts';
+import { LONGEST_SECTION } from '../../../../shared/class/model/sections.ts';
+import { LONGEST_NAME, MOST_NAMES, nameKey, tidyName, tidyText } from '../../../../shared/engine/room/names.ts';
+import {
+  findHeadings,
+  guessRoles,
+  headingsIn,
+  isCjk,
+  isId,
+  isMail,
+  isScientific,
+  layoutOf,
+  mostly,
+  type Cells,
+  type Layout,
+  type Role,
+} from './roster-columns.ts';
+import { isReadable } from './roster-groups.ts';
+import { FIELDS, isIdentified, jointEntry, rowsByStudent, withoutRepeats } from './roster-repeats.ts';
+import { MOST_ROWS, splitText, type Row, type Sheet } from './roster-table.ts';
+
+/** Why a row was skipped. */
+type Skip = 'blank' | 'no-student' | 'test-student' | 'nameless' | 'unreadable' | 'too-long' | 'duplicate' | 'unclear';
+/** Why a student who is on the roster needs a second look. */
+type Doubt =
+  | 'rounded-id'
+  | 'long-id'
+  | 'bad-email'
+  | 'garbled'
+  | 'extra-cells'
+  | 'namesake'
+  | 'shared-id'
+  | 'no-id'
+  | 'disputed'
+  | 'long-group';
+
+export interface RosterRemark<What = Skip | Doubt> {
+  readonly line: number;
+  readonly what: What;
+  /** The name as written, or the row's text if it has no name. */
+  readonly name: string;
+  /** The earlier line that the remark refers to, or else `line`. */
+  readonly first: number;
+}
+
+export interface Roster {
+  /** The entries, before their sections are chosen. */
+  readonly students: readonly RosterEntry[];
+  /** For each of them, the different cells that their rows have in the column of sections. */
+  readonly groupCells: readonly Cells[];
+  /** The rows that were skipped. */
+  readonly remarks: readonly RosterRemark<Skip>[];
+  readonly doubts: readonly RosterRemark<Doubt>[];
+  /** There are more students than a roster can have. */
+  readonly tooMany: boolean;
+  /** The role of each column. */
+  readonly roles: readonly Role[];
+  /** The column headings; null if there are none. */
+  readonly head: Cells | null;
+  /** The rows of the first students. */
+  readonly rows: readonly Cells[];
+}
+
+const ROWS_SHOWN = 3;
+/** A workbook may have thousands of sheets. The user can still choose a later one. */
+const SHEETS_COMPARED = 20;
+
+/** `chosen`: the roles that the user chose, by column. The other roles are guessed. `byName`: see `rowsByStudent`. */
+export function parseRoster(text: string, chosen: ReadonlyMap<number, Role> = new Map(), byName = false): Roster {
+  const whole = splitText(text);
+  const all = whole.slice(0, MOST_ROWS);
+  const at = findHeadings(all.map(({ cells }) => cells));
+  const [head, body] = stacked(all[at]?.cells ?? null, all.slice(at + 1));
+  // Notes and totals would mislead the guess.
+  const typical = body.map(({ cells }) => cells).filter((cells) => !isSummary(cells.find((cell) => cell !== '') ?? ''));
+  const layout = layoutOf(
+    head,
+    guessRoles(head, head === null ? withoutRepeats(typical) : typical, text.includes('\t')),
+    chosen,
+  );
+  const { roles } = layout;
+  const { kept, remarks, doubts } = sorted(
+    body.map((row) => lineOf(row, layout)),
+    head,
+    byName,
+  );
+  const titles = all
+    .slice(0, Math.max(at, 0))
+    .map(({ line, cells }) => remark(line, 'no-student' as const, textOf(cells)));
+  return {
+    students: kept.map(({ entry }) => entry),
+    groupCells: kept.map(({ groupCells }) => groupCells),
+    remarks: [...titles, ...remarks, ...gapsIn(body)].toSorted((a, b) => a.line - b.line),
+    doubts,
+    tooMany: kept.length > MOST_NAMES || whole.length > MOST_ROWS,
+    roles,
+    head: head && roles.map((_, i) => head[i] ?? ''),
+    rows: kept.slice(0, ROWS_SHOWN).map(({ cells }) => cells),
+  };
+}
+
+/** The index of the sheet to show first: the one with most students, among those with known headings if there are any. */
+export function likeliestSheet(sheets: readonly Sheet[]): number {
+  if (sheets.length === 1) return 0;
+  const scores = sheets.slice(0, SHEETS_COMPARED).map(({ text, refused }) => {
+    // A cover sheet must not hide that the list itself was refused.
+    if (refused !== undefined) return MOST_ROWS;
+    const { head, students } = parseRoster(text);
+    return students.length + (headingsIn(head ?? []) > 1 ? MOST_ROWS : 0);
+  });
+  return scores.indexOf(Math.max(...scores));
+}
+
+const remark = <What>(line: number, what: What, name: string, first = line): RosterRemark<What> => ({
+  line,
+  what,
+  name,
+  first,
+});
+
+const textOf = (cells: Cells): string => cells.filter((cell) => cell !== '').join(', ');
+
+/** One remark for each run of empty lines between two rows. */
+function gapsIn(rows: readonly Row[]): readonly RosterRemark<Skip>[] {
+  return rows.flatMap(({ line }, i) => {
+    const next = (rows[i - 1]?.line ?? line) + 1;
+    return next < line ? [remark(line - 1, 'blank' as const, '', next)] : [];
+  });
+}
+
+/** A sign-in sheet repeats its columns side by side. This puts the blocks below one another. */
+function stacked(head: Cells | null, body: readonly Row[]): readonly [Cells | null, readonly Row[]] {
+  const start = head?.findIndex((cell) => cell !== '') ?? 0;
+  const width = (head?.indexOf(head[start] ?? '', start + 1) ?? 0) - start;
+  const repeats = head?.every((cell, i) => i < start + width || cell === '' || cell === head[i - width]);
+  if (head === null || width <= 0 || !repeats) return [head, body];
+  const blocks = Array.from({ length: Math.ceil((head.length - start) / width) }, (_, i) => start + i * width);
+  const rows = blocks.flatMap((from) =>
+    body.map(({ line, cells }) => ({ line, cells: cells.slice(from, from + width) })),
+  );
+  return [head.slice(start, start + width), rows.filter(({ cells }) => textOf(cells) !== '')];
+}
+
+/** A row as it is written, before anything is checked. */
+export interface Line extends Row {
+  readonly name: string;
+  readonly id: string;
+  readonly email: string;
+  readonly username: string;
+  readonly canvasId: string;
+  readonly section: string;
+}
+
+/** What people write for "none". Two students who have it must not count as one. */
+const PLACEHOLDER = /^([-–—.?/]+|0|#?n\/?a|none|null|nan|tb[ad]|unknown|pending|#[a-z/0]+[!?]|#+|无|無|暂无)$/i;
+
+export function lineOf({ line, cells }: Row, { roles, columnFor }: Layout): Line {
+  const cell = (role: Role): string => cells[columnFor(role)] ?? '';
+  // Brightspace puts a # before ids and usernames.
+  const identifier = (role: Role): string => {
+    const text = cell(role).normalize('NFKC');
+    return PLACEHOLDER.test(text) ? '' : text.replace(/^(#|mailto:)/i, '');
+  };
+  // The format of email programs: Bo Lee <bo@x.edu>.
+  const [, before, address] = /^"?(.+?)"? ?<(\S+@\S+)>$/.exec(cell('name')) ?? [];
+  // An id beside the name, in the same cell: Bo Lee (20240041).
+  const [, label, number] = roles.includes('id')
+    ? []
+    : (/^(\D+\p{L}\p{L}|\p{Script=Han}{2}) ?[(（]?(\d{6,})[)）]?$/u.exec(cell('name')) ?? []);
+  const id = number ?? plainNumber(identifier('id'));
+  const [email, username] = [address ?? identifier('email'), identifier('username')];
+  const parts = roles.includes('name') ? partsOf(before ?? label ?? cell('name')) : [cell('first'), cell('last')];
+  const hasNames = roles.some((role) => role === 'name' || role === 'first' || role === 'last');
+  const [canvasId, section] = [plainNumber(identifier('canvasId')), cell('section')];
+  const name = hasNames ? joined(parts) : username || email || id || canvasId;
+  return { line, cells, name, id, email, username, canvasId, section };
+}
+
+/** Undoes a spreadsheet's number format where no digit was lost: 20240041.0, 20,240,041 and 2.0240041E+07. */
+function plainNumber(id: string): string {
+  const [, whole = '', fraction = '', power] = /^(\d)[.,](\d+)E\+(\d+)$/i.exec(id) ?? [];
+  if (fraction.length === Number(power)) return whole + fraction;
+  return id
+    .replace(/^([\d,]+)[.,]00?$/, '$1')
+    .replace(/^\d{1,3}([,. '’]\d{3})+$/, (digits) => digits.replaceAll(/\D/g, ''));
+}
+
+/** "Lee, Bo" is Bo Lee. A list's number or bullet is not part of the name. */
+function partsOf(written: string): readonly string[] {
+  const name = written
+    .replace(/^(\d{1,3} ?[.)、．]|[-•*] ) ?(?=\p{L})/u, '')
+    .replace(/[,，;；、]$/, '')
+    // Chinese lists pad a name of two characters to the width of three.
+    .replace(/^(\p{Script=Han}) (\p{Script=Han})$/u, '$1$2');
+  const parts = name.split(/[,，]/).map((part) => part.trim());
+  return parts.length === 2 && !/, ?([JS]r\.?|I{2,3}|IV)$/.test(name) ? parts.toReversed() : [name];
+}
+
+/** Puts the first name first. Chinese, Japanese and Korean names have the family name first, without a space. */
+function joined(parts: readonly string[]): string {
+  // Systems that require two names store a dot or a dash for a person who has one.
+  const all = parts.filter((part) => part !== '' && (parts.length === 1 || !/^[.-]$/.test(part)));
+  return all.every(isCjk) ? all.toReversed().join('') : all.join(' ');
+}
+
+/** Labels of the rows that gradebooks add, optionally followed by a figure. */
+const SUMMARY =
+  /^((class |overall |grand |group |sub)?(average|avg|mean|median|totals?|sum|count)( students)?|maximum|minimum|(max |total )?points( possible)?|(due )?date|manual posting|muted|summe|gesamt|mittelwert|durchschnitt|moyenne|promedio|[合总總小共][计計]?|总?人数|(班级)?平均[分值]?|满分|日期|分数|합계|평균)( ?[:：(（]? ?\d.*|[:：])?$/i;
+export const isSummary = (text: string): boolean => SUMMARY.test(text);
+/** A title, a comment or a footer. */
+const NOTE =
+  /\d{3}|[:：]|^(#|\/\/)|\b(roster|class list|student list|attendance|page \d|\d+ (students|rows|records))\b|名单|名單|名册|名簿|명단/i;
+/** The accounts that Canvas, Blackboard and Brightspace add for previewing a course. */
+const TEST_STUDENT = /^(test student|(zz)?demo (zz)?student|测试学生|学生测试|測試學生)$|_previewuser$/i;
+
+/** `notesStandOut`: most names have no digits or colons, so a text that has some is a note. */
+function isNoStudent({ cells, name, id, email, username }: Line, head: Cells | null, notesStandOut: boolean): boolean {
+  const texts = cells.filter((cell) => cell !== '');
+  if (isMail(email)) return false;
+  if (isSummary(name) || name.startsWith('```')) return true;
+  if (headingsIn(cells) > 1 || (head !== null && textOf(cells) === textOf(head))) return true;
+  if (isId(id) && id.length > 3) return false;
+  if (username === '' && isSummary(texts[0] ?? '') && !name.includes(' ')) return true;
+  return notesStandOut && NOTE.test(texts.length === 1 ? textOf(texts) : name);
+}
+
+interface Listed extends Line {
+  readonly entry: RosterEntry;
+  /** Blocks that stand side by side share their lines. */
+  readonly position: number;
+}
+
+/** A student's first row, with what all their rows say. */
+interface Kept extends Listed {
+  readonly groupCells: Cells;
+  readonly isDisputed: boolean;
+}
+
+function sorted(
+  lines: readonly Line[],
+  head: Cells | null,
+  byName: boolean,
+): Pick<Roster, 'remarks' | 'doubts'> & { kept: readonly Kept[] } {
+  const listed: Listed[] = [];
+  const remarks: RosterRemark<Skip>[] = [];
+  // If most names have digits, such as "Player 101", a digit does not make a note.
+  const notesStandOut = !mostly(lines, ({ name }) => /\d/.test(name) || NOTE.test(name));
+  for (const one of lines) {
+    const { line, cells } = one;
+    const name = tidyName(one.name);
+    if (isNoStudent(one, head, notesStandOut)) remarks.push(remark(line, 'no-student', textOf(cells)));
+    else if (one.name === '') remarks.push(remark(line, 'nameless', textOf(cells)));
+    else if (name === null)
+      remarks.push(remark(line, [...one.name].length > LONGEST_NAME ? 'too-long' : 'unreadable', one.name));
+    else if (head !== null && (TEST_STUDENT.test(name) || TEST_STUDENT.test(one.username)))
+      remarks.push(remark(line, 'test-student', name));
+    else listed.push({ ...one, entry: entryOf(one, name), position: listed.length });
+  }
+  const { students, unclear } = rowsByStudent(listed, byName);
+  remarks.push(
+    ...unclear.map(({ line, entry }) => remark(line, 'unclear' as const, entry.name)),
+    ...students.flatMap(duplicatesIn),
+  );
+  const kept = students.map(keptOf).sort(byPosition);
+  return { kept, remarks, doubts: kept.length > MOST_NAMES ? [] : doubtsAbout(kept, head) };
+}
+
+const byPosition = (a: Listed, b: Listed): number => a.position - b.position;
+
+/** A student's rows that add no group. */
+function duplicatesIn(rows: readonly Listed[]): readonly RosterRemark<Skip>[] {
+  return rows.toSorted(byPosition).flatMap((row, _, all) => {
+    const first = all.find(({ section }) => section === row.section);
+    return first === row ? [] : [remark(row.line, 'duplicate' as const, row.entry.name, first?.line)];
+  });
+}
+
+function keptOf(rows: readonly [Listed, ...Listed[]]): Kept {
+  const [first = rows[0]] = rows.toSorted(byPosition);
+  const { entry, isDisputed } = jointEntry(rows);
+  const groupCells = [...new Set(rows.flatMap(({ section }) => tidyText(section, Infinity) ?? []))].sort();
+  const section = tidyText(groupCells.join(', '), LONGEST_SECTION);
+  return { ...first, entry: { ...entry, ...(section !== null && { section }) }, groupCells, isDisputed };
+}
+
+/** A rounded id would send the grade to nobody, or to somebody else, so the student has none instead. */
+function entryOf({ id, email, username, ...ofCanvas }: Line, name: string): RosterEntry {
+  const canvasId = isScientific(ofCanvas.canvasId) ? null : tidyText(ofCanvas.canvasId, LONGEST_ID);
+  return {
+    name,
+    id: isScientific(id) ? null : tidyText(id, LONGEST_ID),
+    email: isMail(email) ? tidyText(email, LONGEST_EMAIL) : null,
+    username: isScientific(username) ? null : tidyText(username, LONGEST_EMAIL),
+    ...(canvasId !== null && { canvasId }),
+  };
+}
+
+/** What is left of a name that was saved or opened in the wrong encoding, or copied with its markup. */
+const GARBLED = /[?\uFFFD]|[ÃÂ][\u0080-\u00BF]|<\/\w+>|&#?\w+;|\*\*|\[\d+m/;
+
+function doubtsAbout(kept: readonly Kept[], head: Cells | null): readonly RosterRemark<Doubt>[] {
+  const mostAreIdentified = mostly(kept, ({ entry }) => isIdentified(entry));
+  const keys = kept.map(({ entry }) => nameKey(entry.name));
+  const identifiers = kept.map(({ entry }) => FIELDS.map((field) => identifierKey(entry[field] ?? '')));
+  return kept.flatMap((one, i) => {
+    const { line, cells, id, email, username, canvasId, entry } = one;
+    const namesake = kept.find(
+      (other, at) => at < i && keys[at] === keys[i] && !(isIdentified(entry) && isIdentified(other.entry)),
+    );
+    const isShared = identifiers.some(
+      (others, at) => at !== i && others.some((key, field) => key !== '' && key === identifiers[i]?.[field]),
+    );
+    const isRounded = [id, username, canvasId].some(isScientific);
+    const checks: readonly (readonly [Doubt, boolean])[] = [
+      ['rounded-id', isRounded],
+      ['long-id', id.length > LONGEST_ID || username.length > LONGEST_EMAIL],
+      ['bad-email', email !== '' && entry.email === null && !one.isDisputed],
+      ['disputed', one.isDisputed],
+      ['long-group', !one.groupCells.every(isReadable)],
+      ['garbled', GARBLED.test(one.name)],
+      ['extra-cells', head !== null && cells.slice(head.length).some((cell) => cell !== '')],
+      ['namesake', namesake !== undefined],
+      ['shared-id', isShared],
+      ['no-id', mostAreIdentified && id + email + username + canvasId === ''],
+    ];
+    return checks.flatMap(([what, holds]) =>
+      holds ? [remark(line, what, entry.name, what === 'namesake' ? namesake?.line : line)] : [],
+    );
+  });
+}

@@ -1,0 +1,138 @@
+<script lang="ts">
+  import { LONGEST_SECTION, type Section } from '../../../../shared/class/model/sections.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { RecordView } from '../../../../shared/class/students/records.ts';
+  import { sameName, tidyText } from '../../../../shared/engine/room/names.ts';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { byName } from '../../model/by-name.ts';
+  import SectionSelect from '../../meetings/SectionSelect.svelte';
+
+  /** Adds, renames, merges and removes sections, and moves students between them. */
+  interface Props {
+    model: Pick<ClassModel, 'teach'>;
+    view: DeskView;
+    records: readonly RecordView[];
+  }
+  let { model, view, records }: Props = $props();
+
+  const uid = $props.id();
+  let opened = $state<Section | null | undefined>();
+  let target = $state<Section | null | undefined>();
+  let ticked = $state<string[]>([]);
+  let added = $state('');
+  let said = $state.raw<() => string>(() => '');
+
+  const { sections = [] } = $derived(view);
+  const groups = $derived([...sections, null]);
+  const section = $derived(choiceAmong(groups, opened));
+  const others = $derived(groups.filter((one) => one !== section));
+  const destination = $derived(choiceAmong(others, target));
+  const members = $derived(membersOf(section).toSorted(byName));
+  const moving = $derived(members.map(({ record }) => record).filter((record) => ticked.includes(record)));
+  let name = $derived(section ?? '');
+  const namesake = $derived(sections.find((one) => one !== section && sameName(one, name.trim())));
+
+  /** The first option stands in for one that is no longer there. */
+  function choiceAmong(options: readonly (Section | null)[], chosen: Section | null | undefined): Section | null {
+    return chosen !== undefined && options.includes(chosen) ? chosen : (options[0] ?? null);
+  }
+
+  function membersOf(wanted: Section | null): readonly RecordView[] {
+    return records.filter((one) => (one.section ?? null) === wanted);
+  }
+
+  function submit(event: SubmitEvent, typed: string, save: (name: Section) => Promise<void>): void {
+    event.preventDefault();
+    const tidy = tidyText(typed, LONGEST_SECTION);
+    said = tidy === null ? m.section_needs_name : () => '';
+    if (tidy !== null) void save(tidy);
+  }
+
+  async function add(one: Section): Promise<void> {
+    const from = section;
+    if ((await model.teach({ type: 'add-section', section: one })) === null) [added, opened, target] = ['', from, one];
+  }
+
+  async function rename(to: Section | null): Promise<void> {
+    if (section !== null && (await model.teach({ type: 'rename-section', section, to })) === null) opened = to;
+  }
+
+  async function move(): Promise<void> {
+    const count = moving.length;
+    if (count === 0) said = m.section_needs_students;
+    else if ((await model.teach({ type: 'move-to-section', records: moving, section: destination })) === null)
+      [ticked, said] = [[], () => m.section_moved({ count })];
+  }
+</script>
+
+<div class="stack-3 breaks">
+  <p class="readable muted">{m.section_words()}</p>
+  <div class="wrap-2" role="group" aria-label={m.section_heading()}>
+    {#each groups as one (one)}
+      <button
+        class="button"
+        class:primary={one === section}
+        aria-pressed={one === section}
+        onclick={() => (opened = one)}
+      >
+        <bdi>{one ?? m.section_none()}</bdi> ({membersOf(one).length})
+      </button>
+    {/each}
+  </div>
+  {#if members.length > 0 && sections.length > 0}
+    <div class="tick-columns" role="group" aria-label={section ?? m.section_none()}>
+      {#each members as student (student.record)}
+        <label class="option">
+          <input class="tick-box" type="checkbox" value={student.record} bind:group={ticked} />
+          <span>
+            <bdi translate="no">{withIdentifier(student.name ?? m.room_nameless(), student)}</bdi>
+            {#if student.rosterSection !== undefined}<br /><span class="small quiet">
+                {m.section_on_roster({ section: student.rosterSection })}
+              </span>{/if}
+          </span>
+        </label>
+      {/each}
+    </div>
+    <div class="line-2">
+      <span aria-hidden="true">{m.section_move_to()}</span>
+      <SectionSelect
+        sections={others.filter((one) => one !== null)}
+        none={section === null ? undefined : m.section_none()}
+        label={m.section_move_to()}
+        value={destination}
+        onchange={(one) => (target = one)}
+      />
+      <button class="button" onclick={() => void move()}>{m.section_move()}</button>
+    </div>
+  {/if}
+  <p class="no-gap" role="status">{said()}</p>
+  {#if section !== null}
+    <div class="fields wrap-2">
+      <form
+        class="fields wrap-2"
+        onsubmit={(event) => (namesake === undefined ? submit(event, name, rename) : event.preventDefault())}
+      >
+        <TextField id="{uid}-name" label={m.section_name()} maxlength={LONGEST_SECTION} bind:value={name} />
+        {#if namesake === undefined}<button class="button">{m.section_rename()}</button>{/if}
+      </form>
+      {#if namesake !== undefined}
+        <SureButton sure={m.section_merge_sure()} onsure={() => void rename(namesake)}>{m.section_merge()}</SureButton>
+      {/if}
+      <SureButton sure={m.section_remove_sure()} onsure={() => void rename(null)}>{m.section_remove()}</SureButton>
+    </div>
+  {/if}
+  <form class="fields wrap-2 ruled" onsubmit={(event) => submit(event, added, add)}>
+    <TextField id="{uid}-new" label={m.section_new()} maxlength={LONGEST_SECTION} bind:value={added} />
+    <button class="button">{m.section_add()}</button>
+  </form>
+</div>
+
+<style>
+  .fields {
+    align-items: end;
+  }
+</style>

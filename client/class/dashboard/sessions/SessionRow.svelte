@@ -1,0 +1,101 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { DeskView, PlayedGame } from '../../../../shared/wire/class-view.ts';
+  import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
+  import type { Players } from '../../../../shared/wire/wire.ts';
+  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
+  import { playedProtocols } from '../../model/class-protocols.ts';
+  import { replaysHere } from '../../model/replays.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import { dateWords } from '../../../ui/words/dates.ts';
+  import { allStudents } from '../../../ui/words/identities.ts';
+  import { capitalised } from '../../../ui/words/text.ts';
+  import type { Students } from '../gradebook/students.ts';
+  import { titleWith } from '../../lessons/lesson-choices.ts';
+  import GoalMark from '../../rooms/GoalMark.svelte';
+  import { actsCsv, nameFor } from './exports.ts';
+  import type { fetchGame } from './fetch-game.ts';
+  import { gameWords } from './session-words.ts';
+
+  /** A finished game that is still stored. */
+  interface Props {
+    game: PlayedGame;
+    view: DeskView;
+    students: Students | null;
+    fetch: (game: PlayedGame) => ReturnType<typeof fetchGame>;
+    onlead: (session: string, from?: DebriefPlace) => void;
+    ondelete: (() => void) | null;
+  }
+  let { game, view, students, fetch, onlead, ondelete }: Props = $props();
+
+  const protocols = playedProtocols();
+  const replays = replaysHere();
+  let coming = $state.raw(untrack(() => fetch(game)));
+  let error = $state<string | null>(null);
+
+  const name = $derived(gameWords(game, view));
+
+  /** The students' names, by their pseudonyms in the game. */
+  function peopleAmong(players: Players): ReadonlyMap<string, string> {
+    const names = new Map(allStudents(view).map((one) => [one.student, one.name]));
+    return new Map(
+      Object.entries(players).flatMap(([member, student]) => {
+        const known = names.get(student);
+        return known ? [[member, known] as const] : [];
+      }),
+    );
+  }
+</script>
+
+{#snippet action(what: string, onclick: () => unknown)}
+  <button class="button" aria-label={m.keep_named({ what, game: name })} {onclick}>{what}</button>
+{/snippet}
+
+<li class="stack-1 ruled">
+  <div class="line-2">
+    <h3 class="heading-3">{name}</h3>
+    {#if game.lesson !== null}<span class="muted breaks">{titleWith(protocols, game.lesson, view.lessons)}</span>{/if}
+    {#if game.at !== null}<span class="small quiet">{dateWords(game.at)}</span>{/if}
+  </div>
+  <div class="line-1-2">
+    {#await coming}
+      <p class="quiet" style:width="100%">{m.keep_coming()}</p>
+    {:then found}
+      {#if found.error}
+        <p class="fault-text" style:width="100%">{found.error()}</p>
+        {@render action(m.keep_again(), () => (coming = fetch(game)))}
+      {:else}
+        {@const { review, players } = found}
+        {#if review !== null}
+          {@const { headline, cause, stars } = review.story({ people: peopleAmong(players) })}
+          <div class="stack-1 breaks" style:width="100%">
+            <p class="line-2"><b>{headline.words}</b><GoalMark isMet={review.isGoalMet} /></p>
+            <p class="readable">{cause.map(capitalised).join(' ')}</p>
+            {#if !review.isPlain}
+              <!-- A march that took no fort misses the star without a mistake. -->
+              {@const isClean = stars.clean.earned || review.account.mistakes.length === 0}
+              <p class="readable small" class:fault-text={!isClean}>
+                {isClean ? m.verdict_mistakes({ count: 0 }) : stars.clean.miss}
+              </p>
+            {/if}
+          </div>
+        {/if}
+        {@render action(m.library_replay(), async () => (error = (await replays(game.session)?.(0)) ?? null))}
+        {#if !view.otherSection}{@render action(m.debrief_lead(), () => onlead(game.session, review?.from))}{/if}
+        {@render action(m.keep_record(), () => saveFile(`${nameFor(game)}.jsonl`, found.text, FILE_TYPES.record))}
+        {@render action(m.keep_csv(), () =>
+          saveFile(`${nameFor(game)}.csv`, actsCsv(protocols, [found], students), FILE_TYPES.csv),
+        )}
+      {/if}
+    {/await}
+    {#if ondelete !== null}<SureButton
+        sure={m.keep_delete_sure()}
+        label={m.keep_named({ what: m.keep_delete(), game: name })}
+        onsure={ondelete}
+      >
+        {m.keep_delete()}
+      </SureButton>{/if}
+  </div>
+  {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
+</li>

@@ -1,0 +1,219 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { KEEP_DAYS } from '../../../../shared/class/model/commands.ts';
+  import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
+  import type { DeskView, PlayedGame } from '../../../../shared/wire/class-view.ts';
+  import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
+  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { playedProtocols } from '../../model/class-protocols.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { byAlias } from '../gradebook/students.ts';
+  import { watchRecords } from '../../model/records.svelte.ts';
+  import { actsCsv, zipOf, type JudgedGame } from './exports.ts';
+  import { fetchGame } from './fetch-game.ts';
+  import { gameWords, occasionWords } from './session-words.ts';
+  import SessionRow from './SessionRow.svelte';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { fileSuffix, inSection } from '../../meetings/sections.ts';
+
+  /** The class's finished games, newest first. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** Starts a debrief of a game with the whole class. */
+    onlead: (session: string, from?: DebriefPlace) => void;
+  }
+  let { model, view, onlead }: Props = $props();
+
+  const protocols = playedProtocols();
+
+  /** Each listed game is fetched, so earlier ones are listed on demand. */
+  const PAGE = 12;
+  const inTurn = oneAtATime();
+  const fetch = (game: PlayedGame) => inTurn(() => fetchGame(protocols, model.request, game));
+
+  let shown = $state(PAGE);
+  let chosen = $state('');
+  let section = $state<string | null>(null);
+  let isNamed = $state(false);
+  let isBusy = $state(false);
+  let said = $state.raw<() => string>(() => '');
+  let failed = $state.raw<(() => string) | null>(null);
+
+  const stored = $derived(view.played.filter(({ gone }) => !gone));
+  const finished = $derived(stored.filter((game) => !isOn(game)).toReversed());
+  const occasions = $derived([...new Set(finished.map(occasionWords))]);
+  const occasion = $derived(occasions.includes(chosen) ? chosen : '');
+  const games = $derived(
+    finished.filter(
+      (game) =>
+        (occasion === '' || occasionWords(game) === occasion) &&
+        (section === null || (game.section ?? section) === section),
+    ),
+  );
+  const records = watchRecords(
+    untrack(() => model),
+    () => section !== null || isNamed,
+  );
+  const students = $derived(isNamed && records.all !== null ? byAlias(records.all) : null);
+
+  function isOn({ room, session }: PlayedGame): boolean {
+    const its = model.rooms.get(room)?.view;
+    return its?.phase === 'playing' && its.game?.session === session;
+  }
+
+  /** Runs `step` on each game in turn, and names those for which it failed. Returns how many succeeded. */
+  async function each(
+    some: readonly PlayedGame[],
+    step: (game: PlayedGame) => Promise<boolean>,
+    failure: typeof m.keep_left_out,
+  ) {
+    const missing: PlayedGame[] = [];
+    [isBusy, failed] = [true, null];
+    for (const [done, game] of some.entries()) {
+      said = () => m.keep_progress({ done, count: some.length });
+      if (!(await step(game))) missing.push(game);
+    }
+    isBusy = false;
+    if (missing.length > 0)
+      failed = () => failure({ games: missing.map((game) => gameWords(game, view)).join(m.list_comma()) });
+    return some.length - missing.length;
+  }
+
+  async function save(name: string, type: string, make: typeof zipOf | typeof actsCsv): Promise<void> {
+    if (isBusy || (section !== null && records.all === null)) return;
+    const only = section === null ? null : byAlias(inSection(records.all ?? [], section));
+    const kept: JudgedGame[] = [];
+    const keep = async (game: PlayedGame): Promise<boolean> => {
+      const found = await fetch(game);
+      if (!found.error) kept.push(found);
+      return !found.error;
+    };
+    const count = await each(games, keep, m.keep_left_out);
+    if (count > 0) saveFile(name, make(protocols, kept, students, only), type);
+    said = () => (count === 0 ? '' : m.keep_saved({ count }));
+  }
+
+  async function remove(some: readonly PlayedGame[]): Promise<void> {
+    const erase = async ({ session }: PlayedGame) =>
+      (await withRetry(() => model.request('deleteSession', { session }))).ok;
+    const count = await each(some, erase, m.keep_not_deleted);
+    said = () => (count === 0 ? '' : m.keep_deleted({ count }));
+  }
+
+  /** A shorter period deletes older games, so it needs confirmation. Undefined while the selection equals the current setting. */
+  let wanted = $state.raw<number | null | undefined>(undefined);
+  let saved = $state(false);
+
+  const { keeping } = $derived(view);
+  const period = $derived(wanted === undefined ? keeping.chosen : wanted);
+  const days = $derived(period === null ? keeping.byItself : Math.min(period, keeping.most));
+  function choosePeriod(chosen: number | null): void {
+    wanted = chosen === keeping.chosen ? undefined : chosen;
+    saved = false;
+  }
+
+  async function savePeriod(): Promise<void> {
+    if (wanted === undefined) return;
+    const refusal = await model.teach({ type: 'keep', days: wanted });
+    saved = refusal === null;
+    if (refusal === null) wanted = undefined;
+  }
+</script>
+
+<div class="stack-2">
+  {#if finished.length === 0}
+    <p class="quiet">{m.keep_none()}</p>
+  {:else}
+    <div class="line-2">
+      <select
+        class="select"
+        aria-label={m.keep_show()}
+        value={occasion}
+        onchange={({ currentTarget }) => (chosen = currentTarget.value)}
+      >
+        <option value="">{m.keep_all()}</option>
+        {#each occasions as one (one)}<option>{one}</option>{/each}
+      </select>
+      <SectionFilter {view} bind:section />
+      <button
+        class="button"
+        aria-disabled={isBusy}
+        onclick={() => void save(`three-armies${fileSuffix(section)}.zip`, FILE_TYPES.zip, zipOf)}
+      >
+        {m.keep_all_zip()}
+      </button>
+      <button
+        class="button"
+        aria-disabled={isBusy}
+        onclick={() => void save(`acts${fileSuffix(section)}.csv`, FILE_TYPES.csv, actsCsv)}
+      >
+        {m.keep_all_csv()}
+      </button>
+      {#if model.may('co-instructor')}<SureButton
+          sure={m.keep_all_delete_sure({ count: games.length })}
+          disabled={isBusy}
+          onsure={() => void remove(games)}
+        >
+          {m.keep_all_delete()}
+        </SureButton>{/if}
+    </div>
+    <label class="option"><input class="tick-box" type="checkbox" bind:checked={isNamed} />{m.keep_names()}</label>
+    {#if isNamed}<p class="readable small quiet">
+        {records.refusal ? refusalWords(records.refusal) : m.keep_names_words()}
+      </p>{/if}
+  {/if}
+  {#if stored.length < view.played.length}<p class="small quiet">
+      {m.keep_gone_out({ count: view.played.length - stored.length })}
+    </p>{/if}
+  {#if finished.length < stored.length}<p class="small quiet">{m.keep_on_out()}</p>{/if}
+  <p class="no-gap" role="status">{said()}</p>
+  {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
+  <ol aria-label={m.keep_heading()}>
+    {#each games.slice(0, shown) as game (game.session)}
+      <SessionRow
+        {game}
+        {view}
+        {students}
+        {fetch}
+        {onlead}
+        ondelete={model.may('co-instructor') ? () => void remove([game]) : null}
+      />
+    {/each}
+  </ol>
+  {#if games.length > shown}
+    <p>
+      <button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: games.length - shown })}</button>
+    </p>
+  {/if}
+  {#if model.may('co-instructor')}<section class="stack-2 ruled" aria-labelledby="keep-long-heading">
+      <h3 class="heading-4" id="keep-long-heading">{m.keep_long_heading()}</h3>
+      <Choice
+        legend={m.keep_long_legend()}
+        options={[
+          [null, m.keep_long_default({ days: keeping.byItself })],
+          ...KEEP_DAYS.filter((days) => days <= keeping.most).map(
+            (days) => [days, m.keep_long_days({ days })] as const,
+          ),
+        ]}
+        value={period}
+        onchange={choosePeriod}
+      />
+      {#if wanted !== undefined}<p><b>{m.keep_long_pending()}</b></p>{/if}
+      <ul class="small quiet">
+        <li>{m.keep_long_over({ days })}</li>
+        <li>{m.keep_long_unfinished({ days: Math.min(keeping.unfinished, days) })}</li>
+        <li>{m.keep_long_whole({ days: Math.max(keeping.whole, days) })}</li>
+      </ul>
+      {#if wanted !== undefined}
+        {#if days < keeping.over}<p class="fault-text">{m.keep_long_less({ days })}</p>{/if}
+        <p><button class="button primary" onclick={() => void savePeriod()}>{m.keep_long_save({ days })}</button></p>
+      {/if}
+      <p role="status">{saved ? m.keep_long_saved({ days: keeping.over }) : ''}</p>
+    </section>{/if}
+</div>

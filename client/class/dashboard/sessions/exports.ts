@@ -1,0 +1,65 @@
+/** File exports of played games: their records, their verdicts, and one table of all acts. */
+import { strToU8, zipSync, type Zippable } from 'fflate';
+import { actRows } from '../../../../shared/class/marks/acts-spreadsheet.ts';
+import type { Teaching } from '../../../../shared/class/part.ts';
+import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
+import type { Verdict } from '../../../../shared/engine/game/verdict.ts';
+import { readRecord } from '../../../../shared/engine/judge/judge.ts';
+import { protocolField } from '../../../../shared/engine/game/protocol-id.ts';
+import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
+import type { Players } from '../../../../shared/wire/wire.ts';
+import { safeName } from '../../../platform/browser/save-file.ts';
+import type { Students } from '../gradebook/students.ts';
+import { csvOf } from './acts-csv.ts';
+
+type Exported = readonly (Protocol & { readonly teaching: Teaching })[];
+
+export interface JudgedGame {
+  readonly game: PlayedGame;
+  /** Its record. */
+  readonly text: string;
+  readonly verdict: Verdict;
+  readonly players: Players;
+}
+
+/** A safe file name, unique for each game of a class. */
+export function nameFor({ round, room, session }: PlayedGame): string {
+  return safeName(`round-${round}-${room}-${session}`);
+}
+
+/** An unreadable record gives no acts. The server does not send such records. `only`: whose acts to keep from the games of the whole class. */
+export function actsCsv(
+  protocols: Exported,
+  games: readonly JudgedGame[],
+  students: Students | null,
+  only: Students | null = null,
+): string {
+  return csvOf(
+    protocols,
+    games.map(({ game, text, verdict, players }) => {
+      const read = readRecord(protocols, text);
+      const rows = read.ok ? actRows(read.record, verdict.violations) : [];
+      const kept =
+        only === null || game.section !== undefined
+          ? rows
+          : rows.filter(({ player }) => only.has(players[player ?? ''] ?? ''));
+      return [{ ...game, ...protocolField(verdict), players }, kept];
+    }),
+    students,
+  );
+}
+
+/** A zip file with one folder per game, plus a table of all acts. */
+export function zipOf(
+  protocols: Exported,
+  games: readonly JudgedGame[],
+  students: Students | null,
+  only: Students | null = null,
+): Uint8Array<ArrayBuffer> {
+  const files: Zippable = { 'acts.csv': strToU8(actsCsv(protocols, games, students, only)) };
+  for (const { game, text, verdict } of games) {
+    files[`${nameFor(game)}/record.jsonl`] = strToU8(text);
+    files[`${nameFor(game)}/verdict.json`] = strToU8(`${JSON.stringify(verdict)}\n`);
+  }
+  return zipSync(files);
+}

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { ClaimView, DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { allStudents, rosterByKey, withIdentifier } from '../../../ui/words/identities.ts';
+
+  /** Requests from students who lost their credential and want to rejoin. One press admits a student. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const uid = $props.id();
+
+  const entries = $derived(rosterByKey(view.roster));
+  const studentOf = ({ student }: ClaimView) => allStudents(view).find((one) => one.student === student);
+  const isHere = ({ student }: ClaimView) => view.students.some((one) => one.student === student && one.is === 'here');
+  const answer = ({ claim }: ClaimView, admit: boolean): void => void model.ask('answerClaim', { claim, admit });
+</script>
+
+<div role="status">
+  {#if view.claims.length > 0}
+    <section class="stack-2" aria-labelledby="{uid}-heading">
+      <h2 class="heading-3" id="{uid}-heading">{m.desk_claims()}</h2>
+      <ul class="stack-2">
+        {#each view.claims as one (one.claim)}
+          {@const student = studentOf(one)}
+          <li class="line-1-2">
+            <p class="words" id="{uid}-{one.claim}">
+              {m.desk_claim({ name: withIdentifier(student?.name ?? m.room_nameless(), entries.get(student?.key)) })}
+              <span class="muted">{isHere(one) ? m.desk_claim_here() : m.desk_claim_away()}</span>
+            </p>
+            <div class="row-2">
+              <button class="button primary" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, true)}>
+                {m.desk_claim_admit()}
+              </button>
+              <button class="button" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, false)}>
+                {m.desk_claim_down()}
+              </button>
+            </div>
+          </li>
+        {/each}
+      </ul>
+    </section>
+  {/if}
+</div>
+
+<style>
+  section {
+    padding: var(--s-3) var(--s-4);
+    border-bottom: 1px solid var(--edge);
+    background: var(--away-soft);
+  }
+  .words {
+    flex: 1 1 16rem;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+</style>

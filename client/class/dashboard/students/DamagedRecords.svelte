@@ -1,0 +1,69 @@
+<!-- Tells the instructor whose stored records are damaged, and how to restore them. -->
+<script lang="ts">
+  import type { RecordId } from '../../../../shared/class/model/people.ts';
+  import type { DamagedRecord } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import Notice from '../../../game/room/notices/Notice.svelte';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+
+  let { model, damaged }: { model: Pick<ClassModel, 'request'>; damaged: readonly DamagedRecord[] } = $props();
+
+  let opened = $state<RecordId | null>(null);
+  let refusal = $state.raw<Refusal | null>(null);
+
+  const shown = $derived(damaged.find(({ record }) => record === opened));
+  const nameOf = ({ name }: DamagedRecord): string => name ?? m.room_nameless();
+
+  function show(record: RecordId | null): void {
+    [opened, refusal] = [record, null];
+  }
+
+  async function markRestored(record: RecordId): Promise<void> {
+    const reply = await withRetry(() => model.request('records', { command: { type: 'restored', record } }));
+    if (reply.ok) show(null);
+    else refusal = reply;
+  }
+</script>
+
+<div class="screen-only" role="status">
+  {#each damaged as one (one.record)}
+    <Notice icon="warn" kind="bad">
+      {m.damaged_record_notice({ name: nameOf(one) })}
+      {#snippet action()}
+        <button class="button" onclick={() => show(one.record)}>{m.damaged_record_how()}</button>
+      {/snippet}
+    </Notice>
+  {/each}
+</div>
+
+{#if shown !== undefined}
+  <Dialog title={m.damaged_record_title({ name: nameOf(shown) })} onclose={() => show(null)} low>
+    <p>{m.damaged_record_lost()}</p>
+    <ol>
+      <li>{m.damaged_record_roster()}</li>
+      <li>{m.damaged_record_marks()}</li>
+      <li>{m.damaged_record_link()}</li>
+    </ol>
+    {#if shown.remains !== ''}
+      <details>
+        <summary>{m.damaged_record_remains()}</summary>
+        <code>{shown.remains}</code>
+      </details>
+    {/if}
+    {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+    <p><button class="button" onclick={() => void markRestored(shown.record)}>{m.damaged_record_done()}</button></p>
+  </Dialog>
+{/if}
+
+<style>
+  ol {
+    padding-left: var(--s-5);
+    list-style: decimal;
+  }
+  code {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,104 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { chosenHost, hostsFor, isOwnMachine, personalLink } from '../../../platform/net/invite-address.ts';
+  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { csvText } from '../../model/csv-text.ts';
+  import LinkCards, { type LinkCard } from './LinkCards.svelte';
+  import { byName } from '../../model/by-name.ts';
+  import SectionFilter from '../sections/SectionFilter.svelte';
+  import { fileSuffix, inSection } from '../../meetings/sections.ts';
+
+  /** Exports and prints the personal links of the whole roster. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const uid = $props.id();
+
+  const hosts = $derived(hostsFor(location, view.lan));
+  let host = $derived(chosenHost(hosts));
+  let section = $state<string | null>(null);
+  let refusal = $state.raw<Refusal | null>(null);
+  let printed = $state.raw<readonly LinkCard[] | null>(null);
+
+  /** Fetched for each press, so that a replaced link is never given out. */
+  async function withCards(use: (cards: readonly LinkCard[]) => unknown): Promise<void> {
+    refusal = null;
+    const listed = await withRetry(() => model.request('records', {}));
+    if (!listed.ok) return void (refusal = listed);
+    const linked = await withRetry(() => model.request('links', {}));
+    if (!linked.ok) return void (refusal = linked);
+    const secrets = new Map(linked.links.map(({ record, link }) => [record, link]));
+    const cards = inSection(listed.records, section).flatMap((student) => {
+      const secret = secrets.get(student.record);
+      return secret === undefined || student.key === undefined
+        ? []
+        : [{ student, link: personalLink(host, view.code, secret) }];
+    });
+    await use(cards);
+  }
+
+  function download(cards: readonly LinkCard[]): void {
+    const rows = cards.map(({ student: { name, email, id }, link }) => ({
+      name: name ?? '',
+      email: email ?? '',
+      id: id ?? '',
+      link,
+    }));
+    saveFile(
+      `personal-links-${view.code}${fileSuffix(section)}.csv`,
+      csvText(['name', 'email', 'id', 'link'], rows),
+      FILE_TYPES.csv,
+    );
+  }
+
+  async function printCards(cards: readonly LinkCard[]): Promise<void> {
+    printed = cards.toSorted((a, b) => byName(a.student, b.student));
+    await tick();
+    print();
+  }
+
+  async function requireLinks({ currentTarget: box }: { currentTarget: HTMLInputElement }): Promise<void> {
+    if ((await model.teach({ type: 'require-links', on: box.checked })) !== null) box.checked = view.linksOnly;
+  }
+</script>
+
+<!-- Phones fire `afterprint` before they have read the page, so the cards stay until the user is back. -->
+<svelte:window onpointerdown={() => (printed = null)} onkeydown={() => (printed = null)} />
+
+<div class="stack-3 readable">
+  {#if view.roster.length === 0}
+    <p>{m.links_no_roster()}</p>
+  {:else}
+    <p>{m.links_words()}</p>
+    <p class="muted breaks">{personalLink(host, view.code, '…')}</p>
+    {#if isOwnMachine(host)}<p class="fault-text">{m.desk_only_here()}</p>{/if}
+    {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
+    <div class="wrap-2">
+      <SectionFilter {view} bind:section />
+      <button class="button" onclick={() => void withCards(download)}><Icon name="save" />{m.links_export()}</button>
+      <button class="button" onclick={() => void withCards(printCards)}><Icon name="slip" />{m.links_print()}</button>
+    </div>
+    {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+  {/if}
+  {#if view.roster.length > 0 || view.linksOnly}
+    <div>
+      <label class="option">
+        <input
+          class="small-tick-box"
+          type="checkbox"
+          aria-describedby={uid}
+          checked={view.linksOnly}
+          onchange={(event) => void requireLinks(event)}
+        />{m.links_require()}
+      </label>
+      <p class="muted small" id={uid}>{m.links_require_words()}</p>
+    </div>
+  {/if}
+</div>
+{#if printed !== null}<LinkCards code={view.code} cards={printed} />{/if}

@@ -1,0 +1,78 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ClassCommand } from '../../../../shared/class/model/commands.ts';
+  import { hasSeats } from '../../../../shared/engine/game/outline.ts';
+  import type { DeskView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { castHere } from '../../../ui/parts/cast.ts';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import PickForm from './PickForm.svelte';
+  import { movesFor, nameWords, placeWords, swapsFor } from '../../rooms/seat-options.ts';
+
+  /** What the instructor can do with a student who has come to this meeting. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    one: StudentOfClass;
+    /** Runs an action and reports its outcome. Without `words`, the list shows it. */
+    run: (action: () => Promise<Refusal | null>, words?: () => string) => unknown;
+  }
+  let { model, view, one, run }: Props = $props();
+
+  const uid = $props.id();
+  const cast = castHere();
+
+  let name = $state(untrack(() => one.name ?? ''));
+
+  const { student } = $derived(one);
+  const teach = (command: ClassCommand): unknown => run(() => model.teach(command));
+
+  function remind(): void {
+    const called = { name: nameWords(one) };
+    run(
+      () => model.ask('nudge', { student }),
+      () => m.board_nudged(called),
+    );
+  }
+
+  function rename(event: SubmitEvent): void {
+    event.preventDefault();
+    if (name.trim() !== '') run(() => model.ask('nameStudent', { student, name }), m.student_renamed);
+  }
+</script>
+
+{#if hasSeats(cast.outline)}
+  <p class="bold capital">{placeWords(cast, view, one.place)}</p>
+  <PickForm label={m.desk_move_to()} button={m.desk_move()} groups={movesFor(cast, view, one)} onpick={teach} />
+  <PickForm
+    label={m.desk_swap_places_with()}
+    button={m.desk_swap()}
+    groups={swapsFor(cast, view, one)}
+    onpick={teach}
+  />
+{/if}
+{#if model.may('co-instructor')}<form class="stack-2" onsubmit={rename}>
+    <TextField id={uid} label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
+    <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
+  </form>{/if}
+<div class="wrap-2">
+  <button class="button" onclick={remind}>{m.desk_nudge()}</button>
+  {#if one.place !== null}
+    <button class="button" onclick={() => teach({ type: 'move', student, place: null })}>
+      {m.desk_back_to_waiting()}
+    </button>
+  {/if}
+  <SureButton sure={m.desk_remove_sure({ name: nameWords(one) })} onsure={() => teach({ type: 'dismiss', student })}>
+    {m.desk_remove()}
+  </SureButton>
+</div>
+
+<style>
+  form {
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: end;
+  }
+</style>

@@ -1,0 +1,253 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { clashesBetween, type Clash } from '../../../../shared/class/students/adjustments.ts';
+  import type { RecordCommand } from '../../../../shared/class/students/records.ts';
+  import type { RecordId } from '../../../../shared/class/model/people.ts';
+  import { identifiersOf } from '../../../../shared/class/students/roster.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import PersonName from '../../../game/room/PersonName.svelte';
+  import { deadlineWords } from '../../../ui/words/dates.ts';
+  import { homeworkTitle } from '../../../ui/words/homework.ts';
+  import { markWords } from '../../../ui/words/marks.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import SeatActions from './SeatActions.svelte';
+  import PickForm from './PickForm.svelte';
+  import { watchRecords } from '../../model/records.svelte.ts';
+  import RestartHomework from './RestartHomework.svelte';
+  import { mergesFor, type Merge } from './search.ts';
+  import StudentLink from './StudentLink.svelte';
+
+  /** Everything about one student: their seat in this meeting, and their record with its names, link and deletion. */
+  interface Props {
+    model: ClassModel;
+    record: RecordId;
+    /** Their pseudonym in this meeting. Without it, only the record is shown. */
+    who?: string | undefined;
+    onclose: () => void;
+  }
+  let { model, record, who, onclose }: Props = $props();
+
+  const uid = $props.id();
+  const records = untrack(() => watchRecords(model));
+
+  let done = $state.raw<(() => string) | null>(null);
+  let refusal = $state.raw<Refusal | null>(null);
+  let outcome = $state<HTMLElement>();
+  let showsRecord = $state(untrack(() => who === undefined));
+  let restarting = $state<number | null>(null);
+  let isBusy = false;
+
+  /** After a merge, the dialog shows the record that this one has become part of. */
+  const student = $derived(
+    records.all?.find((one) => one.record === record || one.merged.some((part) => part.record === record)),
+  );
+  const view = $derived(model.view?.role === 'instructor' ? model.view : null);
+  const present = $derived(view?.students.find((one) => one.student === who));
+  const name = $derived(student?.name ?? present?.name ?? m.room_nameless());
+  const failure = $derived(refusal ?? records.refusal);
+
+  /** Without `words`, success closes the dialog. */
+  async function attempt(action: () => Promise<Refusal | null>, words?: () => string): Promise<boolean> {
+    if (isBusy) return false;
+    [isBusy, done, refusal] = [true, null, null];
+    refusal = await action();
+    isBusy = false;
+    if (refusal === null && words === undefined) onclose();
+    else if (refusal === null) done = words ?? null;
+    // The pressed button is usually gone.
+    await tick();
+    outcome?.focus();
+    return refusal === null;
+  }
+
+  const run = (command: RecordCommand, words: () => string) => attempt(() => records.run(command), words);
+
+  function clashesOf({ from, into }: Merge): readonly Clash[] {
+    const find = (id: RecordId) => records.all?.find((one) => one.record === id);
+    return clashesBetween(find(into), find(from));
+  }
+
+  function clashWords({ column: id, field, counts, other }: Clash): string {
+    const [kind, number = '', part] = id.split('_');
+    const meeting = (part === undefined ? m.term_meeting : m.book_continued)({ meeting: Number(number) });
+    const upload = view?.marking.uploads?.find((one) => one.id === id);
+    const column = upload?.title ?? (kind === 'homework' ? m.term_homework({ number: Number(number) }) : meeting);
+    if (field === 'uploaded') return m.student_clash_uploaded({ column, counts, other });
+    if (field === 'until')
+      return m.student_clash_until({ column, counts: deadlineWords(Number(counts)), other: deadlineWords(other) });
+    const words = { column, kind: markWords(field), other };
+    return counts === 'excused' ? m.student_clash_excused(words) : m.student_clash_mark({ ...words, counts });
+  }
+
+  /** The second click of a double click would land on whichever button has taken the first one's place. */
+  function unmerge({ detail }: MouseEvent, part: RecordId): void {
+    if (detail <= 1) void run({ type: 'unmerge', record: part }, m.student_unmerge_done);
+  }
+</script>
+
+<Dialog title={(student ?? present) === undefined ? m.student_record() : name} {onclose} low>
+  <div class="outcome no-outline" tabindex="-1" role="status" bind:this={outcome}>
+    {#if failure !== null}
+      <p class="fault-text">{refusalWords(failure)}</p>
+    {:else if done !== null}
+      <p class="bold">{done()}</p>
+    {:else if (student ?? present) === undefined}
+      <p class="quiet">{records.all === null ? m.keep_coming() : m.student_gone()}</p>
+    {/if}
+  </div>
+  {#if student !== undefined}
+    {#if student.key !== undefined}
+      <p class="muted breaks">{[m.student_listed(), ...identifiersOf(student)].join(' · ')}</p>
+    {:else if student.unlisted !== undefined}
+      <p class="muted">{m.student_unlisted()}</p>
+    {/if}
+    {#if student.asksDeletion}<p class="request">{m.student_asks_words()}</p>{/if}
+  {/if}
+  {#if view !== null && present !== undefined && !view.otherSection}<SeatActions
+      {model}
+      {view}
+      one={present}
+      run={attempt}
+    />{/if}
+  {#if student !== undefined && model.may('co-instructor')}
+    {@const { record, aliases, merged } = student}
+    {@const merges = mergesFor(student, records.all ?? [])}
+    <Fold heading={m.student_record()} bind:open={showsRecord}>
+      <section class="stack-2">
+        <h4 class="heading-3">{m.student_names()}</h4>
+        {#if aliases.length === 0}<p class="quiet">{m.student_names_none()}</p>{/if}
+        {#each aliases as { who, name: typed } (who)}
+          {@const isHomework = who.startsWith('p')}
+          <div class="spread">
+            <p class="breaks" id="{uid}-{who}">
+              <b><PersonName name={typed} /></b>
+              <span class="muted small">{isHomework ? m.student_in_homework() : m.student_in_meetings()}</span>
+            </p>
+            {#if student.key !== undefined || aliases.length > 1}
+              <SureButton
+                sure={isHomework ? m.student_split_homework_sure() : m.student_split_sure()}
+                describedby="{uid}-{who}"
+                onsure={() =>
+                  void run({ type: 'split', who }, isHomework ? m.student_split_homework_done : m.student_split_done)}
+              >
+                {m.student_split()}
+              </SureButton>
+            {/if}
+          </div>
+        {/each}
+        {#if aliases.length > (student.key === undefined ? 1 : 0)}<p class="muted small">
+            {m.student_split_words()}
+          </p>{/if}
+      </section>
+
+      {#if view !== null && view.assignments.length > 0 && aliases.some(({ who }) => who.startsWith('p'))}
+        <section class="stack-2">
+          <h4 class="heading-3" id="{uid}-restart">{m.restart_heading()}</h4>
+          <select
+            class="select wide-select"
+            aria-labelledby="{uid}-restart"
+            onchange={({ currentTarget: { value } }) => (restarting = value === '' ? null : Number(value))}
+          >
+            <option value="">{m.desk_choose()}</option>
+            {#each view.assignments as one (one.assignment)}
+              <option value={one.assignment}>
+                {m.assign_about({ what: m.term_homework({ number: one.assignment }), title: homeworkTitle(one) })}
+              </option>
+            {/each}
+          </select>
+          {#if restarting !== null}
+            {#key restarting}<RestartHomework {model} {record} {name} assignment={restarting} />{/key}
+          {/if}
+        </section>
+      {/if}
+
+      <section class="stack-2">
+        <h4 class="heading-3">{m.student_merge_heading()}</h4>
+        {#each merged as part (part.record)}
+          <div class="spread">
+            <p class="breaks" id="{uid}-{part.record}">{m.student_merged({ name: part.name ?? m.room_nameless() })}</p>
+            <button
+              class="button"
+              aria-describedby="{uid}-{part.record}"
+              onclick={(event) => unmerge(event, part.record)}
+            >
+              {m.student_unmerge()}
+            </button>
+          </div>
+        {/each}
+        <PickForm
+          label={m.student_merge_with()}
+          button={m.student_merge()}
+          groups={merges}
+          onpick={(command: Merge) => void run(command, m.student_merge_done)}
+        >
+          {#snippet effect(merge: Merge)}
+            {@const clashes = clashesOf(merge)}
+            {#if clashes.length === 0}
+              <p class="muted small">{m.student_merge_keeps()}</p>
+            {:else}
+              <div class="request stack-1">
+                <p class="bold">{m.student_clashes()}</p>
+                <ul class="stack-1">
+                  {#each clashes as clash, i (i)}<li>{clashWords(clash)}</li>{/each}
+                </ul>
+                <p class="small">{m.student_clashes_rest()}</p>
+              </div>
+            {/if}
+          {/snippet}
+        </PickForm>
+        {#if merges.every(({ options }) => options.length === 0)}<p class="quiet">{m.student_merge_none()}</p>{/if}
+      </section>
+
+      <section class="stack-2">
+        <h4 class="heading-3">{m.student_link()}</h4>
+        {#key record}
+          <StudentLink
+            {model}
+            {record}
+            replace={() => run({ type: 'replace-link', record }, m.student_link_replaced)}
+          />
+        {/key}
+      </section>
+
+      <section class="stack-2">
+        <h4 class="heading-3">{m.student_delete_heading()}</h4>
+        <p class="muted small" id="{uid}-deletes">{m.student_delete_words()}</p>
+        <div class="wrap-2">
+          <SureButton
+            sure={m.student_delete_sure({ name })}
+            describedby="{uid}-deletes"
+            onsure={() => void run({ type: 'delete', record }, m.student_delete_done)}
+          >
+            {m.student_delete()}
+          </SureButton>
+          {#if student.asksDeletion}
+            <button class="button" onclick={() => void run({ type: 'keep', record }, m.student_keep_done)}>
+              {m.student_keep()}
+            </button>
+          {/if}
+        </div>
+      </section>
+    </Fold>
+  {/if}
+</Dialog>
+
+<style>
+  .outcome:empty {
+    position: absolute;
+  }
+  section {
+    grid-template-columns: minmax(0, 1fr);
+    padding: var(--s-3) 0;
+    border-top: 1px solid var(--edge);
+  }
+  .request {
+    padding: var(--s-2) var(--s-3);
+    background: var(--away-soft);
+  }
+</style>

@@ -1,0 +1,70 @@
+<script lang="ts">
+  import type { ClassProtocol } from '../../model/class-protocols.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Badge from '../../../ui/parts/Badge.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { formatGameTime } from '../../../ui/words/events.ts';
+  import { doingWords, missedWords } from '../../rooms/people-words.ts';
+  import { presenceWords, roleWords } from '../../rooms/seat-options.ts';
+  import { FILTERS, type Row } from './student-list.ts';
+  import { ruleWords } from '../../../ui/words/by-id.ts';
+
+  /** `since`: seconds since this view of the class arrived. */
+  let { protocol, row, since, onopen }: { protocol: ClassProtocol; row: Row; since: number; onopen: () => void } =
+    $props();
+
+  const { present, stored } = $derived(row);
+  const trouble = $derived(present?.trouble ?? null);
+  const flagged = $derived(FILTERS.help(row));
+  const isAway = $derived(present !== undefined && present.is !== 'here');
+  const details = $derived(
+    [
+      stored?.section,
+      present?.place && roleWords(protocol.cast, present.place),
+      present && presenceWords(present, since),
+      present && doingWords(protocol, present),
+      trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
+      ...[...new Set(present?.broken)].map((rule) => m.people_broken({ rule: ruleWords(rule) })),
+      present?.struggle && missedWords(present.struggle),
+      stored?.unlisted !== undefined && m.desk_unlisted(),
+      stored?.asksDeletion && m.students_requests(),
+    ].filter(Boolean),
+  );
+</script>
+
+<button class="bare-button row-2" class:flagged id="student-{row.id}" aria-haspopup="dialog" onclick={onopen}>
+  {#if present?.seat}<span class="row-2" aria-hidden="true"><Badge seat={present.seat} /></span>{/if}
+  <span class="words breaks" class:muted={present === undefined || isAway}>
+    <bdi class="bold" translate="no">{row.name}</bdi>
+    <span class="small muted">{details.join(' · ')}</span>
+  </span>
+  {#if flagged}
+    <Icon name="bell" /><span class="hidden">{m.students_show_help()}</span>
+  {:else if isAway}<Icon name="away" />{/if}
+</button>
+
+<style>
+  button {
+    width: 100%;
+    min-height: var(--touch);
+    padding: 0.15rem var(--s-2);
+    border-radius: var(--r-control);
+    color: var(--ink);
+    text-align: start;
+  }
+  button:hover {
+    background: var(--sunk);
+  }
+  button :global(.badge) {
+    width: 1.5rem;
+    height: 1.5rem;
+  }
+  .flagged {
+    background: var(--away-soft);
+  }
+  .words {
+    display: grid;
+    flex: 1;
+    line-height: 1.25;
+  }
+</style>

@@ -1,0 +1,92 @@
+/** Everyone in a class as one list, grouped by where they are. */
+import type { RecordId } from '../../../../shared/class/model/people.ts';
+import type { RecordView } from '../../../../shared/class/students/records.ts';
+import { seatsIn } from '../../../../shared/class/state/seating.ts';
+import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import type { DeskView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
+import { grouped } from '../../../../shared/class/collections.ts';
+import { plainKey } from '../../../../shared/engine/room/names.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { withIdentifier } from '../../../ui/words/identities.ts';
+import { needsHelp, type Person } from '../../rooms/people.ts';
+import { nameWords, roomWords } from '../../rooms/seat-options.ts';
+import { byName } from '../../model/by-name.ts';
+import { fitsSearch } from './search.ts';
+import { isGuest } from '../../../../shared/class/state/sittings.ts';
+
+export interface Row {
+  /** A student's pseudonym, or the record of someone who is absent. */
+  readonly id: string;
+  readonly record: RecordId;
+  /** With an identifier, if someone else has the same name. */
+  readonly name: string;
+  /** Missing for someone who hasn't come to this meeting. */
+  readonly present?: Omit<StudentOfClass, 'struggle'> & Person;
+  /** Missing until the records have arrived. */
+  readonly stored?: RecordView | undefined;
+}
+
+interface Group {
+  readonly heading: string;
+  readonly rows: readonly Row[];
+  readonly room?: { readonly code: string; readonly free: readonly Seat[] };
+}
+
+export const FILTERS = {
+  all: () => true,
+  help: ({ present }) => present !== undefined && needsHelp(present),
+  away: ({ present }) => present?.is !== 'here',
+  review: ({ stored }) => stored?.asksDeletion === true || stored?.unlisted !== undefined,
+} satisfies Record<string, (row: Row) => boolean>;
+export type Filter = keyof typeof FILTERS;
+
+/** `people` are in the order of `students`. */
+export function rowsOf(
+  { students }: DeskView,
+  people: readonly Person[],
+  records: readonly RecordView[],
+): readonly Row[] {
+  const byId = new Map(records.map((one) => [one.record, one]));
+  const come = new Set(students.map(({ record }) => record));
+  const called = grouped(records, (one) => [plainKey(nameWords(one))]);
+  const rowOf = (id: string, { record, name }: Pick<RecordView, 'record' | 'name'>): Row => {
+    const stored = byId.get(record);
+    const hasNamesake = (called.get(plainKey(stored?.name ?? ''))?.length ?? 0) > 1;
+    return { id, record, stored, name: withIdentifier(nameWords({ name }), hasNamesake ? stored : undefined) };
+  };
+  return [
+    ...students.map((one, i) => ({
+      ...rowOf(one.student, one),
+      ...(people[i] && { present: { ...one, ...people[i] } }),
+    })),
+    ...records.filter(({ record }) => !come.has(record)).map((one) => rowOf(one.record, one)),
+  ].sort(byName);
+}
+
+export function fits({ name, stored }: Row, search: string): boolean {
+  return stored === undefined ? plainKey(name).includes(plainKey(search)) : fitsSearch(stored, search);
+}
+
+/** Those who wait, then each room in the order of its seats, then those who are absent. */
+export function groupsOf(outline: Outline, view: DeskView, rows: readonly Row[]): readonly Group[] {
+  const sitting = view.sittings?.at(-1) ?? { section: null };
+  const whyAway = (stored: Row['stored']) => (isGuest(sitting, stored?.section ?? null) ? 'other' : 'absent');
+  const at = grouped(rows, ({ present, stored }) => [
+    present === undefined ? whyAway(stored) : (present.place?.room ?? 'waiting'),
+  ]);
+  const taken = new Set(view.students.map(({ place }) => `${place?.room} ${place?.seat}`));
+  const rooms = view.rooms.map((code) => {
+    const seats = seatsIn(outline, view.settings.room, view.students, code);
+    const rank = ({ present }: Row): number =>
+      present?.seat ? 2 * seats.indexOf(present.seat) + Number(present.place?.role === 'partner') : 2 * seats.length;
+    const room = { code, free: seats.filter((seat) => !taken.has(`${code} ${seat}`)) };
+    return { heading: roomWords(view, code), room, rows: (at.get(code) ?? []).toSorted((a, b) => rank(a) - rank(b)) };
+  });
+  return [
+    { heading: hasSeats(outline) ? m.desk_waiting_room() : m.students_joined(), rows: at.get('waiting') ?? [] },
+    ...rooms,
+    { heading: m.students_absent(), rows: at.get('absent') ?? [] },
+    ...(at.has('other') ? [{ heading: m.section_others(), rows: at.get('other') ?? [] }] : []),
+  ];
+}

@@ -1,0 +1,127 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ColleagueView, DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { Requests } from '../../../../shared/wire/schemas.ts';
+  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { linkOf } from '../../../platform/net/instructor-credentials.ts';
+  import { chosenHost, hostsFor } from '../../../platform/net/invite-address.ts';
+  import { newToken } from '../../../platform/net/new-token.ts';
+  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+
+  /** Invites a colleague, or changes one. The server stores only a link's hash, so a link is shown once. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** Null for a new one. */
+    colleague: ColleagueView | null;
+    onclose: () => void;
+  }
+  let { model, view, colleague, onclose }: Props = $props();
+
+  const uid = $props.id();
+  const before = untrack(() => colleague);
+  /** A retry sends the same token, and so invites nobody twice. */
+  const token = newToken();
+  const copying = new Copying();
+
+  let name = $state(before?.name ?? '');
+  let role = $state(before?.role ?? 'assistant');
+  let chosen = $state([...(before?.sections ?? [])]);
+  let hasLink = $state(false);
+  let refusal = $state.raw<Refusal | null>(null);
+  let field = $state<HTMLInputElement>();
+
+  const isAssistant = $derived(role !== 'co-instructor');
+  const offered = $derived(new Set([...(view.sections ?? []), ...(before?.sections ?? [])]));
+  const link = $derived(linkOf({ code: view.code, token }, chosenHost(hostsFor(location, view.lan))));
+
+  async function run(command: Requests['team']['command']): Promise<void> {
+    const reply = await withRetry(() => model.request('team', { command }));
+    refusal = reply.ok ? null : reply;
+    hasLink = reply.ok && 'token' in command;
+    if (reply.ok && !hasLink) onclose();
+  }
+
+  function save(event: SubmitEvent): void {
+    event.preventDefault();
+    const position = { name, role, sections: isAssistant && chosen.length > 0 ? [...chosen] : null };
+    void run(before ? { type: 'change', colleague: before.id, ...position } : { type: 'invite', token, ...position });
+  }
+</script>
+
+<Dialog title={before?.name ?? m.team_add()} {onclose} low>
+  {#if hasLink}
+    <p class="breaks" id="{uid}-link">{m.team_link_words({ name })}</p>
+    <input class="link-text" bind:this={field} readonly value={link} aria-label={m.team_link()} />
+    <p class="line-2">
+      <button
+        class="button primary"
+        aria-describedby="{uid}-link"
+        onclick={() => void copying.copy(link, () => field)}
+        {@attach (button: HTMLElement) => button.focus()}
+      >
+        <Icon name="copy" />{m.room_copy()}
+      </button>
+      <span role="status">
+        {#if copying.done === 'yes'}{m.assign_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
+      </span>
+    </p>
+  {:else}
+    <form class="stack-3" onsubmit={save}>
+      <TextField id={uid} label={m.team_name()} bind:value={name} maxlength={60} dir="auto" autocomplete="off" />
+      <Choice
+        legend={m.team_role()}
+        options={[
+          [true, m.team_assistant(), m.team_assistant_words()],
+          [false, m.team_co_instructor(), m.team_co_instructor_words()],
+        ]}
+        value={isAssistant}
+        onchange={(is: boolean) => (role = is ? 'assistant' : 'co-instructor')}
+      />
+      {#if isAssistant}
+        <label class="option">
+          <input
+            class="tick-box"
+            type="checkbox"
+            bind:checked={() => role === 'marker', (on: boolean) => (role = on ? 'marker' : 'assistant')}
+          />
+          {m.team_may_mark()}
+        </label>
+        {#if offered.size > 0}
+          <div class="wrap-0-3" role="group" aria-labelledby="{uid}-sections">
+            <p style:width="100%" id="{uid}-sections">{m.team_sections()}</p>
+            {#each offered as section (section)}
+              <label class="option breaks">
+                <input class="tick-box" type="checkbox" value={section} bind:group={chosen} /><bdi>{section}</bdi>
+              </label>
+            {/each}
+          </div>
+        {/if}
+      {/if}
+      {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+      <p><button class="button primary">{before ? m.book_save() : m.team_make_link()}</button></p>
+    </form>
+    {#if before !== null}
+      {@const { id, revoked } = before}
+      <div class="wrap-2 ruled">
+        <SureButton sure={m.team_relink_sure()} onsure={() => void run({ type: 'relink', colleague: id, token })}>
+          {m.desk_link_replace()}
+        </SureButton>
+        <SureButton
+          sure={revoked ? m.team_forget_sure() : m.team_revoke_sure()}
+          onsure={() => void run({ type: revoked ? 'forget' : 'revoke', colleague: id })}
+        >
+          {revoked ? m.team_forget() : m.team_revoke()}
+        </SureButton>
+      </div>
+    {/if}
+  {/if}
+</Dialog>

@@ -1,0 +1,19 @@
+/** The names and roles of a teaching team, in the reader's language. */
+import { OWNER, type Teacher, type TeacherId, type TeamRole } from '../../../../shared/class/model/team.ts';
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+
+const ROLES: Readonly<Record<TeamRole, () => string>> = {
+  assistant: m.team_assistant,
+  marker: m.team_marker,
+  'co-instructor': m.team_co_instructor,
+  owner: m.team_owner,
+};
+
+export function positionWords({ role, sections }: Teacher): string {
+  return [ROLES[role](), ...(sections === null ? [] : [sections.join(m.list_comma())])].join(' · ');
+}
+
+export function teacherName({ team }: Pick<DeskView, 'team'>, id: TeacherId): string {
+  return id === OWNER.id ? m.team_owner() : (team?.find((one) => one.id === id)?.name ?? m.team_former());
+}

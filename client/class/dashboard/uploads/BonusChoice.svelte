@@ -1,0 +1,22 @@
+<script lang="ts">
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import type { Answers, UploadPlan } from './upload-plan.ts';
+
+  /** Asks what becomes of the marks above the maximum, if there are any. */
+  let { plan, bonus = $bindable() }: { plan: UploadPlan; bonus: Answers['bonus'] } = $props();
+</script>
+
+{#if plan.tooHigh > 0}
+  <p class="fault-text" role="alert">{m.upload_too_high({ count: plan.tooHigh })}</p>
+{:else if plan.bonuses > 0}
+  <Choice
+    legend={m.upload_bonus({ count: plan.bonuses })}
+    options={[
+      ['keep', m.upload_bonus_keep()],
+      ['cap', m.upload_bonus_cap()],
+    ]}
+    value={bonus}
+    onchange={(one: Answers['bonus']) => (bonus = one)}
+  />
+{/if}

@@ -1,0 +1,207 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
+  import { LONGEST_COLUMN_TITLE, type ColumnId } from '../../../../shared/class/model/marks.ts';
+  import type { RecordId } from '../../../../shared/class/model/people.ts';
+  import { tidyText } from '../../../../shared/engine/room/names.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import SheetInput from '../roster/SheetInput.svelte';
+  import BonusChoice from './BonusChoice.svelte';
+  import { readMarks } from './marks-sheet.ts';
+  import { matchMarks } from './match-marks.ts';
+  import { maximumIn } from './stated-scale.ts';
+  import { planUpload, type Answers } from './upload-plan.ts';
+  import UploadPreview from './UploadPreview.svelte';
+
+  /** Reads a sheet of marks, shows what it would change, and stores it in a new or an earlier column. */
+  interface Props {
+    model: Pick<ClassModel, 'request'>;
+    book: Gradebook;
+    /** The column to start with. */
+    into: ColumnId | undefined;
+    refresh: () => Promise<unknown>;
+    onsaved: (column: ColumnId) => void;
+    onclose: () => void;
+  }
+  let { model, book, into, refresh, onsaved, onclose }: Props = $props();
+
+  const uid = $props.id();
+  const columns = $derived(book.columns.filter((one) => one.kind === 'upload'));
+
+  let column = $state(untrack(() => into ?? ''));
+  let title = $state<string>(untrack(() => m.upload_default_title({ number: columns.length + 1 })));
+  let text = $state('');
+  let chosen = $state<{ markColumn?: number; studentColumn?: number | undefined; outOf?: string | undefined }>({});
+  let picked = $state.raw<ReadonlyMap<number, RecordId>>(new Map());
+  let answers = $state<Answers>({});
+  let isBusy = $state(false);
+  let error = $state.raw<(() => string) | null>(null);
+
+  const target = $derived(columns.find(({ id }) => id === column));
+  const typed = $derived(maximumIn(chosen.outOf) ?? undefined);
+  const isMistyped = $derived(chosen.outOf !== undefined && typed === undefined);
+  const sheet = $derived(readMarks(text, { ...chosen, outOf: typed }));
+  const isRead = $derived(sheet.markColumn !== -1);
+  const matches = $derived(isRead ? matchMarks(sheet.lines, book.rows, picked) : []);
+  const lacksScale = $derived(matches.some(({ mark }) => mark === 'no-scale'));
+  const lastOutOf = $derived(target?.outOf ?? 100);
+  const outOf = $derived(typed ?? sheet.stated ?? lastOutOf);
+  const plan = $derived(planUpload(book, target, matches, outOf, answers));
+  const given = $derived(plan.changes.filter(({ isInSheet }) => isInSheet).length);
+  const hasTitle = $derived(target !== undefined || tidyText(title, LONGEST_COLUMN_TITLE) !== null);
+  const canSave = $derived(given > 0 && hasTitle && !isMistyped && !lacksScale && plan.sheet !== null && !isBusy);
+
+  function read(next: string, isNew: boolean): void {
+    const isOther = next.split('\n', 1)[0] !== text.split('\n', 1)[0];
+    [text, picked, error] = [next, new Map<number, RecordId>(), null];
+    // Text that is pasted over the last sheet is another sheet.
+    if (isNew || isOther) [chosen, answers] = [{}, {}];
+  }
+
+  function useLastScale(): void {
+    chosen.outOf = String(lastOutOf);
+    document.getElementById(`${uid}-out-of`)?.focus();
+  }
+
+  /** A student has one chosen line. An empty `record` withdraws the choice. */
+  function pick(line: number, record: RecordId): void {
+    const rest = [...picked].filter(([other, its]) => other !== line && its !== record);
+    picked = new Map(record === '' ? rest : [...rest, [line, record]]);
+  }
+
+  async function save(): Promise<void> {
+    if (!canSave || plan.sheet === null) return;
+    [isBusy, error] = [true, null];
+    const command = {
+      ...(column === '' ? ({ type: 'add', title } as const) : ({ type: 'update', column } as const)),
+      ...plan.sheet,
+    };
+    const reply = await withRetry(() => model.request('uploads', { command }));
+    await refresh();
+    isBusy = false;
+    if (reply.ok) onsaved(reply.column);
+    else error = reply.code === 'changed-meanwhile' ? m.upload_stale : () => refusalWords(reply);
+  }
+</script>
+
+{#snippet sheetColumns()}
+  {#each sheet.labels as label, i (i)}<option value={i}>{i + 1}. {label}</option>{/each}
+{/snippet}
+
+<Dialog title={m.upload_marks()} {onclose} roomy>
+  <div class="fields">
+    {#if columns.length > 0 || column !== ''}
+      <label>
+        <span class="muted small">{m.upload_into()}</span>
+        <select class="select" bind:value={column} onchange={() => (answers = {})}>
+          <option value="">{m.upload_new_column()}</option>
+          {#each columns as one (one.id)}<option value={one.id}>{one.title}</option>{/each}
+        </select>
+      </label>
+    {/if}
+    {#if column === ''}
+      <TextField
+        id="{uid}-title"
+        label={m.upload_title()}
+        maxlength={LONGEST_COLUMN_TITLE}
+        autocomplete="off"
+        bind:value={title}
+        error={hasTitle ? null : m.upload_title_needed()}
+      />
+    {/if}
+  </div>
+  <SheetInput label={m.upload_paste()} rows={3} onchange={read} />
+  {#if sheet.lines.length > 0 && sheet.labels.length > 1}
+    <div class="fields">
+      <label>
+        <span class="muted small">{m.upload_student_column()}</span>
+        <select
+          class="select"
+          bind:value={
+            () => chosen.studentColumn ?? -1, (i: number) => (chosen.studentColumn = i === -1 ? undefined : i)
+          }
+        >
+          <option value={-1}>{m.upload_any_identifier()}</option>
+          {@render sheetColumns()}
+        </select>
+      </label>
+      <label>
+        <span class="muted small">{m.upload_mark_column()}</span>
+        <select
+          class="select"
+          bind:value={() => sheet.markColumn, (i: number) => ([chosen.markColumn, chosen.outOf] = [i, undefined])}
+        >
+          <option value={-1} disabled>{m.desk_choose()}</option>
+          {@render sheetColumns()}
+        </select>
+      </label>
+      <TextField
+        id="{uid}-out-of"
+        label={m.upload_out_of()}
+        inputmode="decimal"
+        autocomplete="off"
+        note="{uid}-status"
+        bind:value={
+          () => chosen.outOf ?? String(sheet.stated ?? ''), (one: string) => ([chosen.outOf, answers] = [one, {}])
+        }
+        error={isMistyped ? m.upload_out_of_invalid() : null}
+      />
+    </div>
+    <div class="line-2">
+      <p class="bold" id="{uid}-status" role="status">
+        {#if !isRead}{m.upload_choose_column()}
+        {:else if lacksScale}{m.upload_ask_scale()}
+        {:else}{m.upload_summary({ count: given, skipped: matches.length - given })}{/if}
+      </p>
+      {#if lacksScale && target !== undefined}
+        <button class="button" onclick={useLastScale}>{m.upload_same_scale({ outOf: lastOutOf })}</button>
+      {/if}
+    </div>
+    {#if isRead}
+      {#if plan.earlier > 0 && !lacksScale}
+        {@const scales = { count: plan.earlier, before: lastOutOf, outOf }}
+        <Choice
+          legend={(plan.hasTwoScales ? m.upload_two_scales : m.upload_earlier)(scales)}
+          options={[
+            ...(plan.hasTwoScales ? [['points', m.upload_keep_points(scales)] as const] : []),
+            ['percent', plan.hasTwoScales ? m.upload_keep_percent() : m.upload_keep()],
+            ['remove', m.upload_remove()],
+          ]}
+          value={answers.earlier ?? (plan.hasTwoScales ? undefined : 'percent')}
+          onchange={(one: Answers['earlier']) => (answers.earlier = one)}
+        />
+      {/if}
+      <BonusChoice {plan} bind:bonus={answers.bonus} />
+      <UploadPreview {matches} changes={plan.changes} {picked} onpick={pick} />
+    {/if}
+  {:else if text.trim() !== ''}
+    <p class="fault-text" role="alert">{m.upload_no_rows()}</p>
+  {/if}
+  {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+  <p class="line-2">
+    <button class="button primary" aria-disabled={!canSave} onclick={() => void save()}>
+      {m.upload_save({ count: given })}
+    </button>
+    <span class="small muted">{plan.sheet === null || lacksScale ? m.upload_answer_first() : m.upload_visible()}</span>
+  </p>
+</Dialog>
+
+<style>
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(14rem, 1fr));
+    align-items: start;
+    gap: var(--s-3);
+  }
+  .fields label {
+    display: grid;
+    grid-template: auto 3rem / minmax(0, 1fr);
+    gap: 0.35rem;
+  }
+</style>

@@ -1,0 +1,143 @@
+<script lang="ts">
+  import type { RecordId } from '../../../../shared/class/model/people.ts';
+  import type { RecordView } from '../../../../shared/class/students/records.ts';
+  import { identifiersOf } from '../../../../shared/class/students/roster.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { byName } from '../../model/by-name.ts';
+  import ChangeWords from './ChangeWords.svelte';
+  import { isUsable } from './marks-sheet.ts';
+  import type { Match, Problem } from './match-marks.ts';
+  import type { Change } from './upload-plan.ts';
+
+  /** What becomes of each row of a sheet of marks, and of each student whom it lacks. The rows that need a look come first. */
+  interface Props {
+    matches: readonly Match[];
+    changes: readonly Change[];
+    picked: ReadonlyMap<number, RecordId>;
+    onpick: (line: number, record: RecordId) => void;
+  }
+  let { matches, changes, picked, onpick }: Props = $props();
+
+  const PROBLEMS: Readonly<Record<Problem, () => string>> = {
+    stranger: m.upload_stranger,
+    ambiguous: m.upload_ambiguous,
+    mismatch: m.upload_mismatch,
+    conflict: m.upload_conflict,
+    repeated: m.upload_repeated,
+    blank: m.upload_blank,
+    unreadable: m.upload_unreadable,
+    'out-of-range': m.upload_out_of_range,
+    date: m.upload_date,
+    'no-scale': m.upload_no_scale,
+    shifted: m.upload_shifted,
+  };
+
+  /** Only this line lists the students. The wrong file would otherwise make 400 lists of 400. */
+  let choosing = $state<number | null>(null);
+
+  const needsLook = ({ problem, line }: Match): boolean =>
+    (problem !== null && problem !== 'no-scale') || picked.has(line);
+  const rankOf = (match: Match): number =>
+    needsLook(match) ? 0 : typeof match.mark === 'object' && match.mark.percent > 100 ? 1 : 2;
+  const sorted = $derived(matches.toSorted((a, b) => rankOf(a) - rankOf(b)));
+  const nameOf = (student: RecordView): string => withIdentifier(student.name ?? m.room_nameless(), student);
+  const byRecord = $derived(new Map(changes.map((one) => [one.student.record, one])));
+  const students = $derived(changes.map(({ student }) => student));
+  const others = $derived(
+    matches.some(({ mark }) => mark === 'no-scale') ? [] : changes.filter(({ isInSheet }) => !isInSheet),
+  );
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
+<div class="scrolls" tabindex="0" role="region" aria-label={m.upload_preview()}>
+  <table class="small breaks">
+    <thead><tr><th scope="col">{m.upload_in_file()}</th><th scope="col">{m.upload_in_gradebook()}</th></tr></thead>
+    <tbody>
+      {#each sorted as match (match.line)}
+        {@const { line, student, problem, mark } = match}
+        {@const change = byRecord.get(student?.record ?? '')}
+        <tr>
+          <td>
+            <span class="quiet">{m.upload_line({ line })}</span>
+            <bdi>{[...new Set([match.name, ...identifiersOf(match), match.canvasId])].filter(Boolean).join(' · ')}</bdi>
+            <b>{match.written}</b>
+          </td>
+          <td>
+            {#if student !== null}<bdi>{nameOf(student)}</bdi>{/if}
+            {#if problem === null}
+              {#if change}<ChangeWords {change} />{/if}
+            {:else}
+              <p
+                class={problem === 'blank' || problem === 'repeated' || problem === 'no-scale' ? 'muted' : 'fault-text'}
+              >
+                {PROBLEMS[problem]()}
+              </p>
+            {/if}
+            {#if choosing === line}
+              <select
+                class="select"
+                aria-label={m.assign_about({ what: m.upload_choose_student(), title: m.upload_line({ line }) })}
+                value={picked.get(line) ?? ''}
+                onchange={({ currentTarget }) => onpick(line, currentTarget.value)}
+                {@attach (select: HTMLElement) => select.focus()}
+              >
+                <option value="">{m.desk_choose()}</option>
+                {#each students.toSorted(byName) as one (one.record)}<option value={one.record}>
+                    {nameOf(one)}
+                  </option>{/each}
+              </select>
+            {:else if isUsable(mark) && needsLook(match)}
+              {@const isRival = student !== null && problem !== null}
+              <button class="button" onclick={() => (isRival ? onpick(line, student.record) : (choosing = line))}>
+                {isRival ? m.upload_use_row() : m.upload_choose_student()}<span class="hidden">
+                  {m.upload_line({ line })}
+                </span>
+              </button>
+            {/if}
+          </td>
+        </tr>
+      {/each}
+    </tbody>
+    {#if others.length > 0}
+      <tbody>
+        <tr><th colspan="2" scope="rowgroup">{m.upload_others({ count: others.length })}</th></tr>
+        {#each others as change (change.student.record)}
+          <tr><td><bdi>{nameOf(change.student)}</bdi></td><td><ChangeWords {change} /></td></tr>
+        {/each}
+      </tbody>
+    {/if}
+  </table>
+</div>
+
+<style>
+  .scrolls {
+    position: relative;
+    height: max-content;
+    max-height: 50vh;
+    padding-inline: var(--s-2);
+    border: 1px solid var(--edge);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    table-layout: fixed;
+  }
+  th,
+  td {
+    padding: var(--s-1) var(--s-2) var(--s-1) 0;
+    border-bottom: 1px solid var(--edge);
+    text-align: start;
+    vertical-align: top;
+  }
+  td > :global(b) {
+    display: inline-block;
+    margin-inline-start: var(--s-2);
+  }
+  button,
+  select {
+    display: flex;
+    max-width: 100%;
+    font-size: inherit;
+  }
+</style>

@@ -1,0 +1,121 @@
+<script lang="ts">
+  import type { Gradebook, UploadedColumn } from '../../../../shared/class/marks/gradebook.ts';
+  import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../../../../shared/class/model/marks.ts';
+  import type { UploadCommand } from '../../../../shared/class/students/uploaded-marks.ts';
+  import { tidyText } from '../../../../shared/engine/room/names.ts';
+  import { decimalIn } from '../../../../shared/engine/room/typed-text.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import BonusChoice from './BonusChoice.svelte';
+  import ChangeWords from './ChangeWords.svelte';
+  import { maximumIn } from './stated-scale.ts';
+  import { planUpload, type Answers } from './upload-plan.ts';
+
+  /** Renames, weighs or removes an uploaded column, or corrects its scale. */
+  interface Props {
+    model: Pick<ClassModel, 'request'>;
+    book: Gradebook;
+    column: UploadedColumn;
+    refresh: () => Promise<unknown>;
+    onclose: () => void;
+  }
+  let { model, book, column, refresh, onclose }: Props = $props();
+
+  const uid = $props.id();
+
+  /** Only the edited fields are sent, so a colleague's changes to the others stay. */
+  const typed = $state<{ title?: string; weight?: string; missingIsZero?: boolean }>({});
+  let scale = $state<string>();
+  let bonus = $state<Answers['bonus']>();
+  let refusal = $state.raw<Refusal | null>(null);
+
+  const hasTitle = $derived(tidyText(typed.title ?? column.title, LONGEST_COLUMN_TITLE) !== null);
+  const weight = $derived(typed.weight === undefined ? column.weight : decimalIn(typed.weight));
+  const hasWeight = $derived(weight > 0 && weight <= HIGHEST_WEIGHT);
+  const stored = $derived(column.outOf ?? 100);
+  const outOf = $derived(scale === undefined ? stored : maximumIn(scale));
+  const plan = $derived(
+    outOf === null || outOf === stored ? null : planUpload(book, column, [], outOf, { bonus, earlier: 'points' }),
+  );
+  const canSave = $derived(hasTitle && hasWeight && outOf !== null && plan?.sheet !== null);
+
+  async function run(...commands: readonly UploadCommand[]): Promise<void> {
+    for (const command of commands) {
+      const reply = await withRetry(() => model.request('uploads', { command }));
+      refusal = reply.ok ? null : reply;
+      if (!reply.ok) return void refresh();
+    }
+    onclose();
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    const { weight: text, ...rest } = typed;
+    const changes = text === undefined ? rest : { ...rest, weight };
+    const rescale = plan?.sheet ? [{ type: 'update', column: column.id, ...plan.sheet } as const] : [];
+    if (canSave) void run({ type: 'set', column: column.id, changes }, ...rescale);
+  }
+</script>
+
+<Dialog title={m.upload_settings()} {onclose}>
+  <form class="stack-3" novalidate onsubmit={submit}>
+    <TextField
+      id="{uid}-title"
+      label={m.upload_title()}
+      maxlength={LONGEST_COLUMN_TITLE}
+      autocomplete="off"
+      bind:value={() => typed.title ?? column.title, (text: string) => (typed.title = text)}
+      error={hasTitle ? null : m.upload_title_needed()}
+    />
+    <TextField
+      id="{uid}-weight"
+      label={m.upload_weight()}
+      inputmode="decimal"
+      autocomplete="off"
+      bind:value={() => typed.weight ?? String(column.weight), (text: string) => (typed.weight = text)}
+      error={hasWeight ? null : m.upload_weight_invalid({ most: HIGHEST_WEIGHT })}
+    />
+    <label class="option">
+      <input
+        class="tick-box"
+        type="checkbox"
+        bind:checked={() => typed.missingIsZero ?? column.missingIsZero, (on: boolean) => (typed.missingIsZero = on)}
+      />
+      {m.upload_missing_is_zero()}
+    </label>
+    <TextField
+      id="{uid}-out-of"
+      label={m.upload_out_of()}
+      inputmode="decimal"
+      autocomplete="off"
+      bind:value={() => scale ?? String(stored), (text: string) => ([scale, bonus] = [text, undefined])}
+      error={outOf === null ? m.upload_out_of_invalid() : null}
+    />
+    {#if plan !== null}
+      <BonusChoice {plan} bind:bonus />
+      <ul class="small breaks" aria-label={m.upload_preview()}>
+        {#each plan.changes.filter(({ after }) => after !== null) as change (change.student.record)}
+          <li class="spread">
+            <bdi>{withIdentifier(change.student.name ?? m.room_nameless(), change.student)}</bdi>
+            <span><ChangeWords {change} /></span>
+          </li>
+        {/each}
+      </ul>
+    {/if}
+    {#if refusal !== null}<p class="fault-text" role="alert">
+        {refusal.code === 'changed-meanwhile' ? m.upload_stale() : refusalWords(refusal)}
+      </p>{/if}
+    <p class="line-2">
+      <button class="button primary" aria-disabled={!canSave}>{m.book_save()}</button>
+      <SureButton sure={m.upload_drop_sure()} onsure={() => void run({ type: 'drop', column: column.id })}>
+        {m.upload_drop()}
+      </SureButton>
+    </p>
+  </form>
+</Dialog>

@@ -1,0 +1,101 @@
+/** What a sheet of marks, or a corrected scale, would do to each student. The preview and the request both come from it. */
+import {
+  cellOf,
+  type Cell,
+  type Gradebook,
+  type GradebookRow,
+  type UploadedColumn,
+} from '../../../../shared/class/marks/gradebook.ts';
+import { HIGHEST_BONUS } from '../../../../shared/class/model/marks.ts';
+import {
+  percentOf,
+  pointsBehind,
+  withBonus,
+  type Bonus,
+  type UploadedMark,
+} from '../../../../shared/class/students/uploaded-marks.ts';
+import { isUsable, type Score } from './marks-sheet.ts';
+import type { Match } from './match-marks.ts';
+
+/** What becomes of the marks that a sheet lacks: they keep their points or their percentages, or they are removed. */
+export type Earlier = 'points' | 'percent' | 'remove';
+
+export interface Answers {
+  bonus?: Bonus | undefined;
+  earlier?: Earlier | undefined;
+}
+
+export interface Change {
+  readonly student: GradebookRow;
+  /** The student's cell as it is now. Null in a new column. */
+  readonly cell: Cell | null;
+  readonly isInSheet: boolean;
+  /** Null if the mark isn't worked out anew. */
+  readonly score: Score | null;
+  readonly after: number | 'excused' | null;
+}
+
+export interface UploadPlan {
+  /** One for each student. */
+  readonly changes: readonly Change[];
+  /** The counts of marks above the maximum, of those that are too high for a bonus, and of earlier marks that the sheet lacks. */
+  readonly bonuses: number;
+  readonly tooHigh: number;
+  readonly earlier: number;
+  /** Some of those earlier marks are on another scale. */
+  readonly hasTwoScales: boolean;
+  /** The fields of the request. Null while a question is open. */
+  readonly sheet: { readonly marks: readonly UploadedMark[]; readonly outOf: number; readonly bonus?: Bonus } | null;
+}
+
+export function planUpload(
+  book: Gradebook,
+  column: UploadedColumn | undefined,
+  matches: readonly Match[],
+  outOf: number,
+  { bonus, earlier }: Answers,
+): UploadPlan {
+  const given = new Map(
+    matches.flatMap(({ student, problem, mark }) =>
+      student && !problem && isUsable(mark) ? [[student.record, mark]] : [],
+    ),
+  );
+  const isNewScale = column !== undefined && outOf !== (column.outOf ?? 100);
+  const rows = book.rows.map((student) => {
+    const cell = column ? cellOf(book, student, book.columns.indexOf(column), book.gradeBy) : null;
+    const [before, stored] = [cell?.computed ?? null, student.points?.[column?.id ?? '']];
+    const points = before === null || stored === null ? null : (stored ?? pointsBehind(before, column?.outOf));
+    return { student, cell, before, points, mark: given.get(student.record) };
+  });
+
+  const outcomeOf = ({ before, points, mark }: (typeof rows)[number]): Outcome => {
+    if (mark === 'excused') return { score: null, after: mark, sent: { mark } };
+    if (mark !== undefined) {
+      const after = withBonus(mark.percent, bonus ?? 'keep');
+      return { score: mark, after, sent: { mark: after, points: mark.isAbsolute ? null : mark.points } };
+    }
+    if (earlier === 'remove') return { score: null, after: null, sent: { mark: null } };
+    if (!isNewScale) return { score: null, after: before };
+    // Students without a mark are listed too, so that a colleague's upload on the old scale is noticed.
+    if (earlier !== 'points' || points === null)
+      return { score: null, after: before, sent: { mark: before, points: null } };
+    const score = { points, outOf, percent: percentOf(points, outOf), isAbsolute: false };
+    return { score, after: bonus === 'cap' ? withBonus(score.percent) : score.percent, sent: { mark: 'rescaled' } };
+  };
+
+  const changes = rows.map((row) => ({ ...row, ...outcomeOf(row), isInSheet: row.mark !== undefined }));
+  const above = (limit: number): number => changes.filter(({ score }) => score && score.percent > limit).length;
+  const [bonuses, tooHigh] = [above(100), above(HIGHEST_BONUS)];
+  const kept = changes.filter(({ isInSheet, before }) => !isInSheet && before !== null);
+  const hasTwoScales = isNewScale && kept.some(({ points }) => points !== null);
+  const isOpen = tooHigh > 0 || (bonuses > 0 && bonus === undefined) || (hasTwoScales && earlier === undefined);
+  const marks = changes.flatMap(({ student, sent, before }) =>
+    sent ? { record: student.record, ...sent, seen: before } : [],
+  );
+  const sheet = isOpen ? null : { marks, outOf, ...(bonus && { bonus }) };
+  return { changes, bonuses, tooHigh, earlier: kept.length, hasTwoScales, sheet };
+}
+
+interface Outcome extends Pick<Change, 'score' | 'after'> {
+  readonly sent?: Pick<UploadedMark, 'mark' | 'points'>;
+}

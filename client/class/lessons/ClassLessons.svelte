@@ -1,0 +1,88 @@
+<script lang="ts">
+  import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { classProtocols } from '../model/class-protocols.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { writeJson } from '../../learning/lessons/json-text.ts';
+  import { exportLesson, jsonIn, ownLessons } from '../../learning/lessons/own-lessons.svelte.ts';
+  import { localized } from '../../ui/words/lesson-texts.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import { goToOwnLesson } from '../../platform/browser/navigation.ts';
+
+  /** The class's own lessons, and those in this browser that can be saved to it. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const files = classProtocols().find(({ lessonFiles }) => lessonFiles !== undefined)?.lessonFiles;
+  ownLessons.look();
+  /** Null if the text has a fault. */
+  const lessonIn = (text: string): Lesson | null => files?.lessonIn(jsonIn(text)) ?? null;
+  const drafts = $derived(ownLessons.all.flatMap(({ text }) => lessonIn(text) ?? []));
+
+  let said = $state.raw<() => string>(() => '');
+  let failed = $state.raw<(() => string) | null>(null);
+
+  async function withWhole(id: string, use: (text: string) => void): Promise<void> {
+    const reply = await model.request('lesson', { lesson: id });
+    failed = reply.ok ? null : () => refusalWords(reply);
+    if (reply.ok) use(writeJson(reply.lesson));
+  }
+
+  /** Opens the lesson as a draft in this browser. Reuses an existing draft with the same content. */
+  function edit(text: string): void {
+    const wanted = written(text);
+    const same = wanted === null ? undefined : ownLessons.all.find((one) => written(one.text) === wanted);
+    void goToOwnLesson(same?.key ?? ownLessons.add(text));
+  }
+
+  function written(text: string): string | null {
+    const lesson = lessonIn(text);
+    return lesson === null ? null : JSON.stringify(lesson);
+  }
+
+  async function save(lesson: Lesson): Promise<void> {
+    if ((await model.teach({ type: 'keep-lesson', lesson })) !== null) return;
+    said = () => m.desk_lesson_saved({ title: localized(lesson.title) });
+  }
+
+  async function drop({ id, title }: Pick<Lesson, 'id' | 'title'>): Promise<void> {
+    if ((await model.teach({ type: 'drop-lesson', lesson: id })) !== null) return;
+    said = () => m.desk_lesson_dropped({ title: localized(title) });
+  }
+</script>
+
+<!-- A lesson may have been written in another tab. -->
+<svelte:window onfocus={() => ownLessons.look()} />
+
+{#snippet action(what: string, name: string, onclick: () => unknown)}
+  <button class="button" aria-label={m.own_lesson_about({ what, name })} {onclick}>{what}</button>
+{/snippet}
+
+<div class="stack-2">
+  {#if view.lessons.length === 0}<p class="quiet">{m.desk_lesson_own_none()}</p>{/if}
+  <ul class="stack-2">
+    {#each view.lessons as lesson (lesson.id)}
+      {@const title = localized(lesson.title)}
+      {@const label = m.own_lesson_about({ what: m.keep_delete(), name: title })}
+      <li class="line-2 ruled">
+        <b class="breaks" style:flex="1 1 12rem">{title}</b>
+        {@render action(m.desk_lesson_edit(), title, () => withWhole(lesson.id, edit))}
+        {@render action(m.own_lesson_export(), title, () => withWhole(lesson.id, exportLesson))}
+        <SureButton sure={m.keep_delete_sure()} {label} onsure={() => void drop(lesson)}>
+          {m.keep_delete()}
+        </SureButton>
+      </li>
+    {/each}
+    {#each drafts as lesson, i (i)}
+      {@const title = localized(lesson.title)}
+      <li class="line-2 ruled">
+        <b class="breaks" style:flex="1 1 12rem">{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
+        {@render action(m.desk_lesson_save(), title, () => save(lesson))}
+      </li>
+    {/each}
+  </ul>
+  <p class="no-gap" role="status">{said()}</p>
+  {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
+  <p><a class="button" href="/lessons/edit">{m.desk_lesson_write()}</a></p>
+</div>

@@ -1,0 +1,21 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Choice } from './lesson-choices.ts';
+
+  /** Lesson options for a select, grouped by source. */
+  let { choices }: { choices: readonly Choice[] } = $props();
+
+  const GROUPS = [
+    ['ladder', m.desk_lesson_ladder],
+    ['class', m.desk_lesson_class],
+  ] as const;
+</script>
+
+{#each GROUPS as [from, words] (from)}
+  {@const some = choices.filter((one) => one.from === from)}
+  {#if some.length > 0}
+    <optgroup label={words()}>
+      {#each some as one (one.value)}<option value={one.value}>{one.title}</option>{/each}
+    </optgroup>
+  {/if}
+{/each}

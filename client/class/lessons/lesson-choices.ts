@@ -1,0 +1,48 @@
+/** The lessons that an instructor can choose from, and their titles in the reader's language. */
+import { inCourseOrder } from '../../../shared/learning/course/course.ts';
+import type { Lesson, Text } from '../../../shared/learning/lessons/lesson.ts';
+import type { LessonNote } from '../../../shared/engine/game/setting-table.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { ClassProtocols } from '../model/class-protocols.ts';
+import { localized } from '../../ui/words/lesson-texts.ts';
+
+export interface Choice {
+  /** The form value, such as `ladder/crossing`. */
+  readonly value: string;
+  readonly from: 'ladder' | 'class';
+  readonly id: string;
+  readonly title: string;
+  /** Null for the class's own, which must be fetched. */
+  readonly lesson: Lesson | null;
+}
+
+const builtInLessons = (protocols: ClassProtocols) => protocols.flatMap(({ lessons }) => lessons?.builtIn ?? []);
+
+export function builtInLesson(protocols: ClassProtocols, id: string | null): Lesson | undefined {
+  return builtInLessons(protocols).find((lesson) => lesson.id === id);
+}
+
+/** The lessons of these protocols. The class's own are among them if one of the protocols has custom lessons. */
+export function choicesOf(protocols: ClassProtocols, ofClass: DeskView['lessons']): readonly Choice[] {
+  const own = protocols.some(({ lessonFiles }) => lessonFiles !== undefined) ? ofClass : [];
+  return [
+    ...inCourseOrder(builtInLessons(protocols)).map((lesson) => choice('ladder', lesson, lesson)),
+    ...own.map((one) => choice('class', one, null)),
+  ];
+}
+
+function choice(from: Choice['from'], { id, title }: Pick<Lesson, 'id' | 'title'>, lesson: Lesson | null): Choice {
+  return { value: `${from}/${id}`, from, id, title: localized(title), lesson };
+}
+
+/** The title of a played game's lesson. Falls back to the id if the class has dropped the lesson. */
+export function titleWith(protocols: ClassProtocols, id: string, ofClass: DeskView['lessons']): string {
+  const title = ofClass.find((one) => one.id === id)?.title ?? builtInLesson(protocols, id)?.title;
+  return title === undefined ? id : localized(title);
+}
+
+/** The title of the lesson in a room's settings. A lesson that is not built in carries its own texts. */
+export function titleIn(protocols: ClassProtocols, note: LessonNote): string {
+  const title = (note['title'] as Text | undefined) ?? builtInLesson(protocols, note.id)?.title;
+  return title === undefined ? note.id : localized(title);
+}

@@ -1,0 +1,78 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import TextField from '../../ui/parts/TextField.svelte';
+  import { zoneWords } from '../../ui/words/dates.ts';
+
+  /** An optional deadline, entered in the browser's time zone. Times are milliseconds since 1970. */
+  interface Props {
+    /** The field follows it until it is edited. */
+    stored?: number | null;
+    /** For an extension: the deadline that it must come after. */
+    after?: number | null;
+    label?: string;
+    onedit?: () => void;
+  }
+  let { stored = null, after = null, label, onedit }: Props = $props();
+
+  const uid = $props.id();
+
+  /** Without a maximum, the year would take six digits. */
+  const LATEST = '9999-12-31T23:59';
+
+  /** Local time, without a time zone. */
+  let typed = $state<string | null>(null);
+  let error = $state.raw<(() => string) | null>(null);
+  let container: HTMLElement;
+
+  const storedText = $derived(stored === null ? '' : localText(stored));
+  const text = $derived(typed ?? storedText);
+
+  // What was typed has been saved.
+  $effect(() => {
+    if (typed === storedText) typed = null;
+  });
+
+  function edit(value: string): void {
+    [typed, error] = [value, null];
+    onedit?.();
+  }
+
+  function localText(at: number): string {
+    if (at > Date.parse(LATEST)) return LATEST;
+    return new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, LATEST.length);
+  }
+
+  export function clear(): void {
+    edit('');
+    // A half-filled field already has an empty value.
+    for (const input of container.querySelectorAll('input')) input.value = '';
+  }
+
+  /** The deadline, which is null if the field is blank. Returns 'invalid' after showing what to correct. */
+  export function read(): number | null | 'invalid' {
+    const input = container.querySelector('input');
+    const until = text === '' ? null : new Date(text).getTime();
+    // A half-filled field has an empty value, just like a blank one.
+    if (input?.validity.badInput === true || Number.isNaN(until)) error = m.assign_until_incomplete;
+    // A deadline that has passed can stay as it is.
+    else if (text === storedText) return stored;
+    else if (until !== null && until <= Date.now()) error = m.assign_until_past;
+    else error = until !== null && after !== null && until <= after ? m.assign_until_not_later : null;
+    if (error === null) return until;
+    input?.focus();
+    return 'invalid';
+  }
+</script>
+
+<div class="stack-1" bind:this={container}>
+  <TextField
+    id={uid}
+    label={label ?? m.assign_until()}
+    type="datetime-local"
+    max={LATEST}
+    bind:value={() => text, edit}
+    error={error?.() ?? null}
+    note="{uid}-zone"
+  />
+  <p class="small quiet" id="{uid}-zone">{m.assign_until_zone({ zone: zoneWords() })}</p>
+</div>

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import CountsBox from './CountsBox.svelte';
+  import NextSitting from './NextSitting.svelte';
+
+  interface Props {
+    model: Pick<ClassModel, 'teach' | 'may' | 'seenAt'>;
+    view: DeskView;
+    onstarted?: () => void;
+  }
+  let { model, view, onstarted }: Props = $props();
+
+  const uid = $props.id();
+
+  async function start(): Promise<void> {
+    if ((await model.teach({ type: 'next-meeting', from: view.meeting })) === null) onstarted?.();
+  }
+</script>
+
+{#if view.counting}<CountsBox {model} counting={view.counting} />{/if}
+{#if view.sittings}
+  <NextSitting {model} {view} {onstarted} />
+{:else}
+  <div class="card line-1-2 pad-4">
+    <p id={uid} style:flex="1 1 20rem">{m.term_next_words({ meeting: view.meeting })}</p>
+    <SureButton sure={m.term_next_sure({ meeting: view.meeting })} describedby={uid} onsure={() => void start()}>
+      {m.term_next()}
+    </SureButton>
+  </div>
+{/if}

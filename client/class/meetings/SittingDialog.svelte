@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { Section } from '../../../shared/class/model/sections.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Dialog from '../../ui/parts/Dialog.svelte';
+  import { ownSections } from './sections.ts';
+
+  /** Asks who is meeting when the instructor goes on without having said so. Their command follows the answer. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const uid = $props.id();
+  let isSending = $state(false);
+
+  // The question may have been answered on another page.
+  $effect(() => {
+    if (!model.needsSitting && !isSending) model.resume?.(false);
+  });
+
+  async function choose(section: Section | null): Promise<void> {
+    if (isSending) return;
+    isSending = true;
+    const sitting = view.sittings?.length ?? view.meeting;
+    const refusal = await model.teach(
+      model.may('co-instructor')
+        ? { type: 'label-sitting', sitting, section }
+        : { type: 'hold-meeting', from: sitting, meeting: view.meeting, section },
+    );
+    model.resume?.(refusal === null);
+    isSending = false;
+  }
+</script>
+
+{#if model.resume}
+  <Dialog title={m.sitting_who()} low onclose={() => model.resume?.(false)}>
+    <div class="wrap-2 breaks" role="group" aria-label={m.section_heading()} aria-describedby="{uid}-section">
+      {#each ownSections(view) as section (section)}
+        <button class="button" translate="no" onclick={() => void choose(section)}>{section}</button>
+      {/each}
+    </div>
+    <p class="small muted" id="{uid}-section">{m.sitting_section_words()}</p>
+    <div class="ruled">
+      <button class="button" aria-describedby="{uid}-whole" onclick={() => void choose(null)}>
+        {m.section_whole()}
+      </button>
+    </div>
+    <p class="small muted" id="{uid}-whole">{m.sitting_whole_words()}</p>
+  </Dialog>
+{/if}

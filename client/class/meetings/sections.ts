@@ -1,0 +1,38 @@
+/** The sections that a dashboard offers, and the meeting that each is due to hold. */
+import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
+import type { DeskView, SittingView } from '../../../shared/wire/class-view.ts';
+import { safeName } from '../../platform/browser/save-file.ts';
+
+export function ownSections({ sections = [], you }: Pick<DeskView, 'sections' | 'you'>): readonly Section[] {
+  return sections.filter((one) => you?.sections?.includes(one) ?? true);
+}
+
+/** Null stands for every section. */
+export function inSection<One extends { readonly section?: Section }>(
+  all: readonly One[],
+  section: Section | null,
+): readonly One[] {
+  return section === null ? all : all.filter((one) => one.section === section);
+}
+
+/** Keeps the files of different sections from replacing each other. */
+export function fileSuffix(section: Section | null): string {
+  return section === null ? '' : `-${safeName(section)}`;
+}
+
+export function hasHeld(sittings: readonly SittingView[], { meeting, section }: Sitting): boolean {
+  return sittings.some((one) => one.held && one.meeting === meeting && [null, section].includes(one.section));
+}
+
+/** The meeting after the last one that this section has held. Null stands for the whole class. */
+export function meetingDue(sittings: readonly SittingView[], section: Section | null): number {
+  const held = sittings.filter((one) => one.held && (section === null || [null, section].includes(one.section)));
+  return Math.max(0, ...held.map(({ meeting }) => meeting)) + 1;
+}
+
+/** The next sitting if there is nobody else to choose. A wrong default would mark a whole section absent. */
+export function onlySitting(view: Pick<DeskView, 'sections' | 'you' | 'sittings'>): Sitting | null {
+  const [first = null, ...others] = ownSections(view);
+  const section = view.you?.sections ? first : null;
+  return others.length > 0 ? null : { meeting: meetingDue(view.sittings ?? [], section), section };
+}

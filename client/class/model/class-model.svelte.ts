@@ -1,0 +1,236 @@
+/**
+ * The client's model of a class: the server's view of it, and the rooms that this member has access to.
+ * They all share one connection. Like a room, the class is entered again after every reconnect.
+ */
+/* eslint-disable svelte/prefer-svelte-reactivity -- The map of rooms is replaced, and never changed. */
+import type { ClassCommand, StudentCommand } from '../../../shared/class/model/commands.ts';
+import type { ClassView, SittingView } from '../../../shared/wire/class-view.ts';
+import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
+import { wasOpenedByUser } from '../../platform/browser/opened-by-user.ts';
+import type { RoomProtocols } from '../../replay/library/room-games.ts';
+import type { Connection, Status } from '../../platform/net/connection.svelte.ts';
+import { Rejoin } from '../../platform/net/rejoin.ts';
+import { Outbox } from '../../platform/net/outbox.svelte.ts';
+import type { QueuedCommand } from '../../platform/net/queued-command.ts';
+import type { Credential } from '../../platform/net/credentials.ts';
+import type { Offline, Reply } from '../../platform/net/response.ts';
+import { outboxStorage } from '../../platform/net/outbox-storage.ts';
+import { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+import { RoomModel, type Trouble } from '../../game/model/room-model.svelte.ts';
+import { hasRole, OWNER, type TeamRole } from '../../../shared/class/model/team.ts';
+
+/** The rooms that this browser has entered, by code. */
+type Rooms = ReadonlyMap<string, RoomModel>;
+
+type ClassOrder =
+  | { readonly kind: 'teach'; readonly command: ClassCommand }
+  | { readonly kind: 'study'; readonly command: StudentCommand };
+
+/** For this long after a student came, a reconnect brings them back into that meeting if the roll call has missed them. */
+const ARRIVAL_MS = 3_600_000;
+
+/** After these, students can earn marks, and so those who are expected can be absent. */
+const BEGINS_WORK: readonly ClassCommand['type'][] = ['go', 'seat', 'move', 'discuss', 'open-moment'];
+
+export class ClassModel {
+  view = $state.raw<ClassView | null>(null);
+  /** When `view` came, by performance.now(). */
+  seenAt = $state(0);
+  trouble = $state.raw<Trouble | null>(null);
+  /** True if the member was `removed` here because another browser took over the membership. */
+  elsewhere = $state(false);
+  /** Why the last command or `ask` was refused. */
+  refusal = $state.raw<Refused | Offline | null>(null);
+  /** Rooms by code. The instructor has every room of the class. A student has only their own. */
+  rooms = $state.raw<Rooms>(new Map());
+  /** How often the instructor has asked this student to go on. */
+  nudges = $state(0);
+  /** Set while a command waits for the instructor to say who is meeting. It sends that command or drops it. */
+  resume = $state.raw<((sends: boolean) => void) | null>(null);
+  /** The debrief of the whole class. */
+  readonly debrief: DebriefFollow;
+  readonly #protocols: RoomProtocols;
+  readonly #connection: Connection;
+  readonly #place: Credential;
+  readonly #outbox: Outbox<ClassOrder>;
+  readonly #rejoin: Rejoin<'enterClass'>;
+  /** When the user last came, and to which meeting. `asked` until the server has answered. */
+  #arrival: 'asked' | { readonly meeting: number; readonly at: number } = wasOpenedByUser()
+    ? 'asked'
+    : { meeting: 0, at: 0 };
+
+  /** The model takes ownership of the connection. */
+  constructor(protocols: RoomProtocols, connection: Connection, place: Credential) {
+    this.#protocols = protocols;
+    this.#connection = connection;
+    this.#place = place;
+    this.debrief = new DebriefFollow(this.request);
+    this.#rejoin = new Rejoin(connection, {
+      ask: () => this.#enter(),
+      entered: (answer) => {
+        this.#show(answer.class);
+        this.#outbox.open(voteIn(answer.class));
+        this.debrief.entered(answer.led);
+      },
+      refused: (refusal) => this.#end(refusal),
+    });
+    this.#outbox = new Outbox<ClassOrder>(outboxStorage(place), {
+      send: (queued) => this.#send(queued),
+      enterAgain: () => this.#enterAgain(),
+      late: 'vote-closed',
+    });
+    connection.listen({
+      class: (view) => this.#show(view),
+      outOfClass: (reason) => {
+        if (reason === 'moved') this.#enterAgain();
+        else {
+          this.elsewhere = reason === 'elsewhere';
+          this.#end('removed');
+        }
+      },
+      nudged: () => (this.nudges += 1),
+      led: (frame) => this.debrief.take(frame),
+      followers: (frame) => this.debrief.count(frame),
+      online: () => this.#enterAgain(),
+      offline: () => this.#outbox.close(),
+      // A student's view has no running times.
+      woke: () => {
+        if (this.view?.role !== 'instructor') return;
+        this.#outbox.close();
+        this.#rejoin.refresh();
+      },
+    });
+    if (connection.status.state === 'online') this.#enterAgain();
+  }
+
+  get status(): Status {
+    return this.#connection.status;
+  }
+
+  /** Whether the user has at least this role in the teaching team. The page hides what the server would refuse. */
+  may(least: TeamRole): boolean {
+    return this.view?.role === 'instructor' && hasRole(this.view.you ?? OWNER, least);
+  }
+
+  /** Commands that wait to be acknowledged. */
+  get pending(): readonly (ClassOrder & QueuedCommand)[] {
+    return this.#outbox.waiting;
+  }
+
+  get #sitting(): SittingView | undefined {
+    return this.view?.role === 'instructor' ? this.view.sittings?.at(-1) : undefined;
+  }
+
+  /** Nobody has said who is meeting, and this user can. An assistant can't change a sitting that has begun. */
+  get needsSitting(): boolean {
+    const stage = this.#sitting?.unconfirmed;
+    return stage === 'prepared' || (stage === 'begun' && this.may('co-instructor'));
+  }
+
+  readonly teach = async (command: ClassCommand): Promise<Refused | null> => {
+    const storesMarks = command.type === 'hold-meeting' && this.#sitting?.unconfirmed === 'begun' && this.#sitting.held;
+    if (this.needsSitting && (storesMarks || BEGINS_WORK.includes(command.type))) {
+      const sends =
+        this.resume === null &&
+        (await new Promise<boolean>((resolve) => (this.resume = resolve)).finally(() => (this.resume = null)));
+      if (!sends) return refused('unknown-section');
+    }
+    return this.#noting(this.#outbox.add({ kind: 'teach', command }, null));
+  };
+
+  readonly study = (command: StudentCommand): Promise<Refused | null> =>
+    this.#noting(this.#outbox.add({ kind: 'study', command }, command.type === 'vote' ? voteIn(this.view) : null));
+
+  readonly request: Connection['request'] = (name, request) => this.#connection.request(name, request);
+
+  /** Sends a request whose only answer is success or a refusal, and notes the refusal as a command does. */
+  ask<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Refused | Offline | null> {
+    return this.#noting(this.request(name, request).then((reply) => (reply.ok ? null : reply)));
+  }
+
+  /** Enters the class again. This also retries a room that refused this member. */
+  again(): void {
+    this.#enterAgain();
+  }
+
+  /** Makes an absent student attend the current meeting. */
+  attend(): void {
+    this.#arrival = 'asked';
+    this.#enterAgain();
+  }
+
+  close(): void {
+    this.#rejoin.close();
+    this.#outbox.close();
+    this.#setRooms(new Map());
+    this.#connection.close();
+  }
+
+  async #noting<Why extends Refused | Offline>(asked: Promise<Why | null>): Promise<Why | null> {
+    this.refusal = null;
+    const refusal = await asked;
+    this.refusal = refusal;
+    return refusal;
+  }
+
+  #send(queued: ClassOrder & QueuedCommand): Promise<Reply<'teach' | 'study'>> {
+    const { id } = queued;
+    return queued.kind === 'teach'
+      ? this.#connection.request('teach', { id, command: queued.command })
+      : this.#connection.request('study', { id, command: queued.command });
+  }
+
+  /** Only an act of the student's counts as attending. A reconnect doesn't. */
+  async #enter(): Promise<Reply<'enterClass'>> {
+    const arrival = this.#arrival;
+    if (arrival !== 'asked') {
+      const attended = Date.now() - arrival.at < ARRIVAL_MS ? arrival.meeting : 0;
+      return this.request('enterClass', { ...this.#place, ...(this.view?.role !== 'instructor' && { attended }) });
+    }
+    // They have been told whose meeting it is only if the page has a view.
+    const sitIn = this.view?.role === 'student' && this.view.guestOf !== undefined;
+    const reply = await this.request('enterClass', { ...this.#place, ...(sitIn && { sitIn }) });
+    if (reply.ok)
+      this.#arrival = { meeting: reply.class.role === 'student' ? reply.class.marks.meeting : 0, at: Date.now() };
+    return reply;
+  }
+
+  #enterAgain(): void {
+    this.#outbox.close();
+    this.#rejoin.again();
+  }
+
+  #end(trouble: Trouble): void {
+    this.trouble = trouble;
+    this.close();
+  }
+
+  #show(view: ClassView): void {
+    this.view = view;
+    this.seenAt = performance.now();
+    const codes = view.role === 'instructor' ? view.rooms : view.place === null ? [] : [view.place.room];
+    this.#setRooms(new Map(codes.map((code) => [code, this.#enterRoom(code)])));
+  }
+
+  /** A room that refused or removed this browser is entered again. */
+  #enterRoom(code: string): RoomModel {
+    const room = this.rooms.get(code);
+    if (room?.trouble === null) return room;
+    return new RoomModel(this.#protocols, this.#connection, { code, token: this.#place.token }, true);
+  }
+
+  /** Replaces the rooms, and closes those that are dropped. */
+  #setRooms(rooms: Rooms): void {
+    const before = this.rooms;
+    if (before.size === rooms.size && [...before].every(([code, room]) => rooms.get(code) === room)) return;
+    this.rooms = rooms;
+    for (const [code, room] of before) if (rooms.get(code) !== room) room.close();
+  }
+}
+
+/** Identifies the round of voting. It keeps a first vote that was delayed from counting as the second. */
+function voteIn(view: ClassView | null): string | null {
+  const discussion = view?.discussion ?? null;
+  return discussion && `${discussion.number} ${discussion.stage}`;
+}

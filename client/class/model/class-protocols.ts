@@ -1,0 +1,44 @@
+/** The protocols of an instructor's pages. The router loads the playable ones, and a meeting loads its own. */
+import { defineBaseProtocol } from '../../../shared/full-protocol.ts';
+import { subjectsAmong } from '../../../shared/engine/game/outline.ts';
+import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+import {
+  hasTable,
+  offeredProtocols,
+  playableProtocols,
+  type BasePage,
+  type Offered,
+  type PageProtocol,
+} from '../../protocol.ts';
+
+/** It has no optional parts until it has loaded. */
+export type ClassProtocol = BasePage & Pick<Offered, 'cast' | 'full'>;
+export type ClassProtocols = readonly ClassProtocol[];
+
+export type PlayedProtocol = ClassProtocol & PageProtocol & Required<Pick<PageProtocol, 'teaching' | 'dashboard'>>;
+export type PlayedProtocols = readonly PlayedProtocol[];
+
+/** Those that a meeting or homework can be about. */
+export function classProtocols(): ClassProtocols {
+  const unplayed = offeredProtocols()
+    .filter((one) => !hasTable(one))
+    .map((one) => ({ ...one, ...defineBaseProtocol(one.outline, {}) }));
+  return [...subjectsAmong(playedProtocols()), ...unplayed];
+}
+
+/** Reactive. If the protocol hasn't loaded yet, this starts loading it, and `WithAnyProtocol` reports a failure. */
+export function meetingProtocol(protocols: ClassProtocols, meeting: Named): ClassProtocol {
+  const protocol = protocolIn(protocols, meeting);
+  protocol.full.prefetch();
+  return { ...protocol, ...protocol.full.value };
+}
+
+/** Those that a class's rooms can play. Call it during component initialisation, on the dashboard or the projector. */
+export function playedProtocols(): PlayedProtocols {
+  return playableProtocols().flatMap(({ outline, cast, full }) => {
+    const { value } = full;
+    if (value === undefined) throw new Error(`${outline.id} hasn't been loaded. Only an instructor's pages load it.`);
+    const { teaching, dashboard } = value;
+    return teaching && dashboard ? [{ ...value, teaching, dashboard, cast, full }] : [];
+  });
+}

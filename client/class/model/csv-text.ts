@@ -1,0 +1,18 @@
+/** Writes CSV text for spreadsheets. Column names are part of the file format, so they are not translated. */
+import Papa from 'papaparse';
+import { BYTE_ORDER_MARK, FORMULA } from '../../../shared/files/csv.ts';
+
+/** `language`: the language of the user who opens the file. */
+export function csvText<Column extends string>(
+  columns: readonly Column[],
+  rows: readonly Readonly<Record<Column, string | number>>[],
+  language = navigator.language,
+): string {
+  // Locales with a decimal comma (1,5) do not use the comma as the column separator.
+  const isComma = new Intl.NumberFormat(language).format(1.5) === '1,5';
+  const cell = (value: string | number): string | number =>
+    isComma && typeof value === 'number' ? String(value).replace('.', ',') : value;
+  const data = rows.map((row) => columns.map((column) => cell(row[column])));
+  const options = { escapeFormulae: FORMULA, delimiter: isComma ? ';' : ',' };
+  return BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data }, options);
+}

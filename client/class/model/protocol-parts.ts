@@ -1,0 +1,141 @@
+/** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
+import type { Component } from 'svelte';
+import type { MoveSource } from '../../../shared/class/model/evidence.ts';
+import type { Slide, Step, StepKind } from '../../../shared/class/model/plan.ts';
+import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Progress } from '../../../shared/engine/game/verdict.ts';
+import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
+
+type Text = () => string;
+
+/** The `classWords` part: the little that a student's phone needs. */
+export interface ClassWords {
+  /** What the armies have to do. */
+  readonly task: Text;
+  /** What a seat does: after its name while students wait, and as a sentence when they sit down. */
+  readonly role: (seat: Seat) => string;
+  readonly job: (seat: Seat) => string;
+  /** Describes a move from its evidence alone, because its game may have been deleted. */
+  readonly move: (source: MoveSource) => string;
+}
+
+export interface Notes {
+  readonly goal: Text;
+  /** Words that can be read out as they are. */
+  readonly say: Text;
+  /** What to do, what to watch for, and the answer to the usual question. */
+  readonly tip: Text;
+}
+
+export interface SlideText {
+  readonly title: Text;
+  readonly notes: Notes;
+  /** Shown beside the slide's picture. */
+  readonly points?: readonly Text[];
+  /** The puzzle moves that the picture plays, one for each click, after those made `before` the slide opens. */
+  readonly story?: { readonly before: readonly string[]; readonly moves: readonly string[] };
+  /** Shown as cards, instead of a picture. */
+  readonly terms?: readonly (readonly [story: Text, textbook: Text, meaning: Text])[];
+}
+
+/** What the instructor says and the projector shows during a meeting. */
+export interface Lecture {
+  readonly slides: Readonly<Record<Slide, SlideText>>;
+  /** These replace the general notes of a kind of step, if it has any. */
+  readonly notes: Readonly<Partial<Record<StepKind, Notes>>>;
+  /** Notes for a step whose fields call for their own. */
+  readonly notesFor?: (step: Step) => Notes | undefined;
+  /** A prepared meeting on a further topic. Its slides and questions are in the instructor's language. */
+  readonly sequel?: { readonly title: Text; readonly steps: () => readonly Step[] };
+  /** On the projector while the rooms play. The first line is the heading. */
+  readonly task?: (armies: number) => readonly string[];
+  /** Advice while a room has yet to finish two missions, and once all have. */
+  readonly missions?: Readonly<Record<'wait' | 'may', Text>>;
+  /** Maps the story's words to the textbook's. It states no rule, because students see it while they answer questions. */
+  readonly terms: { readonly heading: Text; readonly rows: readonly (readonly [story: Text, textbook: Text])[] };
+  readonly takeaways: readonly Text[];
+}
+
+/** After this much game time without a move, a room or a player with a task may need help. */
+export const STILL_MS = 60_000;
+
+/** What a player should do now, by their own view. */
+export interface Task {
+  readonly seat: Seat;
+  /** `letter`: answer a letter. `first`: open the game. `question`: answer the lesson's. A protocol adds its own. */
+  readonly todo: string;
+  /** Since this game time. */
+  readonly since: number;
+  /** True if the task is to begin a round, which another officer may also do. */
+  readonly begins: boolean;
+}
+
+/** A protocol adds the details. `chosen` stands for any decision, and `stuck` for a game that can't go on by itself. */
+export interface Outcome {
+  readonly kind: 'undecided' | 'chosen' | 'broken' | 'stuck';
+}
+
+/** Two officers take turns with higher ballot numbers, and nobody accepts a time. */
+export interface Outbidding {
+  /** `seat` used the latest ballot number, and `over` used the one before. */
+  readonly seat: Seat;
+  readonly over: Seat;
+  /** Game time of the first ballot number since the last vote. */
+  readonly since: number;
+}
+
+/** A protocol's part of a room's summary. It is plain JSON, and the protocol may add fields for its own words. */
+export interface Reading {
+  /** Null before the first game. */
+  readonly outcome: Outcome | null;
+  /** Seats of which the game wants nothing now. */
+  readonly resting: readonly Seat[];
+  readonly outbidding?: Outbidding | null;
+}
+
+/** What the dashboard knows of any game at one moment. */
+export interface Moment {
+  readonly view: RoomView;
+  /** True while the game is playing or paused. */
+  readonly on: boolean;
+  /** True if some messenger is walking and is not held indefinitely. */
+  readonly moving: boolean;
+  /** The number of letters that are held. Those that only wait for their turn in a scene don't count. */
+  readonly held: number;
+  /** Game time: now, and of the last move. */
+  readonly now: number;
+  readonly lastAct: number;
+}
+
+/** Follows one game. Mutated in place by its single owner. */
+export interface GameReader {
+  /** Gets each event in turn. The game's referee may be further ahead. */
+  readonly follow: (seen: WatchedGame['seen'][number]) => void;
+  /** Null for a seat that should wait. `lastAct`: game time of this seat's last move. */
+  readonly taskOf: (seat: Seat, lastAct: number, now: number) => Task | null;
+  readonly read: (moment: Moment) => Reading;
+}
+
+export interface Rooms<Own = Reading> {
+  readonly newReader: (game: WatchedGame, settings: Partial<RoomSettings>) => GameReader;
+  /** A word or two for how a running game stands, and the most important detail beside it. `now` is game time. */
+  readonly outcomeWords: (reading: Own) => string;
+  readonly lineWords: (reading: Own, armies: number, now: number) => string;
+  /** A label and a sentence for each kind of task that has been left undone. */
+  readonly undone: Readonly<Record<string, readonly [label: Text, sentence: Text]>>;
+  /** Takes the place of the diagram on a room's card. */
+  readonly picture?: Component<{ reading: Own }>;
+  /** Draws the score of a finished night, for the projector. */
+  readonly score?: Component<{ night: number; progress: Progress }>;
+  /** Sums up the running games for the projector, without naming a room. */
+  readonly tally?: (readings: readonly Own[]) => string;
+}
+
+/** The `dashboard` part, which the projector uses too. */
+export interface DashboardPart<Own = Reading> {
+  readonly rooms: Rooms<Own>;
+  /** Names each of a verdict's outcomes, in a table of attempts. */
+  readonly outcomes: Readonly<Record<string, Text>>;
+}

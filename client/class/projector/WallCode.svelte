@@ -1,0 +1,105 @@
+<script lang="ts">
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import { chosenHost, hostsFor, joinLink } from '../../platform/net/invite-address.ts';
+  import QrCode from '../../ui/parts/QrCode.svelte';
+  import { cellsFor } from './name-size.ts';
+  import WallName from './WallName.svelte';
+
+  /** Shows how to join the class, and who is here. */
+  let { view }: { view: DeskView } = $props();
+
+  const host = $derived(chosenHost(hostsFor(location, view.lan)));
+  const present = $derived(view.students.filter(({ is }) => is === 'here'));
+  const names = $derived(present.map(({ name }) => name ?? m.room_nameless()));
+  let width = $state(0);
+  let height = $state(0);
+  const cell = $derived(cellsFor(names, width, height));
+</script>
+
+<div class="wall">
+  <section class="way">
+    <p class="label">{m.wall_join({ address: host })}</p>
+    <h1 translate="no" aria-label={m.desk_title({ code: [...view.code].join(' ') })}>{formatCode(view.code)}</h1>
+    <div class="qr">
+      <QrCode text={joinLink(host, view.code)} label={m.desk_qr({ address: joinLink(host, view.code) })} />
+    </div>
+  </section>
+  <section class="who" aria-labelledby="wall-who">
+    <h2 id="wall-who">
+      {names.length === 0 ? m.wall_nobody() : m.wall_here({ count: names.length })}
+    </h2>
+    <ul
+      bind:clientWidth={width}
+      bind:clientHeight={height}
+      style:grid-template-columns="repeat({cell.columns}, minmax(0, 1fr))"
+      style:grid-auto-rows="{cell.height}px"
+    >
+      {#each present as { student, name } (student)}
+        <li><WallName {name} width={cell.width * 0.92} height={cell.height * 0.9} most={height / 12} /></li>
+      {/each}
+    </ul>
+  </section>
+</div>
+
+<style>
+  .wall {
+    display: grid;
+    grid-template-columns: minmax(0, 5fr) minmax(0, 7fr);
+    min-height: 0;
+  }
+  .way {
+    container-type: inline-size;
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+    justify-content: center;
+    gap: 2.5vh;
+    min-height: 0;
+    padding: 2vh 1.5vw;
+    background: var(--valley);
+    color: var(--on-valley);
+    text-align: center;
+  }
+  .label {
+    max-width: 100%;
+    font: 600 2vw / 1.3 var(--font-body);
+    font-size: min(4vh, 5.4cqi);
+    overflow-wrap: anywhere;
+  }
+  h1 {
+    font: 700 6vw / 1.1 var(--font-display);
+    font-size: min(16vh, 17cqi);
+    font-variant-numeric: lining-nums;
+    letter-spacing: 0.04em;
+    color: var(--lantern);
+    white-space: nowrap;
+  }
+  .qr {
+    width: min(70%, 48vh);
+  }
+  .who {
+    display: flex;
+    flex-direction: column;
+    gap: 2vh;
+    min-width: 0;
+    min-height: 0;
+    padding: 3vh 2.5vw;
+  }
+  h2 {
+    font: 700 6vh / 1.2 var(--font-display);
+  }
+  ul {
+    display: grid;
+    flex: 1;
+    align-content: start;
+    min-height: 0;
+    overflow: hidden;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    min-width: 0;
+  }
+</style>

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { nameSize, PARTED, piecesOf } from './name-size.ts';
+
+  /** A name at the largest size that fits its cell. It is never truncated. */
+  interface Props {
+    name: string | null;
+    /** The cell's size, in pixels. */
+    width: number;
+    height: number;
+    most: number;
+  }
+  let { name, width, height, most }: Props = $props();
+
+  const words = $derived(name ?? m.room_nameless());
+  const size = $derived(nameSize(words, width, height, most));
+</script>
+
+<bdi translate="no" style:font-size="{size}px">
+  {#each piecesOf(words) as piece, i (i)}<span>
+      {piece.replace(PARTED, '')}
+    </span>{#if piece.endsWith(PARTED)}{PARTED}{:else}<wbr />{/if}{/each}
+</bdi>
+
+<style>
+  bdi {
+    font-weight: 600;
+    line-height: 1.15;
+  }
+  span {
+    white-space: nowrap;
+  }
+</style>

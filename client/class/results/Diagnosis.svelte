@@ -1,0 +1,57 @@
+<script lang="ts">
+  import type { Scope } from '../../../shared/class/model/evidence.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { conceptWords } from '../../ui/words/by-id.ts';
+  import { misconceptionWords } from '../../learning/questions/words.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import AssignDialog from '../homework/AssignDialog.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
+
+  /** The concepts that the most students missed in a meeting or a homework, with practice for those students. */
+  let { model, view, scope }: { model: ClassModel; view: DeskView; scope: Scope } = $props();
+
+  const protocols = offeredProtocols();
+  const uid = $props.id();
+
+  const fetched = new Fetched(
+    () => model.request('marks', { scope }),
+    () => JSON.stringify([scope, view.marking.changes, view.records.changes, model.status.state]),
+    { pause: ({ marks }) => Math.max(1000, 15 * Object.keys(marks).length) },
+  );
+  const diagnosis = $derived(fetched.answer?.diagnosis);
+  const title = $derived('meeting' in scope ? m.term_meeting(scope) : m.term_homework({ number: scope.assignment }));
+
+  let isAssigning = $state(false);
+  let isAssigned = $state(false);
+</script>
+
+<section class="card stack-2 pad-4" aria-labelledby={uid}>
+  <h2 class="heading-4" id={uid}>{m.diagnosis_heading({ title })}</h2>
+  {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+  {#if diagnosis === undefined || diagnosis.length === 0}
+    <p class="muted">{diagnosis === undefined ? m.keep_coming() : m.quiz_revisit_nothing()}</p>
+  {:else}
+    <ol class="stack-1">
+      {#each diagnosis as { concept, students, missedBy, misconception } (concept)}
+        <li>
+          <b>{conceptWords(concept)}</b> · {m.diagnosis_missed({ count: missedBy.length, students })}
+          {#if misconception !== null}
+            <p class="small muted">{m.quiz_belief({ belief: misconceptionWords(protocols, misconception) })}</p>
+          {/if}
+        </li>
+      {/each}
+    </ol>
+    {#if model.may('co-instructor')}<p class="line-2">
+        <button class="button" aria-haspopup="dialog" onclick={() => (isAssigning = true)}>
+          {m.diagnosis_assign()}
+        </button>
+        <span role="status">{isAssigned ? m.quiz_assigned() : ''}</span>
+      </p>{/if}
+  {/if}
+</section>
+{#if isAssigning}
+  <AssignDialog {model} {view} {diagnosis} onclose={(done: boolean) => ([isAssigning, isAssigned] = [false, done])} />
+{/if}

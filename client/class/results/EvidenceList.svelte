@@ -1,0 +1,90 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { isOwn, type KeyedOwn } from '../../../shared/class/model/questions.ts';
+  import type { AttemptOutcome } from '../../../shared/class/marks/marks.ts';
+  import type { EvidenceView } from '../../../shared/wire/marks-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
+  import AnswerText from '../../learning/questions/AnswerText.svelte';
+  import QuestionCard from '../../learning/questions/QuestionCard.svelte';
+  import { outcomeWords } from '../../ui/words/marks.ts';
+  import { misconceptionWords, questionSummary } from '../../learning/questions/words.ts';
+  import MoveEvidence from './MoveEvidence.svelte';
+
+  /** First attempts, each with its move or question. Those that are graded come apart from those that only diagnose. */
+  interface Props {
+    evidence: readonly EvidenceView[];
+    /** Shown below each of the instructor's own ticket questions, with its index among those. */
+    belowOwn?: Snippet<[KeyedOwn, number]>;
+  }
+  let { evidence, belowOwn }: Props = $props();
+
+  const protocols = offeredProtocols();
+  const graded = $derived(evidence.filter((one) => one.graded));
+  const others = $derived(evidence.filter((one) => !one.graded));
+
+  const ICONS = { right: 'check', wrong: 'close', helped: 'eye', unanswered: 'slip' } as const satisfies Record<
+    AttemptOutcome,
+    string
+  >;
+</script>
+
+{#snippet list(some: readonly EvidenceView[])}
+  <ol class="stack-3">
+    {#each some as { concept, outcome, misconception, source }, i (i)}
+      <li class="stack-1">
+        <p>
+          <span class="chip" class:soft-good={outcome === 'right'}>
+            <Icon name={ICONS[outcome]} />{outcomeWords(outcome)}
+          </span>
+        </p>
+        {#if source.kind === 'move'}
+          {#if concept !== null}<MoveEvidence {source} {concept} />{/if}
+        {:else if source.answered !== null}
+          {@const { question, option } = source.answered}
+          <details>
+            <summary class="breaks">
+              {source.kind === 'vote' ? m.marks_vote() : ''}
+              <AnswerText of={question} text={questionSummary(protocols, question)} />
+            </summary>
+            <QuestionCard {question} answer={option} onanswer={() => undefined} />
+            {#if source.own !== undefined && isOwn(question)}{@render belowOwn?.(question, source.own)}{/if}
+          </details>
+        {:else}
+          <p>{m.marks_question()}</p>
+        {/if}
+        {#if misconception !== null}
+          <p class="muted">{m.marks_belief({ belief: misconceptionWords(protocols, misconception) })}</p>
+        {/if}
+      </li>
+    {/each}
+  </ol>
+{/snippet}
+
+<div class="stack-3">
+  {#if graded.length > 0}
+    <p class="bold">{m.marks_graded()}</p>
+    {@render list(graded)}
+  {/if}
+  {#if others.length > 0}
+    <p class="bold">{m.marks_ungraded()}</p>
+    {@render list(others)}
+  {/if}
+</div>
+
+<style>
+  div,
+  ol,
+  li {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  li {
+    padding-top: var(--s-3);
+    border-top: 1px solid var(--edge);
+  }
+  summary {
+    min-height: var(--touch);
+    cursor: pointer;
+  }
+</style>

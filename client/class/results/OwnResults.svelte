@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import { rightOptions } from '../../../shared/class/model/questions.ts';
+  import type { TicketView } from '../../../shared/class/questions/quiz.ts';
+  import { pickedAmong } from '../../../shared/class/questions/ticket-contents.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { offeredProtocols } from '../../protocol.ts';
+  import CorrectKey from './CorrectKey.svelte';
+  import AnswerText from '../../learning/questions/AnswerText.svelte';
+  import OptionStamps from '../../learning/questions/OptionStamps.svelte';
+  import { questionSummary } from '../../learning/questions/words.ts';
+
+  /** How the class has answered the instructor's questions in a ticket or homework. Keys are folded away from passing students. */
+  let {
+    ticket,
+    scope,
+    model,
+  }: { ticket: Pick<TicketView, 'own' | 'fixed'> } & Pick<ComponentProps<typeof CorrectKey>, 'scope' | 'model'> =
+    $props();
+
+  const protocols = offeredProtocols();
+</script>
+
+{#if ticket.own.length > 0}
+  <section class="card stack-1 pad-4">
+    <h3 class="heading-4">{m.own_question_results()}</h3>
+    {#if ticket.fixed}<p class="small muted">{m.own_question_results_hint()}</p>{/if}
+    {#each ticket.own as { question, tally }, i (i)}
+      {@const answered = pickedAmong(tally, Object.keys(tally))}
+      <details>
+        <summary class="breaks">
+          <AnswerText of={question} text={questionSummary(protocols, question)} />
+          <b>{m.own_question_score({ right: pickedAmong(tally, rightOptions(question)), answered })}</b>
+        </summary>
+        <OptionStamps {question} key={question.key} alsoRight={question.alsoRight}>
+          {#snippet below(id)}<p class="muted small">{m.own_question_picked({ count: tally[id] ?? 0 })}</p>{/snippet}
+        </OptionStamps>
+        {#if ticket.fixed}<CorrectKey {scope} index={i} {question} {model} />{/if}
+      </details>
+    {/each}
+  </section>
+{/if}
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  summary {
+    min-height: var(--touch);
+    padding: var(--s-2) 0 var(--s-3);
+    cursor: pointer;
+  }
+  b {
+    white-space: nowrap;
+  }
+</style>

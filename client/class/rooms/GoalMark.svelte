@@ -1,0 +1,13 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+
+  /** Shows whether the lesson's goal was reached. Shows nothing while the goal is open. */
+  let { isMet }: { isMet: boolean | null } = $props();
+</script>
+
+{#if isMet !== null}
+  <span class="chip" class:soft-good={isMet}>
+    <Icon name={isMet ? 'check' : 'close'} />{isMet ? m.goal_reached() : m.goal_missed()}
+  </span>
+{/if}

@@ -1,0 +1,119 @@
+<script lang="ts">
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
+  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { measureTop } from '../../platform/browser/page-top.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { playedProtocols } from '../model/class-protocols.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import WithProtocol from '../../ui/parts/WithProtocol.svelte';
+  import RecordButtons from '../../game/room/RecordButtons.svelte';
+  import WatchRoom from '../../game/room/watching/WatchRoom.svelte';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import { watchRooms } from './room-card-model.svelte.ts';
+  import BrokenRules from './BrokenRules.svelte';
+  import RoomStatus from './RoomStatus.svelte';
+  import RunControls from './RunControls.svelte';
+  import SeatChips from './SeatChips.svelte';
+
+  /** One room in full, with its own controls. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** The room's code. Null closes it. */
+    opened: string | null;
+    /** Starts a debrief of a game with this room. */
+    onlead: (session: string) => void;
+  }
+  let { model, view, opened = $bindable(), onlead }: Props = $props();
+
+  const cardsNow = watchRooms(playedProtocols(), () => ({ model, view }));
+
+  const card = $derived(cardsNow().find(({ code }) => code === opened));
+  $effect(() => {
+    if (card !== undefined) for (const one of cardsNow()) one.wasOpen = one === card;
+  });
+
+  function step(by: 1 | -1): void {
+    opened = view.rooms.at((view.rooms.indexOf(opened ?? '') + by) % view.rooms.length) ?? null;
+  }
+
+  /** The room takes the whole screen, and the dashboard's tabs are just above it. */
+  function fillScreen(section: HTMLElement): () => void {
+    const frame = requestAnimationFrame(() => section.scrollIntoView());
+    return () => cancelAnimationFrame(frame);
+  }
+
+  function press(event: KeyboardEvent): void {
+    if (keyOf(event) === 'Escape' && !event.defaultPrevented) opened = null;
+  }
+</script>
+
+<svelte:window onkeydown={press} />
+
+{#snippet turn(by: 1 | -1, label: string)}
+  <button class="button square" aria-label={label} title={label} onclick={() => step(by)}>{by < 0 ? '←' : '→'}</button>
+{/snippet}
+
+{#if card !== undefined}
+  {@const room = card.model}
+  {@const slips = card.summary?.slips ?? []}
+  <section class="stack-1" aria-label={m.board_room({ number: card.number })} {@attach measureTop} {@attach fillScreen}>
+    <header class="line-2">
+      <button class="button" title={m.board_back_hint()} onclick={() => (opened = null)} use:takeIdleFocus>
+        {m.board_back()}
+      </button>
+      <h2 class="heading-5">{m.board_room({ number: card.number })}</h2>
+      {#if view.rooms.length > 1}
+        {@render turn(-1, m.board_previous())}
+        {@render turn(1, m.board_next())}
+      {/if}
+      <div class="status">
+        <RoomStatus {card} />
+        {#key card}<RunControls cards={[card]} />{/key}
+      </div>
+    </header>
+    {#if room.refusal !== null}<p class="fault-text" role="alert">{refusalWords(room.refusal)}</p>{/if}
+    {#if room.view !== null}
+      {#if room.view.phase !== 'playing'}<div class="readable"><SeatChips view={room.view} /></div>{/if}
+      {#if room.view.phase === 'over' && room.verdict !== null}
+        <RecordButtons model={room} view={room.view} {onlead} />
+      {/if}
+      {#if room.watch !== null && room.view.phase !== 'lobby'}
+        {@const { view, watch } = room}
+        <div>
+          <WithProtocol of={watch.header} full>
+            <WatchRoom model={room} {view} {watch} within>
+              {#snippet aside()}
+                {#if slips.length > 0}<div class="card pad-4"><BrokenRules {slips} /></div>{/if}
+              {/snippet}
+            </WatchRoom>
+          </WithProtocol>
+        </div>
+      {/if}
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    --origin: var(--top);
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    min-height: 100vh;
+    margin-top: calc(-1 * var(--s-2));
+    padding-top: var(--s-2);
+  }
+  .status {
+    display: flex;
+    flex: 1 1 20rem;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s-2);
+    min-height: 3rem;
+    padding-left: var(--s-2);
+  }
+  .status > :global(p) {
+    flex: 1;
+  }
+</style>

@@ -1,0 +1,12 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { STARS_A_NIGHT, totalStars } from '../../game/room/campaign/score.ts';
+  import type { RoomProgress } from './mission-progress.ts';
+
+  /** The stars of a room's finished nights. */
+  let { nights }: Pick<RoomProgress, 'nights'> = $props();
+
+  const score = $derived({ stars: totalStars(nights), most: nights.length * STARS_A_NIGHT });
+</script>
+
+{#if nights.length > 0}<b role="img" aria-label={m.campaign_so_far(score)}>★&nbsp;{score.stars}/{score.most}</b>{/if}

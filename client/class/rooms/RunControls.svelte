@@ -1,0 +1,86 @@
+<script lang="ts">
+  import { SPEEDS } from '../../../shared/engine/room/settings.ts';
+  import type { Refused } from '../../../shared/wire/refusal.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import type { RoomModel } from '../../game/model/room-model.svelte.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import type { RoomCardModel } from './room-card-model.svelte.ts';
+
+  /** Acts on several rooms at once, or on one. */
+  interface Props {
+    cards: readonly RoomCardModel[];
+    /** Shown beside the speed. An open room has these among its own controls. */
+    pauses?: boolean;
+    ends?: boolean;
+    /** During missions, a pause also keeps the rooms that are between nights from starting the next. */
+    nights?: { readonly held: boolean; readonly hold: (on: boolean) => void } | undefined;
+  }
+  let { cards, pauses = false, ends = false, nights }: Props = $props();
+
+  const DAWN_MS = 60_000;
+
+  let failures = $state.raw<readonly (readonly [room: number, refusal: Refused])[]>([]);
+
+  const playing = $derived(cards.filter(({ model }) => model.view?.phase === 'playing'));
+  const running = $derived(playing.filter(({ model }) => model.view?.game?.running === true));
+  const paused = $derived(playing.filter((card) => !running.includes(card)));
+  const beforeDawn = $derived(playing.filter(({ model }) => model.ends === null));
+  const speeds = $derived([...new Set(cards.flatMap(({ model }) => model.view?.game?.speed ?? []))]);
+  const allPaused = $derived((paused.length > 0 || nights?.held === true) && running.length === 0);
+
+  async function each(some: readonly RoomCardModel[], act: (room: RoomModel) => Promise<Refused | null>) {
+    const replies = await Promise.all(some.map(async ({ number, model }) => [number, await act(model)] as const));
+    failures = replies.flatMap(([number, refusal]) => (refusal === null ? [] : [[number, refusal] as const]));
+  }
+
+  const rule = (some: readonly RoomCardModel[], type: 'pause' | 'resume' | 'end') =>
+    void each(some, (room) => room.rule({ type }));
+  function setPaused(on: boolean): void {
+    nights?.hold(on);
+    rule(on ? running : paused, on ? 'pause' : 'resume');
+  }
+  const callDawn = () =>
+    void each(beforeDawn, (room) => room.rule({ type: 'dawn', within: room.view?.settings?.dawn ?? DAWN_MS }));
+
+  function setSpeed(value: string): void {
+    const speed = SPEEDS.find((one) => String(one) === value);
+    if (speed !== undefined) void each(cards, (room) => room.arrange({ type: 'speed', speed }));
+  }
+</script>
+
+<div class="line-2" role="group" aria-label={m.board_controls()}>
+  {#if pauses}
+    <button
+      class="button"
+      aria-disabled={playing.length === 0 && nights === undefined}
+      onclick={({ detail }) => detail > 1 || setPaused(!allPaused)}
+    >
+      <Icon name={allPaused ? 'play' : 'pause'} />{allPaused ? m.board_resume() : m.board_pause()}
+    </button>
+    {#if (paused.length > 0 || nights?.held === true) && !allPaused}
+      <button class="button" onclick={() => setPaused(false)}><Icon name="play" />{m.board_resume()}</button>
+    {/if}
+  {/if}
+  <label class="row-2">
+    {m.board_speed()}
+    <select
+      class="select"
+      value={speeds.length > 1 ? '' : String(speeds[0] ?? 1)}
+      onchange={({ currentTarget }) => setSpeed(currentTarget.value)}
+    >
+      {#if speeds.length > 1}<option value="">{m.board_speed_mixed()}</option>{/if}
+      {#each SPEEDS as speed (speed)}<option value={String(speed)}>{m.replay_times({ speed })}</option>{/each}
+    </select>
+  </label>
+  {#if ends && playing.length > 0}
+    <button class="button" aria-disabled={beforeDawn.length === 0} onclick={callDawn}>{m.board_dawn()}</button>
+    <SureButton sure={m.board_end_sure({ count: playing.length })} onsure={() => rule(playing, 'end')}>
+      {m.board_end()}
+    </SureButton>
+  {/if}
+  {#each failures as [number, refusal] (number)}
+    <p class="fault-text" role="alert">{m.board_failed_room({ number, reason: refusalWords(refusal) })}</p>
+  {/each}
+</div>

@@ -1,0 +1,58 @@
+/** What an instructor needs of a game. The account says what happened, and the protocol's story words it. */
+import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
+import type { SessionRecord } from '../../../shared/engine/game/record.ts';
+import type { Verdict } from '../../../shared/engine/game/verdict.ts';
+import { clockOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
+import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
+import type { Account } from '../../../shared/engine/replay/account.ts';
+import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
+import type { PlayedProtocol } from '../model/class-protocols.ts';
+import { replayOf } from '../../replay/viewer/replay-part.ts';
+import type { Reader, Story } from '../../replay/viewer/story.ts';
+import { namedCast } from '../../ui/words/named-cast.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+
+export interface Review {
+  readonly account: Account;
+  /** The game came before the protocol was taught, so it has no mistakes to speak of. */
+  readonly isPlain: boolean;
+  /** Null if the lesson has no goal for the whole room. */
+  readonly isGoalMet: boolean | null;
+  /** The moment right before the turning point, so that the class can be asked what comes next. */
+  readonly from: DebriefPlace;
+  readonly story: (names?: Pick<Reader, 'people' | 'red'>) => Story;
+}
+
+/** `goals` are those of the game's lesson. */
+export function reviewOf(
+  protocol: PlayedProtocol,
+  record: SessionRecord,
+  verdict: Verdict,
+  goals: readonly Goal[],
+): Review {
+  const part = replayOf(protocol);
+  const account = part.account(verdict, part.index(record));
+  const isPlain = protocol.cast.isPlain?.(record.header as Setting as PlayerHeader) === true;
+  const progress = protocol.progress(verdict);
+  const story: Review['story'] = ({ people = new Map<string, string>(), red = null } = {}) => {
+    const names = account.seatings.flatMap(({ seat, player }) => {
+      const name = people.get(player ?? '');
+      return name === undefined ? [] : [[seat, name] as const];
+    });
+    const told = part.story(account, { cast: namedCast(protocol.cast, new Map(names)), people, red, plain: isPlain });
+    // An instructor compares rooms, so a march leads with its count.
+    return progress === null ? told : { ...told, headline: { ...told.headline, words: m.board_forts(progress) } };
+  };
+  // A march's debrief begins at its road.
+  const turn = progress !== null ? 0 : turnOf(account, story());
+  const { seq, at } = record.events.findLast((event) => event.seq < turn) ?? BEGINNING;
+  const isGoalMet = isRoomGoalMet(protocol, goals, verdict, clockOf(record.events));
+  return { account, isPlain, isGoalMet, from: { seq, at }, story };
+}
+
+/** The move to blame, or else the gravest mistake, the decision or the raid, or the last thing that happened. */
+function turnOf({ blame, mistakes, won }: Account, { beats }: Story): number {
+  const mistake = blame[0] ?? mistakes.find(({ severity }) => severity === 'unsafe') ?? mistakes[0];
+  const decisive = beats.find(({ tone }) => tone === (won ? 'chosen' : 'warning'));
+  return (mistake ?? decisive ?? beats.at(-1))?.seq ?? 0;
+}

@@ -1,0 +1,197 @@
+/**
+ * The state of a room's card. The log may grow a hundred times a second. The card reads new events a few times a
+ * second, and updates only the values that changed.
+ */
+import { untrack } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
+import type { Header } from '../../../shared/engine/game/header.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { clockOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
+import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
+import { seatingAt } from '../../../shared/engine/replay/account.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { ClassModel } from '../model/class-model.svelte.ts';
+import type { PlayedProtocols, PlayedProtocol } from '../model/class-protocols.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { lessonPlayed } from '../../game/model/room-view.ts';
+import { commanderOf, peopleIn } from '../../replay/library/players-of.ts';
+import { reviewOf, type Review } from './review.ts';
+import { playerAt } from './seat-options.ts';
+import type { RoomModel } from '../../game/model/room-model.svelte.ts';
+import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
+import { summaryOf, follow, newTrace, type RoomSummary, type Slip, type SummaryFold } from './room-summary.ts';
+import { protocolIdOf, protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+
+const LOOK_MS = 500;
+const DRAW_MS = 1000;
+const TURNS = 4;
+
+/** The first decision settles these goals, so a card needn't wait for the end. */
+const EARLY_GOALS: ReadonlySet<Goal['kind']> = new Set(['consensus', 'chosen', 'undecided', 'delay']);
+
+export interface Away {
+  readonly seat: Seat;
+  readonly seconds: number;
+}
+
+interface Drawn {
+  readonly session: string;
+  /** The game's own. The room may already be set up for another protocol. */
+  readonly setting: WatchedGame['setting'];
+  readonly seen: WatchedGame['seen'];
+  readonly upTo: number;
+  readonly now: number;
+}
+
+export class RoomCardModel {
+  readonly code: string;
+  readonly model: RoomModel;
+  number = $state(0);
+  summary = $state.raw<RoomSummary | null>(null);
+  /** Null until the game is over and judged. */
+  review = $state.raw<Review | null>(null);
+  /** Null while the lesson's goal is open, and if the room has none. */
+  isGoalMet = $state<boolean | null>(null);
+  away = $state.raw<readonly Away[]>([]);
+  /** The drawn part of the log; null if there is nothing to draw. It is replaced after the log grows. */
+  drawn = $state.raw<Drawn | null>(null);
+  /** Game time. */
+  now = $state(0);
+  /** The troubles that this page sent a reminder for, by key, with each trouble's age at that time. */
+  readonly reminded = new SvelteMap<string, number>();
+  /** The room was shown in full, so its card takes the focus back. */
+  wasOpen = false;
+  readonly #protocols: PlayedProtocols;
+  #trace: SummaryFold = newTrace();
+  #watched: WatchedGame | null = null;
+  /** What `review` and `isGoalMet` were last worked out from: the verdict, or a running game that has decided. */
+  #judged: object | null = null;
+  /** This time and those below come from performance.now(). */
+  #drawAgain = 0;
+  #gone: readonly (readonly [seat: Seat, since: number])[] = [];
+
+  constructor(protocols: PlayedProtocols, code: string, model: RoomModel) {
+    this.#protocols = protocols;
+    this.code = code;
+    this.model = model;
+  }
+
+  /** The protocol of the room's game. */
+  get protocol(): PlayedProtocol {
+    return protocolIn(this.#protocols, this.summary ?? this.#trace.settings);
+  }
+
+  /** A word or two for how the game stands, or the headline of its dawn. */
+  get outcomeWords(): string {
+    const { summary, review } = this;
+    const { view } = this.model;
+    if (review && view) return review.story({ people: peopleIn(view), red: commanderOf(view) }).headline.words;
+    if (summary === null) return m.board_entering();
+    if (summary.phase === 'lobby') return m.board_lobby();
+    return summary.outcome === null ? m.board_playing() : this.protocol.dashboard.rooms.outcomeWords(summary);
+  }
+
+  look(desk: DeskView): void {
+    const at = performance.now();
+    // For a student whom this page did not see leave.
+    const awayFor = (seat: Seat) => playerAt(desk, this.code, seat)?.awayFor ?? 0;
+    this.number = desk.rooms.indexOf(this.code) + 1;
+    const { view } = this.model;
+    if (view === null) return;
+    const watched = this.model.watch?.game ?? null;
+    // The game changed, or the same game is read again from its beginning.
+    if (watched !== this.#watched)
+      this.#trace = newTrace({ ...view.settings, protocol: protocolIdOf(view.game?.header ?? view) });
+    this.#watched = watched;
+    if (watched !== null)
+      follow(protocolIn(this.#protocols, this.#trace.settings).dashboard.rooms, this.#trace, watched);
+    this.now = this.model.now();
+    this.drawn = this.#draw(watched, at);
+    const live = summaryOf(view, watched, this.#trace, this.now);
+    this.#judge(view, watched, live);
+    const summary = kept(this.summary, this.review === null ? live : { ...live, slips: slipsIn(this.review) });
+    this.summary = summary;
+    this.#gone = summary.away.map(
+      (seat) => this.#gone.find(([one]) => one === seat) ?? [seat, at - awayFor(seat) * 1000],
+    );
+    const away = this.#gone.map(([seat, since]) => ({ seat, seconds: Math.floor((at - since) / 1000) }));
+    this.away = kept(this.away, away);
+  }
+
+  #judge(view: RoomView, watched: WatchedGame | null, { phase, session, outcome }: RoomSummary): void {
+    const { verdict: frame } = this.model;
+    const isOver = phase === 'over' && watched?.seen.findLast(({ event }) => event.type === 'ended') !== undefined;
+    const verdict = isOver && frame?.session === session ? frame.verdict : null;
+    const source = verdict ?? (phase !== 'lobby' && outcome?.kind === 'chosen' ? watched : null);
+    if (source === this.#judged) return;
+    [this.#judged, this.review, this.isGoalMet] = [source, null, null];
+    if (source === null || watched === null) return;
+    const protocol = protocolIn(this.#protocols, this.#trace.settings);
+    const goals = lessonPlayed(protocol.lessons, view)?.goals ?? [];
+    // A watcher's header leaves out the scene.
+    const header = { scene: this.#trace.settings.scene, ...(watched.setting as Header) };
+    const record = { header, events: watched.seen.map(({ event }) => event) };
+    if (verdict !== null) {
+      this.review = reviewOf(protocol, record, verdict, goals);
+      this.isGoalMet = this.review.isGoalMet;
+    } else if (goals.length > 0) {
+      const [soFar, clock] = [protocol.judge(record), clockOf(record.events)];
+      const early = goals.filter(({ kind }) => EARLY_GOALS.has(kind));
+      if (isRoomGoalMet(protocol, early, soFar, clock) === false) this.isGoalMet = false;
+      else if (isRoomGoalMet(protocol, goals, soFar, clock) === true) this.isGoalMet = true;
+    }
+  }
+
+  /** Drawing is expensive, so it runs at most once a second, staggered across rooms. It is skipped if nothing moves. */
+  #draw(watched: WatchedGame | null, at: number): Drawn | null {
+    const session = this.model.view?.game?.session;
+    if (watched === null || session === undefined) return null;
+    const { setting, seen, walkers } = watched;
+    const { drawn, now } = this;
+    if (drawn?.session === session) {
+      const still = drawn.upTo === seen.length && (walkers.size === 0 || drawn.now === now);
+      if (still || at < this.#drawAgain) return drawn;
+    }
+    this.#drawAgain = at + (drawn === null ? DRAW_MS * (1 + (this.number % TURNS) / TURNS) : DRAW_MS);
+    return { session, setting, seen, upTo: seen.length, now };
+  }
+}
+
+function slipsIn({ account, isPlain }: Review): readonly Slip[] {
+  return (isPlain ? [] : account.mistakes).map(({ rule, by, seq }) => {
+    const seat = by as Seat;
+    return { rule, seat: seatingAt(account, { seat, seq })?.player === null ? null : seat };
+  });
+}
+
+/** Keeps the old object if the value is equal, so nothing is rendered again. */
+function kept<Value>(before: Value | null, now: Value): Value {
+  return before !== null && JSON.stringify(before) === JSON.stringify(now) ? before : now;
+}
+
+/** A card lasts as long as its room, so a change of tab loses neither what it has read nor the reminders sent. */
+const CARDS = new WeakMap<RoomModel, RoomCardModel>();
+
+/** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */
+export function watchRooms(
+  protocols: PlayedProtocols,
+  of: () => { readonly model: Pick<ClassModel, 'rooms'>; readonly view: DeskView },
+) {
+  let cards = $state.raw<readonly RoomCardModel[]>([]);
+  $effect.pre(() => {
+    const { model, view } = of();
+    cards = view.rooms.flatMap((code) => {
+      const room = model.rooms.get(code);
+      if (room !== undefined && !CARDS.has(room)) CARDS.set(room, new RoomCardModel(protocols, code, room));
+      return (room && CARDS.get(room)) ?? [];
+    });
+    function look(): void {
+      for (const card of cards) card.look(view);
+    }
+    untrack(look);
+    const timer = setInterval(look, LOOK_MS);
+    return () => clearInterval(timer);
+  });
+  return () => cards;
+}

@@ -1,0 +1,145 @@
+/** Computes the summary on a room's card. The trace follows the game's log; the summary is computed from both. */
+import { moverOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
+import { isWaitingItsTurn } from '../../../shared/engine/diagram/messenger-progress.ts';
+import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { protocolField, type Named } from '../../../shared/engine/game/protocol-id.ts';
+import type { RuleId } from '../../../shared/engine/game/verdict.ts';
+import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
+import {
+  STILL_MS,
+  type GameReader,
+  type Moment,
+  type Reading,
+  type Task,
+  type Rooms,
+} from '../model/protocol-parts.ts';
+
+export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
+
+/** A mistake, and the seat of the person who made it. `seat` is null if a bot did. */
+export interface Slip {
+  readonly rule: RuleId;
+  readonly seat: Seat | null;
+}
+
+export interface RoomSummary extends Reading, Named {
+  readonly phase: RoomPhase;
+  readonly session: string | null;
+  readonly slips: readonly Slip[];
+  /** The current tasks of human players. Seats that should wait are omitted. Empty while time is stopped. */
+  readonly tasks: readonly Task[];
+  /** The tasks that a present player has left undone for a minute and should do now. */
+  readonly idle: readonly Task[];
+  /** Seats whose player does not have the room open, and that no bot has taken over. */
+  readonly away: readonly Seat[];
+}
+
+/** Mutated in place by its single owner. */
+export interface SummaryFold {
+  /** The number of events processed. */
+  read: number;
+  /** Game time of the last act of any seat, and of each. */
+  lastAct: number;
+  readonly acts: Map<Seat, number>;
+  slips: readonly Slip[];
+  /** The seats that a bot plays now. */
+  readonly bots: Set<Seat>;
+  /** Game time at which the players sat down, which is after the prologue. Null until then. */
+  seatedAt: number | null;
+  readonly settings: Partial<RoomSettings>;
+  /** Null until the game's log has arrived. */
+  reader: GameReader | null;
+}
+
+export function newTrace(settings: Partial<RoomSettings> = {}): SummaryFold {
+  return { read: 0, lastAct: 0, acts: new Map(), slips: [], bots: new Set(), seatedAt: null, settings, reader: null };
+}
+
+/** Adds the watched game's new events to the trace. */
+export function follow(rooms: Rooms, trace: SummaryFold, game: WatchedGame): void {
+  trace.reader ??= rooms.newReader(game, trace.settings);
+  for (const seen of game.seen.slice(trace.read)) {
+    const { event, broken } = seen;
+    trace.reader.follow(seen);
+    if (event.type === 'seated') {
+      begin(trace, event.at);
+      trace.bots[event.bot ? 'add' : 'delete'](event.seat);
+    }
+    const by = moverOf(event);
+    if (by === null) continue;
+    trace.lastAct = event.at;
+    trace.acts.set(by, event.at);
+    const [rule] = broken;
+    if (rule !== undefined) slip(trace, { rule, seat: trace.bots.has(by) ? null : by });
+  }
+  trace.read = game.seen.length;
+}
+
+/** The players answer for neither the moves of a prologue nor the time that it took. */
+function begin(trace: SummaryFold, at: number): void {
+  if (trace.seatedAt !== null) return;
+  trace.seatedAt = at;
+  trace.lastAct = at;
+  trace.slips = [];
+}
+
+/** Only the account of the finished game can count mistakes, so a repeat adds nothing. */
+function slip(trace: SummaryFold, made: Slip): void {
+  if (!trace.slips.some(({ rule, seat }) => rule === made.rule && seat === made.seat))
+    trace.slips = [...trace.slips, made];
+}
+
+/** `watched` is null if no game has begun, or none of its data has arrived yet. */
+export function summaryOf(
+  view: RoomView,
+  watched: Pick<WatchedGame, 'walkers'> | null,
+  trace: SummaryFold,
+  now: number,
+): RoomSummary {
+  const phase = phaseOf(view);
+  const away = view.seats.flatMap(({ seat, member, bot, here }) => (member !== null && !bot && !here ? [seat] : []));
+  const session = view.game?.session ?? null;
+  const room = { ...protocolField(view.game?.header ?? view), phase, session, away };
+  if (watched === null || trace.reader === null) return { ...NOTHING, ...room };
+  const walkers = [...watched.walkers.values()];
+  const still = walkers.filter(({ messenger }) => messenger.due === null);
+  const moment: Moment = {
+    view,
+    on: phase === 'playing' || phase === 'paused',
+    moving: walkers.length > still.length,
+    held: still.filter((walker) => !isWaitingItsTurn(walker, trace.settings)).length,
+    now,
+    lastAct: trace.lastAct,
+  };
+  const tasks = phase === 'playing' ? tasksIn(view, trace, now) : [];
+  return { ...trace.reader.read(moment), ...room, slips: trace.slips, tasks, idle: idleOf(tasks, away, moment) };
+}
+
+const NOTHING = { outcome: null, resting: [], slips: [], tasks: [], idle: [] } as const;
+
+function phaseOf({ phase, game }: RoomView): RoomPhase {
+  return phase === 'playing' && game?.running === false ? 'paused' : phase;
+}
+
+/** The tasks of human players only, as their own pages show them. */
+function tasksIn(view: RoomView, { reader, acts, seatedAt }: SummaryFold, now: number): readonly Task[] {
+  return view.seats.flatMap(({ seat, member, bot }) =>
+    member === null || bot ? [] : (reader?.taskOf(seat, Math.max(acts.get(seat) ?? 0, seatedAt ?? 0), now) ?? []),
+  );
+}
+
+/**
+ * No officer is asked to try again while letters travel or another seat must act. Otherwise only one
+ * officer is asked. An officer who has not written anything yet is always asked to begin.
+ */
+function idleOf(tasks: readonly Task[], away: readonly Seat[], { moving, now, lastAct }: Moment): readonly Task[] {
+  const late = (one: Task): boolean => now - one.since >= STILL_MS && !away.includes(one.seat);
+  const others = tasks.filter(({ seat, todo, begins }) => !begins || (todo === 'first' && !away.includes(seat)));
+  if (moving || others.length > 0) return others.filter(late);
+  return tasks
+    .map((one) => ({ ...one, since: Math.max(one.since, lastAct) }))
+    .filter(late)
+    .slice(0, 1);
+}

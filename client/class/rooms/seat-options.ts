@@ -1,0 +1,94 @@
+/** Who sits where in a class, the labels for those places, and the options for moving one student. */
+import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import type { SeatPlace } from '../../../shared/class/model/people.ts';
+import { seatsIn } from '../../../shared/class/state/seating.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { Cast } from '../../ui/words/protocol-words.ts';
+
+interface OptionGroup {
+  readonly label: string;
+  readonly options: readonly { readonly label: string; readonly value: ClassCommand }[];
+}
+
+export function playerAt({ students }: DeskView, room: string, seat: Seat): StudentOfClass | undefined {
+  return students.find(({ place }) => place?.room === room && place.seat === seat && place.role === 'player');
+}
+
+export function waitingIn({ students }: DeskView): readonly StudentOfClass[] {
+  return students.filter(({ place }) => place === null);
+}
+
+export function nameWords({ name }: Pick<StudentOfClass, 'name'>): string {
+  return name ?? m.room_nameless();
+}
+
+/** Rooms are numbered in the order they were opened. */
+export function roomWords({ rooms }: DeskView, room: string): string {
+  return m.desk_room({ number: rooms.indexOf(room) + 1 });
+}
+
+export function placeWords(cast: Cast, view: DeskView, place: SeatPlace | null): string {
+  if (place === null) return m.desk_waiting_room();
+  return m.desk_place({ room: roomWords(view, place.room), as: roleWords(cast, place) });
+}
+
+export function roleWords(cast: Cast, { role, seat }: SeatPlace): string {
+  const who = seat === null ? '' : cast.label(seat);
+  switch (role) {
+    case 'player':
+      return who;
+    case 'partner':
+      return m.desk_second({ who });
+    case 'watcher':
+      return m.desk_watches();
+    case 'red':
+      return m.desk_red();
+  }
+}
+
+/** Options by room: free seats, occupied seats (as a partner), and roles without a seat. */
+export function movesFor(cast: Cast, view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
+  return view.rooms.map((room) => {
+    const inside = view.students.filter(({ place }) => place?.room === room);
+    const holder = (seat: SeatPlace['seat'], role: SeatPlace['role']) =>
+      inside.find(({ place }) => place?.seat === seat && place.role === role);
+    const places = [
+      ...seatsIn(cast.outline, view.settings.room, view.students, room).map((seat) => {
+        const [player, who] = [holder(seat, 'player'), cast.label(seat)];
+        if (player === undefined) return { seat, role: 'player', label: who } as const;
+        return { seat, role: 'partner', label: m.desk_beside({ who, name: nameWords(player) }) } as const;
+      }),
+      { seat: null, role: 'watcher', label: m.desk_watch() } as const,
+      ...(!view.marching && holder(null, 'red') === undefined
+        ? [{ seat: null, role: 'red', label: m.desk_red() } as const]
+        : []),
+    ];
+    const options = places
+      .filter(({ seat, role }) => own?.room !== room || own.seat !== seat || (seat === null && own.role !== role))
+      .map(({ label, ...place }) => ({ label, value: { type: 'move', student, place: { room, ...place } } as const }));
+    return { label: roomWords(view, room), options };
+  });
+}
+
+/** The other students by room. Two who wait have nothing to swap. */
+export function swapsFor(cast: Cast, view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
+  return [...view.rooms, ...(own === null ? [] : [undefined])].map((room) => ({
+    label: room === undefined ? m.desk_waiting_room() : roomWords(view, room),
+    options: view.students
+      .filter((other) => other.student !== student && other.place?.room === room)
+      .map(({ place, ...other }) => ({
+        label: place ? m.desk_swap_with({ name: nameWords(other), place: roleWords(cast, place) }) : nameWords(other),
+        value: { type: 'swap', students: [student, other.student] },
+      })),
+  }));
+}
+
+/** Says how long a student has been away; empty if present. `since`: seconds since `awayFor` was reported. */
+export function presenceWords({ is, awayFor }: Pick<StudentOfClass, 'is' | 'awayFor'>, since: number): string {
+  if (is === 'here') return '';
+  const minutes = Math.floor((awayFor + since) / 60);
+  if (is === 'gone') return m.desk_gone({ minutes });
+  return minutes === 0 ? m.desk_away() : m.desk_away_for({ minutes });
+}

@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { SLIDES, type SlidePlace } from '../../../shared/class/model/plan.ts';
+  import type { BasePage } from '../../protocol.ts';
+
+  /** A slide of a protocol's briefing. It fills a `SlideCanvas`, or runs down a phone's page in one column. */
+  let { protocol, place, phone = false }: { protocol: BasePage; place: SlidePlace; phone?: boolean } = $props();
+
+  const slide = $derived(SLIDES[place.slide] ?? SLIDES[0]);
+  const text = $derived(protocol.lecture?.slides[slide]);
+</script>
+
+{#if text !== undefined}
+  <div class="slide" class:phone>
+    <svelte:element this={phone ? 'h2' : 'h1'} class="title">{text.title()}</svelte:element>
+    {#if text.terms === undefined}
+      {#if protocol.slide !== undefined}<protocol.slide {slide} beat={place.beat} />{/if}
+      {#if text.points !== undefined}
+        <ul>
+          {#each text.points as point (point)}<li>{point()}</li>{/each}
+        </ul>
+      {/if}
+    {:else}
+      <dl>
+        {#each text.terms as [story, textbook, meaning] (story)}
+          <div class="card">
+            <dt><b>{story()}</b> <i>{textbook()}</i></dt>
+            <dd>{meaning()}</dd>
+          </div>
+        {/each}
+      </dl>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .slide {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 6fr) minmax(0, 5fr);
+    gap: 0.75em 1.375em;
+    height: 100%;
+    padding: 1em 1.5em;
+    font-size: 32px;
+    line-height: 1.3;
+  }
+  .title {
+    grid-column: 1 / -1;
+    font: 700 54px / 1.2 var(--font-display);
+  }
+  ul {
+    display: grid;
+    align-content: center;
+    gap: 1em;
+  }
+  dl {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template: 1fr 1fr / 1fr 1fr;
+    gap: 0.75em;
+  }
+  .card {
+    padding: 0.8em 0.93em;
+    font-size: 0.9375em;
+  }
+  dt {
+    margin-bottom: 0.2em;
+    font: 700 1.26em / 1.2 var(--font-display);
+  }
+  i {
+    display: block;
+    color: var(--ink-2);
+    font-style: var(--slanted);
+    font-weight: 400;
+  }
+  .phone {
+    --stage-width: 100%;
+    --stage-height: 21rem;
+    padding: 0;
+    font-size: 1.125rem;
+  }
+  .phone,
+  .phone dl {
+    grid-template: none / minmax(0, 1fr);
+  }
+  .phone .title {
+    font-size: 1.25em;
+  }
+</style>

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { campaignOutline } from '../../../shared/engine/game/outline.ts';
+  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { offeredProtocols } from '../../protocol.ts';
+  import NightChoice from '../../game/room/settings/NightChoice.svelte';
+  import TableFields from '../../game/room/settings/TableFields.svelte';
+  import type { EditorProps } from './step-views.ts';
+
+  /** The pace and the first night of a step's missions, if their campaign has a choice. */
+  let { protocol, step, onchange }: EditorProps<'missions'> = $props();
+
+  const protocols = offeredProtocols();
+  const outline = $derived(campaignOutline(protocols, protocol.outline));
+
+  function beginAt(firstNight: number | undefined): void {
+    const rest = { ...step };
+    delete rest.firstNight;
+    onchange(firstNight === undefined ? rest : { ...rest, firstNight });
+  }
+</script>
+
+<TableFields
+  {outline}
+  settings={campaignSettings(outline, undefined, 1, step)}
+  shows={(row) => row === outline.settings?.['clock']}
+  onchange={(change: object) => onchange({ ...step, ...change })}
+/>
+<NightChoice
+  cast={protocolIn(protocols, { protocol: outline.id }).cast}
+  value={step.firstNight}
+  none={m.campaign_first_night_next()}
+  onchange={beginAt}
+/>

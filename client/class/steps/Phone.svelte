@@ -1,0 +1,96 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import HomeworkList from '../student/HomeworkList.svelte';
+  import MeetingMarks from '../student/MeetingMarks.svelte';
+  import PuzzleTask from '../student/PuzzleTask.svelte';
+  import Quiz from '../student/Quiz.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
+  import VotePhone from './discuss/VotePhone.svelte';
+  import PhoneSlide from './PhoneSlide.svelte';
+
+  /**
+   * What a student sees at each kind of step. A kind that isn't named here shows their room. It is apart from the steps'
+   * modules, so that a phone downloads nothing of the dashboard.
+   */
+  interface Props {
+    model: ClassModel;
+    view: StudentView;
+    /** The student's room with the notices, or the waiting room if they have none. */
+    room: Snippet;
+    /** A screen that doesn't show `room` begins with these. */
+    notices: Snippet;
+  }
+  let { model, view, room, notices }: Props = $props();
+
+  const { kind } = $derived(view.activity);
+</script>
+
+{#if kind === 'slides' || kind === 'brief'}
+  {@render notices()}
+  <PhoneSlide {view} />
+{:else if kind === 'vote' || kind === 'discuss'}
+  <!-- The student's room stays off the page, because its verdict could give the answer away. -->
+  {@render notices()}
+  {#if view.discussion === null || view.discussion.watching}
+    <h1 class="heading-5 waiting-note no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
+      {m.discuss_watch()}
+    </h1>
+  {:else}
+    {@const { discussion } = view}
+    <WithAnyProtocol of={view}><VotePhone {model} {discussion} /></WithAnyProtocol>
+  {/if}
+{:else if kind === 'warm-up'}
+  {@render notices()}
+  {#if view.warmUp !== null}
+    {@const { puzzle, moves } = view.warmUp}
+    <WithAnyProtocol of={view}>
+      {#snippet children({ puzzleKit: kit })}
+        {#if kit !== undefined}
+          {#key puzzle}<PuzzleTask
+              {kit}
+              id={puzzle}
+              owner="{view.code}/{view.student}"
+              eyebrow={m.plan_puzzle()}
+              solved={moves !== null}
+              send={model.study}
+              report={model.study}
+            />{/key}
+        {/if}
+      {/snippet}
+    </WithAnyProtocol>
+  {/if}
+{:else if (kind === 'ticket' || kind === 'end') && view.quiz?.purpose === 'ticket'}
+  {@const { quiz } = view}
+  {@render notices()}
+  <div class="ticket page-body stack-3">
+    <h1 class="eyebrow">{m.plan_ticket()}</h1>
+    {#if kind === 'end'}<p role="status">{m.quiz_extra_time()}</p>{/if}
+    <WithAnyProtocol of={view}><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithAnyProtocol>
+  </div>
+{:else if kind === 'end'}
+  {@const hasMarks = view.marks.activities.offered > 0}
+  {@const isGame = view.place !== null && !model.rooms.get(view.place.room)?.view?.mission}
+  <!-- A ticket's results matter more than the game before it, and the last mission was probably cut short. -->
+  {@const showsRoom = !hasMarks || (isGame && !view.marks.graded?.answered)}
+  {#if !showsRoom}
+    {@render notices()}
+    <h1 class="hidden">{m.plan_end()}</h1>
+  {/if}
+  {#if view.homework.length > 0 && (!showsRoom || view.place)}
+    <div class="page-body"><HomeworkList {view} /></div>
+  {/if}
+  {#if hasMarks}<WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>{/if}
+  {#if showsRoom}{@render room()}{/if}
+{:else}
+  {@render room()}
+{/if}
+
+<style>
+  .ticket {
+    grid-template-columns: minmax(0, 1fr);
+    max-width: 36rem;
+  }
+</style>

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { showNewScreen } from '../../platform/browser/keep-focus.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { provideCast } from '../../ui/parts/cast.ts';
+  import Later from '../../ui/parts/Later.svelte';
+  import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
+
+  /** The slide that is on the projector, for the back row and for screen readers. */
+  let { view }: { view: StudentView } = $props();
+
+  provideCast(() => view);
+
+  const { slide, rich, briefing } = $derived(view.activity);
+  /** Changes with the slide, but not with the moves within one. */
+  const shown = $derived(briefing?.slide ?? slide);
+
+  $effect(() => {
+    void shown;
+    void showNewScreen();
+  });
+</script>
+
+<div class="slides page-body large">
+  <h1 class="hidden">{m.slides_heading()}</h1>
+  <!-- Screen readers say only what is added to a region, so the first slide comes later, and each one is drawn anew. -->
+  <div aria-live="polite">
+    {#if briefing === undefined}
+      <Later part={() => import('../../ui/parts/Markdown.svelte')}>
+        {#snippet children(Markdown)}
+          {#key shown}<div class="card pad-4"><Markdown text={slide ?? ''} {rich} /></div>{/key}
+        {/snippet}
+      </Later>
+    {:else}
+      <WithAnyProtocol of={view}>
+        {#snippet children(protocol)}
+          <Later part={() => import('./BriefSlide.svelte')}>
+            {#snippet children(BriefSlide)}
+              {#key shown}<BriefSlide phone {protocol} place={briefing} />{/key}
+            {/snippet}
+          </Later>
+        {/snippet}
+      </WithAnyProtocol>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .slides {
+    max-width: 42rem;
+    /* Any more, and the board would drop its generals' labels at 360 px. */
+    padding-inline: var(--s-3);
+  }
+</style>

@@ -1,0 +1,121 @@
+<script lang="ts">
+  import { playedProtocols } from '../model/class-protocols.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { titleIn } from '../lessons/lesson-choices.ts';
+  import { watchRooms } from '../rooms/room-card-model.svelte.ts';
+  import { missionProgress, ranksOf } from '../rooms/mission-progress.ts';
+  import WallSeats from '../projector/WallSeats.svelte';
+  import NightCard from '../../ui/parts/NightCard.svelte';
+  import { awaitsFirstNight } from '../../game/model/room-view.ts';
+  import type { ProjectorProps } from './step-views.ts';
+  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+
+  /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */
+  let { model, view, protocol, left }: Omit<ProjectorProps<'play'>, 'step'> = $props();
+
+  const protocols = playedProtocols();
+  const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
+  /** The task is the march's if any room marches. One with an older client doesn't. */
+  const marcher = $derived(progress.find((room) => room.protocol !== protocol.outline.id));
+  const played = $derived(marcher === undefined ? protocol : protocolIn(protocols, marcher));
+  const { armies, lesson } = $derived(view.settings.room);
+  const { games } = $derived(view.agenda);
+  const [heading = '', ...lines] = $derived(
+    games === 'on'
+      ? (played.lecture?.task?.(armies) ?? [])
+      : [games === 'paused' ? m.wall_games_paused() : m.wall_games_idle()],
+  );
+  const tally = $derived(protocol.dashboard?.rooms.tally);
+
+  /** With more rooms, their tiles need all the space. */
+  const MOST_BESIDE_SCORE = 30;
+  const Score = $derived(view.rooms.length > MOST_BESIDE_SCORE ? undefined : played.dashboard?.rooms.score);
+  const ranks = $derived(ranksOf(progress));
+  const leader = $derived(progress.find(({ room }) => ranks.get(room) === 1));
+  const lastNight = $derived(leader?.nights.at(-1));
+
+  /** With more rooms, the night's picture is shown only until they start. */
+  const MOST_BESIDE_PICTURE = 12;
+  const marching = $derived(
+    view.rooms
+      .flatMap((code) => model.rooms.get(code)?.view ?? [])
+      .filter((room) => room.protocol === marcher?.protocol && !room.campaign?.firstEdition),
+  );
+  /** The night that the middle room is playing, or is about to. */
+  const night = $derived.by(() => {
+    if (games !== 'on' || (view.rooms.length > MOST_BESIDE_PICTURE && !marching.every(awaitsFirstNight)))
+      return undefined;
+    const numbers = marching.flatMap(({ mission }) => (mission ? mission.number + Number(mission.finished) : []));
+    return numbers.sort((a, b) => a - b)[Math.floor(numbers.length / 2)];
+  });
+
+  // Reading every game is costly, and only a tally needs it.
+  const cardsNow = watchRooms(protocols, () => ({
+    model,
+    view: tally === undefined ? { ...view, rooms: [] } : view,
+  }));
+  const running = $derived(
+    cardsNow().flatMap(({ summary }) => (summary?.phase === 'playing' && summary.outcome !== null ? [summary] : [])),
+  );
+</script>
+
+<div class="game">
+  <header>
+    <p class="spread aside">
+      <span>{lesson === undefined ? '' : titleIn([protocol], lesson)}</span>
+      <!-- In words, because "13:07" reads as a time to attack. -->
+      {#if games === 'on' && left !== null && left > 0}<span role="timer">
+          {m.wall_minutes_left({ minutes: Math.ceil(left / 60_000) })}
+        </span>{/if}
+    </p>
+    <h1>{heading}</h1>
+    <p>{lines.join(' ')}</p>
+    <!-- The tally of a single game would tell its players what their letters don't say. -->
+    {#if tally !== undefined}<p class="bold">{running.length > 1 ? tally(running) : '\u00a0'}</p>{/if}
+  </header>
+  <div class="rooms">
+    {#if night !== undefined}<div class="night"><NightCard cast={played.cast} mission={night} /></div>{/if}
+    <WallSeats {view} {progress} />
+  </div>
+  {#if Score !== undefined && leader !== undefined && lastNight?.progress}
+    <figure>
+      <figcaption class="aside">{m.wall_leader({ room: leader.room, night: lastNight.number })}</figcaption>
+      <Score night={lastNight.number} progress={lastNight.progress} />
+    </figure>
+  {/if}
+</div>
+
+<style>
+  .game {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+    background: var(--valley);
+    color: var(--on-valley);
+  }
+  header {
+    padding: 1.5vh 2.2vw 0;
+    font-size: min(3.2vh, 2.2vw);
+    text-align: center;
+  }
+  .rooms {
+    display: grid;
+    grid: minmax(0, 1fr) / auto-flow minmax(0, 1fr);
+  }
+  .night {
+    place-self: center;
+    width: min(45vw, 68vh);
+    font-size: min(2.8vh, 2vw);
+  }
+  .aside {
+    color: var(--on-valley-2);
+    font-size: 2.6vh;
+  }
+  figure {
+    margin: 0;
+    text-align: center;
+  }
+  h1 {
+    font: 700 min(6.5vh, 4.5vw) / 1.2 var(--font-display);
+  }
+</style>

@@ -1,0 +1,95 @@
+<script lang="ts" module>
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { SLIDES, type SlidePlace } from '../../../shared/class/model/plan.ts';
+  import SlideCanvas from '../../ui/parts/SlideCanvas.svelte';
+  import BriefSlide from './BriefSlide.svelte';
+  import type { DashboardProps, Press, ProjectorProps, StepInfo, AtStep } from './step-views.ts';
+
+  export const info: StepInfo<'brief'> = {
+    about: m.plan_about_brief,
+    summary: () => m.plan_brief_words(),
+    blank: () => ({ kind: 'brief', minutes: 7 }),
+    notes: ({ slides }, { agenda }) => slides[SLIDES[agenda.slide] ?? 'problem'].notes,
+    start: m.plan_next_brief,
+    next: (at) => slidePress(at, 1),
+    back: (at) => slidePress(at, -1),
+  };
+
+  /** Where one click leads. Undefined beyond either end of the briefing. */
+  function placeBeside({ view: { agenda }, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>, by: 1 | -1) {
+    const places = SLIDES.flatMap((name, slide) => {
+      const { story, title } = protocol.lecture?.slides[name] ?? {};
+      const beats = story?.moves.length ?? 0;
+      return Array.from({ length: beats + 1 }, (_, beat) => ({ slide, beat, beats, title }));
+    });
+    return places[places.findLastIndex(({ slide, beat }) => slide === agenda.slide && beat <= agenda.beat) + by];
+  }
+
+  function slidePress(at: AtStep<'brief'>, by: 1 | -1): Press | null {
+    const place = placeBeside(at, by);
+    if (place === undefined) return null;
+    const { slide, beat, beats, title } = place;
+    const isMove = slide === at.view.agenda.slide && beat > 0;
+    return {
+      name: isMove
+        ? m.plan_next_move({ number: beat, count: beats })
+        : m.plan_next_slide({ number: slide + 1, count: SLIDES.length }),
+      hint: title?.() ?? '',
+      command: { type: 'slide', slide, ...(beat > 0 && { beat }) },
+    };
+  }
+
+  export { projector };
+</script>
+
+<script lang="ts">
+  let { model, view, protocol }: DashboardProps<'brief'> = $props();
+
+  const slides = $derived(protocol.lecture?.slides);
+  const next = $derived(placeBeside({ view, protocol }, 1));
+</script>
+
+{#snippet preview(caption: string, place: SlidePlace)}
+  <figure class="stack-1">
+    <figcaption class="small muted">{caption}</figcaption>
+    <div inert><SlideCanvas preview><BriefSlide {protocol} {place} /></SlideCanvas></div>
+  </figure>
+{/snippet}
+
+<div class="previews">
+  {@render preview(m.plan_wall(), view.agenda)}
+  {#if next !== undefined}{@render preview(m.plan_slide_coming(), next)}{/if}
+</div>
+<div class="wrap-2" role="group" aria-label={m.plan_wall_brief()}>
+  {#each SLIDES as name, slide (name)}
+    {@const title = slides?.[name].title() ?? ''}
+    <button
+      class="button square"
+      class:primary={slide === view.agenda.slide}
+      aria-pressed={slide === view.agenda.slide}
+      aria-label={m.plan_slide({ number: slide + 1, title })}
+      {title}
+      onclick={() => void model.teach({ type: 'slide', slide })}
+    >
+      {slide + 1}
+    </button>
+  {/each}
+</div>
+
+{#snippet projector({ view, protocol }: ProjectorProps<'brief'>)}
+  <SlideCanvas><BriefSlide {protocol} place={view.agenda} /></SlideCanvas>
+{/snippet}
+
+<style>
+  .previews {
+    display: grid;
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    align-items: start;
+    gap: var(--s-4);
+  }
+  @media (max-width: 40rem) {
+    .previews {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

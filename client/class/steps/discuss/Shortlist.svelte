@@ -1,0 +1,152 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { highlightedIn, type ShortlistEntry } from '../../../../shared/class/questions/discussion-views.ts';
+  import { isPlayable } from '../../../../shared/full-protocol.ts';
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+  import type { Reply } from '../../../platform/net/response.ts';
+  import { replayOf } from '../../../replay/viewer/replay-part.ts';
+  import { namedCast } from '../../../ui/words/named-cast.ts';
+  import { playedProtocols, type ClassProtocol } from '../../model/class-protocols.ts';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import OptionStamps from '../../../learning/questions/OptionStamps.svelte';
+  import PositionView from '../../../learning/questions/PositionView.svelte';
+  import { conceptWords } from '../../../ui/words/by-id.ts';
+  import { explanationWords, questionWords } from '../../../learning/questions/words.ts';
+  import { moverWords, optionLetter, originWords } from '../../../ui/words/discussion.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { splitId } from '../../../../shared/engine/judge/instances.ts';
+
+  /** The moments that the class could discuss, with a preview of the one that Next opens. */
+  let { model, view, protocol }: { model: ClassModel; view: DeskView; protocol: ClassProtocol } = $props();
+
+  const played = playedProtocols();
+  const protocols = offeredProtocols();
+  let reply = $state.raw<Reply<'shortlist'> | null>(null);
+  let requests = 0;
+
+  const moments = $derived(reply?.ok ? reply.moments : []);
+  /** The server keeps the choice, so that the projector's clicker opens the same entry. */
+  const sending = $derived(model.pending.flatMap(({ command }) => (command.type === 'show-shortlist' ? command : [])));
+  const chosen = $derived(highlightedIn(moments, sending.at(-1)?.moment ?? view.highlight));
+  const games = $derived(view.played.filter(({ gone, assignment }) => !gone && assignment === undefined).length);
+  const { at, steps } = $derived(view.agenda);
+
+  async function load(): Promise<void> {
+    const request = (requests += 1);
+    const answer = await withRetry(() => model.request('shortlist', {}));
+    if (request === requests) reply = answer;
+  }
+
+  $effect(() => {
+    void games;
+    if (model.status.state === 'online') untrack(() => void load());
+  });
+
+  function placeWords({ game, origin }: ShortlistEntry): string {
+    if (game === null) return origin === null ? m.discuss_made_up() : m.discuss_game_deleted();
+    const number = view.rooms.indexOf(game.room) + 1;
+    const room = number === 0 ? m.discuss_closed_room() : m.desk_room({ number });
+    if (game.night === null) return room;
+    const { instance: fort } = splitId(origin?.session ?? '');
+    return fort === null
+      ? m.discuss_night({ room, night: game.night })
+      : m.discuss_fort({ room, night: game.night, fort });
+  }
+
+  function reasonWords({ upset, origin, erring }: ShortlistEntry): string {
+    if (upset !== null) return upset === 'split' ? m.discuss_why_split() : m.discuss_why_alone();
+    if (origin === null) return m.discuss_why_generated();
+    if (origin.what === 'staged') return m.discuss_why_staged();
+    if (origin.rule === null) return origin.what === 'alone' ? m.discuss_why_alone() : m.discuss_why_correct();
+    return erring === 0 ? m.discuss_why_staged() : m.discuss_why_mistake({ count: erring });
+  }
+</script>
+
+<section class="shortlist">
+  <div class="stack-2">
+    <h2 class="heading-5" id="shortlist">{m.discuss_choose()}</h2>
+    <p class="muted small">{m.discuss_choose_words()}</p>
+    {#if reply === null}
+      <p class="muted" role="status">{m.discuss_searching()}</p>
+    {:else if !reply.ok}
+      <p role="alert">{refusalWords(reply)}</p>
+      <p><button class="button" type="button" onclick={() => void load()}>{m.keep_again()}</button></p>
+    {/if}
+    <div class="stack-1" role="radiogroup" aria-labelledby="shortlist">
+      {#each moments as entry (entry.id)}
+        {@const { id, question, asked } = entry}
+        <label class="card">
+          <input
+            type="radio"
+            name="moment"
+            checked={id === chosen?.id}
+            onchange={() => void model.teach({ type: 'show-shortlist', after: 0, moment: id })}
+          />
+          <span>
+            {#if isPlayable(protocol)}<b>{reasonWords(entry)}</b>
+              <span class="muted small">
+                {[placeWords(entry), ...(question.concept ? [conceptWords(question.concept)] : [])].join(' · ')}
+              </span>{:else if question.concept}<b>{conceptWords(question.concept)}</b>{/if}
+            {#if asked !== null && (asked.voters > 0 || asked.stage === 'revealed')}
+              <span class="small">
+                {(asked.stage === 'revealed' ? m.discuss_done : m.discuss_begun)({ count: asked.voters })}
+              </span>
+            {/if}
+          </span>
+        </label>
+      {/each}
+    </div>
+    {#if at + 1 in steps}
+      <p>
+        <button class="button" type="button" onclick={() => void model.teach({ type: 'go', from: at, to: at + 1 })}>
+          {m.discuss_leave()}
+        </button>
+      </p>
+    {/if}
+  </div>
+  {#if chosen !== undefined}
+    {@const { question, origin, game } = chosen}
+    <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
+      {#if game !== null}
+        {@const part = replayOf(protocolIn(played, view.settings.room))}
+        {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
+        <p class="bold">{placeWords(chosen)} · {outcome}</p>
+      {/if}
+      {#if origin !== null}<p class="small">{originWords(origin)} {moverWords(origin, view)}</p>{/if}
+      <h3 class="heading-4">{questionWords(protocols, question)}</h3>
+      {#key chosen.id}<PositionView {question} />{/key}
+      <OptionStamps {question} key={question.key} lettered />
+      <p>
+        <b>{m.discuss_answer({ letter: optionLetter(question, question.key) })}</b>
+        {explanationWords(protocols, question)}
+      </p>
+    </section>
+  {/if}
+</section>
+
+<style>
+  .shortlist {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
+    align-items: start;
+    gap: var(--s-4);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    padding: var(--s-2) var(--s-3);
+    cursor: pointer;
+  }
+  label > span {
+    display: grid;
+  }
+  label:has(:checked) {
+    border-color: var(--ink);
+    box-shadow: inset 0 0 0 1px var(--ink);
+  }
+</style>

@@ -1,0 +1,82 @@
+<script lang="ts">
+  import { roundOf } from '../../../../shared/class/state/discussion.ts';
+  import type { StudentDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import PositionView from '../../../learning/questions/PositionView.svelte';
+  import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
+  import WitnessGames from '../../../learning/questions/WitnessGames.svelte';
+  import { optionLetter, originWords, sourceWords, stageWords } from '../../../ui/words/discussion.ts';
+  import { explanationWords, misconceptionWords, questionWords } from '../../../learning/questions/words.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import AnswerText from '../../../learning/questions/AnswerText.svelte';
+
+  /** A student's page during a discussion. */
+  let { model, discussion }: { model: ClassModel; discussion: StudentDiscussion } = $props();
+
+  const protocols = offeredProtocols();
+  let heading = $state<HTMLElement>();
+
+  const { number, stage, question, outcome, first, second } = $derived(discussion);
+  const asked = $derived(questionWords(protocols, question));
+  const round = $derived(roundOf(stage));
+  const sending = $derived(
+    model.pending.flatMap(({ command }) => (command.type === 'vote' ? command.option : [])).at(-1),
+  );
+  const vote = $derived(round === null ? (second ?? first) : discussion[round]);
+  const belief = $derived(vote === null ? undefined : outcome?.question.explanation.misconceptions[vote]);
+  const receipt = $derived.by(() => {
+    if (sending !== undefined) return m.discuss_sending();
+    if (round !== null && vote !== null) return m.discuss_saved({ letter: optionLetter(question, vote) });
+    return round === 'first' || first === null ? '' : m.discuss_your_first({ letter: optionLetter(question, first) });
+  });
+
+  function pick(option: string): void {
+    void model.study({ type: 'vote', discussion: number, option });
+  }
+
+  // A new stage replaces the buttons, so the focus needs a new home. It waits until there is a question to read out.
+  $effect(() => {
+    void [number, stage];
+    if (asked === '') return;
+    heading?.focus({ preventScroll: true });
+    scrollTo({ top: 0 });
+  });
+</script>
+
+<section class="stack-3 breaks">
+  <p class="stage bold" role="status">
+    {outcome === null ? stageWords(stage) : m.discuss_answer({ letter: optionLetter(question, outcome.question.key) })}
+  </p>
+  <header>
+    <p class="eyebrow">{sourceWords(discussion)}</p>
+    <h1 class="heading-5 no-outline" tabindex="-1" bind:this={heading}>{asked}</h1>
+  </header>
+  <PositionView {question} />
+  <VoteOptions {discussion} picked={sending ?? vote} onpick={round === null ? undefined : pick} />
+  <p class="muted" role="status">{receipt}</p>
+  {#if outcome !== null}
+    {#if belief !== undefined}<p class="muted">
+        {m.question_belief({ belief: misconceptionWords(protocols, belief) })}
+      </p>{/if}
+    <div><AnswerText of={outcome.question} text={explanationWords(protocols, outcome.question)} /></div>
+    <WitnessGames question={outcome.question} />
+    {#if outcome.origin !== null}<p class="muted">{originWords(outcome.origin)}</p>{/if}
+  {/if}
+</section>
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+    width: 100%;
+    max-width: 34rem;
+    margin: 0 auto;
+    padding: var(--s-4);
+  }
+  .stage {
+    padding: var(--s-2) var(--s-3);
+    border-radius: var(--r-control);
+    background: var(--valley);
+    color: var(--on-valley);
+  }
+</style>

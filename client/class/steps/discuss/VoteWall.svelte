@@ -1,0 +1,97 @@
+<script lang="ts">
+  import { isOwn } from '../../../../shared/class/model/questions.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import PositionView from '../../../learning/questions/PositionView.svelte';
+  import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
+  import { optionLetter, originWords, sourceWords, stageWords, votedWords } from '../../../ui/words/discussion.ts';
+  import { explanationWords, questionWords, splitText } from '../../../learning/questions/words.ts';
+  import Fitted from './Fitted.svelte';
+  import AnswerText from '../../../learning/questions/AnswerText.svelte';
+
+  /** The question of a discussion. Until the answer is revealed, it shows only how many have voted. */
+  let { view }: { view: DeskView } = $props();
+
+  const protocols = offeredProtocols();
+  const { discussion } = $derived(view);
+  const asked = $derived(discussion?.question);
+  const hasPosition = $derived(asked === undefined || !isOwn(asked) || splitText(asked).rest !== '');
+
+  /** A longer explanation is set smaller, so that it leaves room for the question. In characters. */
+  const LONG = 300;
+</script>
+
+<div class="paper breaks" style:--columns={hasPosition ? 2 : 1}>
+  {#if discussion === null}
+    <header class="waiting">
+      <h1>{m.plan_discuss()}</h1>
+      <p>{m.discuss_coming()}</p>
+    </header>
+  {:else}
+    {@const { question, outcome, stage } = discussion}
+    <header>
+      <p class="muted">{sourceWords(discussion)}</p>
+      <h1>{questionWords(protocols, question)}</h1>
+    </header>
+    {#if hasPosition}<Fitted reflows={isOwn(question)}><PositionView {question} /></Fitted>{/if}
+    <Fitted reflows={isOwn(question)}><VoteOptions {discussion} /></Fitted>
+    <div class="below" role="status">
+      {#if outcome === null}
+        <p class="stage"><b>{stageWords(stage)}</b>{stage === 'talk' ? '' : votedWords(discussion, view.students)}</p>
+      {:else}
+        {@const explanation = explanationWords(protocols, outcome.question)}
+        <div class:long={explanation.length > LONG || explanation.split('\n').length > 3}>
+          <b>{m.discuss_answer({ letter: optionLetter(question, outcome.question.key) })}</b>
+          <AnswerText of={question} text={explanation} />
+        </div>
+        {#if outcome.origin !== null}<p class="muted">{originWords(outcome.origin)}</p>{/if}
+      {/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .paper {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / repeat(var(--columns), minmax(0, 1fr));
+    align-items: start;
+    gap: 2vh 3vw;
+    min-height: 0;
+    padding: 2.5vh 3vw;
+    font-size: min(3.1vh, 1.95vw);
+    line-height: 1.3;
+  }
+  header,
+  .below {
+    grid-column: 1 / -1;
+  }
+  .below {
+    --picture-height: 20vh;
+    max-height: 45vh;
+    overflow-y: auto;
+  }
+  .waiting {
+    grid-row: 1 / -1;
+    place-self: center;
+    font-size: 1.6em;
+    text-align: center;
+  }
+  h1 {
+    font: 700 1.65em / 1.15 var(--font-display);
+    font-variant-numeric: lining-nums;
+  }
+  .long {
+    font-size: 0.7em;
+  }
+  .stage {
+    display: flex;
+    justify-content: space-between;
+    gap: 1em;
+    padding: 0.5em 0.8em;
+    border-radius: var(--r-control);
+    background: var(--valley);
+    color: var(--on-valley);
+    font-size: 1.3em;
+  }
+</style>

@@ -1,0 +1,122 @@
+<script lang="ts" module>
+  import { isTaking } from '../../../shared/class/state/assignments.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import NextMeeting from '../meetings/NextMeeting.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Said from '../../ui/parts/Said.svelte';
+  import { chosenHost, hostsFor, joinLink } from '../../platform/net/invite-address.ts';
+  import QrCode from '../../ui/parts/QrCode.svelte';
+  import { deadlineWords } from '../../ui/words/dates.ts';
+  import { homeworkTitle } from '../../ui/words/homework.ts';
+  import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
+
+  /** The key points would give answers away, so they wait for those who have begun the ticket, or for Next. */
+  const finishing = ({ agenda, ticket }: DeskView): number => (agenda.slide === 0 ? ticket.finishing : 0);
+
+  export const info: StepInfo<'end'> = {
+    about: m.plan_about_end,
+    summary: () => m.plan_end_words(),
+    blank: () => ({ kind: 'end', minutes: 3 }),
+    start: m.plan_next_end,
+    next({ view }) {
+      const count = finishing(view);
+      const command = { type: 'slide', slide: 1 } as const;
+      return count === 0 ? null : { name: m.end_show_points(), warning: m.end_cuts_short({ count }), command };
+    },
+    back: ({ view }) =>
+      view.agenda.slide === 0 ? null : { name: m.end_more_time(), command: { type: 'slide', slide: 0 } },
+    backWarning: ({ view: { agenda } }) => (agenda.steps[agenda.at - 1]?.kind === 'ticket' ? m.end_back() : ''),
+  };
+
+  export { projector };
+</script>
+
+<script lang="ts">
+  let { model, view, access }: DashboardProps<'end'> = $props();
+</script>
+
+{#if finishing(view) > 0}<p class="bold" role="status">{m.end_finishing({ count: finishing(view) })}</p>{/if}
+{@render ticketResults(model, view)}
+<NextMeeting {model} {view} />
+{@render access()}
+
+{#snippet projector({ model, view, protocol }: ProjectorProps<'end'>)}
+  {#if finishing(view) > 0}
+    {@render ticketProjector({ model, view, protocol, left: null })}
+  {:else if protocol.lecture}
+    {@const { lecture } = protocol}
+    {@const last = view.played.findLast(({ meeting }) => meeting === view.meeting)}
+    <!-- A meeting without missions gets the key points of its last lesson. -->
+    {@const hasMissions = view.agenda.steps.some(({ kind }) => kind === 'missions')}
+    {@const lesson = hasMissions ? undefined : protocol.lessons?.builtIn.find(({ id }) => id === last?.lesson)}
+    <!-- The newest two, because more QR codes would be too small to scan. -->
+    {@const homework = view.assignments
+      .filter((one) => !one.records && isTaking(one, Date.now(), 0, view.sittings?.at(-1)?.section))
+      .slice(-2)}
+    <div class="paper">
+      <div class="points">
+        <h1>{m.wall_remember()}</h1>
+        <ol class="points">
+          {#each lesson?.cards.slice(0, 3) ?? [] as { text }, i (i)}<li><Said {text} /></li>
+          {:else}
+            {#each lecture.takeaways as words, i (i)}<li>{words()}</li>{/each}
+          {/each}
+        </ol>
+        {#if last !== undefined}<p>{m.wall_thanks()}</p>{/if}
+      </div>
+      {#if homework.length === 0}{@render termsTable(lecture)}{:else}
+        <section class="points">
+          <h2>{m.homework_heading()}</h2>
+          <ul>
+            {#each homework as one (one.assignment)}
+              {@const link = `${joinLink(chosenHost(hostsFor(location, view.lan)), view.code)}/assignment/${one.assignment}`}
+              <li>
+                <QrCode text={link} label={m.desk_qr({ address: link })} />
+                <p class="bold breaks">{homeworkTitle(one)}</p>
+                {#if one.until !== null}<p>{m.assign_until_time({ time: deadlineWords(one.until) })}</p>{/if}
+              </li>
+            {/each}
+          </ul>
+          <p class="muted">{m.homework_on_phones()}</p>
+        </section>
+      {/if}
+    </div>
+  {/if}
+{/snippet}
+
+<style>
+  .paper {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 4vw;
+    min-height: 0;
+    padding: 2vh 4vw;
+    font-size: min(3.2vh, 1.9vw);
+  }
+  .points {
+    display: grid;
+    gap: 3vh;
+  }
+  h1,
+  h2 {
+    font: 400 5vh / 1.2 var(--font-display);
+    color: var(--ink-2);
+  }
+  ol {
+    padding-left: 1.6em;
+    list-style: decimal;
+    font: 700 min(3.9vh, 2.2vw) / 1.25 var(--font-display);
+  }
+  section {
+    text-align: center;
+  }
+  ul {
+    display: grid;
+    grid-auto-columns: min(22vw, 40vh);
+    grid-auto-flow: column;
+    justify-content: center;
+    gap: 3vw;
+  }
+</style>

@@ -1,0 +1,63 @@
+<script lang="ts" module>
+  import { missionAdvice, missionProgress } from '../rooms/mission-progress.ts';
+  import RoomsBoard from '../rooms/RoomsBoard.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { listed } from '../../ui/words/text.ts';
+  import { backWarning, gamesUnderWay } from './game-warnings.ts';
+  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import MissionsEditor from './MissionsEditor.svelte';
+  import WallGame from './WallGame.svelte';
+
+  export const info: StepInfo<'missions'> = {
+    about: m.plan_about_missions,
+    summary: ({ firstNight }) =>
+      firstNight === undefined ? m.plan_missions_words() : m.plan_missions_from({ number: firstNight }),
+    blank: () => ({ kind: 'missions', minutes: 10 }),
+    start: m.plan_next_missions,
+    nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_stops() : ''),
+    backWarning,
+    returnWarning: m.plan_back_ended,
+  };
+
+  export { editor, projector };
+</script>
+
+<script lang="ts">
+  let { model, view, protocol, step, onroom }: DashboardProps<'missions'> = $props();
+
+  const own = $derived(protocol.lecture?.missions);
+  const words = $derived({ may: own?.may, time: m.now_missions_time, done: m.now_missions_done });
+
+  const clock = new Ticking(() => performance.now());
+  const began = $derived(model.seenAt - (view.agenda.elapsed ?? 0));
+  const left = $derived(step.minutes === null ? null : began + step.minutes * 60_000 - clock.now);
+  const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
+  const advice = $derived(missionAdvice(protocol.outline, progress, left, step.firstNight));
+  const older = $derived(view.marching ? progress.filter((one) => one.protocol === protocol.outline.id) : []);
+</script>
+
+<RoomsBoard {model} {view} {onroom} {progress}>
+  {#if progress.length > 0}
+    <p class="large" class:bold={advice.kind === 'time' || advice.kind === 'done'} role="status">
+      {#if advice.kind !== 'wait'}{words[advice.kind]?.()}
+      {:else if advice.behind.length === progress.length}{own?.wait()}
+      {:else if advice.behind.length > 5}{m.now_missions_many({ count: advice.behind.length })}
+      {:else}{m.now_missions_behind({ count: advice.behind.length, rooms: listed(advice.behind.map(String)) })}{/if}
+    </p>
+  {/if}
+  {#if older.length > 0}
+    <p class="muted">
+      {m.now_missions_older({ count: older.length, rooms: listed(older.map(({ room }) => String(room))) })}
+    </p>
+  {/if}
+</RoomsBoard>
+
+{#snippet projector({ model, view, protocol, left }: ProjectorProps<'missions'>)}<WallGame
+    {model}
+    {view}
+    {protocol}
+    {left}
+  />{/snippet}
+
+{#snippet editor(props: EditorProps<'missions'>)}<MissionsEditor {...props} />{/snippet}

@@ -1,0 +1,56 @@
+<script lang="ts" module>
+  import RoomsBoard from '../rooms/RoomsBoard.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { titleWith } from '../lessons/lesson-choices.ts';
+  import { backWarning, gamesUnderWay } from './game-warnings.ts';
+  import PlayEditor from './PlayEditor.svelte';
+  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import WallGame from './WallGame.svelte';
+
+  export const info: StepInfo<'play'> = {
+    about: m.plan_about_play,
+    summary: ({ lesson, settings }, { lessons }, protocol) => {
+      if (settings !== undefined) return m.plan_play_own();
+      if (lesson === undefined) return m.plan_play_free();
+      return lesson === null ? m.plan_play_all() : titleWith([protocol], lesson, lessons);
+    },
+    blank: () => ({ kind: 'play', minutes: 10, lesson: null }),
+    start: m.plan_next_play,
+    nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
+    backWarning,
+    returnWarning: m.plan_back_ended,
+  };
+
+  export { projector, editor };
+</script>
+
+<script lang="ts">
+  let { model, view, onroom }: DashboardProps<'play'> = $props();
+
+  const phases = $derived(view.rooms.map((code) => model.rooms.get(code)?.view?.phase));
+  const playing = $derived(phases.filter((phase) => phase === 'playing').length);
+  const isOver = $derived(playing === 0 && phases.includes('over'));
+  const { at } = $derived(view.agenda);
+</script>
+
+<RoomsBoard {model} {view} {onroom}>
+  <div class="line-2 spread">
+    <p class="large" role="status">
+      {#if isOver}{m.now_play_over()}{:else if playing > 0}{m.now_play_running({ count: playing })}{/if}
+    </p>
+    {#if isOver}
+      <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: at })}>
+        {m.now_play_again()}
+      </button>
+    {/if}
+  </div>
+</RoomsBoard>
+
+{#snippet projector({ model, view, protocol, left }: ProjectorProps<'play'>)}<WallGame
+    {model}
+    {view}
+    {protocol}
+    {left}
+  />{/snippet}
+
+{#snippet editor(props: EditorProps<'play'>)}<PlayEditor {...props} />{/snippet}

@@ -1,0 +1,65 @@
+<script lang="ts" module>
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { firstLine } from '../../ui/words/first-line.ts';
+  import OwnSlide from './OwnSlide.svelte';
+  import SlidesEditor from './SlidesEditor.svelte';
+  import type { AtStep, DashboardProps, EditorProps, Press, ProjectorProps, StepInfo } from './step-views.ts';
+
+  function turn({ view, step }: AtStep<'slides'>, by: 1 | -1): Press | null {
+    const slide = view.agenda.slide + by;
+    const text = step.slides[slide];
+    if (text === undefined) return null;
+    const name = m.plan_next_slide({ number: slide + 1, count: step.slides.length });
+    return { name, hint: firstLine(text), command: { type: 'slide', slide } };
+  }
+
+  export const info: StepInfo<'slides'> = {
+    publicName: m.slides_heading,
+    about: m.plan_about_slides,
+    summary: (step) => firstLine(step.slides[0] ?? '') || m.slides_count({ count: step.slides.length }),
+    outline: (step) => step.slides.map((text, i) => m.plan_slide({ number: i + 1, title: firstLine(text) })),
+    blank: () => ({ kind: 'slides', minutes: 3, slides: [''], rich: true }),
+    notes: () => null,
+    start: m.slides_start,
+    next: (at) => turn(at, 1),
+    back: (at) => turn(at, -1),
+  };
+
+  export { projector, editor };
+</script>
+
+<script lang="ts">
+  let { model, view, step }: DashboardProps<'slides'> = $props();
+</script>
+
+<div class="stack-2 readable">
+  <OwnSlide preview text={step.slides[view.agenda.slide] ?? ''} rich={step.rich} />
+  <div class="line-1" role="group" aria-label={m.plan_slides()}>
+    {#each step.slides.length > 1 ? step.slides : [] as text, slide (slide)}
+      <button
+        class="button square"
+        class:primary={slide === view.agenda.slide}
+        type="button"
+        aria-pressed={slide === view.agenda.slide}
+        aria-label={m.plan_slide({ number: slide + 1, title: firstLine(text) })}
+        onclick={() => void model.teach({ type: 'slide', slide })}
+      >
+        {slide + 1}
+      </button>
+    {/each}
+  </div>
+</div>
+
+{#snippet projector({ view, step }: ProjectorProps<'slides'>)}
+  <h1 class="hidden">{step.title ?? m.slides_heading()}</h1>
+  <OwnSlide text={step.slides[view.agenda.slide] ?? ''} rich={step.rich} />
+{/snippet}
+
+{#snippet editor({ step, onchange }: EditorProps<'slides'>)}
+  <SlidesEditor
+    rich={step.rich}
+    onrich={() => onchange({ ...step, rich: true })}
+    slides={step.slides}
+    onchange={(texts: readonly string[]) => onchange({ ...step, slides: texts })}
+  />
+{/snippet}

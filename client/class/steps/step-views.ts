@@ -1,0 +1,84 @@
+/** What a kind of step supplies to the instructor's pages. Each function that returns text reads the current language. */
+import type { Snippet, Component } from 'svelte';
+import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import type { StepKind, StepOf } from '../../../shared/class/model/plan.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { ClassModel } from '../model/class-model.svelte.ts';
+import type { ClassProtocol } from '../model/class-protocols.ts';
+import type { Lecture, Notes } from '../model/protocol-parts.ts';
+
+/** The class at this step, as the dashboard and the projector know it. */
+export interface AtStep<Kind extends StepKind> {
+  readonly model: ClassModel;
+  readonly view: DeskView;
+  /** The meeting's. */
+  readonly protocol: ClassProtocol;
+  readonly step: StepOf<Kind>;
+}
+
+export interface DashboardProps<Kind extends StepKind> extends AtStep<Kind> {
+  /** Shows the room with this code in full. */
+  readonly onroom: (code: string) => void;
+  /** The instructor's link and passphrase. */
+  readonly access: Snippet;
+}
+
+export interface ProjectorProps<Kind extends StepKind> extends AtStep<Kind> {
+  /** Milliseconds left in this step. Null if it isn't timed. */
+  readonly left: number | null;
+}
+
+export interface EditorProps<Kind extends StepKind> extends AtStep<Kind> {
+  /** The instructor has tried to save, so the fields that are still empty are faults. */
+  readonly checked: boolean;
+  readonly onchange: (step: StepOf<Kind>) => void;
+}
+
+/** What a press of Next or Back does. */
+export interface Press {
+  readonly name: string;
+  readonly hint?: string;
+  /** What the press can't undo, or what it cuts short. */
+  readonly warning?: string;
+  /** What is sent to the class, or else what this page does. */
+  readonly command: ClassCommand | (() => void);
+}
+
+export interface StepInfo<Kind extends StepKind> {
+  /** What this kind of step is for, where the editor offers it. */
+  readonly about: () => string;
+  /** A line about this step, shown below its name. */
+  readonly summary: (step: StepOf<Kind>, view: DeskView, protocol: ClassProtocol) => string;
+  /** The instructor's own material on the printed plan, a line for each slide or question. */
+  readonly outline?: (step: StepOf<Kind>) => readonly string[];
+  /** The step as the editor adds it. */
+  readonly blank: () => StepOf<Kind>;
+  /** Unless the protocol has its own. */
+  readonly notes?: (lecture: Lecture, view: DeskView) => Notes | null;
+  /** The step's name, if it has a better one than its kind's. */
+  readonly name?: (step: StepOf<Kind>) => string | undefined;
+  /** What Next says when it leads to this step. */
+  readonly start: () => string;
+  /** The presses within the step. Without one, Next and Back go to the neighbouring steps. */
+  readonly next?: (at: AtStep<Kind>) => Press | null;
+  readonly back?: (at: AtStep<Kind>) => Press | null;
+  /** What Next cuts short, and what Back can't undo, when they leave this step. */
+  readonly nextWarning?: (at: AtStep<Kind>) => string;
+  readonly backWarning?: (at: AtStep<Kind>) => string;
+  /** What Back can't undo when it returns to this step after the class has played. */
+  readonly returnWarning?: () => string;
+  /** What the projector's footer calls the step, if its name is meant for the instructor. */
+  readonly publicName?: () => string;
+  /** The projector's view shows the class code itself, so it needs no footer for latecomers. */
+  readonly showsCode?: true;
+}
+
+/** The exports of a step's module. */
+export interface StepModule<Kind extends StepKind> {
+  readonly info: StepInfo<Kind>;
+  /** The module's own component is the step's view on the dashboard. */
+  readonly default: Component<DashboardProps<Kind>>;
+  readonly projector: Snippet<[ProjectorProps<Kind>]>;
+  /** The step's own fields in the plan editor.  */
+  readonly editor?: Snippet<[EditorProps<Kind>]>;
+}

@@ -1,0 +1,118 @@
+<script lang="ts" module>
+  import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import OwnResults from '../results/OwnResults.svelte';
+  import type { Lecture } from '../model/protocol-parts.ts';
+  import { formatMinutes } from '../model/step-times.ts';
+  import Diagnosis from '../results/Diagnosis.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import QuestionList from '../../learning/questions/QuestionList.svelte';
+  import { firstLine } from '../../ui/words/first-line.ts';
+  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+
+  export const info: StepInfo<'ticket'> = {
+    about: m.plan_about_ticket,
+    summary: ({ questions: { length } = [] }) =>
+      length > 0 ? m.own_question_ticket_summary({ count: length }) : m.plan_ticket_words(),
+    outline: ({ questions = [] }) => questions.map(({ text }) => firstLine(text)),
+    blank: () => ({ kind: 'ticket', minutes: 6 }),
+    notes: () => ({ goal: m.notes_ticket_goal, say: m.notes_ticket_say, tip: m.notes_ticket_tip }),
+    start: m.plan_next_ticket,
+    nextWarning: ({ view: { ticket } }) =>
+      ticket.finished < ticket.students ? m.plan_next_unfinished({ count: ticket.students - ticket.finished }) : '',
+    backWarning: ({ view: { ticket } }) => (ticket.finished + ticket.finishing > 0 ? m.ticket_back() : ''),
+  };
+
+  export { projector, editor, termsTable, ticketResults };
+</script>
+
+<script lang="ts">
+  let { model, view }: DashboardProps<'ticket'> = $props();
+</script>
+
+<p class="heading-5">{m.quiz_finished({ count: view.ticket.finished, all: view.ticket.students })}</p>
+{@render ticketResults(model, view)}
+
+{#snippet ticketResults(model: ClassModel, view: DeskView)}
+  <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
+  <OwnResults ticket={view.ticket} scope={{ meeting: view.meeting }} {model} />
+{/snippet}
+
+{#snippet projector({ view: { ticket }, protocol, left }: Omit<ProjectorProps<'ticket'>, 'step'>)}
+  <div class="ticket">
+    <div class="task">
+      <h1>{m.plan_ticket()}</h1>
+      {#if left !== null && left > 0}<p class="clock" role="timer">{formatMinutes(left)}</p>{/if}
+      <p>{m.wall_ticket()}</p>
+      <p class="bold" role="status">{m.quiz_finished({ count: ticket.finished, all: ticket.students })}</p>
+    </div>
+    {#if protocol.lecture}<div class="terms">{@render termsTable(protocol.lecture)}</div>{/if}
+  </div>
+{/snippet}
+
+{#snippet termsTable({ terms }: Lecture)}
+  <table>
+    <thead><tr><th scope="col">{m.glossary_army()}</th><th scope="col">{terms.heading()}</th></tr></thead>
+    <tbody>
+      {#each terms.rows as [story, textbook] (story)}<tr><td>{story()}</td><td><b>{textbook()}</b></td></tr>{/each}
+    </tbody>
+  </table>
+{/snippet}
+
+{#snippet editor({ view, step, checked, onchange }: EditorProps<'ticket'>)}
+  {@const { fixed } = view.ticket}
+  <p class={fixed ? 'bold' : 'muted small'}>{fixed ? m.own_question_ticket_fixed() : m.own_question_ticket_hint()}</p>
+  {#if view.sittings}<p class="small">{m.own_question_ticket_sections()}</p>{/if}
+  <QuestionList
+    questions={step.questions ?? []}
+    of={view.settings.room}
+    {checked}
+    most={QUESTION_LIMITS.inTicket}
+    onchange={(questions: readonly OwnQuestion[]) => onchange({ ...step, questions })}
+  />
+{/snippet}
+
+<style>
+  .ticket {
+    display: grid;
+    grid-template-columns: minmax(0, 5fr) minmax(0, 7fr);
+    min-height: 0;
+  }
+  .task,
+  .terms {
+    display: grid;
+    align-content: center;
+    gap: 2vh;
+    padding: 2vh 4vw;
+  }
+  .task {
+    background: var(--valley);
+    color: var(--on-valley);
+    font-size: 4vh;
+    text-align: center;
+  }
+  h1 {
+    font: 700 7vh / 1.2 var(--font-display);
+  }
+  .clock {
+    color: var(--lantern);
+    font: 700 min(18vh, 11vw) / 1 var(--font-display);
+    font-variant-numeric: tabular-nums lining-nums;
+  }
+  table {
+    border-collapse: collapse;
+    font-size: min(3.5vh, 1.7vw);
+    line-height: 1.25;
+  }
+  th {
+    color: var(--ink-2);
+    font: var(--slanted) 400 1em / 1.25 var(--font-display);
+    text-align: start;
+  }
+  th,
+  td {
+    padding: 1.2vh 0.6em;
+    border-bottom: 1px solid var(--edge);
+  }
+</style>

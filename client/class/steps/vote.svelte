@@ -1,0 +1,41 @@
+<script lang="ts" module>
+  import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { BLANK_QUESTION } from '../../learning/questions/question-draft.ts';
+  import QuestionForm from '../../learning/questions/QuestionForm.svelte';
+  import { firstLine } from '../../ui/words/first-line.ts';
+  import VoteNotes from './discuss/VoteNotes.svelte';
+  import VoteWall from './discuss/VoteWall.svelte';
+  import type { EditorProps, StepInfo, DashboardProps, ProjectorProps } from './step-views.ts';
+  import { voting } from './voting.ts';
+
+  export const info: StepInfo<'vote'> = {
+    about: m.plan_about_vote,
+    summary: ({ question }) => firstLine(question.text),
+    outline: ({ question }) => [firstLine(question.text)],
+    blank: () => ({ kind: 'vote', minutes: 4, question: BLANK_QUESTION }),
+    notes: () => ({ goal: m.notes_vote_goal, say: m.notes_vote_say, tip: m.notes_discuss_tip }),
+    start: m.plan_next_vote,
+    ...voting,
+  };
+
+  export { projector, editor };
+</script>
+
+<script lang="ts">
+  let { model, view }: DashboardProps<'vote'> = $props();
+</script>
+
+{#if view.discussion !== null}<VoteNotes {model} {view} discussion={view.discussion} />{/if}
+
+{#snippet projector({ view }: ProjectorProps<'vote'>)}<VoteWall {view} />{/snippet}
+
+{#snippet editor({ view, step, checked, onchange }: EditorProps<'vote'>)}
+  <p class="muted small">{m.own_question_vote_hint()}</p>
+  <QuestionForm
+    question={step.question}
+    of={view.settings.room}
+    {checked}
+    onchange={(question: OwnQuestion) => onchange({ ...step, question })}
+  />
+{/snippet}

@@ -1,0 +1,32 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import Later from '../../ui/parts/Later.svelte';
+  import { withRetry } from '../../platform/net/retry-when-busy.ts';
+  import type { RoomModel } from '../../game/model/room-model.svelte.ts';
+  import { provideRoomReplays } from '../model/replays.ts';
+
+  /** Shown after an attempt at an assignment. It shows the marks, and links to a new attempt. */
+  let { model, code, assignment }: { model: RoomModel; code: string; assignment: number } = $props();
+
+  provideRoomReplays(() => model);
+
+  const fetched = withRetry(() => model.attemptEvidence(code));
+</script>
+
+<div class="card stack-3 pad-4">
+  <p>{m.assignment_told()}</p>
+  {#await fetched then reply}
+    {#if reply.ok && reply.work !== null}
+      {@const { work } = reply}
+      <Later part={() => import('./OwnMarks.svelte')}>
+        {#snippet children(OwnMarks)}<OwnMarks {work} />{/snippet}
+      </Later>
+    {:else if reply.ok}
+      <p>{m.marks_first_attempt()}</p>
+    {/if}
+  {/await}
+  <p>
+    <a class="button" href="/class/{code}/assignment/{assignment}"><Icon name="back" />{m.assignment_to()}</a>
+  </p>
+</div>

@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { goHome } from '../../platform/browser/navigation.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import CodeAndStatus from '../../ui/parts/CodeAndStatus.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import PersonName from '../../game/room/PersonName.svelte';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+
+  interface Props {
+    model: ClassModel;
+    code: string;
+    onmarks: () => void;
+    onswitch: () => void;
+    onsignout: () => void;
+  }
+  let { model, code, onmarks, onswitch, onsignout }: Props = $props();
+
+  const uid = $props.id();
+
+  const view = $derived(model.view?.role === 'student' && model.trouble === null ? model.view : null);
+
+  let asksDeletion = $state(false);
+
+  async function leave(): Promise<void> {
+    if ((await model.study(asksDeletion ? { type: 'leave' } : { type: 'leave', keep: true })) !== null) return;
+    onsignout();
+    await goHome();
+  }
+</script>
+
+<CodeAndStatus {code} status={model.status} crowded={view !== null} />
+{#if view !== null}
+  <button class="button opener" popovertarget="{uid}-sheet"><Icon name="person" /><span>{m.class_menu()}</span></button>
+  <div class="sheet floating" id="{uid}-sheet" popover>
+    <div class="stack-2">
+      <h2 class="heading-4">{m.class_title({ code: formatCode(code) })}</h2>
+      <p class="breaks">{m.class_waiting_as()} <b><PersonName name={view.name} /></b></p>
+      {#if view.roomNumber !== null}<p><b>{m.desk_room({ number: view.roomNumber })}</b></p>{/if}
+      {#if view.partners.length > 0}
+        <p class="breaks">
+          {m.class_with()}
+          {#each view.partners as name, i (i)}{#if i > 0}{m.list_comma()}{/if}<bdi>{name}</bdi>{/each}
+        </p>
+      {/if}
+      <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
+      <button class="button" onclick={onswitch}>{m.door_switch()}</button>
+      <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={onsignout}>{m.class_sign_out()}</SureButton>
+      <p class="quiet small" id={uid}>{m.class_sign_out_words()}</p>
+      <div class="leave stack-1">
+        <p class="quiet small" id="{uid}-leave">{m.class_leave_words()}</p>
+        <label class="option small">
+          <input class="tick-box" type="checkbox" bind:checked={asksDeletion} />{m.class_leave_delete()}
+        </label>
+        <SureButton sure={m.class_leave_sure()} describedby="{uid}-leave" onsure={() => void leave()}>
+          {m.class_leave()}
+        </SureButton>
+      </div>
+    </div>
+  </div>
+{/if}
+
+<style>
+  .opener {
+    padding: 0 var(--s-3);
+  }
+  .sheet {
+    position: fixed;
+    inset: 3.75rem var(--s-2) auto auto;
+    width: min(24rem, calc(100vw - 1rem));
+    max-height: calc(100vh - 5rem);
+    margin: 0;
+    padding: var(--s-4);
+    overflow: auto;
+  }
+  .leave {
+    justify-items: start;
+    padding-top: var(--s-2);
+    border-top: 1px solid var(--edge);
+  }
+  @media (max-width: 700px) {
+    .opener {
+      padding: 0 var(--s-2);
+    }
+  }
+</style>

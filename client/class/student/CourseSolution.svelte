@@ -1,0 +1,47 @@
+<script lang="ts">
+  import type { WorksheetCommand } from '../../../shared/class/model/commands.ts';
+  import { itemWith } from '../../../shared/learning/course/course.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { progress } from '../../learning/lessons/progress.svelte.ts';
+  import { solutionTo } from '../../learning/lessons/solutions.ts';
+  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+
+  /** Offers to hand in what was solved in the course. It asks first, because a browser may be shared. */
+  interface Props {
+    id: string;
+    title: string;
+    send: (command: WorksheetCommand) => Promise<Refusal | null>;
+  }
+  let { id, title, send }: Props = $props();
+
+  const kind = $derived(itemWith(id)?.kind);
+  let solution = $derived(solutionTo(id));
+  let refusal = $state.raw<Refusal | null>(null);
+
+  async function handIn(text: string, { currentTarget }: { currentTarget: HTMLElement }): Promise<void> {
+    const task = currentTarget.closest('li')?.querySelector('button');
+    refusal = await send(
+      kind === 'workshop'
+        ? { type: 'design', item: id, design: text }
+        : { type: 'solve', puzzle: id, moves: text.split('.') },
+    );
+    if (refusal === null) task?.focus();
+  }
+</script>
+
+<svelte:window onstorage={() => (solution = solutionTo(id))} />
+
+{#if solution !== null}
+  {@const text = solution}
+  <button
+    class="button primary"
+    aria-label={m.assign_about({ what: m.homework_hand_in(), title })}
+    onclick={(event) => void handIn(text, event)}
+  >
+    {m.homework_hand_in()}
+  </button>
+  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+{:else if progress.isDone(id)}
+  <p class="small muted">{kind === 'lesson' ? m.homework_play_here() : m.homework_no_solution()}</p>
+{/if}

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { SubmitDesign } from '../../../shared/class/model/commands.ts';
+  import type { Item } from '../../../shared/learning/course/course.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import Later from '../../ui/parts/Later.svelte';
+  import type { BasePage } from '../../protocol.ts';
+  import { itemTitle } from '../../ui/words/course.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+
+  /** A task of the workshop whose winning design goes to the server, which checks it again. */
+  interface Props {
+    item: Extract<Item, { kind: 'workshop' }>;
+    workshopScreen: BasePage['workshopScreen'];
+    owner: string;
+    /** The server has passed a design. */
+    solved: boolean;
+    send: (command: SubmitDesign) => Promise<Refusal | null>;
+    leave: Snippet;
+  }
+  let { item, workshopScreen, owner, solved, send, leave }: Props = $props();
+
+  let sent = $state.raw<{ readonly design: string; readonly refusal: Refusal | null } | null>(null);
+
+  async function handIn(design: string): Promise<void> {
+    if (solved) return;
+    sent = { design, refusal: null };
+    sent = { design, refusal: await send({ type: 'design', item: item.id, design }) };
+  }
+</script>
+
+<header class="line-2">
+  {@render leave()}
+  <h1 class="heading-3">{itemTitle(item)}</h1>
+  {#if sent?.refusal}
+    {@const { design, refusal } = sent}
+    <p class="fault-text" role="alert">{refusalWords(refusal)}</p>
+    <button class="button primary" onclick={() => void handIn(design)}>{m.keep_again()}</button>
+  {:else}
+    <p role="status">{solved ? m.quiz_solution_sent() : sent && m.homework_checking()}</p>
+  {/if}
+</header>
+{#if workshopScreen}
+  <Later part={workshopScreen}>
+    {#snippet children(Workshop)}
+      <Workshop id={item.id} homework={{ owner, leave, onsolved: (design: string) => void handIn(design) }} />
+    {/snippet}
+  </Later>
+{/if}
+
+<style>
+  header {
+    padding: var(--s-2) var(--s-3);
+  }
+</style>

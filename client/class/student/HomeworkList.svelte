@@ -1,0 +1,31 @@
+<script lang="ts">
+  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { deadlineWords } from '../../ui/words/dates.ts';
+  import { homeworkTitle } from '../../ui/words/homework.ts';
+
+  /** Links to the class's open assignments, newest first. */
+  let { view }: { view: Pick<StudentView, 'code' | 'homework'> } = $props();
+
+  const uid = $props.id();
+</script>
+
+{#if view.homework.length > 0}
+  <section class="stack-2" aria-labelledby={uid}>
+    <h2 class="heading-4" id={uid}>{m.homework_heading()}</h2>
+    <ul class="stack-2">
+      {#each view.homework.toReversed() as one (one.assignment)}
+        <li class="line-2">
+          <a class="button breaks" href="/class/{view.code}/assignment/{one.assignment}">{homeworkTitle(one)}</a>
+          {#if one.finished}
+            <span class="chip soft-good"><Icon name="check" />{m.homework_finished()}</span>
+          {:else if one.until !== null}
+            <span class="muted small">{m.assign_until_time({ time: deadlineWords(one.until) })}</span>
+          {/if}
+          {#if one.leftOut}<span class="muted small">{m.homework_left_out()}</span>{/if}
+        </li>
+      {/each}
+    </ul>
+  </section>
+{/if}

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { AssignmentCard } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { lookAtAssignment } from '../../platform/net/student-requests.ts';
+  import Notice from '../../game/room/notices/Notice.svelte';
+
+  /** Leads from homework to a meeting that is under way. It polls, because entering the class would count as attending. */
+  let { code, card }: { code: string; card: AssignmentCard } = $props();
+
+  const POLL_MS = 60_000;
+
+  let isOn = $derived(card.meetingOn === true);
+
+  async function look(): Promise<void> {
+    if (document.hidden) return;
+    const reply = await lookAtAssignment(code, card.assignment, null);
+    if (reply.ok) isOn = reply.assignment.meetingOn === true;
+  }
+
+  onMount(() => {
+    const timer = setInterval(() => void look(), POLL_MS);
+    return () => clearInterval(timer);
+  });
+</script>
+
+<svelte:document onvisibilitychange={look} />
+
+<div role="status">
+  {#if isOn}
+    <Notice icon="person">
+      {m.homework_meeting_on()}
+      <a class="bold" href="/class/{code}">{m.homework_meeting_join()}</a>
+    </Notice>
+  {/if}
+</div>

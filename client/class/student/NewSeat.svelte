@@ -1,0 +1,65 @@
+<script lang="ts">
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import { provideCast } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+  import { playableProtocols } from '../../protocol.ts';
+
+  /**
+   * Announces the student's new seat until they act in it. From the second game on, every student has a different seat.
+   */
+  interface Props {
+    /** The meeting's protocol. */
+    of: Named;
+    seat: Seat;
+    /** True if the game is running and another player has already acted in this seat. */
+    taken: boolean;
+    onclose: () => void;
+  }
+  let { of, seat, taken, onclose }: Props = $props();
+
+  const protocols = playableProtocols();
+
+  const { cast, table } = $derived(protocolIn(protocols, of));
+  provideCast(() => of);
+</script>
+
+<div>
+  <p class="line-2">
+    <Badge {seat} />
+    <b>{m.class_now_player({ who: cast.label(seat) })}</b>
+    <span>{table.value?.classWords?.job(seat)}</span>
+    {#if taken}<span>{m.class_now_taken()}</span>{/if}
+  </p>
+  <button class="bare-button" aria-label={m.room_refusal_close()} onclick={onclose}><Icon name="close" /></button>
+</div>
+
+<style>
+  div {
+    display: flex;
+    align-items: start;
+    justify-content: space-between;
+    padding: var(--s-1) var(--s-1) var(--s-1) var(--s-4);
+    background: var(--lantern);
+    color: #241d14;
+  }
+  p {
+    padding: var(--s-1) 0;
+  }
+  button {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: var(--touch);
+    height: var(--touch);
+  }
+  p :global(.emblem) {
+    width: 2rem;
+    height: 2rem;
+  }
+  b {
+    font: 700 var(--text-5) / 1.2 var(--font-display);
+  }
+</style>

@@ -1,0 +1,37 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { lookAtAssignment } from '../../platform/net/student-requests.ts';
+  import type { Reply } from '../../platform/net/response.ts';
+  import Page from '../../ui/parts/Page.svelte';
+  import RoomNote from '../../ui/parts/RoomNote.svelte';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import AssignmentStart from './AssignmentStart.svelte';
+  import type { Identity } from './StudentIdentity.svelte';
+
+  /** Fetches an assignment as this tab's student sees it. A different student creates a new component. */
+  let { code, number, identity }: { code: string; number: number; identity: Identity } = $props();
+
+  let looked = $state.raw<Reply<'assignment'> | null>(null);
+
+  async function look(): Promise<void> {
+    looked = null;
+    looked = await lookAtAssignment(code, number, identity.place?.token ?? null);
+  }
+  void look();
+</script>
+
+{#if looked === null}
+  <Page title={m.assignment_title()}><p class="muted waiting-note" role="status">{m.assignment_looking()}</p></Page>
+{:else if looked.ok}
+  <AssignmentStart {code} card={looked.assignment} {identity} onstale={() => void look()} />
+{:else if looked.code === 'unknown-assignment' || looked.code === 'unknown-class'}
+  <Page title={m.assignment_none()}>
+    <RoomNote heading={m.assignment_none()} words={m.refusal_unknown_assignment()} />
+  </Page>
+{:else}
+  <Page title={m.assignment_title()}>
+    <RoomNote heading={m.assignment_not_here()} words={refusalWords(looked)}>
+      <button class="button primary" onclick={() => void look()}>{m.room_again()}</button>
+    </RoomNote>
+  </Page>
+{/if}

@@ -1,0 +1,105 @@
+<script lang="ts">
+  import { FEWEST_ANSWERS } from '../../../shared/class/marks/marks.ts';
+  import { allConcepts } from '../../../shared/learning/questions/concepts.ts';
+  import type { EvidenceView, WorkView } from '../../../shared/wire/marks-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Fold from '../../ui/parts/Fold.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
+  import QuestionCard from '../../learning/questions/QuestionCard.svelte';
+  import { conceptWords } from '../../ui/words/by-id.ts';
+  import { questionWords } from '../../learning/questions/words.ts';
+  import { outcomeWords } from '../../ui/words/marks.ts';
+  import ActivityList from '../results/ActivityList.svelte';
+  import EvidenceList from '../results/EvidenceList.svelte';
+
+  /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
+  let { work, corrected = false }: { work: WorkView; corrected?: boolean } = $props();
+
+  const protocols = offeredProtocols();
+  const uid = $props.id();
+  const { marks, evidence } = $derived(work);
+  const [weakest] = $derived(marks.weakest);
+  const graded = $derived(evidence.filter((one) => one.graded));
+  const others = $derived(evidence.filter((one) => !one.graded && one.outcome !== 'unanswered'));
+  /** The ticket may have ended before the student could read this explanation. */
+  const last = $derived(marks.graded && graded.findLast(({ outcome }) => outcome !== 'unanswered'));
+
+  /** `asked`: a ticket may also have questions that the student never reached. */
+  function scoreWords(some: readonly EvidenceView[], asked = some.length): string {
+    const right = some.filter(({ outcome }) => outcome === 'right').length;
+    const skipped = asked - some.filter(({ outcome }) => outcome !== 'unanswered').length;
+    if (skipped === asked) return m.marks_outcome_unanswered();
+    return skipped === 0 ? m.marks_right_of({ right, asked }) : m.marks_right_of_skipped({ right, asked, skipped });
+  }
+</script>
+
+{#snippet byConcept(all: readonly EvidenceView[])}
+  {#each [...allConcepts(protocols), null] as concept (concept)}
+    {@const some = all.filter((one) => one.concept === concept)}
+    {#if some.length > 0}
+      <Fold heading={concept === null ? m.own_question_source() : conceptWords(concept)} beside={scoreWords(some)}>
+        <EvidenceList evidence={some} />
+      </Fold>
+    {/if}
+  {/each}
+{/snippet}
+
+<section class="stack-3" aria-labelledby={uid}>
+  <h2 class="heading-5" id={uid}>{m.marks_own()}</h2>
+  <dl class="stack-3">
+    <div>
+      <dt class="bold">{m.marks_understanding()}</dt>
+      {#if marks.graded?.size === 0}
+        <dd class="muted">{m.marks_no_ticket()}</dd>
+      {:else if marks.incomplete}
+        <dd class="muted">{m.marks_own_incomplete({ count: FEWEST_ANSWERS })}</dd>
+      {:else if evidence.length === 0}
+        <dd class="muted">{m.marks_nothing_asked()}</dd>
+      {:else}
+        <dd class="heading-6">{marks.understanding}<span class="small quiet"> / 100</span></dd>
+        <dd class="small muted readable">
+          {marks.graded
+            ? `${m.marks_graded_right(marks.graded)} ${m.marks_graded_rule()}`
+            : m.marks_understanding_rule()}
+        </dd>
+      {/if}
+    </div>
+    <div>
+      <dt class="bold">{m.grades_part()}</dt>
+      <dd class="heading-6">{marks.participation}<span class="small quiet"> / 100</span></dd>
+      <dd class="small muted">{m.marks_own_activities(marks.activities)}</dd>
+    </div>
+  </dl>
+  {#if work.activities?.some(({ done }) => !done)}
+    <Fold heading={m.activity_own_missed()}><ActivityList activities={work.activities} /></Fold>
+  {/if}
+  {#if corrected}<p>{m.marks_key_corrected()}</p>{/if}
+  {#if last !== undefined && last.source.kind === 'question' && last.source.answered !== null}
+    {@const { question, option } = last.source.answered}
+    <Fold heading={m.marks_last_answer()} beside={outcomeWords(last.outcome)} open>
+      <p class="bold breaks">{questionWords(protocols, question)}</p>
+      <QuestionCard {question} answer={option} onanswer={() => undefined} />
+    </Fold>
+  {/if}
+  {#if marks.graded === undefined}
+    {@render byConcept(graded)}
+  {:else if marks.graded.answered > 0}
+    <Fold heading={m.marks_graded_questions()} beside={scoreWords(graded, marks.graded.size)}>
+      <EvidenceList evidence={graded} />
+    </Fold>
+  {/if}
+  {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
+  {#if others.length > 0}
+    <div>
+      <h2 class="heading-5">{m.marks_not_graded()}</h2>
+      <p class="muted">{m.marks_games_are_free()}</p>
+    </div>
+    {@render byConcept(others)}
+  {/if}
+</section>
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+</style>

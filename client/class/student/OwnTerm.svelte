@@ -1,0 +1,65 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { averageOf } from '../../../shared/class/marks/gradebook.ts';
+  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Reply } from '../../platform/net/response.ts';
+  import { withRetry } from '../../platform/net/retry-when-busy.ts';
+  import { markWords } from '../../ui/words/marks.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import OwnTermEntry from './OwnTermEntry.svelte';
+
+  /** A student's own row of the gradebook. */
+  let { model, view }: { model: Pick<ClassModel, 'request'>; view: StudentView } = $props();
+
+  let reply = $state.raw<Reply<'ownTerm'> | null>(null);
+
+  async function load(): Promise<void> {
+    reply = await withRetry(() => model.request('ownTerm', {}));
+  }
+
+  // Serialized, because the view updates much more often than the marks do.
+  const changes = $derived(JSON.stringify([view.marks, view.homework, view.corrections]));
+  $effect(() => {
+    void changes;
+    untrack(() => void load());
+  });
+</script>
+
+{#if reply === null}
+  <p class="quiet" role="status">{m.keep_coming()}</p>
+{:else if !reply.ok}
+  <p role="alert">{refusalWords(reply)}</p>
+  {#if reply.code !== 'link-required'}
+    <p><button class="button" onclick={() => void load()}>{m.room_again()}</button></p>
+  {/if}
+{:else}
+  {@const book = reply.gradebook}
+  {@const [row] = book.rows}
+  {#if row === undefined || book.columns.length === 0}
+    <p class="quiet">{m.own_term_empty()}</p>
+  {:else}
+    {@const average = averageOf(book, row, book.gradeBy)}
+    <div>
+      <p>
+        <b>{m.term_average()}</b>
+        {#if average === null}{m.own_term_no_average()}{:else}
+          <span class="heading-6">{average}</span><span class="small quiet"> / 100</span>
+        {/if}
+      </p>
+      <p class="muted small">{m.own_term_words({ mark: markWords(book.gradeBy) })}</p>
+    </div>
+    <ul class="stack-3">
+      {#each book.columns as column, index (column.id)}
+        <OwnTermEntry {model} {view} {book} {row} {column} {index} />
+      {/each}
+    </ul>
+  {/if}
+{/if}
+
+<style>
+  ul {
+    grid-template-columns: minmax(0, 1fr);
+  }
+</style>

@@ -1,0 +1,102 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import type { Solve, Try } from '../../../shared/class/model/commands.ts';
+  import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
+  import { tabMemory } from '../../platform/browser/storage.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import AttackScreen from '../../learning/puzzles/AttackScreen.svelte';
+  import { Attempt } from '../../learning/puzzles/attempt.svelte.ts';
+  import type { Kit } from '../../learning/puzzles/kit.ts';
+  import Note from '../../learning/puzzles/Note.svelte';
+  import Screen from '../../learning/puzzles/Screen.svelte';
+  import { Search } from '../../learning/puzzles/search.svelte.ts';
+  import { puzzleTitle } from '../../ui/words/by-id.ts';
+  import { scoreWords } from '../../ui/words/puzzles.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+
+  /** A puzzle whose solution goes to the server, as a warm-up or homework. A different puzzle creates a new component. */
+  interface Props {
+    kit: Kit;
+    id: PuzzleId;
+    /** Says whose puzzle this is, so that a reload restores the right moves. */
+    owner: string;
+    /** Names the occasion above the puzzle's title. */
+    eyebrow: string;
+    /** The server has a solution. */
+    solved: boolean;
+    send: (command: Solve) => Promise<Refusal | null>;
+    /** Reports the first move, where an attempt earns participation. */
+    report?: (command: Try) => Promise<Refusal | null>;
+    /** The control that leaves the puzzle. */
+    leave?: Snippet;
+  }
+  let { kit, id, owner, eyebrow, solved, send, report, leave }: Props = $props();
+
+  const puzzle = untrack(() => kit.model.puzzle(id));
+  const key = untrack(() => `puzzle/${owner}/${id}`);
+  const saved = tabMemory.recall(key)?.split('.') ?? [];
+  const attempt = untrack(() => Attempt.after(kit, puzzle, saved));
+  const search = new Search(attempt.kit);
+
+  let begun = $state(attempt.moves.length > 0);
+  let refusal = $state.raw<Refusal | null>(null);
+
+  const words = $derived(kit.puzzleWords(id));
+  const status = $derived(refusal === null ? (solved ? m.quiz_solution_sent() : '') : refusalWords(refusal));
+
+  async function handIn(): Promise<void> {
+    refusal = await send({ type: 'solve', puzzle: id, moves: attempt.moveIds });
+  }
+
+  let isReported = false;
+  async function reportAttempt(moves: readonly string[]): Promise<void> {
+    if (isReported || moves.length === 0 || report === undefined) return;
+    isReported = true;
+    isReported = (await report({ type: 'try', puzzle: id, moves })) === null;
+  }
+
+  $effect(() => {
+    const moves = attempt.moveIds.slice(0, 1);
+    untrack(() => void reportAttempt(moves));
+  });
+  $effect(() => search.start(puzzle));
+  $effect(() => {
+    tabMemory.remember(key, attempt.saved);
+  });
+  $effect(() => {
+    if (attempt.isWon) untrack(() => void handIn());
+  });
+</script>
+
+<h1 class="hidden">{eyebrow}</h1>
+{#if begun}
+  <AttackScreen
+    {attempt}
+    task={kit.taskWords(id, attempt.position)}
+    intro={kit.howWords()}
+    firstHint={words.hint}
+    won={{
+      heading: scoreWords(attempt.spent, attempt.par(search.win?.length)),
+      stars: attempt.stars(search.win?.length),
+      faulty: puzzle.flaw?.line,
+      words: `${status} ${words.why}`.trim(),
+    }}
+  >
+    {#snippet onward()}
+      <button class="button" onclick={() => attempt.undo(attempt.moves.length)}>{m.puzzle_restart()}</button>
+      {#if refusal !== null}<button class="button primary" onclick={() => void handIn()}>{m.keep_again()}</button>{/if}
+      {@render leave?.()}
+    {/snippet}
+  </AttackScreen>
+{:else}
+  <Screen heading={m.assign_about({ what: eyebrow, title: puzzleTitle(id) })} code={{ plan: kit.planOf(puzzle) }}>
+    <p>{words.brief}</p>
+    <p class="bold">{m.puzzle_goal()} {kit.taskWords(id)}</p>
+    {#if solved}<Note tone="good">{m.quiz_solution_sent()}</Note>{/if}
+    {#snippet actions()}
+      {@render leave?.()}
+      <button class="button primary main-button" onclick={() => (begun = true)}>{m.puzzle_begin()}</button>
+    {/snippet}
+  </Screen>
+{/if}

@@ -1,0 +1,109 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import type { QuizCommand } from '../../../shared/class/model/commands.ts';
+  import type { QuizView } from '../../../shared/class/questions/quiz.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import { offeredProtocols } from '../../protocol.ts';
+  import QuestionCard from '../../learning/questions/QuestionCard.svelte';
+  import { questionWords } from '../../learning/questions/words.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+
+  /** Questions that the server poses and marks one at a time: an exit ticket or homework. */
+  interface Props {
+    quiz: QuizView;
+    send: (command: QuizCommand) => Promise<Refusal | null>;
+    /** Shown after the last answer. */
+    children?: Snippet;
+  }
+  let { quiz, send, children }: Props = $props();
+
+  const protocols = offeredProtocols();
+  let busy = $state(false);
+  let refusal = $state.raw<Refusal | null>(null);
+  /** The option that is on its way to the server, so that a second tap can't send another. */
+  let picked = $state.raw<{ readonly question: string; readonly option: string } | null>(null);
+  let heading = $state<HTMLElement>();
+
+  const { current, size, answered, right } = $derived(quiz);
+  const id = $derived(current?.id);
+  const number = $derived(current?.answer === null ? answered + 1 : answered);
+  const wasAnsweredElsewhere = $derived(
+    picked !== null && picked.question === id && (current?.answer ?? picked.option) !== picked.option,
+  );
+
+  async function run(command: QuizCommand): Promise<void> {
+    busy = true;
+    refusal = await send(command);
+    busy = false;
+    if (refusal !== null) picked = null;
+  }
+
+  function pick(question: string, option: string): void {
+    if (picked?.question === question || current?.answer !== null) return;
+    picked = { question, option };
+    void run({ type: 'pick', question, option });
+  }
+
+  function next(): void {
+    if (!busy) void run({ type: 'pose' });
+  }
+
+  $effect(() => {
+    if (id === undefined) untrack(() => void run({ type: 'pose' }));
+  });
+
+  const asked = $derived(current === null ? '' : questionWords(protocols, current.question));
+
+  $effect(() => {
+    if (!heading || asked === '') return;
+    heading.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  });
+</script>
+
+<div class="quiz stack-3 breaks">
+  {#if current !== null}
+    {#key id}
+      <p class="muted small">
+        {m.practice_position({ number, count: size })} · {m.quiz_first_counts()}{#if number === 1}<br
+          />{m.marks_graded_rule()}{/if}
+      </p>
+      <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>
+      {#if wasAnsweredElsewhere}<p class="bold" role="alert">{m.quiz_answered_elsewhere()}</p>{/if}
+      <QuestionCard
+        question={current.question}
+        answer={current.answer ?? (picked?.question === current.id ? picked.option : null)}
+        onanswer={(option: string) => pick(current.id, option)}
+      />
+    {/key}
+  {/if}
+  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+  {#if answered >= size}
+    <div class="card stack-2 pad-4">
+      <p class="bold">
+        {m.quiz_done()}
+        {right === null ? m.homework_sealed() : m.practice_score({ right, count: answered })}
+      </p>
+      {@render children?.()}
+    </div>
+  {:else if current === null ? refusal !== null : current.answer !== null}
+    <button class="next button primary" aria-disabled={busy} onclick={next}>
+      {m.practice_next()}
+    </button>
+  {/if}
+</div>
+
+<style>
+  .quiz {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  /* The explanation can be taller than a phone's screen. */
+  .next {
+    position: sticky;
+    bottom: var(--s-2);
+  }
+  .quiz > :global(.question > .result) {
+    scroll-margin-bottom: calc(var(--touch) + var(--s-4));
+  }
+</style>

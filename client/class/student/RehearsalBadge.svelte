@@ -1,0 +1,35 @@
+<script lang="ts">
+  import type { RehearsalStatus } from '../../../shared/class/model/events.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+
+  /** Sits on the edge of the screen, so that it is always in sight and takes no space from a game. */
+  let { rehearsal }: { rehearsal: RehearsalStatus | undefined } = $props();
+</script>
+
+{#if rehearsal !== undefined}
+  <p role="note">{rehearsal === 'on' ? m.rehearsal_label() : m.rehearsal_ended()}</p>
+{/if}
+
+<style>
+  p {
+    position: fixed;
+    top: 35%;
+    left: 0;
+    z-index: 5;
+    padding-inline: 0.75em;
+    border: 1px solid;
+    writing-mode: vertical-rl;
+    background: var(--ink);
+    color: var(--raised);
+    font-size: 0.75rem;
+    font-weight: 700;
+    line-height: 1.1;
+    white-space: nowrap;
+    pointer-events: none;
+  }
+  :global([data-projector]) p {
+    top: 0;
+    font-size: 3vh;
+    writing-mode: horizontal-tb;
+  }
+</style>

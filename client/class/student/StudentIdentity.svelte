@@ -1,0 +1,126 @@
+<script lang="ts" module>
+  import type { Credential } from '../../platform/net/credentials.ts';
+
+  export interface Identity {
+    /** Null if this tab isn't signed in. */
+    readonly place: Credential | null;
+    /** Reads the credential again, after it was stored. */
+    readonly refresh: () => void;
+    /** Lets somebody else use this tab. The credential stays in the browser. */
+    readonly release: () => void;
+    readonly signOut: () => void;
+  }
+</script>
+
+<script lang="ts">
+  import { onMount, untrack, type Snippet } from 'svelte';
+  import { onStored } from '../../platform/browser/storage.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import { previewLink, signIn } from '../../platform/net/student-requests.ts';
+  import { forgetLink, takeLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
+  import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+  import {
+    classCredentials,
+    isPersonalLink,
+    keepPersonalLink,
+    signOut,
+  } from '../../platform/net/student-credentials.ts';
+  import Page from '../../ui/parts/Page.svelte';
+  import RoomNote from '../../ui/parts/RoomNote.svelte';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+
+  /**
+   * Finds out which student this tab is: the one whose personal link was opened, or else the stored one. A link waits for
+   * a person to confirm it, because mail scanners open links too.
+   */
+  let { code, children }: { code: string; children: Snippet<[Identity]> } = $props();
+
+  let place = $state.raw(untrack(() => classCredentials.recall(code)));
+  /** The link that was opened. With neither `name` nor `refusal`, the server is being asked about it. */
+  let link = $state.raw<(OpenedLink & { readonly name?: string; readonly refusal?: Refusal }) | null>(null);
+
+  function refresh(): void {
+    place = classCredentials.recall(code);
+  }
+
+  const identity: Identity = {
+    get place() {
+      return place;
+    },
+    refresh,
+    release: () => {
+      classCredentials.release(code);
+      refresh();
+    },
+    signOut: () => {
+      if (place !== null) signOut(place);
+      refresh();
+    },
+  };
+
+  function close(): void {
+    forgetLink('class', code);
+    refresh();
+    link = null;
+  }
+
+  async function preview(secret: string | null): Promise<void> {
+    const asked = (link = { secret });
+    if (secret === null) return;
+    const reply = await withRetry(() => previewLink(code, secret));
+    if (link !== asked) return;
+    if (!reply.ok) link = { secret, refusal: reply };
+    else if (reply.in === true && isPersonalLink(reply)) {
+      keepPersonalLink({ code, token: reply.token });
+      close();
+    } else link = { secret: reply.token, name: reply.name ?? '' };
+  }
+
+  async function confirm(secret: string): Promise<void> {
+    const asked = (link = { secret });
+    const reply = await withRetry(() => signIn(code, secret));
+    if (link !== asked) return;
+    if (reply.ok) close();
+    else link = { secret, refusal: reply };
+  }
+
+  function look(): void {
+    const opened = takeLink('class', code);
+    if (opened !== null) void preview(opened.secret);
+  }
+
+  untrack(look);
+
+  // Signing out, or opening another student's link, also applies to the browser's other tabs.
+  onMount(() =>
+    onStored(`class/${code}`, () => {
+      if (place !== null && !classCredentials.all(code).some(({ token }) => token === place?.token)) identity.signOut();
+    }),
+  );
+</script>
+
+<svelte:window onhashchange={look} />
+
+{#if link === null}
+  {#key place}{@render children(identity)}{/key}
+{:else}
+  {@const { secret, name, refusal } = link}
+  <Page title={m.class_title({ code: formatCode(code) })}>
+    {#if secret !== null && name !== undefined}
+      <RoomNote heading={m.class_title({ code: formatCode(code) })} words={m.link_confirm_words()}>
+        <button class="button primary breaks" onclick={() => void confirm(secret)}>{m.link_confirm({ name })}</button>
+        <button class="button" onclick={close}>{m.link_without()}</button>
+      </RoomNote>
+    {:else if secret !== null && refusal === undefined}
+      <p class="muted waiting-note" role="status">{m.link_checking()}</p>
+    {:else}
+      <RoomNote heading={m.link_failed()} words={refusal === undefined ? m.link_damaged() : refusalWords(refusal)}>
+        {#if refusal !== undefined && refusal.code !== 'bad-personal-link'}
+          <button class="button primary" onclick={() => void preview(secret)}>{m.room_again()}</button>
+        {/if}
+        <button class="button" onclick={close}>{m.link_without()}</button>
+      </RoomNote>
+    {/if}
+  </Page>
+{/if}

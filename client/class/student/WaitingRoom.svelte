@@ -1,0 +1,68 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { findProtocol } from '../../../shared/engine/game/protocol-id.ts';
+  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import Emblem from '../../ui/parts/Emblem.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import Term from '../../ui/parts/Term.svelte';
+  import { playableProtocols } from '../../protocol.ts';
+  import PersonName from '../../game/room/PersonName.svelte';
+
+  /** `children`: what the student can do meanwhile. */
+  let { view, onmarks, children }: { view: StudentView; onmarks: () => void; children?: Snippet } = $props();
+
+  const protocols = playableProtocols();
+
+  const ROLES = ['P1', 'A1'] as const;
+
+  /** Undefined if the meeting has no games. */
+  const played = $derived(findProtocol(protocols, view));
+  const words = $derived(played?.table.value?.classWords);
+  $effect(() => played?.table.prefetch());
+</script>
+
+<section class="stack-3">
+  <p class="trio"><Emblem army={1} /><Emblem army={2} /><Emblem army={3} /></p>
+  <h1 class="heading-6">{m.class_waiting_heading()}</h1>
+  <p class="eyebrow">{m.class_title({ code: formatCode(view.code) })}</p>
+  <div class="card stack-2 pad-4">
+    <p>{m.class_waiting_as()} <b class="name"><PersonName name={view.name} /></b></p>
+    {#if played}<p role="status">
+        {view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}
+      </p>{/if}
+  </div>
+  {@render children?.()}
+  <p class="wrap-2">
+    <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
+    <a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a>
+  </p>
+  <p class="muted large">{played ? m.class_waiting_words() : m.class_waiting_brief()}</p>
+  {#if played}
+    {@const { cast } = played}
+    <section class="stack-1">
+      <h2 class="heading-4">{m.class_waiting_game()}</h2>
+      <p>{words?.task()} {m.class_waiting_captured()}</p>
+      {#each ROLES as seat (seat)}
+        <p class="capital"><b>{cast.role(seat)}</b><Term of={cast.term(seat)} />: {words?.role(seat)}</p>
+      {/each}
+      {#if view.marks.graded}<p>{m.marks_games_are_free()}</p>{/if}
+    </section>
+  {/if}
+</section>
+
+<style>
+  section {
+    max-width: 34rem;
+    margin: 0 auto;
+    padding: var(--s-6) var(--s-4);
+  }
+  .trio {
+    display: flex;
+    gap: var(--s-1);
+  }
+  .name {
+    font: 700 var(--text-4) / 1.3 var(--font-display);
+  }
+</style>

@@ -1,0 +1,183 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { protocolOfItem } from '../../../shared/class/course-work.ts';
+  import { contentsOf, type Task } from '../../../shared/class/model/homework.ts';
+  import type { WorksheetCommand } from '../../../shared/class/model/commands.ts';
+  import type { WorksheetView } from '../../../shared/class/questions/worksheets.ts';
+  import { itemWith } from '../../../shared/learning/course/course.ts';
+  import { roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
+  import { goToRoom } from '../../platform/browser/navigation.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { Connection } from '../../platform/net/connection.svelte.ts';
+  import { rememberPerson } from '../../platform/net/credentials.ts';
+  import { openSocket } from '../../platform/net/open-socket.ts';
+  import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+  import { beginAttempt } from '../../platform/net/student-requests.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import RoomNote from '../../ui/parts/RoomNote.svelte';
+  import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
+  import { puzzleTitle } from '../../ui/words/by-id.ts';
+  import { itemKind, itemTitle } from '../../ui/words/course.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import CourseSolution from './CourseSolution.svelte';
+  import DesignTask from './DesignTask.svelte';
+  import PuzzleTask from './PuzzleTask.svelte';
+  import Quiz from './Quiz.svelte';
+
+  /** One person's homework of questions, puzzles or parts of the course. A different token creates a new component. */
+  interface Props {
+    code: string;
+    assignment: number;
+    token: string;
+    title: string;
+    task: Task;
+    /** Returns to the assignment's page. */
+    onleave: () => void;
+  }
+  let { code, assignment, token, title, task, onleave }: Props = $props();
+
+  const protocols = offeredProtocols();
+
+  const connection = untrack(() => new Connection(openSocket(code)));
+  onDestroy(() => connection.close());
+
+  let sheet = $state.raw<WorksheetView | null>(null);
+  let trouble = $state.raw<Refusal | null>(null);
+  let wasClosed = $state(false);
+  /** The id of the puzzle or workshop task on screen. */
+  let opened = $state<string | null>(null);
+  let isInExam = $state(false);
+  let isBeginning = $state(false);
+
+  const { items } = $derived(contentsOf(task));
+
+  async function send(command?: WorksheetCommand): Promise<Refusal | null> {
+    const request = { code, assignment, token, ...(command && { command }) };
+    const reply = await withRetry(() => connection.request('worksheet', request));
+    if (reply.ok) sheet = reply.worksheet;
+    else if (reply.code === 'bad-token') {
+      // This may be somebody else's homework, so the page must ask again before it continues under that name.
+      rememberPerson(code, null);
+      if (sheet === null) onleave();
+      else wasClosed = true;
+    }
+    return reply.ok ? null : reply;
+  }
+
+  async function load(): Promise<void> {
+    trouble = await send();
+  }
+  void load();
+
+  /** A lesson is played in a room of its own, whose ending leads back here. */
+  async function open(id: string): Promise<void> {
+    const item = itemWith(id);
+    if (item?.kind !== 'lesson') opened = id;
+    else if (!isBeginning) {
+      isBeginning = true;
+      const reply = await beginAttempt({
+        code,
+        assignment,
+        role: roleInLesson(item.id),
+        worksheet: { token, lesson: id },
+      });
+      isBeginning = false;
+      if (reply.ok) await goToRoom(reply.code);
+      else trouble = reply;
+    }
+  }
+</script>
+
+{#snippet leave()}
+  <button class="button" onclick={() => ([opened, isInExam] = [null, false])}>
+    {task.kind === 'puzzles' ? m.homework_all_puzzles() : m.homework_all_items()}
+  </button>
+{/snippet}
+
+{#snippet row(name: string, kind: string, isDone: boolean, onclick: () => void, id: string | null = null)}
+  <li class="line-2">
+    <button class="button" aria-disabled={isBeginning} {onclick}>{name}</button>
+    {#if isDone}
+      <span class="chip soft-good">
+        <Icon name="check" />{task.kind === 'puzzles' ? m.homework_is_solved() : m.homework_finished()}
+      </span>
+    {:else if task.kind === 'course'}<span class="small muted">{kind}</span>{/if}
+    {#if !isDone && id !== null}<CourseSolution {id} title={name} {send} />{/if}
+  </li>
+{/snippet}
+
+{#if wasClosed}
+  <RoomNote heading={m.worksheet_closed()} words={m.worksheet_closed_words()}>
+    <button class="button primary" onclick={onleave}>{m.assignment_to()}</button>
+  </RoomNote>
+{:else if sheet === null && trouble !== null}
+  <RoomNote heading={m.assignment_not_here()} words={refusalWords(trouble)}>
+    <button class="button primary" onclick={() => void load()}>{m.room_again()}</button>
+  </RoomNote>
+{:else if sheet === null}
+  <p class="muted waiting-note" role="status">{m.assignment_looking()}</p>
+{:else if opened !== null}
+  {@const item = itemWith(opened)}
+  {@const id = opened}
+  {@const solved = sheet.solved.includes(id)}
+  {@const owner = protocolOfItem(protocols, id)}
+  <WithAnyProtocol of={owner ? { protocol: owner.outline.id } : {}}>
+    {#snippet children({ puzzleKit: kit, workshopScreen })}
+      {#if item?.kind === 'workshop'}
+        <!-- A draft outlives the tab, so its key has too little of the token to open the worksheet. -->
+        <DesignTask {item} {workshopScreen} owner={token.slice(0, 6)} {solved} {send} {leave} />
+      {:else if kit !== undefined}
+        <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send} {leave} />
+      {/if}
+    {/snippet}
+  </WithAnyProtocol>
+{:else}
+  {@const { quiz, solved } = sheet}
+  <div class="sheet page-body stack-3">
+    <h1 class="eyebrow breaks">{title}</h1>
+    {#if quiz !== null && (isInExam || items.length === 0)}
+      <Quiz {quiz} {send}><p>{m.assignment_told()}</p></Quiz>
+    {:else}
+      {@const isExamDone = quiz !== null && quiz.answered === quiz.size}
+      {@const counts = { count: solved.length + Number(isExamDone), all: items.length + Number(quiz !== null) }}
+      <p class="large" role="status">
+        {task.kind === 'puzzles' ? m.homework_solved(counts) : m.homework_items_done(counts)}
+      </p>
+      {#if trouble !== null}<p class="fault-text" role="alert">{refusalWords(trouble)}</p>{/if}
+      <ul class="stack-2">
+        {#each items as id (id)}
+          {@const item = itemWith(id)}
+          {@render row(
+            item ? itemTitle(item) : puzzleTitle(id),
+            item ? itemKind(item) : '',
+            solved.includes(id),
+            () => void open(id),
+            id,
+          )}
+        {/each}
+        {#if quiz !== null}
+          {@render row(
+            m.course_item_exam(),
+            m.homework_questions({ count: quiz.size }),
+            isExamDone,
+            () => (isInExam = true),
+          )}
+        {/if}
+      </ul>
+      {#if task.kind === 'course'}<p class="small muted">{m.homework_course_how()}</p>{/if}
+    {/if}
+    <p>
+      {#if isInExam}{@render leave()}{:else}<button class="button plain" onclick={onleave}>
+          {m.assignment_to()}
+        </button>{/if}
+    </p>
+  </div>
+{/if}
+
+<style>
+  .sheet {
+    grid-template-columns: minmax(0, 1fr);
+    max-width: 36rem;
+  }
+</style>

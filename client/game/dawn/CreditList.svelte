@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import type { Credit } from '../../replay/viewer/story.ts';
+
+  let { credits }: { credits: readonly Credit[] } = $props();
+
+  const cast = castHere();
+</script>
+
+{#if credits.length > 0}
+  <ul class="credits stack-1" aria-label={m.dawn_credits()}>
+    {#each credits as { seat, who, words, isOwn }, i (i)}
+      <li class="row-2">
+        <Badge {seat} />
+        <p class="breaks small">
+          {#if isOwn}<b>{m.dawn_credit_own({ words })}</b>
+          {:else}<b>{cast.sentence(who)}</b> {m.dawn_sentence({ words })}{/if}
+        </p>
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  .credits :global(.badge) {
+    width: 1.75rem;
+    height: 1.75rem;
+  }
+  p {
+    line-height: 1.2;
+  }
+</style>

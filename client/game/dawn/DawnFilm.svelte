@@ -1,0 +1,115 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import type { Setting } from '../../../shared/engine/game/header.ts';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+  import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import { pageProtocol } from '../../protocol.ts';
+  import GameBoard from '../../replay/viewer/GameBoard.svelte';
+  import { replayOf, type Standing } from '../../replay/viewer/replay-part.ts';
+  import type { Story } from '../../replay/viewer/story.ts';
+  import { FilmClock } from './film-clock.svelte.ts';
+  import FilmFrame from './FilmFrame.svelte';
+  import { frameAt, heldFrame } from './timeline.ts';
+
+  /**
+   * Plays a finished game's dawn: the fog lifts, its turning points play, and the armies charge. It fills its container,
+   * and never shows the result. The protocol's `replay` tells the `story`.
+   */
+  interface Props {
+    setting: Pick<Setting, 'protocol' | 'armies'>;
+    /** Null without the record. While it is undefined, the film waits at its opening. */
+    index: SessionIndex | null | undefined;
+    story: Story;
+    /** How many milliseconds ago the film began for everyone else. */
+    since?: number;
+    /** Stops the film at this turning point, for a presenter. The fog comes before the first, and the charge after the last. */
+    held?: number;
+    /** The class is about to be asked for this seat's move. Its notebook is left out, and so are the referee's marks. */
+    secret?: Seat | null;
+    onend?: () => void;
+    /** A control at the end of the top bar. */
+    children?: Snippet;
+  }
+  let { setting, index, story, since = 0, held, secret = null, onend, children }: Props = $props();
+
+  const cast = castHere();
+  const clock = new FilmClock(untrack(() => since));
+  const { elapsed } = $derived(clock);
+  let waited = $state(0);
+  $effect(() => {
+    if (index === undefined) waited = elapsed;
+  });
+  $effect.pre(() => {
+    if (held !== undefined) clock.restart();
+  });
+
+  const frame = $derived.by(() => {
+    if (index === undefined) return frameAt(0, 0, true);
+    const { beats, charge } = story;
+    return held === undefined
+      ? frameAt(elapsed, beats.length, charge !== null, waited)
+      : heldFrame(held, beats.length, elapsed);
+  });
+  // These change only from one scene to the next, and not with every tick.
+  const scene = $derived(frame.scene);
+  const step = $derived(frame.scene === 'beat' ? frame.beat : scene === 'fog' ? -1 : story.beats.length);
+  const beat = $derived(story.beats[step]);
+  $effect(() => {
+    if (scene === 'over') untrack(() => onend?.());
+  });
+
+  const part = replayOf(pageProtocol());
+  const standings = $derived(index && part.standings(index));
+  const seq = $derived(beat?.seq ?? (step < 0 ? 0 : (index?.seqs.at(-1) ?? 0)));
+  const battle = $derived(step === story.beats.length ? story.battle : null);
+  const letters = $derived(
+    (beat?.letters ?? []).map((letter) => {
+      const captured = beat?.tone === 'captured';
+      const { from, to, id } = letter;
+      return { key: `${step} ${id}`, from, to, letter, captured, progress: captured ? 0.5 : 0.72 };
+    }),
+  );
+  const words = $derived(step < 0 ? m.dawn_opening() : cast.sentence(beat?.words ?? story.charge ?? ''));
+
+  function standingOf(seat: Seat): Standing | null {
+    const standing = seat === secret ? null : (standings?.(seat, seq) ?? null);
+    return standing === null || secret === null ? standing : { ...standing, look: undefined, note: undefined };
+  }
+</script>
+
+<FilmFrame steps={story.beats.length + Number(secret === null)} {step} tone={beat?.tone} control={children}>
+  <GameBoard
+    {setting}
+    standing={standingOf}
+    down={index ? valueAt(index.down, seq) : []}
+    lit={beat?.seats ?? []}
+    {letters}
+    {battle}
+    charging={scene === 'charge'}
+    filmed
+  />
+  {#snippet caption()}
+    {#if beat}
+      <span class="faces">
+        {#each new Set(beat.seats) as seat (seat)}<Badge {seat} />{/each}
+      </span>
+    {/if}
+    <span class="breaks">{words}</span>
+  {/snippet}
+</FilmFrame>
+
+<style>
+  .faces {
+    display: flex;
+    justify-content: center;
+    gap: var(--s-2);
+  }
+  .faces :global(.badge) {
+    width: 2.25rem;
+    height: 2.25rem;
+  }
+</style>

@@ -1,0 +1,156 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+
+  /** What every dawn's film has: a bar with its progress, a stage from which the fog lifts, and a caption. */
+  interface Props {
+    /** How many steps the bar shows. */
+    steps: number;
+    /** The current one, from 0. The fog lifts at -1. */
+    step: number;
+    /** Colours the caption, as a turning point's tone does. */
+    tone?: string | undefined;
+    /** The caption is changing faster than a screen reader speaks. */
+    hurried?: boolean;
+    /** At the end of the bar. */
+    control?: Snippet | undefined;
+    caption: Snippet;
+    children: Snippet;
+  }
+  let { steps, step, tone, hurried = false, control, caption, children }: Props = $props();
+</script>
+
+<section class="film" aria-label={m.dawn_film()}>
+  <div class="bar">
+    <p class="row-2 heading-4"><Icon name="dawn" />{m.dawn_film()}</p>
+    <span class="pips" aria-hidden="true">
+      {#each { length: steps }, i (i)}<i class:lit={i <= step}></i>{/each}
+    </span>
+    {@render control?.()}
+  </div>
+  <div class="stage">
+    {@render children()}
+    {#if step < 0}<div class="fog" aria-hidden="true"><i></i><i></i></div>{/if}
+  </div>
+  <div class={['caption', tone]} aria-live={hurried ? 'off' : 'polite'}>
+    {#key step}<p>{@render caption()}</p>{/key}
+  </div>
+</section>
+
+<style>
+  .film {
+    display: grid;
+    grid-template: 'bar' auto 'stage' minmax(0, 1fr) 'caption' auto / minmax(0, 1fr);
+    height: 100%;
+    background: var(--paper);
+  }
+  .bar {
+    display: flex;
+    grid-area: bar;
+    align-items: center;
+    gap: var(--s-3);
+    padding: 2px var(--s-2) 2px var(--s-3);
+    border-bottom: 1px solid var(--edge);
+  }
+  .pips {
+    display: flex;
+    flex: 1;
+    gap: var(--s-1);
+  }
+  .pips i {
+    flex: 1;
+    height: 4px;
+    border-radius: var(--r-round);
+    background: var(--edge);
+  }
+  .pips .lit {
+    background: var(--ink);
+  }
+  .stage {
+    position: relative;
+    grid-area: stage;
+    overflow: hidden;
+  }
+  /* Two banks of fog draw apart. */
+  .fog,
+  .fog i {
+    position: absolute;
+    inset: 0;
+    overflow: hidden;
+    pointer-events: none;
+  }
+  .fog i {
+    --side: -1;
+    --mist: #8996b3;
+    inset: -10% 0 -10% -30%;
+    background:
+      radial-gradient(ellipse 42% 24% at 56% 18%, var(--mist) 55%, transparent),
+      radial-gradient(ellipse 46% 26% at 52% 48%, #a9b4cc 55%, transparent),
+      radial-gradient(ellipse 42% 26% at 57% 80%, var(--mist) 55%, transparent),
+      linear-gradient(90deg, #6b7999 50%, transparent 80%);
+    animation: lift 1.7s 0.3s cubic-bezier(0.5, 0, 0.7, 1) both;
+  }
+  .fog i + i {
+    inset: -10% -30% -10% 0;
+    animation-name: lift-right;
+  }
+  @keyframes lift {
+    to {
+      opacity: 0;
+      transform: translate(-70%, -8%);
+    }
+  }
+  @keyframes lift-right {
+    from {
+      transform: scale(-1);
+    }
+    to {
+      opacity: 0;
+      transform: translate(70%, -8%) scale(-1);
+    }
+  }
+  /* Four lines fit, so the board keeps its size. */
+  .caption {
+    display: grid;
+    grid-area: caption;
+    place-content: center;
+    min-height: 8.25rem;
+    padding: var(--s-2) var(--s-4);
+    border-top: 4px solid var(--edge);
+    background: var(--raised);
+    font: 700 clamp(var(--text-4), 3vmin, var(--text-6)) / 1.2 var(--font-display);
+    font-variant-numeric: lining-nums;
+    text-align: center;
+  }
+  .caption p {
+    display: grid;
+    gap: var(--s-1);
+    animation: rise var(--t-seal) var(--ease);
+  }
+  .chosen {
+    border-color: var(--chosen);
+    background: var(--chosen-soft);
+  }
+  .known {
+    border-color: var(--known);
+    background: var(--known-soft);
+  }
+  .warning,
+  .captured {
+    border-color: var(--violation);
+    background: var(--violation-soft);
+  }
+  @keyframes rise {
+    from {
+      opacity: 0;
+      transform: translateY(0.6rem);
+    }
+  }
+  /* On a phone held sideways, the caption goes beside the board. */
+  @media (max-height: 500px) and (min-width: 38rem) {
+    .film {
+      grid-template: 'stage bar' auto 'stage caption' minmax(0, 1fr) / minmax(0, 1fr) 17rem;
+    }
+  }
+</style>

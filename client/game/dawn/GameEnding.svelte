@@ -1,0 +1,80 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
+  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { pageProtocol } from '../../protocol.ts';
+  import GameBoard from '../../replay/viewer/GameBoard.svelte';
+  import { replayOf } from '../../replay/viewer/replay-part.ts';
+  import type { Headline } from '../../ui/words/protocol-words.ts';
+  import CreditList from './CreditList.svelte';
+  import EndingColumns from './EndingColumns.svelte';
+  import ResultHeader from './ResultHeader.svelte';
+  import type { Story } from '../../replay/viewer/story.ts';
+  import TeamStars from './TeamStars.svelte';
+  import TurningPoints from './TurningPoints.svelte';
+
+  /** The result of a game: one judgement and its cause, the stars, the credits, what to do next, and the turning points. */
+  interface Props {
+    setting: Pick<PlayerHeader, 'protocol' | 'armies' | 'battle'>;
+    /** Null if the reader may not have the record, or while it loads. */
+    index: SessionIndex | null;
+    story: Story;
+    headline: Headline;
+    cause: readonly string[];
+    /** A lesson has goals instead of stars and credits. */
+    isScored: boolean;
+    /** Gets the headline, for screen readers. */
+    onjudge: (words: string) => void;
+    /** What to do next. */
+    lead: Snippet;
+    children?: Snippet | undefined;
+  }
+  let { setting, index, story, headline, cause, isScored, onjudge, lead, children }: Props = $props();
+
+  const cast = castHere();
+  const part = replayOf(pageProtocol());
+  const standings = $derived(index && part.standings(index));
+  const last = $derived(index?.seqs.at(-1) ?? 0);
+
+  $effect(() => onjudge(headline.words));
+</script>
+
+<EndingColumns>
+  <div class="stack-3">
+    <ResultHeader {headline} />
+    {#if cause.length > 0}
+      <p class="cause breaks">{cause.map(cast.sentence).join(' ')}</p>
+    {/if}
+    <!-- A campaign is played for its stars, so there they come first. -->
+    {#if setting.battle}{@render lead()}{/if}
+    {#if isScored}
+      <TeamStars stars={story.stars} />
+      <CreditList credits={story.credits} />
+    {/if}
+    {#if !setting.battle}{@render lead()}{/if}
+  </div>
+  <div class="stack-4">
+    {@render children?.()}
+    <div class="screen screen-only">
+      <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />
+    </div>
+    <TurningPoints beats={story.beats} />
+    {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
+  </div>
+</EndingColumns>
+
+<style>
+  .screen {
+    height: 24rem;
+    border: 1px solid var(--edge);
+  }
+  @media (max-width: 900px) {
+    /* From edge to edge. */
+    .screen {
+      margin: 0 calc(-1 * var(--s-4));
+      border-width: 1px 0;
+    }
+  }
+</style>

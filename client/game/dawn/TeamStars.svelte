@@ -1,0 +1,65 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import Star from '../../ui/parts/Star.svelte';
+  import type { Story } from '../../replay/viewer/story.ts';
+
+  /** The team's three stars, and why any was missed. */
+  let { stars }: { stars: Story['stars'] } = $props();
+
+  const cast = castHere();
+  const all = $derived(Object.values(stars));
+  const count = $derived(all.filter(({ earned }) => earned).length);
+</script>
+
+<ul class:perfect={count === all.length} aria-label={m.dawn_stars({ count, most: all.length })}>
+  {#each all as { earned, label, miss }, i (i)}
+    <li>
+      <Star {earned} order={i} />
+      <p class="breaks">
+        <b class:missed={!earned}>{label}</b>
+        {#if !earned}<span class="muted">{cast.sentence(miss)}</span>{/if}
+      </p>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    --star: 2.125rem;
+    display: grid;
+    gap: var(--s-1);
+    /* A star that flies in must not widen the page. */
+    overflow-x: clip;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    line-height: 1.25;
+  }
+  b {
+    margin-right: var(--s-1);
+    font: 700 var(--text-3) / 1.2 var(--font-display);
+  }
+  .missed {
+    color: var(--ink-2);
+    text-decoration: line-through;
+  }
+  /* With nothing to explain, the stars stand side by side, and larger. */
+  .perfect {
+    --star: 3.5rem;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    column-gap: var(--s-3);
+    text-align: center;
+  }
+  .perfect li {
+    flex-direction: column;
+    gap: 0;
+  }
+  .perfect b {
+    margin: 0;
+    font-size: var(--text-2);
+  }
+</style>

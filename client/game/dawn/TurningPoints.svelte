@@ -1,0 +1,26 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import type { Story } from '../../replay/viewer/story.ts';
+
+  let { beats }: Pick<Story, 'beats'> = $props();
+
+  const uid = $props.id();
+  const cast = castHere();
+</script>
+
+{#if beats.length > 0}
+  <section class="stack-2" aria-labelledby={uid}>
+    <h3 class="heading-4" id={uid}>{m.dawn_points()}</h3>
+    <ol class="stack-1">
+      {#each beats as { words }, i (i)}<li class="breaks">{cast.sentence(words)}</li>{/each}
+    </ol>
+  </section>
+{/if}
+
+<style>
+  ol {
+    padding-left: 1.4rem;
+    list-style: decimal;
+  }
+</style>

@@ -1,0 +1,29 @@
+/** The film's timeline. It depends only on the story, so every phone shows the same moment. */
+import { MOST_POINTS } from '../../../shared/engine/replay/account.ts';
+
+/** Milliseconds. */
+const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
+
+export type Frame =
+  | { readonly scene: 'fog' | 'charge' | 'clash' | 'over' }
+  | { readonly scene: 'beat'; readonly beat: number };
+
+/** `fog`: how long the opening lasts, if the film had to wait for its record. */
+export function frameAt(elapsed: number, beats: number, isFought: boolean, fog = 0): Frame {
+  // With turning points, a late film skips some and stays in step. Without any, it has only the charge to show.
+  const played = elapsed - (beats === 0 ? Math.max(FOG, fog) : FOG);
+  if (played < 0) return { scene: 'fog' };
+  if (played < beats * BEAT) return { scene: 'beat', beat: Math.floor(played / BEAT) };
+  const fought = played - beats * BEAT;
+  if (!isFought || fought >= CHARGE + CLASH) return { scene: 'over' };
+  return { scene: fought < CHARGE ? 'charge' : 'clash' };
+}
+
+/** The frame of a film that a presenter holds at one turning point. `elapsed` counts from the presenter's click. */
+export function heldFrame(beat: number, beats: number, elapsed: number): Frame {
+  if (beat < 0) return { scene: 'fog' };
+  return beat < beats ? { scene: 'beat', beat } : { scene: elapsed < CHARGE ? 'charge' : 'clash' };
+}
+
+/** No film is longer. */
+export const LONGEST_FILM = FOG + MOST_POINTS * BEAT + CHARGE + CLASH;

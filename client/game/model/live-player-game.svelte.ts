@@ -1,0 +1,44 @@
+/** The game as one player's browser holds it: the fold of that player's own log, and nothing else. */
+import type { Move } from '../../../shared/engine/game/commands.ts';
+import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
+import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { PlayerView } from '../../../shared/engine/game/view.ts';
+import type { RuleId } from '../../../shared/engine/game/verdict.ts';
+import type { Aid } from '../../../shared/engine/room/events.ts';
+import { InPlace } from './in-place.svelte.ts';
+import { turnPage, type PlayerFold, type PlayerGame } from '../../ui/board/player-game.ts';
+
+export class LivePlayerGame implements PlayerGame {
+  readonly header: PlayerHeader;
+  readonly seat: Seat;
+  readonly #fold: PlayerFold;
+  readonly #state: InPlace<{ readonly view: PlayerView; readonly notebooks: object[] }>;
+  tried: ((command: Move) => void) | undefined;
+  objected: ((rule: RuleId | null) => void) | undefined;
+  aided: ((aid: Aid) => void) | undefined;
+
+  constructor(header: PlayerHeader, seat: Seat, fold: PlayerFold) {
+    this.#fold = fold;
+    this.header = header;
+    this.seat = seat;
+    this.#state = new InPlace({ view: fold.newView(header, seat), notebooks: [] as object[] });
+  }
+
+  get view(): PlayerView {
+    return this.#state.current.view;
+  }
+
+  get notebooks(): readonly object[] {
+    return this.#state.current.notebooks;
+  }
+
+  take(events: readonly { readonly type: string }[]): void {
+    this.#state.update(({ view, notebooks }) => {
+      for (const event of events as readonly PlayerEvent[]) {
+        this.#fold.viewEvent(view, event);
+        turnPage(notebooks, event);
+      }
+    });
+  }
+}

@@ -1,0 +1,343 @@
+/**
+ * This browser's model of a room: the server's room view, and the fold of this member's own log. It enters the room. It
+ * enters again with its log position after a reconnect, a missing frame, or a seat or role change.
+ */
+import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
+import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
+import type { Aid } from '../../../shared/engine/room/events.ts';
+import type { Refused } from '../../../shared/wire/refusal.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { WireCommand } from '../../../shared/wire/schemas.ts';
+import type { Answer, Ending, LogFrame, VerdictFrame } from '../../../shared/wire/wire.ts';
+import { library } from '../../replay/library/library.ts';
+import { RoomGames, type RoomProtocols } from '../../replay/library/room-games.ts';
+import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { forgetVisit, noteVisit } from '../../platform/net/recent-places.ts';
+import type { Connection, Status } from '../../platform/net/connection.svelte.ts';
+import { Rejoin } from '../../platform/net/rejoin.ts';
+import { Outbox } from '../../platform/net/outbox.svelte.ts';
+import type { QueuedCommand } from '../../platform/net/queued-command.ts';
+import type { Credential } from '../../platform/net/credentials.ts';
+import type { Reply } from '../../platform/net/response.ts';
+import { outboxStorage } from '../../platform/net/outbox-storage.ts';
+import type { RedGame } from './red-army-game.svelte.ts';
+import { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+import { OwnLog } from './own-log.svelte.ts';
+import type { HostView } from './host-view.svelte.ts';
+import type { LivePlayerGame } from './live-player-game.svelte.ts';
+import { lessonAt } from './room-view.ts';
+
+/** Why this browser has no access to the room, or has lost it. */
+export type Trouble = 'removed' | Refused;
+
+type RoomOrder =
+  | { readonly kind: 'act'; readonly command: WireCommand }
+  | { readonly kind: 'arrange'; readonly command: RoomCommand };
+type RoomParcel = RoomOrder & QueuedCommand;
+
+/** Between the two views, no game has begun or ended, and the member has not been given a seat in a running one. */
+export function isSameStage(a: RoomView | null, b: RoomView | null): boolean {
+  if (a?.game?.session !== b?.game?.session || a?.phase !== b?.phase) return false;
+  return a?.phase !== 'playing' || a.you.role === b?.you.role;
+}
+
+export class RoomModel {
+  view = $state.raw<RoomView | null>(null);
+  verdict = $state.raw<VerdictFrame | null>(null);
+  /** The game's result, if this player has got it while its closing questions were still to be answered. */
+  ending = $state.raw<Ending | null>(null);
+  trouble = $state.raw<Trouble | null>(null);
+  /** The trouble is `removed` because another browser was admitted as this member. */
+  elsewhere = $state(false);
+  /** The refusal of the last room command. Buttons have no space of their own to show it. */
+  refusal = $state.raw<Refused | null>(null);
+  /** The library's id for this player's log of the last game. Null until that log is saved. */
+  ownSession = $state.raw<string | null>(null);
+  /** The seats as they were while the last game was on, if this page saw it. They can change once it is over. */
+  seated = $state.raw<RoomView['seats']>([]);
+  /** The stored game whose replay covers the room's page, and the fort and event at which it opened. */
+  replay = $state.raw<{ readonly id: string; readonly seq: number; readonly fort?: number } | null>(null);
+  /** The debrief of this room. */
+  readonly debrief: DebriefFollow;
+  /** Saves this room's games in the library. */
+  readonly games: RoomGames;
+  readonly protocols: RoomProtocols;
+  readonly #connection: Connection;
+  readonly #place: Credential;
+  readonly #beside: boolean;
+  readonly #outbox: Outbox<RoomOrder>;
+  readonly #rejoin: Rejoin<'enter'>;
+  readonly #stopListening: () => void;
+  #log = $state.raw<OwnLog | null>(null);
+  /** The log at the time of the last `enter` request. */
+  #asked: OwnLog | null = null;
+  /** The records that are on their way, by session. The page and the library want each at the same moment. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- No page reads it.
+  readonly #records = new Map<string | undefined, Promise<Reply<'record'>>>();
+  #seenAt = 0;
+  /** Whether the home page leads back here. Null until the first room view. */
+  #listed: boolean | null = null;
+
+  /** `beside`: another object owns the connection, and uses it for other rooms too. */
+  constructor(protocols: RoomProtocols, connection: Connection, place: Credential, beside = false) {
+    this.protocols = protocols;
+    this.games = new RoomGames(protocols, library, (session) => this.record(session));
+    this.#connection = connection;
+    this.#place = place;
+    this.#beside = beside;
+    this.debrief = new DebriefFollow((name, request) => connection.request(name, request), place.code, beside);
+    this.#rejoin = new Rejoin(connection, {
+      ask: () => this.#ask(),
+      entered: (answer) => this.#entered(answer),
+      refused: (refusal) => this.#end(refusal),
+    });
+    this.#outbox = new Outbox<RoomOrder>(outboxStorage(place), {
+      send: (queued) => this.#send(queued),
+      enterAgain: () => this.#enterAgain(),
+      late: 'no-game',
+    });
+    this.#stopListening = connection.listen({
+      room: (room) => {
+        if (room.code === place.code && this.#show(room)) this.#enterAgain();
+      },
+      log: (frame) => {
+        // Ignores frames of another room, or of a game that the room view does not show yet.
+        if (frame.session === this.view?.game?.session && !this.#take(frame)) this.#enterAgain();
+      },
+      verdict: (frame) => this.#judge(frame),
+      led: (frame) => this.debrief.take(frame),
+      followers: (frame) => this.debrief.count(frame),
+      out: (reason, room) => {
+        if (room !== place.code) return;
+        if (reason === 'moved') this.#enterAgain();
+        else {
+          this.elsewhere = reason === 'elsewhere';
+          this.#end('removed');
+        }
+      },
+      online: () => this.#enterAgain(),
+      offline: () => this.#outbox.close(),
+      woke: () => {
+        this.#outbox.close();
+        this.#rejoin.refresh();
+      },
+    });
+    if (connection.status.state === 'online') this.#enterAgain();
+  }
+
+  get status(): Status {
+    return this.#connection.status;
+  }
+
+  /** The lesson that the room is set to. Null without one, and until its protocol has loaded. */
+  get lesson(): LessonForPlayers | null {
+    return this.view && lessonAt(protocolIn(this.protocols, this.view).table.value?.lessons, this.view.lesson);
+  }
+
+  /** The game state for a member with a seat. */
+  get play(): LivePlayerGame | null {
+    return this.#log?.play ?? null;
+  }
+
+  /** The game state for a host without a seat. */
+  get watch(): HostView | null {
+    return this.#log?.watch ?? null;
+  }
+
+  /** The game state for the commander of the red army. */
+  get red(): RedGame | null {
+    return this.#log?.red ?? null;
+  }
+
+  /** Game time at which the last orders close; null until they are called for. */
+  get ends(): number | null {
+    return this.#log?.ends ?? null;
+  }
+
+  /** Commands that wait to be acknowledged. */
+  get pending(): readonly RoomParcel[] {
+    return this.#outbox.waiting;
+  }
+
+  readonly act = (command: WireCommand): Promise<Refused | null> =>
+    this.#outbox.add({ kind: 'act', command }, this.view?.game?.session ?? null);
+
+  readonly arrange = (command: RoomCommand): Promise<Refused | null> =>
+    this.#noting(this.#outbox.add({ kind: 'arrange', command }, null));
+
+  /** Queued with the moves, so that it reaches the server before the move that it is about, and never in a later game. */
+  readonly report = (command: Aid): void =>
+    void this.#outbox.add({ kind: 'arrange', command }, this.view?.game?.session ?? null);
+
+  /** A command of the host to the referee. */
+  readonly rule = (command: WireCommand): Promise<Refused | null> => this.#noting(this.act(command));
+
+  /** Admits or rejects a person who is waiting for admission. */
+  answerKnock(answer: { readonly claim: number; readonly admit: boolean }): Promise<Reply<'answerClaim'>> {
+    return this.#connection.request('answerClaim', { ...answer, room: this.#place.code });
+  }
+
+  /** The marks for this room's attempt at an assignment of this class. */
+  attemptEvidence(code: string): Promise<Reply<'attemptEvidence'>> {
+    return this.#connection.request('attemptEvidence', { code, token: this.#place.token });
+  }
+
+  /** The record of the last game, or of an earlier night. */
+  record(session?: string): Promise<Reply<'record'>> {
+    const key = session ?? this.view?.game?.session;
+    const reply =
+      this.#records.get(key) ??
+      this.#connection
+        .request('record', { ...this.#named, ...(session !== undefined && { session }) })
+        .finally(() => this.#records.delete(key));
+    this.#records.set(key, reply);
+    return reply;
+  }
+
+  /** Sets `ending`, unless the game has more left than closing questions. */
+  async fetchEnding(): Promise<void> {
+    const reply = await this.#connection.request('ending', this.#named);
+    if (reply.ok && reply.session === this.view?.game?.session) this.ending = reply;
+  }
+
+  /** Game time, which goes on while the game runs. */
+  readonly now = (): number => {
+    const game = this.view?.game ?? null;
+    if (game === null) return 0;
+    return game.running ? game.now + (performance.now() - this.#seenAt) * game.speed : game.now;
+  };
+
+  /** When the next mission starts, on the clock of `performance.now()`. Null without a countdown. */
+  get nextAt(): number | null {
+    const left = this.view?.mission?.nextIn ?? null;
+    return left === null ? null : this.#seenAt + left;
+  }
+
+  close(): void {
+    this.#rejoin.close();
+    this.#outbox.close();
+    this.#stopListening();
+    if (!this.#beside) this.#connection.close();
+  }
+
+  /** Names the room in a request, if the connection is in several rooms. */
+  get #named(): { readonly room?: string } {
+    return this.#beside ? { room: this.#place.code } : {};
+  }
+
+  async #noting(asked: Promise<Refused | null>): Promise<Refused | null> {
+    this.refusal = null;
+    const refusal = await asked;
+    this.refusal = refusal;
+    return refusal;
+  }
+
+  async #send(queued: RoomParcel): Promise<Reply<'act' | 'arrange'>> {
+    const { id } = queued;
+    if (queued.kind === 'arrange') {
+      return this.#connection.request('arrange', { id, command: queued.command, ...this.#named });
+    }
+    const reply = await this.#connection.request('act', { id, command: queued.command, ...this.#named });
+    // Applies the command's events before the caller gets the response.
+    if (reply.ok && reply.log !== null && !this.#take(reply.log)) this.#enterAgain();
+    return reply;
+  }
+
+  #enterAgain(): void {
+    this.#outbox.close();
+    this.#rejoin.again();
+  }
+
+  #ask(): Promise<Reply<'enter'>> {
+    this.#asked = this.#log;
+    const { session, have } = this.#log ?? { session: null, have: 0 };
+    const beside = this.#beside ? { beside: true } : {};
+    return this.#connection.request('enter', { ...this.#place, session, have, ...beside });
+  }
+
+  #entered({ room, log, verdict, led }: Extract<Answer<'enter'>, { ok: true }>): void {
+    const before = this.#asked;
+    this.#show(room);
+    if (verdict !== null) this.#judge(verdict);
+    this.debrief.entered(led);
+    if (this.#continues(log)) this.#outbox.open(room.game?.session ?? null);
+    // The request was for another seat, role or game. The next response starts from the beginning of the log.
+    else if (this.#log !== before) this.#enterAgain();
+    else this.#rejoin.soon();
+  }
+
+  #continues(log: LogFrame | null): boolean {
+    if (log !== null) return this.#take(log);
+    return this.#log === null || this.#log.ended;
+  }
+
+  #end(trouble: Trouble): void {
+    this.trouble = trouble;
+    if (trouble === 'removed' || trouble.code === 'bad-token') forgetVisit(this.#place.code);
+    this.close();
+  }
+
+  /** Returns true if this member now has a new, empty log. */
+  #show(room: RoomView): boolean {
+    if (room.phase === 'playing') this.seated = room.seats;
+    else if (room.game?.session !== this.view?.game?.session) this.seated = [];
+    if (!isSameStage(room, this.view)) this.replay = null;
+    this.view = room;
+    this.#load(room);
+    this.#seenAt = performance.now();
+    this.#list(room);
+    const { game, you } = room;
+    if (game?.session !== this.verdict?.session) this.verdict = null;
+    if (game?.session !== this.ending?.session) this.ending = null;
+    const isNew = game !== null && this.#log?.isOf(game, you) !== true;
+    if (isNew) {
+      this.#log = new OwnLog(this.#load(game.header), game, you);
+      this.ownSession = null;
+    }
+    this.games.catchUp(room, this.seated, this.#log?.played ?? null);
+    return isNew;
+  }
+
+  #load(named: Named): RoomProtocols[number]['table'] {
+    const { table } = protocolIn(this.protocols, named);
+    table.prefetch();
+    return table;
+  }
+
+  /** A student goes back through the class. Of solo games, only an unfinished campaign is worth going back to. */
+  #list({ code, class: ofClass, attempt, campaign, you }: RoomView): void {
+    const isUnfinished = campaign !== null && campaign.nights.length < campaign.length;
+    const listed = isAlone(code) ? isUnfinished : ofClass === null || (attempt === null && !you.host);
+    if (listed === this.#listed) return;
+    this.#listed = listed;
+    if (listed) noteVisit(ofClass === null ? 'room' : 'class', ofClass ?? code);
+    else forgetVisit(code);
+  }
+
+  #judge(frame: VerdictFrame): void {
+    if (frame.session !== this.view?.game?.session) return;
+    this.verdict = frame;
+    void this.#keepOwn();
+  }
+
+  /** Returns false if the room has to be entered again. */
+  #take(frame: LogFrame): boolean {
+    // Events that arrive before the response to `enter` are also in that response.
+    if (this.#rejoin.entering) return true;
+    const before = this.#log?.ended ?? false;
+    const taken = this.#log?.take(frame) ?? false;
+    if (!before) void this.#keepOwn();
+    return taken;
+  }
+
+  /** Saves a finished game in the player's library at once, and again when its verdict arrives. */
+  async #keepOwn(): Promise<void> {
+    const log = this.#log;
+    const finished = log?.finished ?? null;
+    if (log === null || finished === null || this.view === null) return;
+    const verdict = this.verdict?.session === log.session ? this.verdict : null;
+    const id = await this.games.keepOwn(this.view, this.seated, finished, verdict);
+    if (this.#log === log) this.ownSession = id;
+  }
+}

@@ -1,0 +1,201 @@
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { RAID_MS } from '../../../shared/engine/game/commands.ts';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import Board from '../../ui/board/Board.svelte';
+  import { sidesOf } from '../../ui/board/layout.ts';
+  import Stamp from '../../ui/board/Stamp.svelte';
+  import { measureTop } from '../../platform/browser/page-top.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import { wayWords } from '../../ui/words/named-cast.ts';
+  import Messengers, { type Walking } from './Messengers.svelte';
+
+  /** A running game, for those who rule its valley: tap a messenger and then a stamp, or tap a camp to raid it. */
+  interface Props {
+    model: Pick<RoomModel, 'rule'>;
+    view: RoomView;
+    messengers: readonly Walking[];
+    /** The seats that are down, each with the game time of its raid. */
+    raided: ReadonlyMap<Seat, number>;
+    now: number;
+    /** Shown while the valley is empty. */
+    empty: Snippet;
+    /** What is pinned under a seat's name. */
+    pinned?: Snippet<[Seat]> | undefined;
+    /** The red army's goal and clock. With them, the board is all that is on screen. */
+    goal?: Snippet | undefined;
+    /** With it, one tap catches a messenger, and there are no stamps and no raids. */
+    oncatch?: ((messenger: Walking) => void) | undefined;
+  }
+  let { model, view, messengers, raided, now, empty, pinned, goal, oncatch }: Props = $props();
+
+  const DELAY_MS = 10_000;
+
+  const cast = castHere();
+
+  let key = $state<string>();
+  let section = $state<HTMLElement>();
+
+  const sides = $derived(sidesOf(cast.outline, (view.game?.header ?? view).armies));
+  const playing = $derived(view.phase === 'playing');
+  const commands = $derived(playing && oncatch === undefined);
+  const picked = $derived(messengers.find((one) => one.key === key));
+
+  function label({ face, copy, ...way }: Walking): string {
+    const parts = [
+      face && `${face.title} ${face.detail ?? ''}`,
+      wayWords(way, cast),
+      copy > 1 && m.watch_copy({ copy }),
+    ];
+    return parts.filter(Boolean).join(m.list_comma());
+  }
+
+  function pick(one: Walking, { detail }: MouseEvent): void {
+    if (oncatch !== undefined) return oncatch(one);
+    key = one.key;
+    // The keyboard goes straight to the stamps. The messenger would arrive while it passed all the others.
+    if (detail === 0) section?.querySelector<HTMLElement>('.stamp')?.focus();
+  }
+
+  function order(what: { type: 'capture' | 'hold' | 'release' | 'copy' } | { type: 'delay'; by: number }): void {
+    if (picked !== undefined) void model.rule({ ...what, letter: picked.letter, copy: picked.copy });
+  }
+
+  // When the messenger that the keyboard is at has gone, the focus moves to the first one that is left.
+  $effect.pre(() => {
+    void messengers;
+    const [root, focused] = [section, document.activeElement];
+    if (focused === null || !root?.contains(focused)) return;
+    const wasPicked = key !== undefined && picked === undefined;
+    void tick().then(() => {
+      if (wasPicked) key = undefined;
+      if (focused.isConnected && !(wasPicked && focused.matches('.stamp'))) return;
+      (root.querySelector<HTMLElement>('.messenger') ?? root).focus({ preventScroll: true });
+    });
+  });
+</script>
+
+{#snippet stamp(title: string, onpress: () => void, detail = '')}
+  <Stamp {title} {detail} {onpress} aria-disabled={picked === undefined} aria-describedby="picked-messenger" />
+{/snippet}
+
+<section
+  class="no-outline"
+  class:screen={goal !== undefined}
+  aria-label={m.watch_valley()}
+  tabindex="-1"
+  bind:this={section}
+  {@attach measureTop}
+>
+  <Board {...sides} down={[...raided.keys()]}>
+    {#snippet camp(seat)}
+      {@render pinned?.(seat)}
+      <!-- In a lesson, only the scene raids. -->
+      {#if commands && view.lesson === null}
+        {@const since = raided.get(seat)}
+        {@const who = cast.label(seat)}
+        {@const seconds = Math.max(0, Math.ceil((RAID_MS - Math.max(0, now - (since ?? now))) / 1000))}
+        <button
+          class="raid bare-button small"
+          class:raging={since !== undefined}
+          title={m.raid_words({ seconds: RAID_MS / 1000 })}
+          aria-label={since === undefined ? m.raid_start_on({ who }) : m.raid_end_on({ who })}
+          onclick={() => void model.rule({ type: since === undefined ? 'raid' : 'recover', seat })}
+        >
+          {since === undefined ? m.raid_start() : m.raid_end({ seconds })}
+        </button>
+      {/if}
+    {/snippet}
+    {#if messengers.length === 0}{@render empty()}{/if}
+    <Messengers
+      {...sides}
+      {messengers}
+      picked={oncatch === undefined ? key : null}
+      announced={goal !== undefined}
+      {label}
+      onpick={pick}
+    />
+  </Board>
+  <div class="near stack-2">
+    {@render goal?.()}
+    {#if oncatch === undefined}
+      <p class="picked small" id="picked-messenger">
+        {#if picked !== undefined}<b>{label(picked)}</b> · {picked.state}{:else if playing}{m.red_tap()}{/if}
+      </p>
+    {/if}
+    {#if commands}
+      <div class="line-1">
+        {@render stamp(m.watch_capture(), () => order({ type: 'capture' }))}
+        {@render stamp(picked?.held ? m.watch_release() : m.watch_hold(), () =>
+          order({ type: picked?.held ? 'release' : 'hold' }),
+        )}
+        {@render stamp(
+          m.watch_delay(),
+          () => order({ type: 'delay', by: DELAY_MS }),
+          m.watch_delay_by({ seconds: DELAY_MS / 1000 }),
+        )}
+        {@render stamp(m.watch_copy_it(), () => order({ type: 'copy' }))}
+      </div>
+    {/if}
+  </div>
+</section>
+
+<style>
+  /* It fills the rest of the screen, which begins at `--origin` on a page that has scrolled to it. */
+  section {
+    --valley-height: 12rem;
+    min-height: min(48rem, 100svh - var(--top, 0px) + var(--origin, 0px) - var(--foot, 0px));
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .screen {
+    --valley-height: 6rem;
+    max-width: 70rem;
+    /* Whatever is above the board takes its height from the board's, so that the page never scrolls. */
+    height: calc(100dvh - var(--top, 0px));
+    min-height: 14rem;
+    margin-inline: auto;
+  }
+  .near {
+    align-content: end;
+    padding: var(--s-2);
+    border-top: 1px solid var(--edge);
+  }
+  /* Two lines are kept free, so that the valley doesn't move when a messenger is picked. */
+  .picked {
+    display: block;
+    height: 2.5em;
+    overflow-y: auto;
+    line-height: 1.25;
+  }
+  .raid {
+    min-height: 1.5rem;
+    padding: 0;
+    border: 1px dashed;
+    border-radius: var(--r-control);
+    color: var(--captured);
+    line-height: 1.1;
+  }
+  .raging {
+    border-color: var(--captured);
+    background: var(--captured);
+    color: var(--on-army);
+  }
+  /* The whole camp is the target. */
+  .raid::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
+  @media (max-height: 500px) and (min-width: 560px) {
+    .screen {
+      grid-template: minmax(0, 1fr) / minmax(0, 1fr) min(23rem, 50%);
+    }
+    .screen .near {
+      border-top: 0;
+    }
+  }
+</style>

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
+  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import { formatGameTime } from '../../ui/words/events.ts';
+  import { castHere } from '../../ui/parts/cast.ts';
+
+  /** The red army's goal, its clock the catches it has left, and its control over the game. */
+  interface Props {
+    model: Pick<RoomModel, 'rule' | 'ends'>;
+    view: RoomView;
+    /** Null outside a lesson. */
+    goal: Goal | null;
+    /** Game time. */
+    now: number;
+    /** Counts the messengers that were stopped before a game time. */
+    stopped: (before: number) => number;
+    /** Shown beside the clock. */
+    children?: Snippet;
+  }
+  let { model, view, goal, now, stopped, children }: Props = $props();
+
+  const cast = castHere();
+
+  const delay = $derived(goal?.kind === 'delay' ? goal.for : null);
+  const budget = $derived(goal?.kind === 'delay' ? (goal.budget ?? null) : null);
+  const spent = $derived(delay === null ? 0 : stopped(delay));
+  /** The clock counts down to the goal, or else to dawn. If neither lies ahead, it counts up. */
+  const deadline = $derived(delay !== null && (now < delay || model.ends === null) ? delay : model.ends);
+  const shown = $derived(deadline === null ? now : Math.max(0, Math.ceil((deadline - now) / 1000) * 1000));
+  const running = $derived(view.game?.running === true);
+
+  function clockWords(): string {
+    if (!running) return m.red_clock_paused();
+    if (deadline === null) return m.red_clock_played();
+    return deadline === delay ? m.red_clock_left() : m.red_clock_dawn();
+  }
+
+  /** Only a host may end a game. A student doing homework calls dawn instead. */
+  function end(): void {
+    void model.rule(view.you.host ? { type: 'end' } : { type: 'dawn', within: 0 });
+  }
+</script>
+
+<section class="line-1-2" aria-label={m.red_bar()}>
+  <div class="goal">
+    <p class="bold">{delay === null ? cast.redGoal() : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
+    {#if budget !== null}
+      <p class={['small', spent > budget && 'bold fault-text']} role="status">
+        {spent > budget ? m.red_budget_over({ spent, budget }) : m.red_budget({ left: budget - spent, budget })}
+      </p>
+    {/if}
+  </div>
+  <p class="clock" role="timer">
+    <b class="heading-5">{formatGameTime(shown)}</b> <span class="small muted">{clockWords()}</span>
+  </p>
+  {@render children?.()}
+  {#if view.you.host || view.attempt !== null}
+    <div class="row-2">
+      <button
+        class={['button square', !running && 'primary']}
+        aria-label={running ? m.host_pause() : m.host_resume()}
+        onclick={() => void model.rule({ type: running ? 'pause' : 'resume' })}
+      >
+        <Icon name={running ? 'pause' : 'play'} />
+      </button>
+      {#if view.you.host || model.ends === null}
+        <SureButton sure={m.host_end_sure()} onsure={end}>{m.host_end()}</SureButton>
+      {/if}
+    </div>
+  {/if}
+</section>
+
+<style>
+  .goal {
+    display: flex;
+    flex: 100 1 100%;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    column-gap: var(--s-2);
+  }
+  .clock {
+    flex: 1;
+    white-space: nowrap;
+  }
+</style>

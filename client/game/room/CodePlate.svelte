@@ -1,0 +1,134 @@
+<script lang="ts">
+  import { chosenHost, hostsFor, isOwnMachine, joinLink } from '../../platform/net/invite-address.ts';
+  import AddressChoice from '../../ui/parts/AddressChoice.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import { canShare, Copying } from '../../platform/browser/clipboard.svelte.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import QrCode from '../../ui/parts/QrCode.svelte';
+
+  /** `share`: also shows the join link and its QR code. `lan`: the server's addresses in its local network, if known. */
+  interface Props {
+    code: string;
+    share?: boolean;
+    lan?: readonly string[] | null;
+  }
+  let { code, share = false, lan = null }: Props = $props();
+
+  const copying = new Copying();
+  let link = $state<HTMLInputElement>();
+
+  const hosts = $derived(hostsFor(location, lan ?? []));
+  let host = $derived(chosenHost(hosts));
+  const address = $derived(joinLink(host, code, 'room'));
+
+  const action = $derived(canShare() ? m.room_share() : m.room_copy());
+</script>
+
+<div class="plate" class:share>
+  <p class="label">{m.room_code()}</p>
+  <!-- Read out letter by letter, not as a word. -->
+  <h1 translate="no" aria-label={m.room_title({ code: [...code].join(' ') })}>{formatCode(code)}</h1>
+  {#if share}
+    <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
+    <div class="link">
+      <input bind:this={link} readonly value={address} aria-label={m.room_link()} />
+      <button
+        class="button square"
+        aria-label={action}
+        title={action}
+        onclick={() => void copying.share(address, () => link)}
+      >
+        <Icon name={canShare() ? 'share' : 'copy'} />
+      </button>
+    </div>
+    {#if hosts.length > 1}<div class="line-1-2 below"><AddressChoice {hosts} bind:host /></div>{/if}
+    {#if lan !== null && isOwnMachine(host)}<p class="small below">{m.room_only_here()}</p>{/if}
+    <p class="said small below no-gap" role="status">
+      {#if copying.done === 'yes'}{m.room_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
+    </p>
+  {/if}
+</div>
+
+<style>
+  .plate {
+    container-type: inline-size;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    padding: var(--s-4) var(--s-5);
+    border-radius: var(--r-paper);
+    background: var(--valley);
+    color: var(--on-valley);
+    box-shadow: var(--lift-1);
+  }
+  .plate > * {
+    grid-column: 1;
+  }
+  .label {
+    font: var(--slanted) 400 var(--text-3) / 1.2 var(--font-display);
+    color: var(--on-valley-2);
+  }
+  h1 {
+    font: 700 2.5rem / 1.1 var(--font-display);
+    /* However wide its letters are, a code stays on one line. */
+    font-size: min(4.5rem, 15cqi);
+    font-variant-numeric: lining-nums;
+    letter-spacing: 0.04em;
+    color: var(--lantern);
+    white-space: nowrap;
+  }
+  .share h1 {
+    font-size: 1.75rem;
+    font-size: 10cqi;
+  }
+  .plate > .qr {
+    grid-area: 1 / 2 / span 3;
+    align-self: center;
+    width: 8.5rem;
+    margin-left: var(--s-3);
+  }
+  .link {
+    display: flex;
+    align-self: end;
+    gap: var(--s-1);
+  }
+  .link .button {
+    flex: none;
+  }
+  .plate > .below {
+    grid-column: 1 / -1;
+    margin-top: var(--s-2);
+  }
+  input {
+    flex: 1;
+    width: 0;
+    min-width: 0;
+    min-height: var(--touch);
+    padding: 0 var(--s-3);
+    border: 1px solid var(--valley-line);
+    border-radius: var(--r-control);
+    background: var(--valley-deep);
+    color: var(--on-valley);
+    text-overflow: ellipsis;
+  }
+  .said {
+    color: var(--on-valley-2);
+  }
+  .plate :focus-visible {
+    outline-color: var(--lantern);
+  }
+  @media (max-width: 1000px) {
+    .share {
+      padding: var(--s-2) var(--s-2) var(--s-2) var(--s-3);
+    }
+    .share .label {
+      font-size: var(--text-2);
+    }
+    .share h1 {
+      font-size: min(2.75rem, 10cqi);
+    }
+    .plate > .qr {
+      width: 6.25rem;
+    }
+  }
+</style>

@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import { HAS_SERVER } from '../../platform/browser/base.ts';
+  import { isAlone } from '../../platform/net/alone-room-code.ts';
+  import InviteOthers from './InviteOthers.svelte';
+  import PersonName from './PersonName.svelte';
+  import type { RoomModel } from '../model/room-model.svelte.ts';
+
+  /** The host's controls during a game. */
+  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const cast = castHere();
+
+  const uid = $props.id();
+
+  const running = $derived(view.game?.running === true);
+  const within = $derived(view.settings?.dawn ?? 60_000);
+  /** The seats that the host can give to a bot, or give back. No bot covers for an idle player in a battle, so it lists all. */
+  const seats = $derived(
+    view.seats.filter(
+      ({ member, bot, here }) => member !== null && (bot || !here || (view.battle && member !== view.host)),
+    ),
+  );
+</script>
+
+<div class="stack-2">
+  <h2 class="heading-4 row-2"><Icon name="host" />{m.host_heading()}</h2>
+  <div class="wrap-2">
+    <button
+      class="button"
+      aria-disabled={view.frozen}
+      onclick={() => {
+        if (!view.frozen) void model.rule({ type: running ? 'pause' : 'resume' });
+      }}
+    >
+      <Icon name={running ? 'pause' : 'play'} />{running ? m.host_pause() : m.host_resume()}
+    </button>
+    {#if model.ends === null}
+      <button class="button" onclick={() => void model.rule({ type: 'dawn', within })}>
+        <Icon name="dawn" />{m.host_dawn()}
+      </button>
+    {/if}
+    <SureButton sure={m.host_end_sure()} describedby="{uid}-end" onsure={() => void model.rule({ type: 'end' })}>
+      {m.host_end()}
+    </SureButton>
+  </div>
+  {#if view.frozen}<p class="small quiet">{m.class_frozen_here()}</p>{/if}
+  {#if model.ends === null}<p class="small quiet">{m.host_dawn_hint({ seconds: within / 1000 })}</p>{/if}
+  <p class="small quiet" id="{uid}-end">{m.host_end_hint()}</p>
+  {#if isAlone(view.code) && HAS_SERVER}<InviteOthers {model} {view} />{/if}
+  {#if seats.length > 0}
+    <ul class="stack-2">
+      {#each seats as { seat, name, bot, here } (seat)}
+        <li class="spread">
+          <p class="line-1-2">
+            <Icon name={bot ? 'bot' : here ? 'person' : 'away'} /><b>{cast.seat(seat)}</b>
+            <PersonName {name} />
+          </p>
+          <button class="button" onclick={() => void model.arrange({ type: 'bot', seat, on: !bot })}>
+            {bot ? m.host_bot_off() : m.host_bot_on()}
+          </button>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</div>
+
+<style>
+  li {
+    gap: var(--s-1) var(--s-3);
+    padding-top: var(--s-2);
+    border-top: 1px solid var(--edge);
+  }
+  li p {
+    min-width: 0;
+  }
+</style>

@@ -1,0 +1,17 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { forgetPlace } from '../../platform/net/credentials.ts';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import { goHome } from '../../platform/browser/navigation.ts';
+  import type { RoomModel } from '../model/room-model.svelte.ts';
+
+  let { model, code }: { model: RoomModel; code: string } = $props();
+
+  async function leave(): Promise<void> {
+    if ((await model.arrange({ type: 'leave' })) !== null) return;
+    forgetPlace(code);
+    await goHome();
+  }
+</script>
+
+<SureButton sure={m.class_leave_sure()} onsure={() => void leave()}>{m.lobby_leave()}</SureButton>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { goToTour } from '../../platform/browser/navigation.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import { openReplay, replayOpener } from './open-replay.ts';
+
+  /** Opens the replay of the whole game. A player who may not have the record gets their own view instead. */
+  let { model, view, main = false }: { model: RoomModel; view: RoomView; main?: boolean } = $props();
+
+  let error = $state<string | null>(null);
+
+  async function open(): Promise<void> {
+    const go = replayOpener(model, goToTour);
+    // The next mission shouldn't start while its host is watching the last one.
+    if (view.you.host && view.class === null && view.mission !== null) await model.arrange({ type: 'linger' });
+    error = await openReplay(model, view, go);
+  }
+</script>
+
+{#if view.record}
+  <button class="button" class:primary={main} class:main-button={main} onclick={() => void open()}>
+    <Icon name="play" />{m.verdict_tour()}
+  </button>
+  {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
+{:else if model.ownSession !== null && view.campaign !== null}
+  {@const id = model.ownSession}
+  <button class="button" onclick={() => (model.replay = { id, seq: 0 })}>
+    <Icon name="play" />{m.library_replay_mine()}
+  </button>
+{:else if model.ownSession !== null}
+  <a class="button" href="/replay/{encodeURIComponent(model.ownSession)}">
+    <Icon name="play" />{m.library_replay_mine()}
+  </a>
+{/if}

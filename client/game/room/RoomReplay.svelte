@@ -1,0 +1,128 @@
+<script lang="ts">
+  import { onMount, tick, untrack } from 'svelte';
+  import { focusContent } from '../../platform/browser/keep-focus.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { library } from '../../replay/library/library.ts';
+  import { openStored } from '../../replay/library/store-session.ts';
+  import ShareButton from '../../replay/library/ShareButton.svelte';
+  import DownloadButton from '../../replay/viewer/DownloadButton.svelte';
+  import { namesOn } from '../../replay/library/stored-names.ts';
+  import { titleOf } from '../../replay/library/words.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import WithProtocol from '../../ui/parts/WithProtocol.svelte';
+  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import { playableProtocols, type PageProtocol } from '../../protocol.ts';
+  import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
+  import { stampsOf, settingOf, openSession, type Session } from '../../replay/viewer/open-session.ts';
+  import { Playhead } from '../../replay/viewer/playhead.svelte.ts';
+  import ReplayDesk from '../../replay/viewer/ReplayDesk.svelte';
+  import ByFort from '../../replay/viewer/ByFort.svelte';
+  import { placeOfEvent, withFortName } from '../../replay/viewer/forts.ts';
+
+  /** A replay inside the room, so that the player stays present. The model closes it when the next game begins. */
+  let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt' | 'view'>; id: string; seq: number } = $props();
+
+  const protocols = playableProtocols();
+  const clock = new Ticking(() => performance.now());
+  const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
+
+  /** A campaign has a bar for its countdown. Otherwise the way back takes no height from the replay. */
+  const hasBar = untrack(() => model.view?.campaign !== null);
+
+  let place = $state.raw<{ readonly fort: number | null; readonly seq: number }>({ fort: null, seq: 0 });
+
+  async function open() {
+    const kept = await openStored(library, id);
+    const opened = kept && (await openSession(protocols, kept.body));
+    if (kept === null || opened?.ok !== true) throw new Error(`${id} can't be replayed`);
+    const { session } = opened;
+    const fort = model.replay?.fort ?? null;
+    place = (fort === null ? placeOfEvent(session, seq) : null) ?? { fort, seq };
+    return { kept, session, name: titleOf(protocols, kept.card), names: namesOn(kept.card) };
+  }
+
+  const replayOf = (session: Session) =>
+    untrack(() => {
+      const head = new Playhead(stampsOf(session));
+      const game = new ReplayedGame(session);
+      head.go(place.seq || game.opening('all'));
+      return { game, head };
+    });
+  const opening = open();
+
+  let heading: HTMLElement;
+
+  // With a history entry of its own, the browser's Back button closes the replay and doesn't leave the room.
+  onMount(() => {
+    const [{ href }, opened] = [location, id];
+    history.pushState({ ...history.state, replay: opened }, '');
+    scrollTo({ top: 0 });
+    heading.focus({ preventScroll: true });
+    return () => {
+      if (location.href === href && (history.state as { replay?: string } | null)?.replay === opened) history.back();
+      void tick().then(focusContent);
+    };
+  });
+
+  function close(): void {
+    model.replay = null;
+  }
+</script>
+
+<svelte:window onpopstate={close} />
+
+<h1 class="hidden" tabindex="-1" bind:this={heading}>{m.replay_title()}</h1>
+{#snippet back()}<button class="button" onclick={close}>
+    <Icon name="leave" />{m.campaign_replay_back()}
+  </button>{/snippet}
+{#if hasBar}
+  <div class="way row-2 screen-only">
+    {@render back()}
+    {#if seconds !== null}<b role="timer">{m.campaign_replay_next({ seconds })}</b>{/if}
+  </div>
+{/if}
+{#await opening}
+  <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
+{:then { kept, session, name, names }}
+  <WithProtocol of={settingOf(session)} full>
+    {#snippet children({ replay }: PageProtocol)}
+      <ByFort {session} {names} fort={place.fort} onselect={(fort: number | null) => (place = { fort, seq: 0 })}>
+        {#snippet children(shown)}
+          {@const { game, head } = replayOf(shown)}
+          <ReplayDesk {game} {head} name={withFortName(name, shown)} {names}>
+            {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
+            {#snippet actions()}
+              {#if replay?.TryAgain}<replay.TryAgain session={shown} {id} seq={head.seq} as="all" />{/if}
+              <ShareButton card={kept.card} fort={place.fort} />
+              <DownloadButton stored={kept} {session} fort={place.fort} />
+            {/snippet}
+          </ReplayDesk>
+        {/snippet}
+      </ByFort>
+    {/snippet}
+  </WithProtocol>
+{:catch}
+  <p class="fault-text waiting-note" role="alert">{m.replay_failed()}</p>
+  {#if !hasBar}{@render back()}{/if}
+{/await}
+
+<style>
+  .way {
+    position: sticky;
+    z-index: 1;
+    top: var(--pinned, 0);
+    justify-content: space-between;
+    padding: 0 var(--s-3) 0 var(--s-1);
+    border-bottom: 1px solid var(--edge);
+    background: var(--paper);
+  }
+  .way .button {
+    border: 0;
+    background: none;
+    padding: 0 var(--s-2);
+  }
+  b {
+    font-variant-numeric: lining-nums tabular-nums;
+  }
+</style>

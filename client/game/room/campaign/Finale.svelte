@@ -1,0 +1,214 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { CampaignView, RoomView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { firstNightOf } from '../../model/room-view.ts';
+  import { playableProtocols } from '../../../protocol.ts';
+  import PersonName from '../PersonName.svelte';
+  import PinnedBar from '../PinnedBar.svelte';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import { formatGameTime } from '../../../ui/words/events.ts';
+  import { SettingsEditor, settledRoom } from '../settings/settings-editor.svelte.ts';
+  import BestMarch from '../BestMarch.svelte';
+  import ShareRoad from './ShareRoad.svelte';
+  import ComingNight from './ComingNight.svelte';
+  import Company from './Company.svelte';
+  import NightTrack from '../NightTrack.svelte';
+  import PlaceBadge from './PlaceBadge.svelte';
+  import ReadyCheck from './ReadyCheck.svelte';
+  import { conductOf, type NightConduct } from './conduct.ts';
+  import { honoursOf } from './honours.ts';
+  import { marchSoFar, rankOf, STARS_A_NIGHT, totalStars } from './score.ts';
+
+  /** The end of a campaign: the team's score and rank, and an honour for each player. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    campaign: CampaignView;
+    seconds: number | null;
+  }
+  let { model, view, campaign, seconds }: Props = $props();
+
+  const protocols = playableProtocols();
+  const uid = $props.id();
+
+  const stars = $derived(totalStars(campaign.nights));
+  const skipped = $derived(firstNightOf(campaign) - 1);
+  const most = $derived(STARS_A_NIGHT * (campaign.length - skipped));
+  const rank = $derived(rankOf(stars, most));
+  const isJudged = $derived(campaign.nights.every((night) => night.stars !== null));
+  const march = $derived(marchSoFar(campaign.nights));
+  const isBest = $derived(campaign.nights.some(({ session }) => session === campaign.best?.session));
+  const editor = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+
+  /** Null while the records are read. They are read again if a class releases them. */
+  let records = $state.raw<readonly (NightConduct | null)[] | null>(null);
+  const available = $derived(campaign.nights.map(({ session, open }) => `${session} ${open}`).join());
+  $effect(() => {
+    void available;
+    let current = true;
+    void untrack(() => Promise.all(campaign.nights.map((night) => conductOf(protocols, model, view, night)))).then(
+      (read) => {
+        if (current) records = read;
+      },
+    );
+    return () => (current = false);
+  });
+</script>
+
+<section class="card" aria-labelledby={uid}>
+  <header>
+    <svg class="sunrise" viewBox="-200 -100 400 100" preserveAspectRatio="xMidYMax slice" aria-hidden="true">
+      <g class="sun">
+        <circle r="112" pathLength="48" />
+      </g>
+      <path d="M-200 0V-22Q-160 -44 -110 -16T0 -6T110 -18T200 -26V0Z" />
+    </svg>
+    <h2 id={uid}>{march === null ? m.campaign_over() : m.march_over()}</h2>
+    {#if isJudged}
+      <p class="total" role="img" aria-label={m.campaign_total({ stars, most })}>★ {stars}<small>/{most}</small></p>
+      <p class="rank">{rank.title}</p>
+      {#if march !== null}<p class="heading-4">
+          {m.march_total({ ...march, time: formatGameTime(march.length) })}
+        </p>{/if}
+      {#if isBest && campaign.best?.improved}<p class="best">{m.march_best_new()}</p>{/if}
+    {:else}<p role="status">{m.judging_short()}</p>{/if}
+  </header>
+  <div class="body stack-3">
+    <NightTrack {model} {view} {campaign} />
+    {#if !isBest}<BestMarch best={campaign.best} />{/if}
+    {#if isJudged}
+      <ul aria-label={m.campaign_honours()} aria-busy={records === null}>
+        {#each honoursOf(campaign.nights, records ?? []) as { member, name, place, title, reason }, i (member)}
+          <li class="ruled" style:--turn={i + 2}>
+            <PlaceBadge {place} />
+            <div>
+              <p class="heading-3">
+                <PersonName {name} />{#if records !== null}&nbsp;· <span class="honour">{title}</span>{/if}
+              </p>
+              <p class="muted small">{records === null ? m.judging_short() : reason}</p>
+            </div>
+          </li>
+        {/each}
+      </ul>
+      <p class="again item-title">
+        {rank.next === null ? m.campaign_again_perfect() : m.campaign_again({ count: rank.next - stars })}
+      </p>
+    {/if}
+    {#if march !== null && view.class === null}
+      {@const { road } = campaign}
+      <ShareRoad road={march.road} lan={view.lan} />
+      {#if view.you.host}
+        <Choice
+          legend={m.march_road_choice()}
+          options={[
+            [undefined, m.march_road_new()],
+            [march.road, m.march_road_again()],
+          ]}
+          value={road}
+          onchange={(next: string | undefined) => editor.changeCampaign({ road: next })}
+        />
+      {:else}<p role="status">{road === undefined ? m.march_road_next_new() : m.march_road_next({ road })}</p>{/if}
+    {/if}
+    {#if skipped > 0}<ComingNight {model} {view} {campaign} {seconds} />{:else}
+      <PinnedBar>
+        <ReadyCheck {model} {view} {campaign} {seconds} />
+      </PinnedBar>{/if}
+    <Company {model} {view} {campaign} />
+  </div>
+</section>
+
+<style>
+  header {
+    position: relative;
+    display: grid;
+    justify-items: center;
+    padding: var(--s-3) var(--s-3) var(--s-6);
+    overflow: hidden;
+    background: linear-gradient(var(--valley-deep), var(--valley) 55%, #5b4a58);
+    color: var(--on-valley);
+    text-align: center;
+  }
+  header > :not(svg) {
+    position: relative;
+  }
+  .sunrise {
+    position: absolute;
+    inset: 0 0 -1px;
+    width: 100%;
+    height: calc(100% + 1px);
+    fill: var(--raised);
+  }
+  .sun {
+    animation: spread calc(3 * var(--t-mark)) var(--ease);
+  }
+  /* The dashes of so wide a stroke are the rays. */
+  circle {
+    fill: none;
+    stroke: var(--lantern);
+    stroke-width: 224;
+    stroke-dasharray: 1;
+    opacity: 0.1;
+  }
+  @keyframes spread {
+    from {
+      transform: rotate(-40deg) scale(0.1);
+    }
+  }
+  h2 {
+    font: var(--slanted) 400 var(--text-3) / 1.3 var(--font-display);
+  }
+  .total {
+    color: var(--lantern);
+    font: 700 3.75rem / 1.1 var(--font-display);
+    font-variant-numeric: lining-nums;
+    animation: stamp var(--t-mark) var(--ease);
+  }
+  small {
+    font-size: var(--text-5);
+  }
+  .rank {
+    font: 700 var(--text-5) / 1.2 var(--font-display);
+    animation: stamp var(--t-mark) var(--ease) var(--t-mark) backwards;
+  }
+  .best {
+    margin-top: var(--s-2);
+    padding: 0 var(--s-3);
+    border: 3px double;
+    color: var(--lantern);
+    font: 700 var(--text-4) / 1.4 var(--font-display);
+    transform: rotate(-4deg);
+    animation: stamp var(--t-mark) var(--ease) calc(2 * var(--t-mark)) backwards;
+  }
+  @keyframes stamp {
+    from {
+      opacity: 0;
+      transform: scale(1.8);
+    }
+  }
+  .body {
+    padding: var(--s-2) var(--s-3) var(--s-3);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    animation: appear var(--t-seal) var(--ease) calc(var(--turn) * var(--t-seal)) backwards;
+  }
+  li div {
+    min-width: 0;
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
+  }
+  .honour {
+    font-style: var(--slanted);
+  }
+  .again {
+    text-align: center;
+    text-wrap: balance;
+  }
+</style>

@@ -1,0 +1,174 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
+  import type { CampaignView, RoomView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { isAlone } from '../../../platform/net/alone-room-code.ts';
+  import { castHere } from '../../../ui/parts/cast.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { firstNightOf } from '../../model/room-view.ts';
+  import { playableProtocols } from '../../../protocol.ts';
+  import { SettingsEditor, settledRoom } from '../settings/settings-editor.svelte.ts';
+  import TableFields from '../settings/TableFields.svelte';
+  import { mayTakeSeat } from '../lobby/free-seats.ts';
+  import { listed } from '../../../ui/words/text.ts';
+  import { peopleIn } from './people.ts';
+
+  /** The button that moves the room on, with who is still awaited. The host sets the pace beside it. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    campaign: CampaignView;
+    /** Until the next night starts anyway. */
+    seconds: number | null;
+    /** The next night, while the player has yet to see its picture. */
+    unseen?: { readonly number: number; readonly show: () => void } | undefined;
+  }
+  let { model, view, campaign, seconds, unseen }: Props = $props();
+
+  const cast = castHere();
+  const editor = new SettingsEditor(playableProtocols(), settledRoom(untrack(() => model)));
+
+  const people = $derived(peopleIn(view));
+  const isSolo = $derived(isAlone(view.code) || people.length === 1);
+  const plays = $derived(people.some(({ member, place }) => member === view.you.member && place !== null));
+  const isReady = $derived(campaign.ready.includes(view.you.member));
+  const players = $derived(people.filter(({ place, here }) => place !== null && here));
+  const awaited = $derived(players.filter(({ member }) => !campaign.ready.includes(member)));
+  const others = $derived(awaited.filter(({ member }) => member !== view.you.member));
+  const names = $derived([
+    ...(others.length < awaited.length ? [m.valley_you()] : []),
+    ...others.map(({ name }) => name ?? m.room_nameless()),
+  ]);
+  const preview = $derived(isReady ? undefined : unseen);
+  const isRepeat = $derived(campaign.again === 'chosen');
+  const label = $derived.by(() => {
+    if (preview) return m.campaign_see_night(preview);
+    if (isRepeat) return m.campaign_ready();
+    if (campaign.night === campaign.length)
+      return firstNightOf(campaign) > 1 || campaign.again ? m.campaign_from_start() : m.host_start_again();
+    return isSolo ? m.campaign_next_night() : m.campaign_ready();
+  });
+  const leads = $derived(view.you.host && view.class === null);
+
+  /** The second half of a double tap would take Ready back, or land on Start now, which has just appeared. */
+  function send({ detail }: MouseEvent, command: RoomCommand): void {
+    if (detail <= 1) void model.arrange(command);
+  }
+</script>
+
+<div class="stack-1">
+  {#if campaign.again}
+    <p class="small no-gap" aria-live="polite">
+      {#if isRepeat}{m.campaign_repeat_chosen()}{:else if !leads}{m.campaign_repeat_offer()}{/if}
+    </p>
+    {#if leads}
+      <button
+        class="button"
+        class:ready={isRepeat}
+        aria-pressed={isSolo ? null : isRepeat}
+        onclick={(event) => send(event, { type: 'ready', on: !isRepeat, again: true })}
+      >
+        <Icon name={isRepeat ? 'check' : 'first'} />{m.campaign_repeat()}
+      </button>
+    {/if}
+  {/if}
+  <div class="acts" class:watching={!plays}>
+    {#if plays}
+      <button
+        class="button main-button"
+        class:primary={!isReady}
+        class:ready={isReady}
+        aria-pressed={isSolo || preview ? null : isReady}
+        onclick={(event) => (preview ? preview.show() : send(event, { type: 'ready', on: !isReady }))}
+      >
+        <Icon name={isReady ? 'check' : preview ? 'down' : 'play'} />{label}
+        {#if !isSolo && !preview}
+          <span class="pips" aria-hidden="true">
+            {#each players as { member }, i (member)}<i class:lit={i < players.length - awaited.length}></i>{/each}
+          </span>
+        {/if}
+      </button>
+    {:else if mayTakeSeat(cast.outline, view)}
+      <button class="button primary main-button" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>
+        {m.lobby_any_seat()}
+      </button>
+    {/if}
+    {#if leads && !isReady && editor.campaign !== null}
+      <TableFields
+        outline={cast.outline}
+        settings={editor.campaign}
+        shows={(row) => row.inCampaign === true && Array.isArray(row.is)}
+        onchange={(part: object) => editor.changeCampaign(part)}
+        compact
+      />
+    {/if}
+    {#if leads && (isReady || !plays)}
+      <button class="button" onclick={(event) => send(event, { type: 'start' })}>{m.mission_start()}</button>
+    {/if}
+  </div>
+  {#if !isSolo || seconds !== null}
+    <div class="waiting muted" class:many={people.length > 3}>
+      <p class="breaks" role="status">
+        {#if campaign.ready.length === 0 && seconds === null}{m.campaign_when_ready()}
+        {:else if others.length > 0}
+          {m.campaign_waiting({ names: listed(names) })}
+        {:else if awaited.length > 0}{m.campaign_waiting_you()}{/if}
+      </p>
+      {#if seconds !== null}<b class="heading-4" role="timer">{m.mission_next_in({ seconds })}</b>{/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .acts,
+  .waiting {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s-2);
+  }
+  .watching {
+    flex-wrap: wrap;
+  }
+  .waiting {
+    align-items: center;
+    min-height: 1.75rem;
+  }
+  /* Two lines, so that the button stays in place as the list of names shrinks. */
+  .many {
+    min-height: 2.5em;
+    line-height: 1.25;
+  }
+  .many p {
+    line-height: inherit;
+  }
+  .pips {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px;
+  }
+  .pips i {
+    width: 0.6rem;
+    height: 0.6rem;
+    border: 1px solid;
+    border-radius: var(--r-round);
+  }
+  .pips .lit {
+    background: currentcolor;
+  }
+  .main-button {
+    flex: 1;
+  }
+  .ready,
+  .ready:hover {
+    border-color: var(--army-3);
+    background: var(--army-3-soft);
+    color: var(--army-3);
+  }
+  b {
+    flex: none;
+    color: var(--ink);
+    font-variant-numeric: lining-nums tabular-nums;
+  }
+</style>

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { canShare, Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { chosenHost, hostsFor } from '../../../platform/net/invite-address.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+
+  /** The road's code, and a link with which friends can race it. */
+  let { road, lan }: { road: string; lan: RoomView['lan'] } = $props();
+
+  const copying = new Copying();
+  let field = $state<HTMLInputElement>();
+  const address = $derived(`${location.protocol}//${chosenHost(hostsFor(location, lan ?? []))}/?road=${road}`);
+</script>
+
+<div class="stack-1 ruled">
+  <div class="wrap-2">
+    <b class="heading-4">{m.march_road_code({ road })}</b>
+    <button class="button" onclick={() => void copying.share(address, () => field)}>
+      <Icon name={canShare() ? 'share' : 'copy'} />{m.march_road_share()}
+    </button>
+  </div>
+  {#if copying.done !== null}<input bind:this={field} readonly value={address} aria-label={m.march_road_link()} />{/if}
+  <p class="small no-gap" role="status">
+    {#if copying.done === 'yes'}{m.march_road_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
+  </p>
+</div>
+
+<style>
+  .wrap-2 {
+    align-items: center;
+    justify-content: space-between;
+  }
+  input {
+    width: 100%;
+    min-height: 2.75rem;
+    padding: 0 var(--s-2);
+    border: 1px solid var(--line);
+    background: var(--sunk);
+    color: inherit;
+  }
+</style>

@@ -1,0 +1,81 @@
+/** What each seat did in a finished night, by the night's account. */
+import { moverOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import { judge } from '../../../../shared/engine/judge/judge.ts';
+import { seatingAt, type Move } from '../../../../shared/engine/replay/account.ts';
+import type { NightView, RoomView } from '../../../../shared/wire/room-view.ts';
+import { library } from '../../../replay/library/library.ts';
+import type { StoredBody } from '../../../replay/library/stored-session.ts';
+import type { RoomModel } from '../../model/room-model.svelte.ts';
+import { seatsIn, openSession, type ReplayProtocols } from '../../../replay/viewer/open-session.ts';
+import { replayOf } from '../../../replay/viewer/replay-part.ts';
+
+/** One person's part in one night. */
+export interface Conduct {
+  /** The types of the deeds for which dawn credited the person. */
+  readonly deeds: readonly string[];
+  /** The person made at least one move. */
+  readonly moved: boolean;
+  /** The worst that they did. `lucky`: an unsafe move, though agreement held. */
+  readonly slip: 'broke' | 'lucky' | 'other' | null;
+}
+
+export interface NightConduct {
+  readonly seats: ReadonlyMap<Seat, Conduct>;
+  /** How many messengers the red army's commander caught. */
+  readonly catches: number;
+}
+
+/** Null if the record is withheld or can't be read. */
+export async function conductOf(
+  protocols: ReplayProtocols,
+  model: RoomModel,
+  view: RoomView,
+  night: NightView,
+): Promise<NightConduct | null> {
+  try {
+    const body = await recordOf(model, view, night);
+    return body && (await conductIn(protocols, body));
+  } catch {
+    return null;
+  }
+}
+
+/** The library has the nights that this member played, and shouldn't be given the others. */
+async function recordOf(model: RoomModel, view: RoomView, night: NightView): Promise<StoredBody | null> {
+  if (night.players.some(({ member }) => member === view.you.member)) {
+    const saved = await model.games.keepNight(view, night);
+    return saved.ok ? ((await library.find(saved.id))?.body ?? null) : null;
+  }
+  const reply = night.open ? await model.record(night.session) : null;
+  return reply?.ok === true ? { kind: 'record', text: reply.text } : null;
+}
+
+export async function conductIn(protocols: ReplayProtocols, body: StoredBody): Promise<NightConduct | null> {
+  const opened = await openSession(protocols, body);
+  if (!opened.ok || opened.session.kind !== 'record') return null;
+  const { protocol, record, index } = opened.session;
+  const judged = judge([protocol], { ok: true, record });
+  if (!judged.ok) return null;
+  const account = replayOf(protocol).account(judged.verdict, index);
+  const isByHand = (move: Move): boolean => seatingAt(account, move)?.player !== null;
+
+  function conduct(seat: Seat): Conduct {
+    const own = account.mistakes.filter(({ by, seq }) => by === seat && isByHand({ seat, seq }));
+    const isBlamed = own
+      .flatMap((one) => [one, ...one.sequels])
+      .some(({ seq }) => account.blame.some((one) => one.seq === seq));
+    const isLucky = account.outcome !== 'broken' && own.some(({ severity }) => severity === 'unsafe');
+    return {
+      deeds: account.deeds.filter((deed) => deed.seat === seat && isByHand(deed)).map(({ type }) => type),
+      moved: index.events.some(
+        (event) => moverOf(event) === seat && !('standing' in event) && isByHand({ seat, seq: event.seq }),
+      ),
+      slip: isBlamed ? 'broke' : isLucky ? 'lucky' : own.length > 0 ? 'other' : null,
+    };
+  }
+  return {
+    seats: new Map(seatsIn(opened.session).map((seat) => [seat, conduct(seat)])),
+    catches: account.catches.length,
+  };
+}

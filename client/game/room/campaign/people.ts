@@ -1,0 +1,24 @@
+import type { Sight } from '../../../../shared/engine/room/state.ts';
+import type { RoomView, WatcherView } from '../../../../shared/wire/room-view.ts';
+
+export interface Person extends WatcherView {
+  /** Null for somebody who watches. */
+  readonly place: Sight | null;
+}
+
+/**
+ * The room's players and whoever is there to watch, in the order in which they joined. Programs and a class's instructor
+ * are left out.
+ */
+export function peopleIn({ seats, red, watchers, host, class: ofClass }: RoomView): readonly Person[] {
+  return [
+    ...seats.flatMap(({ seat: place, member, name, here, program, partners }) => [
+      ...(member === null || program ? [] : [{ member, name, here, place }]),
+      ...partners.map((partner) => ({ ...partner, place })),
+    ]),
+    ...(red === null ? [] : [{ ...red, place: 'red' as const }]),
+    ...watchers
+      .filter(({ member, here }) => here && (ofClass === null || member !== host))
+      .map((watcher) => ({ ...watcher, place: null })),
+  ].sort((a, b) => a.member.localeCompare(b.member, 'en', { numeric: true }));
+}

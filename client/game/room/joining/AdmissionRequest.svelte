@@ -1,0 +1,99 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import type { Introduction } from '../../../../shared/class/students/identify.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { claimPlace, enterByName } from '../../../platform/net/join-requests.ts';
+  import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
+  import JoinQuestion from './JoinQuestion.svelte';
+
+  /** Shows the server's question, and requests admission from the instructor of a class or the host of a room. */
+  interface Props {
+    of: 'class' | 'room';
+    code: string;
+    questions: JoinQuestions;
+    onanswer: (answer: JoinAnswer) => void;
+    /** Reports whether the request is waiting for an answer. The user has nothing to do meanwhile. */
+    onwaiting: (waiting: boolean) => void;
+    /** Called after admission. This browser then holds the membership. */
+    onback: () => unknown;
+  }
+  let { of, code, questions, onanswer, onwaiting, onback }: Props = $props();
+
+  const EVERY_MS = 3000;
+  /** Temporary refusals. The request may still succeed after one of them. */
+  const TEMPORARY: ReadonlySet<string> = new Set(['offline', 'too-many', 'too-fast', 'store-down', 'moved']);
+
+  const WORDS = {
+    class: { asked: m.class_claim_asked, over: m.class_claim_over },
+    room: { asked: m.room_claim_asked, over: m.room_claim_over },
+  };
+  const words = $derived(WORDS[of]);
+
+  let waiting = $state(false);
+  let refusal = $state.raw<Refusal | null>(null);
+  let closed = false;
+  onDestroy(() => {
+    closed = true;
+    if (waiting) onwaiting(false);
+  });
+
+  // Somebody who has pressed Join has nothing else to decide, so the host is asked at once.
+  const question = $derived(questions.current);
+  $effect(() => {
+    if (question?.code === 'ask-host') untrack(() => waiting || void claim(questions.said.name));
+  });
+
+  function wait(now: boolean): void {
+    waiting = now;
+    onwaiting(now);
+  }
+
+  /** Null while nobody has answered. */
+  async function ask(said: Introduction, again: boolean): Promise<{ readonly ok: true } | Refusal | null> {
+    const reply = await claimPlace(of, code, said, again);
+    if (reply.ok) return reply.in ? reply : null;
+    // The name is now free, or approval is no longer needed.
+    if (reply.code === 'unknown-student' || reply.code === 'unknown-member') return enterByName(of, code, said);
+    return TEMPORARY.has(reply.code) ? null : reply;
+  }
+
+  async function claim(name: string): Promise<void> {
+    const said = { ...questions.said, name };
+    wait(true);
+    refusal = null;
+    let reply = await ask(said, false);
+    while (reply === null) {
+      await new Promise((resolve) => setTimeout(resolve, EVERY_MS));
+      if (closed) return;
+      reply = await ask(said, true);
+    }
+    if (closed) return;
+    if (reply.ok) return void onback();
+    refusal = reply;
+    wait(false);
+  }
+</script>
+
+{#snippet status()}
+  {#if refusal === null}
+    <p><b>{words.asked()}</b></p>
+    <p>{m.class_claim_wait()}</p>
+  {:else}
+    <p><b>{refusalWords(refusal)}</b></p>
+    {#if refusal.code === 'claim-over'}<p>{words.over()}</p>{/if}
+  {/if}
+{/snippet}
+
+<JoinQuestion
+  {questions}
+  taken={{ words: m.class_claim_question(), me: m.class_claim() }}
+  status={waiting || refusal !== null ? status : undefined}
+  {waiting}
+  onanswer={(answer: JoinAnswer) => {
+    refusal = null;
+    onanswer(answer);
+  }}
+  onme={(name: string) => void claim(name)}
+/>

@@ -1,0 +1,202 @@
+<script lang="ts">
+  import { onDestroy, onMount, tick, untrack } from 'svelte';
+  import { findProtocol } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { RoomCard } from '../../../../shared/wire/room-view.ts';
+  import { goToClass, goToRoom } from '../../../platform/browser/navigation.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { recallName, formatCode, type OwnPlace } from '../../../platform/net/credentials.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import type { Reply } from '../../../platform/net/response.ts';
+  import { enterByName, ENTRANCES, lookAt } from '../../../platform/net/join-requests.ts';
+  import { JoinBackoff } from '../../../platform/net/join-backoff.svelte.ts';
+  import JoinRetryNotice from '../../../ui/parts/JoinRetryNotice.svelte';
+  import Page from '../../../ui/parts/Page.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import CodePlate from '../CodePlate.svelte';
+  import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
+  import AdmissionRequest from './AdmissionRequest.svelte';
+  import RoomNote from '../../../ui/parts/RoomNote.svelte';
+  import { isAlone } from '../../../platform/net/alone-room-code.ts';
+
+  /** The page on which somebody without a credential joins a room or a class. */
+  let { code, of, onentered }: { code: string; of: 'class' | 'room'; onentered: () => void } = $props();
+
+  const WORDS = {
+    room: {
+      title: m.room_title,
+      looking: m.join_looking,
+      unknown: m.room_unknown,
+      unknownWords: m.refusal_unknown_room,
+      notHere: m.room_not_here,
+      form: m.join_heading,
+      button: m.join_button,
+      then: m.join_then,
+    },
+    class: {
+      title: m.class_title,
+      looking: m.class_looking,
+      unknown: m.class_unknown,
+      unknownWords: m.class_none_words,
+      notHere: m.class_not_here,
+      form: m.class_attend_heading,
+      button: m.class_attend,
+      then: m.class_then,
+    },
+  };
+
+  const UNKNOWN: ReadonlySet<string> = new Set(['unknown-room', 'unknown-class']);
+
+  const protocols = offeredProtocols();
+  const { credentials } = untrack(() => ENTRANCES[of]);
+  /** The people who have joined from this browser before, most recent first. */
+  const earlier = untrack(() => credentials.all(code).toReversed());
+
+  let looked = $state.raw<Reply<'look'> | null>(null);
+  let name = $state(earlier.length === 0 ? recallName() : '');
+  let error = $state<(() => string) | null>(null);
+  const questions = new JoinQuestions(() => name);
+  /** True while the admission request waits for an answer. */
+  let waiting = $state(false);
+  const isQuestioned = $derived(questions.current !== null);
+  const asked = $derived(waiting && isQuestioned);
+  /** The question has its own buttons. */
+  const mustAsk = $derived(isQuestioned && questions.current?.code !== 'which-student');
+  const backoff = new JoinBackoff();
+  onDestroy(() => backoff.close());
+
+  const words = $derived(WORDS[of]);
+  const shown = $derived({ code: formatCode(code) });
+
+  async function look(): Promise<void> {
+    looked = null;
+    const reply = await backoff.ask(() => lookAt(code));
+    if (reply === null) return;
+    // The code may be of the other kind, which has its own page.
+    if (!reply.ok || of in reply) looked = reply;
+    else void (of === 'room' ? goToClass(code) : goToRoom(code));
+  }
+
+  async function enter(answer?: JoinAnswer): Promise<void> {
+    if (backoff.busy || asked) return;
+    if (name.trim() === '') error = m.join_name_missing;
+    else {
+      error = null;
+      const reply = await backoff.ask(() => enterByName(of, code, questions.introduce(answer)));
+      if (reply === null) return;
+      if (reply.ok) return onentered();
+      if (!questions.take(reply)) error = () => refusalWords(reply);
+    }
+    await tick();
+    document.getElementById(questions.field)?.focus();
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    void enter();
+  }
+
+  function resume(place: OwnPlace): void {
+    credentials.resume(place);
+    credentials.confirm(code);
+    onentered();
+  }
+
+  function roomWords(card: RoomCard): string {
+    const { phase, free, armies } = card;
+    if (phase === 'playing') return m.join_playing();
+    if (phase === 'over') return m.join_over();
+    const seats = findProtocol(protocols, card)?.outline.seats(armies).length;
+    return seats === undefined ? '' : m.join_waiting({ free, seats });
+  }
+
+  onMount(() => void look());
+</script>
+
+<Page title={words.title(shown)}>
+  {#if looked === null}
+    {#if backoff.again === null}
+      <p class="muted waiting-note" role="status">{words.looking(shown)}</p>
+    {:else}
+      <section><JoinRetryNotice again={backoff.again} /></section>
+    {/if}
+  {:else if looked.ok && 'class' in looked && looked.class.rehearsal === 'ended'}
+    <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
+  {:else if looked.ok}
+    <section class="stack-4">
+      {#if 'room' in looked}
+        <CodePlate {code} />
+        <p class="state">{roomWords(looked.room)}</p>
+      {:else}
+        {@const { locked, rehearsal } = looked.class}
+        <!-- Read out letter by letter, not as a word. -->
+        <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
+        {#if rehearsal !== undefined}<p class="state">{m.rehearsal_join()}</p>{/if}
+        {#if locked || rehearsal === undefined}<p class="state">{locked ? m.class_is_locked() : m.class_open()}</p>{/if}
+      {/if}
+      <form class="slip stack-3" novalidate aria-label={words.form()} onsubmit={submit}>
+        <TextField
+          id="name"
+          label={m.join_name()}
+          bind:value={name}
+          error={isQuestioned ? null : (error?.() ?? null)}
+          note={isQuestioned ? 'way-back' : null}
+          maxlength={100}
+          autocomplete="nickname"
+          dir="auto"
+        />
+        {#if isQuestioned}
+          <AdmissionRequest
+            {of}
+            {code}
+            {questions}
+            onanswer={(answer: JoinAnswer) => void enter(answer)}
+            onwaiting={(now: boolean) => (waiting = now)}
+            onback={onentered}
+          />
+        {/if}
+        {#if backoff.again !== null}
+          <JoinRetryNotice again={backoff.again} />
+        {:else if !mustAsk}
+          <button class="button primary" aria-disabled={backoff.busy}>
+            {backoff.busy ? m.join_joining() : words.button()}
+          </button>
+          <p class="quiet small">{words.then()}</p>
+        {/if}
+      </form>
+      {#each earlier as place (place.token)}
+        {#if place.name !== null}
+          <button class="button breaks" onclick={() => resume(place)}>{m.door_continue({ name: place.name })}</button>
+        {/if}
+      {/each}
+    </section>
+  {:else if looked.code === 'unknown-room' && isAlone(code)}
+    <RoomNote heading={m.alone_elsewhere()} words={m.alone_elsewhere_words()} />
+  {:else if UNKNOWN.has(looked.code)}
+    <RoomNote heading={words.unknown(shown)} words={words.unknownWords()} />
+  {:else}
+    <RoomNote heading={words.notHere(shown)} words={refusalWords(looked)}>
+      <button class="button primary" onclick={() => void look()}>{m.room_again()}</button>
+    </RoomNote>
+  {/if}
+</Page>
+
+<style>
+  section {
+    max-width: 30rem;
+    margin: 0 auto;
+    padding: var(--s-5) var(--s-4);
+  }
+  form {
+    padding: 1rem 1.1rem 1.15rem;
+  }
+  .button {
+    min-height: 3rem;
+  }
+  form .button {
+    font: 700 var(--text-4) / 1 var(--font-display);
+  }
+  .state {
+    font: 600 var(--text-4) / 1.35 var(--font-display);
+  }
+</style>

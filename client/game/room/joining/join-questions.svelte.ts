@@ -1,0 +1,67 @@
+/** The questions that the server may ask before it lets somebody in, and the answers given so far. */
+import type { Introduction } from '../../../../shared/class/students/identify.ts';
+import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+
+const QUESTIONS = ['which-student', 'name-taken', 'ask-host'] as const;
+
+export type JoinAnswer = Omit<Introduction, 'name'>;
+
+interface Question {
+  readonly code: (typeof QUESTIONS)[number];
+  /** The names of those whom this person may be. */
+  readonly names: readonly string[];
+  /** Nobody else can join under this name. */
+  readonly only: boolean;
+}
+
+export class JoinQuestions {
+  /** The text in the field for an id or e-mail address. */
+  identifier = $state('');
+  /** The last identifier was missing or wrong. */
+  fault = $state<'missing' | 'wrong' | null>(null);
+  /** The last introduction that was sent. */
+  said = $state.raw<Introduction>({ name: '' });
+  #question = $state.raw<Question | null>(null);
+  readonly #name: () => string;
+
+  /** `name`: the text in the name field. */
+  constructor(name: () => string) {
+    this.#name = name;
+  }
+
+  /** Null once the name has been edited. */
+  get current(): Question | null {
+    return this.said.name === this.#name() ? this.#question : null;
+  }
+
+  /** The id of the field that needs attention after a refusal. */
+  get field(): string {
+    return this.current?.code === 'which-student' ? 'identifier' : 'name';
+  }
+
+  /** The next introduction to send. It keeps the identifier as long as the name stays the same. */
+  introduce(answer: JoinAnswer = {}): Introduction {
+    const asked = this.current?.code;
+    if (asked === undefined) this.reset();
+    const typed = this.identifier.trim();
+    const identifier = asked === 'which-student' ? typed || undefined : asked && this.said.identifier;
+    this.said = { name: this.#name(), ...(identifier !== undefined && { identifier }), ...answer };
+    return this.said;
+  }
+
+  /** Returns false if the refusal is not a question. */
+  take({ code, params }: Refusal): boolean {
+    const asked = QUESTIONS.find((one) => one === (code === 'wrong-identifier' ? 'which-student' : code));
+    if (code === 'wrong-identifier') this.fault = 'wrong';
+    else this.fault = code === 'which-student' && this.#question?.code === code ? 'missing' : null;
+    const names = String(params['names'] ?? params['name'] ?? this.said.name).split('\n');
+    this.#question = asked === undefined ? null : { code: asked, names, only: 'only' in params };
+    return asked !== undefined;
+  }
+
+  reset(): void {
+    this.identifier = '';
+    this.fault = null;
+    this.#question = null;
+  }
+}

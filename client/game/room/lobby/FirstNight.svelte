@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import NightCard from '../../../ui/parts/NightCard.svelte';
+  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { awaitsFirstNight } from '../../model/room-view.ts';
+  import { offeredProtocols } from '../../../protocol.ts';
+
+  /** The picture of the night with which the room is about to begin. It scrolls into sight, since others may start it. */
+  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const protocols = offeredProtocols();
+  const { cast } = $derived(protocolIn(protocols, view));
+  const clock = new Ticking(() => performance.now());
+
+  /** It waits a frame for the pinned bar's height. */
+  function reveal(card: HTMLElement): () => void {
+    const frame = requestAnimationFrame(() => card.scrollIntoView({ block: 'nearest' }));
+    return () => cancelAnimationFrame(frame);
+  }
+</script>
+
+{#if view.campaign !== null && awaitsFirstNight(view) && cast.nightPicture}
+  <div class="stack-2" {@attach reveal}>
+    <NightCard {cast} mission={view.campaign.night} firstEdition={view.campaign.firstEdition} />
+    {#if model.nextAt !== null}
+      <b class="heading-4" role="timer">
+        {m.mission_next_in({ seconds: Math.max(0, Math.round((model.nextAt - clock.now) / 1000)) })}
+      </b>
+    {/if}
+  </div>
+{/if}

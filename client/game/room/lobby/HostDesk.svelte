@@ -1,0 +1,49 @@
+<script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import PinnedBar from '../PinnedBar.svelte';
+
+  /** The button with which the host starts whatever the room is set to play. Bots take the empty seats. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    /** It is the page's main button, and so stays in sight on a phone. */
+    main?: boolean;
+  }
+  let { model, view, main = true }: Props = $props();
+
+  const protocols = offeredProtocols();
+  const narrow = new MediaQuery('max-width: 1000px');
+
+  const label = $derived.by(() => {
+    if (view.campaign !== null)
+      return protocolIn(protocols, view).outline.campaignOf === undefined
+        ? m.host_start_campaign()
+        : m.host_start_march();
+    if (view.story !== null) return m.host_start_scene();
+    if (view.battle) return m.host_start_battle();
+    return view.phase === 'over' ? m.host_start_again() : m.host_start();
+  });
+
+  function start(): void {
+    if (model.pending.some(({ command }) => command.type === 'start')) return;
+    const fillsItself = view.battle || view.campaign !== null;
+    if (!fillsItself && view.seats.some(({ member, bot }) => member === null && !bot))
+      void model.arrange({ type: 'fill' });
+    void model.arrange({ type: 'start' });
+  }
+</script>
+
+{#snippet controls()}
+  <div class="stack-1">
+    <button class="button primary main-button" onclick={start}><Icon name="play" />{label}</button>
+    {#if view.you.role === 'instructor'}<p class="small quiet">{m.host_will_watch()}</p>{/if}
+  </div>
+{/snippet}
+
+{#if main && narrow.current}<PinnedBar>{@render controls()}</PinnedBar>{:else}{@render controls()}{/if}

@@ -1,0 +1,109 @@
+<script lang="ts">
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { castHere } from '../../../ui/parts/cast.ts';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import NightTrack from '../NightTrack.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { isAlone } from '../../../platform/net/alone-room-code.ts';
+  import BestMarch from '../BestMarch.svelte';
+  import CodePlate from '../CodePlate.svelte';
+  import FirstNight from './FirstNight.svelte';
+  import GameChoice from '../settings/GameChoice.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import HostDesk from './HostDesk.svelte';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import SeatBoard from './SeatBoard.svelte';
+  import SeatedHere from './SeatedHere.svelte';
+  import SettingsForm from '../settings/SettingsForm.svelte';
+  import WatcherList from './WatcherList.svelte';
+  import WaitingFor from './WaitingFor.svelte';
+
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    /** The room's number in its class. */
+    number?: number | null;
+  }
+  let { model, view, number = null }: Props = $props();
+
+  const cast = castHere();
+
+  /** Students look for their room and seat, and never for a room's code. */
+  const seated = $derived(view.class !== null && !view.you.host);
+</script>
+
+<div class="lobby page-body">
+  <div class="plate">
+    {#if seated}<SeatedHere {view} {number} />
+    {:else if isAlone(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
+    {:else}<CodePlate code={view.code} share={view.class === null} lan={view.lan} />{/if}
+  </div>
+  <div class="desk stack-3">
+    {#if view.class === null && view.lesson === null}<GameChoice {model} {view} />{/if}
+    {#if view.campaign !== null}
+      {@const { road, best } = view.campaign}
+      <FirstNight {model} {view} />
+      <NightTrack {model} {view} campaign={view.campaign} />
+      {#if road !== undefined}<p class="small">{m.march_road_next({ road })}</p>{/if}
+      <BestMarch {best} />
+    {/if}
+    {#if view.you.host}<HostDesk {model} {view} />{:else if !seated}<WaitingFor {model} {view} />{/if}
+  </div>
+  <section aria-labelledby="seats-heading">
+    <h2 class="hidden" id="seats-heading">{m.lobby_seats()}</h2>
+    <SeatBoard {model} {view} />
+    {#if view.class === null && !isAlone(view.code)}
+      <a class="button" href="/room/{view.code}?player=new" target="_blank"><Icon name="tabs" />{m.lobby_new_tab()}</a>
+    {/if}
+    <WatcherList {model} {view} />
+  </section>
+  <div class="more stack-2">
+    {#if view.lesson === null}
+      <Fold heading={m.lobby_rules()} beside={cast.title()} level={2}>
+        <div class="stack-2">
+          <WithProtocol of={view}>
+            {#snippet children({ howToPlay: HowToPlay })}
+              {#if HowToPlay !== undefined}<HowToPlay armies={view.armies} />{/if}
+            {/snippet}
+          </WithProtocol>
+          {#if view.campaign !== null}<p>{cast.starRules()}</p>{/if}
+        </div>
+      </Fold>
+    {/if}
+    {#if view.you.host}<SettingsForm {model} />{/if}
+  </div>
+</div>
+
+<style>
+  .lobby {
+    display: grid;
+    grid-template: 'plate seats' auto 'desk seats' 1fr 'more more' auto / minmax(0, 28rem) minmax(0, 1fr);
+    gap: var(--s-5) var(--s-6);
+    align-items: start;
+    max-width: 76rem;
+  }
+  .plate {
+    grid-area: plate;
+  }
+  section {
+    grid-area: seats;
+  }
+  .desk {
+    grid-area: desk;
+  }
+  .more {
+    grid-area: more;
+  }
+  @media (max-width: 1000px) {
+    .lobby {
+      grid-template: 'plate' auto 'desk' auto 'seats' auto 'more' auto / minmax(0, 1fr);
+      gap: var(--s-2);
+      max-width: 40rem;
+      padding-top: var(--s-2);
+    }
+    .more {
+      margin-top: var(--s-3);
+    }
+  }
+</style>

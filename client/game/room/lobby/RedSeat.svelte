@@ -1,0 +1,106 @@
+<script lang="ts">
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../../ui/parts/cast.ts';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import PersonName from '../PersonName.svelte';
+  import RemoveButton from '../RemoveButton.svelte';
+
+  /** The red army's seat, which stands in the valley beside its camp. */
+  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const cast = castHere();
+
+  const uid = $props.id();
+
+  const { red } = $derived(view);
+  const yours = $derived(red?.member === view.you.member);
+</script>
+
+<div class="red">
+  <div>
+    <p class="line-1-2">
+      <b class="title">{m.lobby_red()}</b>
+      {#if red === null}<span class="invite" aria-hidden="true">{m.lobby_sit()}</span>
+      {:else}
+        <b class="name" data-cuts><PersonName name={red.name} /></b>
+        {#if yours}<b class="chip you">{m.lobby_you()}</b>{/if}
+        {#if !red.here}<span class="chip soft-away">{m.lobby_away()}</span>{/if}
+      {/if}
+    </p>
+    <p class="goal small" id={uid}>
+      {cast.redGoal()}
+      {#if view.campaign !== null}{m.lobby_red_rotates()}{/if}
+    </p>
+  </div>
+  {#if red === null}
+    <button
+      class="bare-button sit"
+      aria-label={m.lobby_sit_on({ who: m.lobby_red_seat() })}
+      aria-describedby={uid}
+      onclick={() => void model.arrange({ type: 'command' })}
+    ></button>
+  {:else if view.class === null && view.you.host && !yours}
+    <RemoveButton {model} member={red.member} name={red.name} />
+  {/if}
+</div>
+
+<style>
+  .red {
+    --focus: var(--on-valley);
+    position: relative;
+    display: flex;
+    align-items: center;
+    min-width: 0;
+    color: var(--on-valley);
+    text-shadow: 0 0 4px var(--valley-deep);
+  }
+  div {
+    min-width: 0;
+  }
+  .line-1-2 {
+    flex-wrap: nowrap;
+    font: var(--text-3) / 1.3 var(--font-display);
+    white-space: nowrap;
+  }
+  .title {
+    color: var(--red-on-valley);
+  }
+  .name {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .invite {
+    text-decoration: underline dotted;
+    text-underline-offset: 3px;
+  }
+  .chip {
+    min-height: 1.2rem;
+    padding: 0 0.35rem;
+    font-family: var(--font-body);
+    text-shadow: none;
+  }
+  .you {
+    background: var(--on-valley);
+    color: var(--valley);
+  }
+  .goal {
+    color: var(--on-valley-2);
+    line-height: 1.25;
+  }
+  /* It covers the red camp too. */
+  .sit {
+    position: absolute;
+    inset: -0.25rem 0 -0.25rem -4.5rem;
+    width: calc(100% + 4.5rem);
+    border-radius: var(--r-control);
+  }
+  .sit:hover {
+    background: rgb(255 255 255 / 0.08);
+  }
+  .red :global(.plain) {
+    flex: none;
+    background: none;
+    color: var(--on-valley-2);
+  }
+</style>

@@ -1,0 +1,131 @@
+<script lang="ts">
+  import type { Seat } from '../../../../shared/engine/game/seats.ts';
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import Landscape from '../../../ui/board/Landscape.svelte';
+  import { sidesOf } from '../../../ui/board/layout.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { provideCast, castHere } from '../../../ui/parts/cast.ts';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { mayTakeSeat } from './free-seats.ts';
+  import RedSeat from './RedSeat.svelte';
+  import SeatTile from './SeatTile.svelte';
+
+  /** Who sits where, laid out like the board: the generals, the valley with the red army, and the officers. */
+  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  provideCast(() => view);
+  const cast = castHere();
+
+  let width = $state(0);
+  let height = $state(0);
+
+  const layout = $derived({ ...sidesOf(cast.outline, view.armies), width: width || 358, height: height || 116 });
+  const bots = $derived(view.seats.filter(({ member }) => member === null).length);
+  const playing = $derived(view.phase === 'playing');
+  const showsRed = $derived(
+    !cast.outline.noRedSeat &&
+      (view.red !== null || (view.class === null && view.lesson === null && view.story === null && !playing)),
+  );
+  /** The red camp and its seat are centred together, in pixels from the left. */
+  const redCamp = $derived(showsRed ? Math.max(40, layout.width / 2 - 150) : layout.width / 2);
+  const yourPlace = $derived.by(() => {
+    if (view.you.role === 'red') return m.lobby_red_seat();
+    return view.you.seat === null ? null : cast.label(view.you.seat);
+  });
+</script>
+
+{#snippet row(side: readonly Seat[])}
+  <ul>
+    {#each view.seats.filter(({ seat }) => side.includes(seat)) as seat (seat.seat)}
+      <SeatTile {model} {view} {seat} />
+    {/each}
+  </ul>
+{/snippet}
+
+<div class="seat-board">
+  <div class="camps" class:crowded={layout.width / layout.far.length < 100} style:--camps={layout.far.length}>
+    {@render row(layout.far)}
+    <div class="valley" style:padding-left="{redCamp + 36}px" bind:clientWidth={width} bind:clientHeight={height}>
+      <Landscape {layout} redAt={redCamp / layout.width} fallen={false}><g></g></Landscape>
+      {#if showsRed}<RedSeat {model} {view} />{/if}
+    </div>
+    {@render row(layout.near)}
+  </div>
+  <div class="sum">
+    <p class="muted small" role="status">
+      {#if playing || (view.class !== null && bots > 0)}{m.lobby_bots_play({ bots, seats: view.seats.length })}
+      {:else if bots > 0}{m.lobby_bots_fill()}
+      {:else}{m.lobby_full()}{/if}
+    </p>
+    {#if mayTakeSeat(cast.outline, view)}
+      <button class="button primary" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>
+        {m.lobby_any_seat()}
+      </button>
+    {:else if yourPlace !== null && view.class === null}
+      <button
+        class="button plain stand small"
+        aria-label={m.lobby_stand_from({ who: yourPlace })}
+        onclick={() => void model.arrange({ type: 'stand' })}
+      >
+        {m.lobby_stand()}
+      </button>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .seat-board {
+    min-width: 0;
+  }
+  .camps {
+    --face: 2.75rem;
+    --name: var(--text-3);
+    display: grid;
+    grid-template-columns: minmax(calc(var(--camps) * 3.75rem), 1fr);
+    /* More than five armies don't fit side by side on a phone. */
+    overflow-x: auto;
+  }
+  .crowded {
+    --face: 2.5rem;
+    --name: var(--text-1);
+  }
+  ul {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+  }
+  .valley {
+    position: relative;
+    display: flex;
+    align-items: center;
+    min-height: 7.5rem;
+    padding: 1.6rem var(--s-1) 2.25rem;
+    overflow: hidden;
+    background: radial-gradient(var(--valley) 35%, var(--valley-deep));
+    forced-color-adjust: none;
+  }
+  .sum {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s-2);
+    min-height: var(--touch);
+  }
+  .sum .button {
+    flex: none;
+  }
+  .stand {
+    padding: 0 var(--s-2);
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+  @media (min-width: 1001px) {
+    .camps:not(.crowded) {
+      --face: 4.5rem;
+      --name: var(--text-5);
+    }
+    .valley {
+      min-height: 13rem;
+    }
+  }
+</style>

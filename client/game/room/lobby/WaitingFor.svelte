@@ -1,0 +1,28 @@
+<script lang="ts">
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import LeaveButton from '../LeaveButton.svelte';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { hostName } from '../../model/room-view.ts';
+
+  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+</script>
+
+<div class="waiting">
+  <p class="item-title breaks">
+    {view.hostGone ? m.lobby_waiting_host() : m.lobby_waiting({ name: hostName(view) ?? m.room_nameless() })}
+  </p>
+  <LeaveButton {model} code={view.code} />
+</div>
+
+<style>
+  .waiting {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s-3);
+  }
+  .waiting :global(.button) {
+    flex: none;
+  }
+</style>

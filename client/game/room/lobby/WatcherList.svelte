@@ -1,0 +1,44 @@
+<script lang="ts">
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import PersonName from '../PersonName.svelte';
+  import RemoveButton from '../RemoveButton.svelte';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+
+  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+</script>
+
+{#if view.watchers.length > 0}
+  <section class="wrap-0-3" aria-labelledby="watchers-heading">
+    <h3 class="eyebrow tap-line" id="watchers-heading">{m.lobby_watchers()}</h3>
+    <ul>
+      {#each view.watchers as { member, name, here } (member)}
+        <li class="line-1-2">
+          <Icon name={here ? 'eye' : 'away'} /><PersonName {name} />
+          {#if member === view.you.member}<b class="chip">{m.lobby_you()}</b>{/if}
+          {#if member === view.host}<span class="chip"><Icon name="host" />{m.lobby_is_host()}</span>{/if}
+          {#if !here}<span class="chip soft-away">{m.lobby_away()}</span>{/if}
+          {#if view.class === null && view.you.host && member !== view.host}<RemoveButton
+              {model}
+              {member}
+              {name}
+            />{/if}
+        </li>
+      {/each}
+    </ul>
+  </section>
+{/if}
+
+<style>
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s-4);
+    min-width: 0;
+  }
+  li {
+    min-width: 0;
+    min-height: var(--touch);
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { IconName } from '../../../ui/parts/drawings.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+
+  interface Props {
+    icon: IconName;
+    kind?: 'bad' | 'dawn' | null;
+    children: Snippet;
+    /** A control for acting on the notice. */
+    action?: Snippet;
+    /** Adds a button that dismisses the notice. */
+    onclose?: () => void;
+  }
+  let { icon, kind = null, children, action, onclose }: Props = $props();
+</script>
+
+<p class={kind}>
+  <Icon name={icon} /><span class="words">{@render children()}</span>
+  {@render action?.()}
+  {#if onclose}<button class="button plain square" aria-label={m.room_refusal_close()} onclick={onclose}>
+      <Icon name="close" />
+    </button>{/if}
+</p>
+
+<style>
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: end;
+    gap: var(--s-1) var(--s-2);
+    min-height: 2.5rem;
+    padding: var(--s-1) var(--s-5);
+    border-bottom: 1px solid var(--edge);
+    background: var(--away-soft);
+    color: var(--ink);
+  }
+  .words {
+    flex: 1 1 var(--words, 13rem);
+    min-width: 0;
+    line-height: 1.35;
+  }
+  .bad {
+    background: var(--violation-soft);
+  }
+  .dawn {
+    background: var(--chosen-soft);
+  }
+  @media (max-width: 900px) {
+    p {
+      padding: var(--s-1) var(--s-4);
+    }
+  }
+</style>

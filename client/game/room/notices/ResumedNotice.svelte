@@ -1,0 +1,40 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { focusContent } from '../../../platform/browser/keep-focus.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { CredentialStore } from '../../../platform/net/credentials.ts';
+  import Notice from './Notice.svelte';
+
+  /** Says whose membership the browser has resumed, because the computer may be shared. */
+  interface Props {
+    credentials: CredentialStore;
+    code: string;
+    name: string | null;
+    /** The member is making a move, so they have seen the name. The notice leaves its room to the board. */
+    acts: boolean;
+    onswitch: () => void;
+  }
+  let { credentials, code, name, acts, onswitch }: Props = $props();
+
+  let shown = $state(untrack(() => credentials.isResumed(code)));
+
+  $effect(() => {
+    if (acts) shown = false;
+  });
+
+  function confirm(): void {
+    credentials.confirm(code);
+    shown = false;
+    focusContent();
+  }
+</script>
+
+{#if shown && name !== null}
+  <Notice icon="person">
+    <span class="breaks">{m.class_waiting_as()} <b><bdi>{name}</bdi></b></span>
+    {#snippet action()}
+      <button class="button" onclick={onswitch}>{m.door_switch()}</button>
+      <button class="button" onclick={confirm}>{m.door_confirm()}</button>
+    {/snippet}
+  </Notice>
+{/if}

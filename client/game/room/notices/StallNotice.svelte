@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import Notice from './Notice.svelte';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+
+  /**
+   * Shows the host how to end a battle that isn't getting anywhere. It goes by the host's own letters and the clock, so it
+   * reveals nothing. `now` is game time.
+   */
+  let { model, now }: { model: Pick<RoomModel, 'play' | 'rule'>; now: number } = $props();
+
+  const SILENCE_MS = 45_000;
+  /** Officers who keep outbidding each other are never silent. */
+  const LONG_MS = 360_000;
+  const SNOOZE_MS = 120_000;
+
+  let snoozedUntil = $state(0);
+  const isSilent = $derived(model.play !== null && now - model.play.view.at >= SILENCE_MS);
+</script>
+
+{#if now >= snoozedUntil && (isSilent || now >= LONG_MS)}
+  <!-- It keeps to one line, so that a phone's desk stays in place. -->
+  <div style:--words="3rem">
+    <Notice icon="wait" onclose={() => (snoozedUntil = now + SNOOZE_MS)}>
+      {isSilent ? m.stall_silent() : m.stall_long()}
+      {#snippet action()}
+        <SureButton sure={m.host_end_sure()} onsure={() => void model.rule({ type: 'end' })}>
+          {m.stall_end()}
+        </SureButton>
+      {/snippet}
+    </Notice>
+  </div>
+{/if}

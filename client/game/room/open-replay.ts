@@ -1,0 +1,61 @@
+/** Opens the replay of a room's finished game. The record is first stored in this browser. */
+import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
+import { goToReplay } from '../../platform/browser/navigation.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { hasCompany } from '../model/room-view.ts';
+import { refusalWords } from '../../ui/words/refusals.ts';
+import { isSameStage, type RoomModel } from '../model/room-model.svelte.ts';
+
+/** Navigates to a stored record. */
+type Go = (id: string) => Promise<unknown>;
+
+/**
+ * A campaign, or a room of friends, goes on without those who leave its page, so its replays open inside the room. Other
+ * replays open with `elsewhere`. A replay that is ready only after the next game has begun stays closed.
+ */
+export function replayOpener(model: RoomModel, elsewhere: Go, seq = 0): Go {
+  const asked = model.view;
+  if (asked === null || (asked.campaign === null && !(asked.battle && hasCompany(asked)))) return elsewhere;
+  return (id) => {
+    if (isSameStage(asked, model.view)) model.replay = { id, seq };
+    return Promise.resolve();
+  };
+}
+
+/** Opens the whole replay of one of the campaign's finished nights. Returns an error message, or null. */
+export async function openNight(
+  model: RoomModel,
+  night: NightView,
+  go: Go = replayOpener(model, goToReplay),
+): Promise<string | null> {
+  if (model.view === null) return null;
+  const saved = await model.games.keepNight(model.view, night).catch(() => null);
+  if (saved === null) return m.replay_failed();
+  if (!saved.ok) return night.open ? refusalWords(saved) : m.library_withheld();
+  await go(saved.id);
+  return null;
+}
+
+/** Opens one fort of a finished night inside the room, at the fort's own event `seq`. Returns an error message, or null. */
+export async function openFort(model: RoomModel, session: string, fort: number, seq = 0): Promise<string | null> {
+  const asked = model.view;
+  if (asked === null) return null;
+  const go: Go = (id) => {
+    if (isSameStage(asked, model.view)) model.replay = { id, seq, fort };
+    return Promise.resolve();
+  };
+  const night = asked.campaign?.nights.find((one) => one.session === session);
+  if (night !== undefined) return openNight(model, night, go);
+  return session === asked.game?.session ? openReplay(model, asked, go) : m.replay_failed();
+}
+
+/** Opens the whole replay of the last game. Returns an error message, or null. */
+export async function openReplay(model: RoomModel, view: RoomView, go: Go): Promise<string | null> {
+  const night = view.campaign?.nights.find(({ session }) => session === view.game?.session);
+  if (night !== undefined) return openNight(model, night, go);
+  const saved = await model.games.keepLast(view, model.seated, model.play?.seat ?? null).catch(() => null);
+  if (saved === null) return m.replay_failed();
+  if (!saved.ok) return refusalWords(saved);
+  await go(saved.id);
+  return null;
+}

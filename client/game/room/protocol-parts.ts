@@ -1,0 +1,49 @@
+/** What a protocol supplies to a room's pages, besides its table. */
+import type { Component, Snippet } from 'svelte';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Referee } from '../../../shared/engine/game/state.ts';
+import type { Verdict } from '../../../shared/engine/game/verdict.ts';
+import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
+import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { RoomModel } from '../model/room-model.svelte.ts';
+import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
+import type { FullSession } from '../../replay/viewer/open-session.ts';
+import type { Standing } from '../../replay/viewer/replay-part.ts';
+import type { Story } from '../../replay/viewer/story.ts';
+import type { Headline } from '../../ui/words/protocol-words.ts';
+import type { EditableSettings } from './settings/settings-editor.svelte.ts';
+
+/** What holds in a running game. These are global facts, so they are never on a player's screen. */
+export interface StatePart<R = Referee> {
+  readonly standing: (referee: R, seat: Seat) => Standing | null;
+  /** What the board doesn't show. */
+  readonly StatePanel: Component<StateProps<R>>;
+}
+
+export interface StateProps<R = Referee> {
+  /** A referee changes in place, so the panel reads it through this function, which must be reactive. */
+  referee: () => R;
+}
+
+/** A lesson's debrief, which judges the game by the lesson's goals. */
+export interface EndingProps<V = Verdict> {
+  model: RoomModel;
+  view: RoomView;
+  /** The lesson that was played. */
+  lesson: LessonForPlayers;
+  session: string;
+  verdict: V;
+  /** Null if the reader may not have the record. Undefined while it loads. */
+  game: ReplayedGame<FullSession> | null | undefined;
+  story: Story;
+  /** Lays out the game around the lesson's headline, its result and its closing story. */
+  layout: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
+  /** What a guest or a class does next. */
+  next: Snippet;
+}
+
+/** For those of a protocol's settings that need a control of their own. The form draws every row that has a label. */
+export interface SettingsProps<Own = object> {
+  draft: EditableSettings<RoomSettings & Own>;
+}

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { plainCode } from '../../../../shared/engine/room/typed-text.ts';
+  import TextField from '../../../ui/parts/TextField.svelte';
+  import { labelWords } from '../../../ui/words/by-id.ts';
+
+  /** An optional setting that is typed like a room's code. Its messages are `LABEL`, `LABEL_hint` and `LABEL_wrong`. */
+  interface Props {
+    label: string;
+    pattern: RegExp;
+    value: string;
+    onchange: (code: string | undefined) => void;
+  }
+  let { label, pattern, value, onchange }: Props = $props();
+
+  const id = $props.id();
+  /** A frame that leaves the setting as it is must not undo the typing. */
+  const saved = $derived(value);
+  let typed = $derived(saved);
+  let isWrong = $state(false);
+
+  function apply(): void {
+    const code = plainCode(typed);
+    isWrong = code !== '' && !pattern.test(code);
+    if (!isWrong) onchange(code === '' ? undefined : code);
+  }
+</script>
+
+<div class="stack-1">
+  <TextField
+    {id}
+    label={labelWords(label) ?? label}
+    bind:value={typed}
+    error={isWrong ? (labelWords(label, 'wrong') ?? label) : null}
+    note="{id}-hint"
+    autocapitalize="characters"
+    autocomplete="off"
+    spellcheck="false"
+    onchange={apply}
+  />
+  <p class="small quiet" id="{id}-hint">{labelWords(label, 'hint')}</p>
+</div>
+
+<style>
+  div {
+    max-width: 28rem;
+  }
+</style>

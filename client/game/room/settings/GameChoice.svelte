@@ -1,0 +1,151 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { campaignOutline, subjectOf } from '../../../../shared/engine/game/outline.ts';
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { playableProtocols } from '../../../protocol.ts';
+  import { scenePremise, sceneTitle } from '../../../ui/words/story.ts';
+  import GamePicture, { type GameKind } from './GamePicture.svelte';
+  import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
+
+  /** What the room plays next. The host chooses, and everyone else sees the choice. */
+  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const uid = $props.id();
+  const protocols = playableProtocols();
+  const editor = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+
+  const { outline, cast } = $derived(subjectOf(protocols, view));
+  const campaign = $derived(protocolIn(protocols, { protocol: campaignOutline(protocols, outline).id }));
+  const isMarch = $derived(campaign.outline !== outline);
+
+  /** Null in a room that a program has set up in some other way. */
+  const chosen = $derived.by((): GameKind | null => {
+    if (view.campaign !== null) return 'campaign';
+    if (view.story !== null) return 'story';
+    return view.battle ? 'battle' : null;
+  });
+</script>
+
+{#snippet card(kind: GameKind, name: string, length: string, onchange: () => void)}
+  <label>
+    <input class="hidden" type="radio" name={uid} checked={kind === chosen} {onchange} />
+    <span class="tile framed">
+      <GamePicture {kind} />
+      <b>{name}</b>
+      <span class="small">{length}</span>
+    </span>
+  </label>
+{/snippet}
+
+<div class="stack-2">
+  <fieldset disabled={!view.you.host}>
+    <legend class="hidden">{m.lobby_game()}</legend>
+    <div class="games">
+      {@render card('battle', m.lobby_battle(), m.lobby_battle_length(), () => editor.chooseBattle())}
+      {#if outline.story}
+        {@const { scenes } = outline.story}
+        {@render card('story', m.lobby_story(), m.lobby_story_length({ count: scenes.length }), () =>
+          editor.chooseScene(scenes[0]),
+        )}
+      {/if}
+      {#if campaign.outline.nights}
+        {@const length = m.lobby_campaign_length({ count: campaign.outline.nights.length })}
+        {@render card('campaign', isMarch ? campaign.cast.title() : m.lobby_campaign(), length, () =>
+          editor.chooseCampaign(),
+        )}
+      {/if}
+    </div>
+  </fieldset>
+  {#if view.story !== null && view.you.host}
+    <div class="scenes">
+      <Choice
+        inline
+        legend={m.lobby_scene()}
+        options={outline.story?.scenes.map((scene) => [scene, sceneTitle(scene)] as const) ?? []}
+        value={view.story}
+        onchange={(scene: string) => editor.chooseScene(scene)}
+      />
+    </div>
+  {/if}
+  <p class="about muted" aria-live="polite">
+    {#if view.story !== null}
+      {#if !view.you.host}<b>{sceneTitle(view.story)}</b><br />{/if}{scenePremise(view.story)}
+    {:else if chosen === 'campaign'}{isMarch ? m.lobby_march_hint() : m.lobby_campaign_hint()}
+    {:else if chosen === 'battle'}
+      {outline.officerCampsAlone ? m.lobby_battle_of({ protocol: cast.title() }) : m.lobby_battle_hint()}
+    {/if}
+  </p>
+</div>
+
+<style>
+  .games,
+  .scenes :global(.options) {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+  }
+  .games {
+    gap: var(--s-2);
+  }
+  .scenes :global(.tap-line) {
+    flex: 1;
+    justify-content: center;
+    padding: var(--s-1);
+    line-height: 1.15;
+    text-align: center;
+  }
+  label {
+    position: relative;
+    display: grid;
+  }
+  .tile {
+    display: grid;
+    align-content: start;
+    padding-bottom: var(--s-1);
+    overflow: hidden;
+    line-height: 1.2;
+    text-align: center;
+  }
+  b {
+    font: 700 var(--text-3) / 1.5 var(--font-display);
+  }
+  input:enabled + .tile {
+    cursor: pointer;
+  }
+  input:enabled:not(:checked) + .tile:hover {
+    background: var(--sunk);
+  }
+  input:disabled:not(:checked) + .tile {
+    opacity: 0.5;
+  }
+  input:checked + .tile {
+    border-color: var(--action);
+    background: var(--action);
+    color: var(--on-action);
+    box-shadow: 0 0 0 2px var(--action);
+  }
+  input:focus-visible + .tile {
+    outline: 3px solid var(--focus);
+    outline-offset: 3px;
+  }
+  .about {
+    line-height: 1.35;
+  }
+  @media (max-width: 1000px) {
+    b {
+      font-size: var(--text-2);
+    }
+    .about {
+      font-size: var(--text-1);
+    }
+  }
+  @media (forced-colors: active) {
+    input:checked + .tile {
+      border-width: 4px;
+    }
+  }
+</style>

@@ -1,0 +1,28 @@
+<script lang="ts">
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import { nightTitle } from '../../../ui/words/nights.ts';
+  import type { Cast } from '../../../ui/words/protocol-words.ts';
+
+  /** The night at which a march begins. Other campaigns always begin at their first. */
+  interface Props {
+    cast: Cast;
+    value: number | undefined;
+    /** Offers to choose no night, in these words. */
+    none?: string;
+    onchange: (night: number | undefined) => void;
+  }
+  let { cast, value, none, onchange }: Props = $props();
+
+  const options = $derived([
+    ...(none === undefined ? [] : [[undefined, none] as const]),
+    ...(cast.outline.nights ?? []).map((_, i) => [i + 1, nightTitle(cast, i + 1)] as const),
+  ]);
+</script>
+
+{#if cast.outline.campaignOf !== undefined}<Choice
+    legend={m.campaign_first_night()}
+    {options}
+    {value}
+    {onchange}
+  />{/if}

@@ -1,0 +1,90 @@
+<script lang="ts">
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import type { PageProtocol } from '../../../protocol.ts';
+  import ScriptField from './ScriptField.svelte';
+  import type { EditableSettings } from './settings-editor.svelte.ts';
+  import TableFields from './TableFields.svelte';
+
+  let { draft }: { draft: EditableSettings } = $props();
+
+  const onchange = (part: object): void => draft.change(part);
+</script>
+
+{#snippet chance(legend: string, of: 'capture' | 'delay' | 'copy', noneHint?: string)}
+  <Choice
+    {legend}
+    options={[
+      [0, m.lobby_chance_none(), noneHint],
+      [0.15, m.lobby_chance_some()],
+      [0.4, m.lobby_chance_many()],
+    ]}
+    value={draft.settings.valley[of]}
+    onchange={(share: number) => draft.changeValley({ [of]: share })}
+  />
+{/snippet}
+
+<WithProtocol of={draft.settings} full>
+  {#snippet children(protocol: PageProtocol)}{@const { outline, settingsFields: OwnFields } = protocol}
+    <div class="settings">
+      <TableFields {outline} settings={draft.settings} {onchange} shows={(row) => !row.advanced} />
+      <Choice
+        legend={m.lobby_walk()}
+        options={[
+          [[0, 0], m.lobby_walk_at_once()],
+          [[1000, 2000], m.lobby_walk_quick()],
+          [[4000, 8000], m.lobby_walk_slow()],
+        ]}
+        value={draft.settings.valley.walk}
+        onchange={(walk: readonly [number, number]) => draft.changeValley({ walk })}
+      />
+      {@render chance(
+        m.lobby_captured(),
+        'capture',
+        draft.settings.battle && protocol.hosting.dealBattle && m.lobby_captured_plot(),
+      )}
+      {@render chance(m.lobby_delayed(), 'delay')}
+      {@render chance(m.lobby_copied(), 'copy')}
+      {#if OwnFields !== undefined}<OwnFields {draft} />{/if}
+      <details class="full-row">
+        <summary class="heading-3-tight">{m.lobby_advanced()}</summary>
+        <div class="settings">
+          <TableFields {outline} settings={draft.settings} {onchange} shows={(row) => row.advanced === true} />
+          <ScriptField {protocol} {draft} />
+        </div>
+      </details>
+    </div>{/snippet}
+</WithProtocol>
+
+<style>
+  .settings {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 18rem), 1fr));
+    gap: var(--s-4) var(--s-5);
+    align-items: start;
+    min-width: 0;
+  }
+  .settings .settings > :global(:last-child) {
+    grid-column: 1 / -1;
+  }
+  summary {
+    display: flex;
+    align-items: baseline;
+    gap: var(--s-3);
+    min-height: var(--touch);
+    padding-top: var(--s-2);
+    cursor: pointer;
+  }
+  summary::before {
+    content: '';
+    width: 0.5rem;
+    height: 0.5rem;
+    border: solid currentColor;
+    border-width: 0 2px 2px 0;
+    transform: translateY(-0.15rem) rotate(-45deg);
+  }
+  [open] > summary::before {
+    transform: translateY(-0.15rem) rotate(45deg);
+  }
+</style>

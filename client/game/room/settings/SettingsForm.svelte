@@ -1,0 +1,65 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { subjectsAmong } from '../../../../shared/engine/game/outline.ts';
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { awaitsFirstNight } from '../../model/room-view.ts';
+  import { playableProtocols } from '../../../protocol.ts';
+  import { messageFor } from '../../../ui/words/by-id.ts';
+  import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
+  import NightChoice from './NightChoice.svelte';
+  import SettingsFields from './SettingsFields.svelte';
+  import TableFields from './TableFields.svelte';
+
+  let { model }: { model: RoomModel } = $props();
+
+  const protocols = playableProtocols();
+
+  // The model of a room stays the same.
+  const draft = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+
+  /** A class chooses the protocol of its rooms, and when they play a campaign. */
+  const isFree = $derived(model.view?.class === null);
+  const subject = $derived(protocolIn(protocols, draft.settings));
+  const played = $derived(protocolIn(protocols, draft.campaign ?? draft.settings));
+  /** A campaign and the story set their own level of help. */
+  const isPlotted = $derived(draft.campaign !== null || draft.settings.story !== undefined);
+  const level = $derived(isPlotted ? [] : [messageFor(`lobby_level_${draft.settings.level}`)]);
+</script>
+
+{#if isFree || played === subject}
+  <Fold heading={m.host_settings()} beside={[subject.cast.title(), ...level].join(' · ')} kept>
+    <div class="stack-4">
+      {#if isFree}
+        <Choice
+          legend={m.lobby_protocol()}
+          options={subjectsAmong(protocols).map(({ outline, cast }) => [outline.id, cast.title()])}
+          value={subject.outline.id}
+          onchange={(id: string) => draft.switchTo(id)}
+        />
+      {/if}
+      {#if draft.campaign && isFree}
+        {#if model.view && awaitsFirstNight(model.view)}
+          <NightChoice
+            cast={played.cast}
+            value={draft.campaign.mission}
+            onchange={(night) => draft.changeCampaign({}, night)}
+          />
+        {/if}
+        <TableFields
+          outline={played.outline}
+          settings={draft.campaign}
+          shows={(row) => row.inCampaign === true}
+          onchange={(part: object) => draft.changeCampaign(part)}
+        />
+      {:else if draft.settings.story !== undefined}
+        <p class="muted">{m.lobby_story_fixed()}</p>
+      {:else}
+        <SettingsFields {draft} />
+      {/if}
+    </div>
+  </Fold>
+{/if}

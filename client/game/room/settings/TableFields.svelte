@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { Outline } from '../../../../shared/engine/game/outline.ts';
+  import type { SettingRow } from '../../../../shared/engine/game/setting-table.ts';
+  import { tableOf } from '../../../../shared/engine/room/settings.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import { labelWords } from '../../../ui/words/by-id.ts';
+  import CodeSetting from './CodeSetting.svelte';
+
+  /** A control for each setting that has a label and passes `shows`. */
+  interface Props {
+    outline: Outline;
+    shows: (row: SettingRow) => boolean;
+    settings: object;
+    /** An undefined value removes the setting. */
+    onchange: (part: object) => void;
+    /** Drop-down lists, which fit beside a button. */
+    compact?: boolean;
+  }
+  let { outline, shows, settings, onchange, compact = false }: Props = $props();
+
+  function numberWords({ is }: SettingRow, n: number): string {
+    if (is === 'milliseconds') return m.room_seconds({ seconds: n / 1000 });
+    return is === 'armies' ? m.armies_count({ armies: n }) : String(n);
+  }
+
+  function optionsOf(row: SettingRow) {
+    const offers = row.offers ?? row.is;
+    return Object.entries(offers).map(([name, value]: [string, unknown]) => {
+      const key = `${row.label}_${Array.isArray(offers) ? String(value) : name}`;
+      const words = labelWords(key) ?? (typeof value === 'number' ? numberWords(row, value) : key);
+      return [value, words, labelWords(key, 'hint')] as const;
+    });
+  }
+</script>
+
+{#each Object.entries(tableOf(outline)) as [name, row] (name)}
+  {#if row.label !== undefined && shows(row)}
+    {@const value: unknown = Reflect.get(settings, name) ?? row.fallback}
+    {@const change = (to: unknown) => onchange({ [name]: to })}
+    {#if row.is instanceof RegExp}
+      <CodeSetting
+        label={row.label}
+        pattern={row.is}
+        value={typeof value === 'string' ? value : ''}
+        onchange={change}
+      />
+    {:else if compact}
+      <label class="small muted">
+        <span>{labelWords(row.label)}</span>
+        <select class="select" bind:value={() => value, change}>
+          {#each optionsOf(row) as [option, words, hint] (words)}<option value={option} title={hint}>
+              {words}
+            </option>{/each}
+        </select>
+      </label>
+    {:else}
+      <Choice legend={labelWords(row.label) ?? name} options={optionsOf(row)} {value} onchange={change} />
+    {/if}
+  {/if}
+{/each}
+
+<style>
+  label {
+    position: relative;
+    display: grid;
+  }
+  span {
+    position: absolute;
+    top: 3px;
+    left: var(--s-3);
+    line-height: 1.2;
+    pointer-events: none;
+  }
+  .select {
+    height: 100%;
+    padding-block: 1rem 0;
+    padding-left: calc(var(--s-3) - 1px);
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,122 @@
+/**
+ * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
+ */
+import { campaignOutline, subjectOf, type Outline, type Outlined } from '../../../../shared/engine/game/outline.ts';
+import { protocolIn, type Named } from '../../../../shared/engine/game/protocol-id.ts';
+import { pickSettings } from '../../../../shared/engine/game/setting-table.ts';
+import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
+import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
+import { COMMON_SETTINGS, defaultSettings, type RoomSettings } from '../../../../shared/engine/room/settings.ts';
+import type { RoomModel } from '../../model/room-model.svelte.ts';
+
+/** The settings of one room, of several rooms, or of a class. */
+export interface EditableSettings<Settings = RoomSettings> {
+  readonly settings: Settings;
+  change(part: Partial<Settings>): void;
+  changeValley(part: Partial<RoomSettings['valley']>): void;
+}
+
+/** The owner of the settings. */
+export interface Settled {
+  /** The current settings. Null if they are unknown. */
+  readonly settings: () => RoomSettings | null;
+  /** True while a request is unanswered. */
+  readonly waits: () => boolean;
+  readonly settle: (settings: RoomSettings) => void;
+}
+
+export function settledRoom(model: RoomModel): Settled {
+  return {
+    settings: () => model.view?.settings ?? null,
+    waits: () => model.pending.length > 0,
+    settle: (settings) => void model.arrange({ type: 'settle', settings }),
+  };
+}
+
+export class SettingsEditor implements EditableSettings {
+  readonly #protocols: Outlined;
+  readonly #of: Settled;
+  #own = $state.raw<RoomSettings | null>(null);
+
+  constructor(protocols: Outlined, of: Settled) {
+    this.#protocols = protocols;
+    this.#of = of;
+    // Drops the local copy once all requests are answered.
+    $effect(() => {
+      if (of.settings() !== null && !of.waits()) this.#own = null;
+    });
+  }
+
+  get #current(): RoomSettings {
+    return this.#own ?? this.#of.settings() ?? defaultSettings(this.#outline({}));
+  }
+
+  /** The settings of a single game. In a campaign, these are the defaults of the protocol whose campaign it is. */
+  get settings(): RoomSettings {
+    const settings = this.#current;
+    if (settings.mission === undefined) return settings;
+    return { ...defaultSettings(this.#subject), armies: settings.armies };
+  }
+
+  /** Null unless the room plays a campaign. */
+  get campaign(): RoomSettings | null {
+    return this.#current.campaign ? this.#current : null;
+  }
+
+  /** Sets up a single game. */
+  change(part: Partial<RoomSettings>): void {
+    this.#settle({ ...this.settings, ...part });
+  }
+
+  /** The campaign stays at its night, unless another `mission` is given. */
+  changeCampaign(part: object, mission = this.#current.mission): void {
+    const now = this.#current;
+    this.#settle(campaignSettings(this.#outline(now), now.armies, mission, { ...now, ...part }));
+  }
+
+  /** A battle keeps what the host has set for the last one. A script names kinds of letters, so another protocol drops it. */
+  chooseBattle(outline = this.#subject): void {
+    const now = this.#current;
+    if (now.battle && now.story === undefined && outline === this.#subject) return this.#settle(now);
+    const common = pickSettings(COMMON_SETTINGS, now, (row) => !row.plot);
+    const kept = now.battle && { ...common, valley: { ...now.valley, script: [] } };
+    this.#settle({ ...battleSettings(outline), ...kept, armies: this.#armiesIn(outline) });
+  }
+
+  chooseScene(scene: string, outline = this.#subject): void {
+    this.#settle(storySettings(outline, scene));
+  }
+
+  chooseCampaign(of = this.#subject): void {
+    const outline = campaignOutline(this.#protocols, of);
+    if (outline.nights === undefined) this.chooseBattle(of);
+    else this.#settle(campaignSettings(outline, this.#armiesIn(outline)));
+  }
+
+  /** A campaign stays a campaign, and any other game becomes a battle. */
+  switchTo(protocol: string): void {
+    if (this.campaign === null) this.chooseBattle(this.#outline({ protocol }));
+    else this.chooseCampaign(this.#outline({ protocol }));
+  }
+
+  get #subject(): Outline {
+    return subjectOf(this.#protocols, this.#current).outline;
+  }
+
+  #armiesIn({ armies: { least, most } }: Outline): number {
+    return Math.max(least, Math.min(this.#current.armies, most));
+  }
+
+  #outline(named: Named): Outline {
+    return protocolIn(this.#protocols, named).outline;
+  }
+
+  #settle(settings: RoomSettings): void {
+    this.#own = settings;
+    this.#of.settle(settings);
+  }
+
+  changeValley(part: Partial<RoomSettings['valley']>): void {
+    this.change({ valley: { ...this.settings.valley, ...part } });
+  }
+}

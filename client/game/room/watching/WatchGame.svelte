@@ -1,0 +1,183 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import {
+    isWaitingItsTurn,
+    progressOf,
+    type MessengerProgress,
+  } from '../../../../shared/engine/diagram/messenger-progress.ts';
+  import type { Seat } from '../../../../shared/engine/game/seats.ts';
+  import { stoppedBefore } from '../../../../shared/learning/lessons/goals.ts';
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import Board from '../../../ui/board/Board.svelte';
+  import { sidesOf } from '../../../ui/board/layout.ts';
+  import Note from '../../../ui/board/Note.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { pageProtocol } from '../../../protocol.ts';
+  import LiveBoard from '../../red-army/LiveBoard.svelte';
+  import type { Walking } from '../../red-army/Messengers.svelte';
+  import { redGoalOf } from '../../red-army/red-goal.ts';
+  import RedBar from '../../red-army/RedBar.svelte';
+  import SeatStanding from '../../../replay/viewer/SeatStanding.svelte';
+  import Diagram from '../../../ui/diagram/Diagram.svelte';
+  import EventList from './EventList.svelte';
+  import HostControls from '../HostControls.svelte';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import type { HostView } from '../../model/host-view.svelte.ts';
+  import { namesAt } from '../../../ui/words/named-cast.ts';
+  import { provideCast, castHere } from '../../../ui/parts/cast.ts';
+
+  /** Everything about one running game or fort: its board, its diagram and its events. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    watch: HostView;
+    /** True if embedded in a page that has its own heading. */
+    within: boolean;
+    /** Goes beside the board, below the host's controls. */
+    aside?: Snippet | undefined;
+  }
+  let { model, view, watch, within, aside }: Props = $props();
+
+  // Once the game is over, other people may take its seats.
+  provideCast(
+    () => watch.header,
+    () => (view.phase === 'playing' ? namesAt(view) : new Map()),
+  );
+  const { words, state: statePart } = pageProtocol();
+  const cast = castHere();
+  const clock = new Ticking(() => model.now());
+
+  let showsDetails = $state(false);
+
+  const over = $derived(view.phase !== 'playing');
+  /** With a goal, the host commands the red army, and everything but the board is in a dialog. */
+  const goal = $derived(redGoalOf(model.lesson, view));
+
+  const events = $derived(watch.game.seen.map(({ event }) => event));
+  const raided = $derived(
+    new Map(
+      [...watch.game.referee.messages.down].map((seat) => [
+        seat,
+        events.findLast((event) => event.type === 'crashed' && event.seat === seat)?.at ?? 0,
+      ]),
+    ),
+  );
+
+  function stateWords(walker: MessengerProgress): string {
+    const { due, fate } = walker.messenger;
+    if (over) return m.watch_was_on_way();
+    if (isWaitingItsTurn(walker, view.settings ?? {})) return m.watch_is_waiting();
+    if (due === null) return m.watch_is_held();
+    const seconds = Math.max(0, Math.ceil((due - clock.now) / 1000));
+    return fate === 'capture' ? m.watch_is_doomed({ seconds }) : m.watch_arrives({ seconds });
+  }
+
+  const messengers = (): readonly Walking[] =>
+    [...watch.game.walkers].map(([key, walker]) => {
+      const { id, from, to } = walker.letter;
+      const { copy, due, fate } = walker.messenger;
+      return {
+        ...{ key, letter: id, copy, from, to, held: due === null, doomed: !over && fate === 'capture' },
+        ...{ progress: progressOf(walker, clock.now), state: stateWords(walker), face: words.face(walker.letter) },
+      };
+    });
+</script>
+
+{#snippet board()}
+  <LiveBoard
+    {model}
+    {view}
+    messengers={messengers()}
+    {raided}
+    pinned={goal === null ? pinned : undefined}
+    now={clock.now}
+    {empty}
+    goal={goal === null ? undefined : bar}
+  />
+{/snippet}
+{#snippet empty()}<Note>{goal === null ? m.watch_valley_empty() : m.red_waiting()}</Note>{/snippet}
+{#snippet pinned(seat: Seat)}
+  <SeatStanding standing={statePart?.standing(watch.game.referee, seat) ?? null} />
+  {@const one = view.seats.find((place) => place.seat === seat)}
+  {#if one !== undefined && one.member !== null && !over}
+    {#if one.program}<p class="presence small" data-cuts>{one.name}</p>{/if}
+    {#if one.bot || !one.here}<p class="presence small soft-away">
+        {one.bot ? m.lobby_bot_keeps() : m.lobby_away()}
+      </p>{/if}
+  {/if}
+{/snippet}
+{#snippet bar()}
+  <RedBar {model} {view} {goal} now={clock.now} stopped={(before: number) => stoppedBefore(events, before)}>
+    <button class="button square" aria-label={m.red_more()} title={m.red_more()} onclick={() => (showsDetails = true)}>
+      <Icon name="notes" />
+    </button>
+  </RedBar>
+{/snippet}
+{#snippet panels()}
+  <div class="panels stack-4">
+    {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
+    {@render aside?.()}
+    {#if statePart !== undefined}<statePart.StatePanel referee={() => watch.game.referee} />{/if}
+  </div>
+{/snippet}
+{#snippet history()}
+  {#if view.game !== null}
+    {@const { session } = view.game}
+    <div class="card diagram">
+      <Diagram setting={watch.header} {session} seen={watch.game.seen} now={clock.now} />
+    </div>
+  {/if}
+  <EventList {watch} {words} />
+{/snippet}
+
+{#if !within}<h1 class="hidden">{goal === null ? m.watch_heading() : m.red_heading()}</h1>{/if}
+{#if goal === null}
+  <div class="watch" class:within>
+    {@render board()}
+    {@render panels()}
+    <div class="stack-4">{@render history()}</div>
+  </div>
+{:else}
+  {@render board()}
+  {#if showsDetails}
+    <Dialog title={m.red_more()} onclose={() => (showsDetails = false)}>
+      <div class="stack-1"><Board {...sidesOf(cast.outline, watch.header.armies)} camp={pinned} /></div>
+      {@render history()}{@render panels()}
+    </Dialog>
+  {/if}
+{/if}
+
+<style>
+  .watch {
+    display: grid;
+    grid-template: auto 1fr / minmax(0, 2.4fr) minmax(0, 1fr);
+    gap: var(--s-4) var(--s-5);
+    align-items: start;
+    max-width: 100rem;
+    margin: 0 auto;
+    padding: var(--s-2) var(--s-5) var(--s-4);
+  }
+  .within {
+    padding-inline: 0;
+  }
+  .watch > .panels {
+    grid-row: span 2;
+  }
+  .presence {
+    overflow: hidden;
+    text-align: center;
+  }
+  .diagram {
+    min-width: 0;
+    padding: var(--s-3) var(--s-4);
+  }
+  @media (max-width: 900px) {
+    .watch {
+      grid-template: none / minmax(0, 1fr);
+      padding: 0 0 var(--s-3);
+    }
+  }
+</style>

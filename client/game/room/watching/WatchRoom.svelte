@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import { provideCast } from '../../../ui/parts/cast.ts';
+  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import type { HostView } from '../../model/host-view.svelte.ts';
+  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import { pageProtocol } from '../../../protocol.ts';
+  import { namesAt } from '../../../ui/words/named-cast.ts';
+  import WatchFort from './WatchFort.svelte';
+  import WatchGame from './WatchGame.svelte';
+
+  /** The view of a host without a seat. It shows the whole game, or a night's road and one of its forts. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    watch: HostView;
+    /** True if embedded in a page that has its own heading. */
+    within?: boolean;
+    /** Goes beside the board, below the host's controls. */
+    aside?: Snippet | undefined;
+  }
+  let { model, view, watch, within = false, aside }: Props = $props();
+
+  provideCast(
+    () => watch.header,
+    () => (view.phase === 'playing' ? namesAt(view) : new Map()),
+  );
+  const { road } = pageProtocol();
+
+  let picked = $state.raw<{ readonly night: HostView; readonly fort: number }>();
+  /** The view follows the army until the host picks a fort. */
+  const fort = $derived(picked?.night === watch ? picked.fort : (road?.frontOf(watch.game.referee) ?? 1));
+</script>
+
+{#if road === undefined}
+  <WatchGame {model} {view} {watch} {within} {aside} />
+{:else}
+  {@const header = road.headerOf(watch.header, fort)}
+  <road.Live
+    header={watch.header}
+    referee={() => watch.game.referee}
+    selected={fort}
+    onselect={(to: number) => (picked = { night: watch, fort: to })}
+  />
+  {#key header}
+    <WithProtocol of={header} full>
+      <WatchFort {road} night={watch} {fort}>
+        {#snippet children(game)}<WatchGame {model} {view} watch={game} {within} {aside} />{/snippet}
+      </WatchFort>
+    </WithProtocol>
+  {/key}
+{/if}

@@ -1,0 +1,41 @@
+<script lang="ts" module>
+  /** For how long a night's briefing is shown, in milliseconds of game time. */
+  export const BRIEFING_MS = 12_000;
+</script>
+
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
+  import Note from '../../ui/board/Note.svelte';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import { nightBriefing, nightTitle } from '../../ui/words/nights.ts';
+
+  /** Opens a night of a campaign. `children` says who the player is. The briefing itself isn't meant for the `red` army. */
+  let { header, red = false, children }: { header: PlayerHeader; red?: boolean; children: Snippet } = $props();
+
+  const cast = castHere();
+
+  const mission = $derived(header.mission ?? 1);
+</script>
+
+<Note>
+  <p class="title">{nightTitle(cast, mission)}</p>
+  {#if !red}<p>{nightBriefing(cast, mission)}</p>{/if}
+  <p class="role">{@render children()}</p>
+</Note>
+
+<style>
+  p {
+    text-align: center;
+  }
+  .title {
+    padding-top: var(--s-1);
+    font: 700 var(--text-4) / 1.2 var(--font-display);
+  }
+  .role {
+    margin-top: var(--s-1);
+    padding: var(--s-1) 0;
+    border-top: 1px solid var(--valley-line);
+    font-weight: 600;
+  }
+</style>

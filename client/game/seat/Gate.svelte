@@ -1,0 +1,68 @@
+<script lang="ts">
+  import Card from '../../ui/board/Card.svelte';
+  import type { Pin } from '../../ui/board/pieces.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { Places } from './places.svelte.ts';
+
+  /** The letters that wait on one sender's road, the most urgent first. Those without a place or an action are counted. */
+  let { letters }: { letters: readonly Pin[] } = $props();
+
+  const shown = matchMedia('(min-height: 780px)').matches ? 3 : 2;
+
+  /** Old letters that nobody waits for take one place at most. */
+  const oldest = $derived(letters.find(({ look }) => look === 'old'));
+  const places = new Places(
+    () => letters.filter((one) => one.onpress && (one.look !== 'old' || one === oldest)),
+    shown,
+  );
+  const piled = $derived(letters.length - places.items.filter(Boolean).length);
+  const used = $derived(places.items.findLastIndex(Boolean) + 1);
+</script>
+
+<div class="gate" class:piled={piled > 0}>
+  {#each places.items.slice(0, used) as letter, i (letter?.key ?? i)}
+    <div class="place">
+      {#if letter !== null}<Card {...letter} />{/if}
+    </div>
+  {/each}
+  {#if piled > 0}<b class="small" role="img" aria-label={m.board_waiting({ count: piled })}>+{piled}</b>{/if}
+</div>
+
+<style>
+  .gate {
+    position: relative;
+    display: flex;
+    flex-direction: column-reverse;
+    gap: 3px;
+    width: min(100%, clamp(6.25rem, 12vw, 9rem));
+    margin-inline: auto;
+  }
+  .place {
+    display: grid;
+    grid-template: var(--touch) / minmax(0, 1fr);
+  }
+  :global(.crowded) .place :global(*) {
+    padding-block: 0;
+    line-height: 0.97;
+  }
+  .piled {
+    padding-top: 0.75rem;
+  }
+  .piled .place:last-of-type {
+    border-radius: var(--r-paper);
+    box-shadow:
+      0 -5px 0 -2px var(--edge),
+      0 -10px 0 -4px var(--line);
+  }
+  b {
+    position: absolute;
+    top: 0;
+    right: 0;
+    padding: 0 var(--s-1);
+    border-radius: var(--r-round);
+    background: var(--on-valley);
+    box-shadow: 0 0 0 1px var(--valley-deep);
+    color: var(--valley-deep);
+    line-height: 1.15;
+  }
+</style>

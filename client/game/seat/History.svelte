@@ -1,0 +1,71 @@
+<script lang="ts" generics="L extends Letter">
+  import type { Letter } from '../../../shared/engine/game/message-log.ts';
+  import type { PlayerView } from '../../../shared/engine/game/view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import type { Words } from '../../ui/words/protocol-words.ts';
+  import { listed } from '../../ui/words/text.ts';
+
+  /** The letters that a player has sent and received. The newest is first, unless that would move the buttons. */
+  interface Props {
+    play: { readonly view: PlayerView<L> };
+    words: Words;
+    /** How many sent letters a raid has wiped from the player's memory. */
+    forgotten: number;
+    /** Returns the action that brings a letter back to the desk, if it can be answered. */
+    opener?: (letter: L) => (() => void) | undefined;
+  }
+  let { play, words, forgotten, opener }: Props = $props();
+
+  const cast = castHere();
+
+  const rows = $derived.by(() => {
+    const { sent, received } = play.view;
+    const all = [
+      ...sent.map((letter, place) => ({ letter, place, arrivals: 0 })).slice(forgotten),
+      ...[...received.values()].map(({ letter, after, arrivals }) => ({ letter, place: after - 0.5, arrivals })),
+    ].sort((a, b) => a.place - b.place);
+    // The same letter to several seats takes one row.
+    const merged: { letter: L; arrivals: number; text: string; to: string[] }[] = [];
+    for (const { letter, arrivals } of all) {
+      const [last, text, to] = [merged.at(-1), words.letter(letter), cast.label(letter.to)];
+      if (arrivals === 0 && last?.arrivals === 0 && last.text === text && !last.to.includes(to)) last.to.push(to);
+      else merged.push({ letter, arrivals, text, to: [to] });
+    }
+    return opener ? merged : merged.reverse();
+  });
+</script>
+
+<ul>
+  {#each rows as { letter, arrivals, text, to } (letter.id)}
+    {@const open = arrivals > 0 ? opener?.(letter) : undefined}
+    {@const who = cast.label(letter.from)}
+    <li class="ruled row-2">
+      <Badge seat={letter.from} />
+      <p class="breaks">
+        <b>{text}</b>
+        <span class="small muted">
+          {arrivals === 0 ? m.history_to({ who: listed(to) }) : m.history_from({ who, count: arrivals })}
+        </span>
+      </p>
+      {#if open}
+        <button class="button" type="button" aria-label={m.table_answer({ who, letter: text })} onclick={open}>
+          {play.view.received.get(letter.id)?.answered === true ? m.general_again() : m.history_answer()}
+        </button>
+      {/if}
+    </li>
+  {:else}
+    <li class="muted">{m.history_none()}</li>
+  {/each}
+</ul>
+
+<style>
+  p {
+    display: grid;
+    flex: 1;
+  }
+  b {
+    font-family: var(--font-display);
+  }
+</style>

@@ -1,0 +1,20 @@
+<script lang="ts">
+  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { untrack } from 'svelte';
+  import { soundIn } from './sound.svelte.ts';
+
+  /** Readies a room's audio from the lobby on, and chimes when a game that this page has seen reaches its dawn. */
+  let { view }: { view: RoomView | null } = $props();
+
+  const sound = $derived(soundIn(view));
+  const phase = $derived(view?.phase);
+  let before: typeof phase;
+
+  $effect(() => sound?.unlock());
+  $effect(() => {
+    if (before === 'playing' && phase === 'over') untrack(() => sound?.ring('dawn'));
+    before = phase;
+  });
+</script>
+
+<svelte:document onclick={() => sound?.unlock()} />

@@ -1,0 +1,93 @@
+<script lang="ts" module>
+  import type { RoomModel } from '../model/room-model.svelte.ts';
+
+  /** Whether this member is playing, so that the page's header gives way to this bar. */
+  export function hasSeatBar({ view, play, red, ending }: RoomModel): boolean {
+    return view?.phase === 'playing' && !ending && (play !== null || (red !== null && view.campaign !== null));
+  }
+</script>
+
+<script lang="ts">
+  import CoursePlace from '../../ui/parts/CoursePlace.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import { provideCast, castHere } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import Term from '../../ui/parts/Term.svelte';
+  import { courseItemIn } from '../model/room-view.ts';
+  import NightClock from './NightClock.svelte';
+
+  /** Shows the seat, what it has been dealt in secret, and a campaign's clock or the place in the course. */
+  let { model }: { model: Pick<RoomModel, 'view' | 'play' | 'now' | 'ends'> } = $props();
+
+  const { play, view } = $derived(model);
+  provideCast(() => play?.header ?? {});
+  const cast = castHere();
+  const secret = $derived(play === null ? '' : cast.secret(play.header));
+  const campaign = $derived(view?.campaign ?? null);
+  const item = $derived(view === null ? null : courseItemIn(view));
+  const lastOrders = $derived(view?.game?.header.campaign?.ends);
+</script>
+
+{#if play === null}
+  <span class="red"><Icon name="attack" /></span>
+  <h1 class="capital">{m.desk_red()}</h1>
+{:else}
+  <Badge seat={play.seat} />
+  <div class:tight={campaign !== null}>
+    <h1 class="capital" data-cuts>{cast.label(play.seat)}</h1>
+    <!-- The clock takes the secret's place. -->
+    {#if campaign !== null && secret !== ''}<p class="small muted" data-cuts>{secret}</p>
+    {:else}<Term of={cast.term(play.seat)} below />{/if}
+  </div>
+{/if}
+{#if campaign !== null}
+  <NightClock {model} {campaign} {lastOrders} />
+{:else}
+  <div class="aside">
+    {#if item !== null}<CoursePlace {item} />{/if}
+    {#if secret !== ''}<p class="secret muted">{secret}</p>{/if}
+  </div>
+{/if}
+
+<style>
+  h1 {
+    font: 700 var(--text-4) / 1.1 var(--font-display);
+  }
+  /* Beside the clock, a second line of either text would push the desk off the screen. */
+  .tight {
+    min-width: 0;
+  }
+  .tight :is(h1, p) {
+    overflow: hidden;
+    line-height: 1.2;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  @media (max-width: 420px) {
+    .tight h1 {
+      font-size: var(--text-3);
+    }
+  }
+  .aside {
+    flex: 1 1 0;
+    text-align: right;
+  }
+  .aside :global(.course-place) {
+    justify-content: flex-end;
+    contain: inline-size;
+  }
+  .secret {
+    font-size: 1rem;
+  }
+  .red {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 2rem;
+    height: 2rem;
+    border-radius: 50%;
+    background: var(--captured);
+    color: var(--on-army);
+  }
+</style>

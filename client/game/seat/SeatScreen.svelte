@@ -1,0 +1,339 @@
+<script lang="ts" generics="View extends PlayerView, Command extends Move">
+  import { tick, untrack, type ComponentProps, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { Move } from '../../../shared/engine/game/commands.ts';
+  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+  import type { PlayerView } from '../../../shared/engine/game/view.ts';
+  import FogBoard from '../../ui/board/FogBoard.svelte';
+  import type { Pin } from '../../ui/board/pieces.ts';
+  import Note from '../../ui/board/Note.svelte';
+  import Weather from '../../ui/board/Weather.svelte';
+  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { holdsNotices } from '../../platform/browser/notice-place.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import Absences from './Absences.svelte';
+  import type { DeskProps } from './desk-props.ts';
+  import Drawers, { type Drawer } from './Drawers.svelte';
+  import Gate from './Gate.svelte';
+  import Obstacle from './Obstacle.svelte';
+  import { soundIn } from './sound.svelte.ts';
+  import type { Submission } from './submission.svelte.ts';
+
+  /**
+   * The screen of every seat: the board in the fog, the desk on its near edge, and the drawers. Controls are fixed to the top
+   * or the bottom, so that only the valley gives way when something arrives.
+   */
+  interface Props extends Pick<ComponentProps<typeof FogBoard>, 'far' | 'pins' | 'walkers' | 'partial'> {
+    desk: DeskProps<View, Command>;
+    submission: Submission<View, Command>;
+    /** The letters from a seat that wait at this player's gate. */
+    waiting?: ((from: Seat) => readonly Pin[]) | undefined;
+    /** The one question that the desk asks. */
+    prompt: string;
+    /** Changes whenever the controls take on another meaning. */
+    situation: string;
+    isClosed: boolean;
+    drawers: readonly Drawer[];
+    more?: ComponentProps<typeof Drawers>['more'];
+    /** Above the board, drawn in the valley, written in it, beside the prompt, and beside the board on a laptop. */
+    top: Snippet;
+    scenery?: Snippet;
+    notes: Snippet;
+    beside?: Snippet;
+    aside: Snippet;
+    children: Snippet;
+  }
+  let {
+    desk,
+    submission,
+    waiting,
+    prompt,
+    situation,
+    isClosed,
+    drawers,
+    more = null,
+    top,
+    scenery,
+    notes,
+    beside,
+    aside,
+    children,
+    ...board
+  }: Props = $props();
+
+  const uid = $props.id();
+  const laptop = new MediaQuery('(min-width: 62rem) and (min-height: 501px)');
+
+  const { play, past = null, room = null } = $derived(desk);
+  const meaning = $derived(situation);
+
+  let root = $state<HTMLElement>();
+  let heading = $state<HTMLElement>();
+  let open = $state<string | null>(null);
+  let wasTouched = false;
+
+  $effect.pre(() => {
+    void meaning;
+    untrack(() => submission.dismiss());
+  });
+
+  // A pause may bring a question, and an open drawer would cover it.
+  $effect(() => {
+    if (desk.paused) open = null;
+  });
+
+  $effect(() => {
+    if (submission.stamped > 0) untrack(() => soundIn(room?.view)?.ring('stamp'));
+  });
+
+  // After a move, the keyboard starts again at the prompt. It does so too if the focused control has left the screen.
+  $effect(() => {
+    if (submission.made > 0) void backToDesk();
+  });
+  $effect(() => {
+    void [meaning, play.view.count];
+    void tick().then(() => {
+      if (wasTouched && document.activeElement === document.body) heading?.focus({ preventScroll: true });
+    });
+  });
+
+  export async function backToDesk(): Promise<void> {
+    open = null;
+    await tick();
+    heading?.focus({ preventScroll: true });
+  }
+
+  /** Presses the control that shows this key, unless the focus is in a field, a dialog or the page's header. */
+  function press(event: KeyboardEvent): void {
+    const key = keyOf(event).toUpperCase();
+    const isElsewhere =
+      document.activeElement?.closest('input, textarea, select, header') ?? document.querySelector('dialog[open]');
+    if (past !== null || isElsewhere !== null || !/^\w$/.test(key)) return;
+    if (event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
+    const control = root?.querySelector<HTMLElement>(`[aria-keyshortcuts="${key}"]`);
+    if (control) event.preventDefault();
+    control?.click();
+  }
+</script>
+
+<svelte:window onkeydown={press} />
+
+{#snippet queue(from: Seat)}<Gate letters={waiting?.(from) ?? []} />{/snippet}
+
+<div class="seat" class:past={past !== null} onclickcapture={() => (wasTouched = true)} bind:this={root}>
+  <div class="top">{@render top()}</div>
+  <div class="field">
+    <FogBoard seat={play.seat} {...board} queue={waiting && queue}>
+      {@render scenery?.()}
+      {#if play.view.down}<Weather kind="fire" />{/if}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if the notes outgrow the valley) -->
+      <div class="messages stack-1" role="region" aria-label={m.board_notes()} tabindex="0">
+        <div class="stack-1 no-gap" role="status" hidden={submission.obstacle !== null}>
+          {#if past === null}<Absences {desk} />{/if}
+          {@render notes()}
+          {#if submission.pending && !desk.connected}<Note>{m.letter_kept()}</Note>{/if}
+        </div>
+      </div>
+      <div class="clearing"></div>
+      {#if past === null}<div class="notices small" {@attach holdsNotices}></div>{/if}
+    </FogBoard>
+    {#if open === null}<div class="obstacle" class:above-gate={isAcceptor(play.seat)}>
+        <Obstacle {submission} />
+      </div>{/if}
+  </div>
+  <section class="desk" aria-labelledby="{uid}-prompt">
+    <div class="prompt row-2" class:hidden={past !== null}>
+      <h2 class="no-outline capital" id="{uid}-prompt" tabindex="-1" aria-live="polite" bind:this={heading}>
+        {past === null ? (play.view.ended ? m.general_over() : prompt) : m.board_desk()}
+      </h2>
+      {@render beside?.()}
+    </div>
+    <fieldset class="controls" disabled={isClosed || desk.paused} aria-busy={submission.pending}>
+      {@render children()}
+    </fieldset>
+    {#key meaning}<div class="settling"></div>{/key}
+    {#key submission.stamped}
+      {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
+    {/key}
+  </section>
+  {#if past === null ? !play.view.ended : past.retried === true}
+    <div class="bar"><Drawers {drawers} {more} bind:open><Obstacle {submission} /></Drawers></div>
+  {/if}
+  {#if past === null && laptop.current}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+    <aside class="stack-3" aria-label={m.table_overview()} tabindex="0">{@render aside()}</aside>
+  {/if}
+</div>
+
+<style>
+  .seat {
+    position: relative;
+    display: grid;
+    grid-template: 'top' auto 'field' 1fr 'desk' auto 'bar' auto / minmax(0, 1fr);
+    min-height: calc(100dvh - 3.25rem);
+  }
+  .past {
+    height: 100%;
+    min-height: 0;
+  }
+  .top {
+    grid-area: top;
+  }
+  /* A phone's valley can be too low for a warning, so it may also cover the camps. */
+  .obstacle {
+    position: absolute;
+    z-index: 1;
+    inset: auto var(--s-2) clamp(0rem, 100% - 14rem, 2rem);
+    width: fit-content;
+    max-width: 34rem;
+    max-height: calc(100% - var(--s-1));
+    margin: 0 auto;
+    overflow-y: auto;
+  }
+  .above-gate {
+    inset-block: clamp(0rem, 100% - 18rem, 4.5rem) auto;
+  }
+  .field {
+    position: relative;
+    grid-area: field;
+    min-height: 9rem;
+    contain: size;
+  }
+  .notices {
+    --words: 8rem;
+    position: absolute;
+    inset: 0 0 auto;
+    z-index: 1;
+    max-height: 100%;
+    overflow-y: auto;
+    pointer-events: auto;
+  }
+  /* The notes leave the player's camp in view, if there is room. */
+  .clearing {
+    flex: 0 1000 calc(1.3 * var(--ridge));
+  }
+  .messages {
+    position: relative;
+    align-content: start;
+    max-width: 34rem;
+    padding: 1px;
+    overflow-y: auto;
+  }
+  .messages > [hidden] {
+    display: none;
+  }
+  .desk {
+    position: relative;
+    display: grid;
+    grid-area: desk;
+    align-content: end;
+    width: 100%;
+    max-width: 38rem;
+    margin: 0 auto;
+    padding: 0 var(--s-2) var(--s-2);
+  }
+  /* A long prompt grows upwards over the hill, and moves nothing. */
+  .prompt {
+    align-items: flex-end;
+    height: var(--touch);
+  }
+  h2.capital {
+    flex: 1;
+    align-content: center;
+    min-height: 100%;
+    background: var(--paper);
+    padding-left: var(--s-1);
+    font: 700 1rem / 1.2 var(--font-display);
+    overflow-wrap: anywhere;
+  }
+  .controls {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.375rem;
+    min-width: 0;
+  }
+  .controls[aria-busy='true'] :global(.stamp) {
+    border-color: var(--line);
+    background: var(--sunk);
+    color: var(--ink);
+  }
+  .seal {
+    position: absolute;
+    top: 0;
+    left: calc(50% - 1.5rem);
+    display: grid;
+    padding: 0.375rem;
+    border: 2px solid var(--ink);
+    border-radius: 50%;
+    background: var(--raised);
+    opacity: 0;
+    pointer-events: none;
+    animation: land var(--t-mark) var(--ease);
+  }
+  @keyframes land {
+    from {
+      opacity: 0.4;
+      transform: scale(2.4) rotate(-25deg);
+    }
+    20%,
+    60% {
+      opacity: 1;
+      transform: rotate(-8deg);
+    }
+    to {
+      transform: translateY(-2.5rem) scale(0.6);
+    }
+  }
+  .bar {
+    grid-area: bar;
+  }
+  aside {
+    grid-area: side;
+    align-content: start;
+    padding: var(--s-3) var(--s-4);
+    overflow-y: auto;
+    border-left: 1px solid var(--edge);
+    contain: size;
+  }
+  @media (min-width: 62rem) and (min-height: 501px) {
+    .seat:not(.past) {
+      grid-template: 'top top' auto 'field side' 1fr 'desk side' auto 'bar side' auto / minmax(0, 1fr) 22rem;
+    }
+    .desk {
+      max-width: 44rem;
+    }
+    .prompt {
+      height: 3.25rem;
+    }
+    h2.capital {
+      font-size: var(--text-4);
+    }
+    .seat:not(.past) :global([aria-keyshortcuts]) {
+      position: relative;
+    }
+    .seat:not(.past) :global([aria-keyshortcuts]::after) {
+      position: absolute;
+      top: 3px;
+      right: 3px;
+      min-width: 1rem;
+      border: 1px solid;
+      border-radius: 3px;
+      font: 400 0.6875rem / 1.25 var(--font-body);
+      text-align: center;
+      opacity: 0.6;
+      content: attr(aria-keyshortcuts) / '';
+    }
+  }
+  @media (max-height: 500px) and (min-width: 36rem) {
+    .seat {
+      grid-template: 'top desk' auto 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(20.375rem, 44%);
+    }
+    .desk {
+      padding: 0 var(--s-1) var(--s-1);
+    }
+    h2.capital {
+      font-size: var(--text-2);
+    }
+  }
+</style>

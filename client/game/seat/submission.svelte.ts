@@ -1,0 +1,131 @@
+/**
+ * Submits a seat's moves. The level of help decides how a move is checked first. Guided blocks a move that is certainly
+ * wrong. Coached warns and lets the player continue. Exam gives no hints.
+ */
+import { tick } from 'svelte';
+import type { Move } from '../../../shared/engine/game/commands.ts';
+import { isBlocked } from '../../../shared/engine/game/header.ts';
+import type { Severity, RuleId } from '../../../shared/engine/game/verdict.ts';
+import type { PlayerView } from '../../../shared/engine/game/view.ts';
+import type { Refused } from '../../../shared/wire/refusal.ts';
+import { hintWords } from '../../ui/words/by-id.ts';
+import type { DeskProps } from './desk-props.ts';
+
+/** What the referee would find in a move before it is made. */
+export interface Hint {
+  readonly rule: RuleId;
+  readonly severity: Severity;
+  /** False if the finding depends on something that the player can't know. */
+  readonly certain: boolean;
+  /** The move is correct, only unusual. It is sent at once, and the hint follows. */
+  readonly passes?: boolean;
+  /** Names the message `remark_…`, which `facts` fill. */
+  readonly sentence: string;
+  readonly facts: Readonly<Record<string, string | number>>;
+}
+
+/** Why the last tap sent nothing. */
+type Obstacle<Command> =
+  | { readonly kind: 'objection'; readonly moves: readonly Command[]; hints: readonly Hint[]; blocks: boolean }
+  | { readonly kind: 'refusal'; readonly refused: Refused }
+  /** A step is missing, or the move that was sent is unusual. */
+  | { readonly kind: 'reminder'; readonly words: () => string };
+
+interface Desk<View extends PlayerView, Command extends Move> {
+  readonly props: () => Pick<DeskProps<View, Command>, 'play' | 'act' | 'paused'>;
+  readonly hintsOn: (view: View, command: Command) => readonly Hint[];
+  /** A newcomer is guided, whatever the game's level. */
+  readonly isGuided?: () => boolean;
+  readonly onobjected?: (command: Command) => void;
+  /** Called once the move is in the log. */
+  readonly onsent: (command: Command) => void;
+}
+
+export class Submission<View extends PlayerView = PlayerView, Command extends Move = Move> {
+  obstacle = $state.raw<Obstacle<Command> | null>(null);
+  /** A move has been sent, and is not in the log yet. */
+  pending = $state(false);
+  /** How many taps have sent a move, and how many of those moves are in the log. */
+  stamped = $state(0);
+  made = $state(0);
+  readonly #desk: Desk<View, Command>;
+
+  constructor(desk: Desk<View, Command>) {
+    this.#desk = desk;
+  }
+
+  /** No move can be made now. */
+  get paused(): boolean {
+    return this.#desk.props().paused;
+  }
+
+  /** Checks the moves of one tap, and sends them in order unless the referee objects to one. */
+  submit(...moves: readonly Command[]): void {
+    if (this.pending || this.paused) return;
+    const { play } = this.#desk.props();
+    const level = this.#desk.isGuided?.() === true ? 'guided' : play.header.level;
+    let tip: Hint | undefined;
+    for (const command of moves) {
+      play.tried?.(command);
+      const found = level === 'exam' ? [] : this.#desk.hintsOn(play.view, command);
+      const hints = found.filter(({ passes }) => !passes);
+      tip ??= found.find(({ passes }) => passes);
+      const [first] = hints;
+      if (first === undefined) continue;
+      const blocks = hints.some((hint) => isBlocked(level, hint));
+      this.obstacle = { kind: 'objection', moves, hints, blocks };
+      play.objected?.(first.rule);
+      play.aided?.({ type: 'stopped', command });
+      this.#desk.onobjected?.(command);
+      return;
+    }
+    void this.#send(moves).then(async (sent) => {
+      if (!sent) return;
+      play.objected?.(null);
+      // The desk clears its notes when the move changes the situation.
+      await tick();
+      const hint = tip;
+      if (hint) this.remind(() => hintWords(hint));
+    });
+  }
+
+  /** Sends the moves despite the warning, exactly as they were when checked. */
+  insist(): void {
+    const { obstacle } = this;
+    if (this.pending || this.paused || obstacle?.kind !== 'objection' || obstacle.blocks) return;
+    void this.#send(obstacle.moves);
+  }
+
+  /** Withdraws an objection that new letters have made untrue. */
+  reconsider(): void {
+    if (this.obstacle?.kind !== 'objection') return;
+    const { view } = this.#desk.props().play;
+    const found = this.obstacle.moves.flatMap((move) => this.#desk.hintsOn(view, move)).find(({ passes }) => !passes);
+    const [shown] = this.obstacle.hints;
+    if (found === undefined || shown === undefined || hintWords(found) !== hintWords(shown)) this.dismiss();
+  }
+
+  remind(words: () => string): void {
+    this.obstacle = { kind: 'reminder', words };
+  }
+
+  dismiss(): void {
+    this.obstacle = null;
+  }
+
+  async #send(moves: readonly Command[]): Promise<boolean> {
+    const { act } = this.#desk.props();
+    this.obstacle = null;
+    this.pending = true;
+    this.stamped += 1;
+    let refused: Refused | null = null;
+    for (const command of moves) {
+      refused ??= await act(command);
+      if (refused === null) this.#desk.onsent(command);
+    }
+    this.pending = false;
+    if (refused === null) this.made += 1;
+    else this.obstacle = { kind: 'refusal', refused };
+    return refused === null;
+  }
+}

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import { trackOf, type Item } from '../../../shared/learning/course/course.ts';
+  import { askedTrack } from '../../platform/browser/asked-track.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import CoursePlace from '../../ui/parts/CoursePlace.svelte';
+
+  /** The header's link to the course, above the place of the item on this page. `item` is null outside the course. */
+  let { item }: { item: Item | null } = $props();
+
+  const query = $derived(item === null ? '' : `?track=${trackOf(item, askedTrack()).id}`);
+</script>
+
+<div>
+  <a class="bold" href="/lessons{query}">{m.course_title()}</a>
+  {#if item !== null}<CoursePlace {item} />{/if}
+</div>
+
+<style>
+  div {
+    position: relative;
+    display: grid;
+    align-content: center;
+    min-height: var(--touch);
+    padding-inline: var(--s-1);
+  }
+  a {
+    min-height: 1.5rem;
+    color: var(--ink);
+    text-decoration: none;
+  }
+  a:hover {
+    text-decoration: underline;
+  }
+  /* Both lines are the link's target. */
+  a::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
+</style>

@@ -1,0 +1,162 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Point } from '../../ui/board/hill.ts';
+  import { CLIENTS, REPLICAS, valueAt, type Message } from './opening-messages.ts';
+
+  /** Three replicas and two clients on a network. They stand where the board has its generals and officers. */
+  let { messages, onlose }: { messages: readonly Message[]; onlose?: (replica: number) => void } = $props();
+
+  const WIDTH = 360;
+  const HEIGHT = 320;
+
+  const replicaAt = (number: number): Point => ({ x: 120 * number - 60, y: 86 });
+  const clientAt = (number: number): Point => ({ x: 180 * number - 90, y: 262 });
+
+  const description = $derived(
+    REPLICAS.map((number) =>
+      m.replicas_holds({ who: m.replicas_replica({ number }), value: valueAt(number, messages) ?? m.replicas_empty() }),
+    ).join(m.list_comma()),
+  );
+
+  function placeOf({ from, to, fate }: Message): Point {
+    const [start, end] = [clientAt(from), replicaAt(to)];
+    const part = { unsent: 0, travelling: 0.5, lost: 0.5, delivered: 1 }[fate];
+    return { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part };
+  }
+</script>
+
+<div class="frame">
+  <svg viewBox="0 0 {WIDTH} {HEIGHT}" role="img" aria-label={description}>
+    <rect class="ground" y="110" width={WIDTH} height="140" />
+    {#each CLIENTS as number (number)}
+      {#each REPLICAS as to (to)}
+        <path class="wire" d="M{clientAt(number).x} {clientAt(number).y}L{replicaAt(to).x} {replicaAt(to).y}" />
+      {/each}
+      <g transform="translate({clientAt(number).x} 0)">
+        <path class="machine" d="M-32 238h64v40h-64zM-32 278l-8 8h80l-8 -8z" />
+        <text y="306">{m.replicas_client({ number })}</text>
+      </g>
+    {/each}
+    <text class="note" x="46" y="226">{m.replicas_network()}</text>
+    {#each REPLICAS as number (number)}
+      {@const value = valueAt(number, messages)}
+      <g transform="translate({replicaAt(number).x} 0)">
+        <text y="20">{m.replicas_replica({ number })}</text>
+        <path class="machine" d="M-42 40v56a42 9 0 0 0 84 0v-56a42 9 0 0 0 -84 0a42 9 0 0 0 84 0" />
+        <path class="machine open" d="M-42 54a42 9 0 0 0 84 0" />
+        <rect class="store" x="-34" y="73" width="68" height="25" rx="2" />
+        {#key value}<text class="value" y="92">{value}</text>{/key}
+      </g>
+    {/each}
+  </svg>
+  {#each messages as message (`${message.from} ${message.to}`)}
+    {@const { x, y } = placeOf(message)}
+    {@const active = onlose !== undefined && message.fate === 'travelling'}
+    <button
+      class="message bare-button {message.fate}"
+      style:left="{(100 * x) / WIDTH}%"
+      style:top="{(100 * y) / HEIGHT}%"
+      disabled={!active}
+      aria-hidden={!active}
+      aria-label={m.replicas_lose_button({ number: message.to })}
+      onclick={() => onlose?.(message.to)}
+    >
+      <span>{message.value}</span>
+    </button>
+  {/each}
+</div>
+
+<style>
+  .frame {
+    position: relative;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--r-paper);
+  }
+  svg {
+    display: block;
+  }
+  .ground {
+    fill: var(--sunk);
+  }
+  .wire {
+    stroke: var(--line);
+    stroke-dasharray: 2 4;
+  }
+  .machine,
+  .store {
+    fill: var(--raised);
+    stroke: var(--ink);
+    stroke-width: 1.3;
+    stroke-linejoin: round;
+  }
+  .open {
+    fill: none;
+  }
+  .store {
+    fill: var(--notebook);
+    stroke: var(--line);
+  }
+  text {
+    fill: var(--ink);
+    font: 700 16px var(--font-display);
+    text-anchor: middle;
+  }
+  .note {
+    fill: var(--ink-2);
+    font: var(--slanted) 14px var(--font-display);
+  }
+  /* A value shows once its message has arrived. */
+  .value {
+    font-size: 19px;
+    animation: appear var(--t-move) var(--t-seal) backwards;
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
+  }
+  .message {
+    position: absolute;
+    display: grid;
+    align-items: center;
+    width: 15%;
+    min-height: var(--touch);
+    padding: 0;
+    transform: translate(-50%, -50%);
+    transition:
+      left var(--t-mark),
+      top var(--t-mark),
+      visibility var(--t-mark);
+  }
+  .message:disabled {
+    cursor: default;
+  }
+  .message span {
+    padding-block: 12%;
+    border: 1px solid var(--line);
+    border-radius: var(--r-paper);
+    /* A letter is bright in both themes. */
+    background: #fdf9f0;
+    color: #241d14;
+    font: 700 clamp(1rem, 2vw, 1.5rem) / 1.2 var(--font-display);
+  }
+  .message:enabled span {
+    box-shadow:
+      0 0 0 2px var(--focus),
+      var(--lift-2);
+  }
+  /* The second client writes after the first. */
+  .travelling {
+    transition-delay: var(--t-mark);
+  }
+  .delivered {
+    visibility: hidden;
+  }
+  .lost span {
+    border: 1px dashed var(--captured);
+    background: var(--sunk);
+    color: var(--captured);
+    text-decoration: line-through;
+  }
+</style>

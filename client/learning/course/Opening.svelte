@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { FIRST_TRACK } from '../../../shared/learning/course/course.ts';
+  import { quorumOf } from '../../../shared/engine/game/seats.ts';
+  import { askedTrack } from '../../platform/browser/asked-track.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { progress } from '../lessons/progress.svelte.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import PuzzleBoard from '../puzzles/PuzzleBoard.svelte';
+  import Explorable from './Explorable.svelte';
+  import { keepPlace } from './keep-place.svelte.ts';
+  import NetworkPicture from './NetworkPicture.svelte';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
+  import { broadcast, inValley, REPLICAS, type Fate } from './opening-messages.ts';
+
+  /**
+   * The course's first page. The student makes three replicas disagree, the picture turns into the valley, and the
+   * student gets a time chosen there.
+   */
+  const isPaxos = (askedTrack() ?? FIRST_TRACK) === FIRST_TRACK;
+  const roles = isPaxos ? undefined : { general: m.replicas_as_replica, officer: m.replicas_as_client };
+  const CAPTIONS = {
+    write: { heading: m.replicas_write_heading, words: m.replicas_write },
+    lose: { heading: m.replicas_lose_heading, words: m.replicas_lose },
+    disagree: { heading: m.replicas_disagree_heading, words: m.replicas_disagree },
+    cast: { heading: m.replicas_cast_heading, words: isPaxos ? m.replicas_cast : m.replicas_cast_plain },
+    choose: { heading: m.replicas_choose_heading, words: m.replicas_choose },
+    chosen: {
+      heading: m.replicas_chosen_heading,
+      words: isPaxos ? m.replicas_chosen : m.replicas_onward,
+    },
+  };
+  type Step = keyof typeof CAPTIONS;
+
+  const FIRST = '06:00';
+  const SECOND = '07:00';
+
+  let step = $state<Step>('write');
+  /** The replica that missed the second write. */
+  let missed = $state<number | null>(null);
+  /** The generals who have accepted the proposal. */
+  let accepted = $state.raw<readonly number[]>([]);
+  keepPlace('replicas', {
+    read: () => ({ step, missed, accepted }),
+    restore: (place) => ({ step, missed, accepted } = place),
+    isAtEnd: () => step === 'chosen',
+  });
+
+  const valley = $derived(step === 'cast' || step === 'choose' || step === 'chosen');
+
+  const messages = $derived.by(() => {
+    if (valley) {
+      const letters = broadcast(1, FIRST, (to) => (accepted.includes(to) ? 'delivered' : 'travelling'));
+      return letters.toSorted((a, b) => accepted.indexOf(a.to) - accepted.indexOf(b.to));
+    }
+    if (step === 'write') return [...broadcast(1, FIRST, () => 'unsent'), ...broadcast(2, SECOND, () => 'unsent')];
+    const fate = (to: number): Fate => (missed === null ? 'travelling' : to === missed ? 'lost' : 'delivered');
+    return [...broadcast(1, FIRST, () => 'delivered'), ...broadcast(2, SECOND, fate)];
+  });
+
+  const words = $derived(CAPTIONS[step].words({ second: SECOND }));
+
+  function lose(replica: number): void {
+    missed = replica;
+    step = 'disagree';
+  }
+
+  function deliver(general: string): void {
+    accepted = [...accepted, Number(general)];
+    step = accepted.length >= quorumOf(REPLICAS.length) ? 'chosen' : 'choose';
+    if (step === 'chosen') progress.finish('replicas');
+  }
+</script>
+
+{#snippet onward(label: string, next: Step)}
+  <button class="button primary main-button" onclick={() => (step = next)}>{label}<Icon name="forward" /></button>
+{/snippet}
+
+<Explorable heading={CAPTIONS[step].heading({ value: FIRST })} {words}>
+  {#if valley}
+    <PuzzleBoard scene={inValley(messages, m.replicas_red(), roles)} onmove={step === 'chosen' ? undefined : deliver} />
+  {:else}<NetworkPicture {messages} onlose={lose} />{/if}
+  {#snippet action()}
+    {#if step === 'write'}{@render onward(m.replicas_write_button({ value: FIRST }), 'lose')}
+    {:else if step === 'disagree'}{@render onward(m.replicas_disagree_button(), 'cast')}
+    {:else if step === 'chosen'}<NextInCourse after="replicas" />{/if}
+  {/snippet}
+</Explorable>

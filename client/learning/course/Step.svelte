@@ -1,0 +1,98 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+
+  /** One screen of a closing page: a picture, and beside or below it what the student does with it. */
+  interface Props {
+    /** Counts from 0. A screen before the first step has -1. */
+    index: number;
+    count: number;
+    heading: string;
+    /** Stands above the heading. */
+    lead?: Snippet;
+    picture?: Snippet;
+    children: Snippet;
+  }
+  let { index, count, heading, lead, picture, children }: Props = $props();
+
+  let title = $state<HTMLElement>();
+
+  // The heading is created again for each step, so a screen reader starts each step there.
+  $effect(() => {
+    title?.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  });
+</script>
+
+<section class="step page-body" class:illustrated={picture !== undefined}>
+  <header class="stack-2">
+    {@render lead?.()}
+    {#if index >= 0}<div class="track" role="img" aria-label={m.finale_step({ number: index + 1, count })}>
+        {#each { length: count }, at (at)}<span class:reached={at <= index}></span>{/each}
+      </div>{/if}
+    {#key index}<h1 class="heading-4 no-outline" tabindex="-1" bind:this={title}>{heading}</h1>{/key}
+  </header>
+  {#if picture !== undefined}<div>{@render picture()}</div>{/if}
+  {#key index}<div class="task stack-2">{@render children()}</div>{/key}
+</section>
+
+<style>
+  .step {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-3);
+    max-width: 36rem;
+    padding-block: var(--s-3);
+  }
+  .track {
+    display: flex;
+    gap: var(--s-1);
+  }
+  .track span {
+    flex: 1;
+    height: 4px;
+    border-radius: var(--r-round);
+    background: var(--edge);
+    transition: background var(--t-move) var(--ease);
+  }
+  .track .reached {
+    background: var(--action);
+  }
+  .task {
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+  }
+  .task :global(:is(p, li)) {
+    line-height: 1.4;
+  }
+  @media (min-width: 901px) {
+    .step {
+      gap: var(--s-5) var(--s-6);
+      max-width: 42rem;
+      padding-block: var(--s-6);
+    }
+    .illustrated {
+      grid-template-columns: minmax(0, 6fr) minmax(0, 5fr);
+      max-width: 66rem;
+    }
+    header {
+      grid-column: 1 / -1;
+      gap: var(--s-5);
+    }
+    .illustrated h1 {
+      font-size: var(--text-6);
+    }
+    .task {
+      gap: var(--s-4);
+      font-size: var(--text-3);
+    }
+  }
+  @media (forced-colors: active) {
+    .track span {
+      outline: 1px solid;
+    }
+    .track .reached {
+      background: Highlight;
+    }
+  }
+</style>

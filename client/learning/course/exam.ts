@@ -1,0 +1,46 @@
+/** The course's exam: what a protocol supplies to it, and an attempt as the browser stores it. */
+import type { Item } from '../../../shared/learning/course/course.ts';
+import type { Question } from '../../../shared/learning/questions/question.ts';
+import type { Picture } from '../questions/presenter.ts';
+
+export interface ExamEntry {
+  readonly question: Question;
+  /** In the reader's language. Null for a question that has no position. */
+  readonly picture: () => Picture | null;
+  /** The item of the course to revisit after a wrong answer, if there is one. */
+  readonly taughtBy: Item['id'] | null;
+}
+
+/** The same arguments must always give the same questions, because an attempt stores nothing else about them. */
+export type DrawExam = (seed: string, short: boolean) => readonly ExamEntry[];
+
+export interface Attempt {
+  readonly seed: string;
+  /** False for an attempt at the longer exam of earlier releases, which had a question on every concept. */
+  readonly short: boolean;
+  /** The ids of the picked options, in the order of the questions. */
+  readonly answers: readonly string[];
+  /** The score has been added to the student's progress. */
+  readonly submitted: boolean;
+}
+
+export function newAttempt(): Attempt {
+  return { seed: String(Math.random()), short: true, answers: [], submitted: false };
+}
+
+/** Null if the text is not an attempt, or if its answers don't fit the questions that its seed gives today. */
+export function attemptIn(draw: DrawExam, text: string | null): Attempt | null {
+  try {
+    const { seed, short, answers, submitted } = JSON.parse(text ?? '') as Record<keyof Attempt, unknown>;
+    if (typeof seed !== 'string' || !Array.isArray(answers)) return null;
+    const questions = draw(seed, short === true).map(({ question }) => question);
+    if (
+      !answers.every((answer, at): answer is string => questions[at]?.options.some(({ id }) => id === answer) === true)
+    )
+      return null;
+    const isComplete = answers.length === questions.length;
+    return { seed, short: short === true, answers, submitted: submitted === true && isComplete };
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,65 @@
+/** The messages in the course's opening: from a client to a replica, or from an officer to a general. */
+import { acceptorOf, armyOf, isAcceptor, proposerOf, quorumOf } from '../../../shared/engine/game/seats.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { Camp, Scene, Stop } from '../puzzles/scene.ts';
+
+export const REPLICAS: readonly number[] = [1, 2, 3];
+export const CLIENTS: readonly number[] = [1, 2];
+
+export type Fate = 'unsent' | 'travelling' | 'delivered' | 'lost';
+
+export interface Message {
+  readonly from: number;
+  readonly to: number;
+  readonly value: string;
+  readonly fate: Fate;
+}
+
+/** One message to each replica. */
+export function broadcast(from: number, value: string, fateOf: (to: number) => Fate): readonly Message[] {
+  return REPLICAS.map((to) => ({ from, to, value, fate: fateOf(to) }));
+}
+
+/** A replica holds the value of the last message delivered to it. `messages` are in the order sent. */
+export function valueAt(replica: number, messages: readonly Message[]): string | undefined {
+  return messages.findLast(({ to, fate }) => to === replica && fate === 'delivered')?.value;
+}
+
+const PAXOS_ROLES = { general: m.replicas_acceptor, officer: m.replicas_proposer };
+
+/** The same messages as letters in the valley. A letter's move is named after its general. `red` names the red camp. */
+export function inValley(messages: readonly Message[], red: string, roles = PAXOS_ROLES): Scene {
+  const delivered = messages.filter(({ fate }) => fate === 'delivered');
+  const waiting = messages.filter(({ fate }) => fate !== 'delivered');
+  const roadOf = ({ from, to }: Message): Stop => ({ from: proposerOf(from), to: acceptorOf(to), row: 0 });
+
+  function generalCamp(general: number): Camp {
+    const entry = valueAt(general, messages);
+    const isChosen = delivered.filter(({ value }) => value === entry).length >= quorumOf(REPLICAS.length);
+    const written = entry
+      ? { entry, look: isChosen ? ('chosen' as const) : undefined }
+      : { spoken: m.replicas_empty() };
+    return { lines: [{ label: roles.general() }, written], room: 2, kept: 'notebook' };
+  }
+
+  return {
+    turn: delivered.length,
+    far: REPLICAS.map(acceptorOf),
+    near: CLIENTS.map(proposerOf),
+    campOf: (seat) => (isAcceptor(seat) ? generalCamp(armyOf(seat)) : { lines: [{ label: roles.officer() }], room: 1 }),
+    rows: 2,
+    stops: waiting.map((message) => ({
+      ...roadOf(message),
+      letter: {
+        id: `${message.to}`,
+        title: message.value,
+        label: m.replicas_choose_button({ number: message.to }),
+        look: message.fate === 'lost' ? 'lost' : 'tell',
+        note: message.to === 1 ? m.replicas_letter() : undefined,
+      },
+    })),
+    used: delivered.map(roadOf),
+    delivered: delivered.map(roadOf).at(-1),
+    red,
+  };
+}

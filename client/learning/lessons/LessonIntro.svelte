@@ -1,0 +1,88 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
+  import type { Role } from '../../../shared/learning/lessons/goals.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { terms } from '../../platform/i18n/terms.svelte.ts';
+  import { offeredProtocols } from '../../protocol.ts';
+  import Said from '../../ui/parts/Said.svelte';
+  import SeatPicture from './SeatPicture.svelte';
+
+  /** Introduces a lesson's starting situation, without revealing the outcome. */
+  interface Props {
+    lesson: LessonForPlayers;
+    /** The role that the player will have. */
+    role: Role | null;
+    heading: Snippet;
+    /** Shown beside the lesson's duration. */
+    chips?: Snippet;
+    /** The controls that start the lesson. */
+    children: Snippet;
+    below?: Snippet;
+  }
+  let { lesson, role, heading, chips, children, below }: Props = $props();
+
+  const protocols = offeredProtocols();
+</script>
+
+<article class="page-body">
+  <header>
+    {@render heading()}
+    <p class="line-2 screen-only">
+      <span class="chip">{m.lesson_minutes({ minutes: lesson.minutes })}</span>
+      {@render chips?.()}
+    </p>
+  </header>
+  <div class="story card">
+    <SeatPicture setting={lesson} {role} />
+    {#each lesson.before as paragraph, i (i)}<p><Said text={paragraph} /></p>{/each}
+  </div>
+  {@render children()}
+  <div class="small muted stack-1 screen-only">
+    {#each protocolIn(protocols, lesson).cast.key(lesson, terms.textbook) as words (words)}<p>{words}</p>{/each}
+  </div>
+  {@render below?.()}
+</article>
+
+<style>
+  article {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-4);
+    max-width: 40rem;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: end;
+    justify-content: space-between;
+    gap: var(--s-1) var(--s-4);
+  }
+  .story p {
+    margin: 0 var(--s-4);
+    padding: var(--s-3) 0;
+    font-size: var(--text-3);
+    line-height: 1.5;
+  }
+  .story p + p {
+    border-top: 1px solid var(--edge);
+  }
+  @media print {
+    article {
+      display: block;
+      max-width: none;
+      padding: 0;
+      font-size: 10pt;
+    }
+    .story {
+      margin: 3mm 0;
+    }
+    .story p {
+      margin: 0 3mm;
+      padding: 1.5mm 0;
+      font-size: 10pt;
+      line-height: 1.4;
+    }
+  }
+</style>

@@ -1,0 +1,76 @@
+<script lang="ts">
+  import { addressOf, addressOn, STORY, type Item } from '../../../shared/learning/course/course.ts';
+  import { after } from '../../../shared/learning/course/paths.ts';
+  import { BASE } from '../../platform/browser/base.ts';
+  import { askedTrack } from '../../platform/browser/asked-track.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { isFromExam } from './from-exam.ts';
+  import { progress } from './progress.svelte.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { finishedWords, itemTitle, trackTitle } from '../../ui/words/course.ts';
+
+  /** Closes a finished chapter, and links to the next item of the course and to at most one alternative. */
+  interface Props {
+    /** The id of the item that the student is leaving. Null outside the course. */
+    after: string | null;
+    /** False if the page has a more important action. */
+    primary?: boolean;
+  }
+  let { after: id, primary = true }: Props = $props();
+
+  const isDone = (other: string): boolean => progress.isDone(other);
+  const { next, track, way, finished, scene, again } = $derived(after(id, isDone, askedTrack()));
+
+  function linkWords(item: Item): string {
+    const title = itemTitle(item);
+    if (way === 'ahead') return m.course_next({ title });
+    if (way === 'back') return m.course_next_skipped({ title });
+    if (!item.core) return m.course_explore({ title });
+    return way === 'new-track'
+      ? m.course_next_track({ track: trackTitle(track) })
+      : m.course_next_core({ track: trackTitle(track) });
+  }
+</script>
+
+<div class="next screen-only">
+  {#if isFromExam()}
+    <a class="button primary" href="/course/exam">{m.exam_back()}</a>
+  {:else}
+    {#if finished !== null}<p class="finished"><Icon name="check" />{finishedWords(finished)}</p>{/if}
+    <a
+      class={['button', primary && 'primary main-button']}
+      href="{BASE}{next === null ? '/lessons' : addressOn(track, next)}"
+    >
+      {next === null ? m.course_back() : linkWords(next)}<Icon name="forward" />
+    </a>
+    {#if scene !== null}
+      <a class="button" href="{BASE}{addressOf(scene)}">{m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}</a>
+    {:else if again !== null}
+      <a class="button" href="{BASE}{addressOf(again)}">{m.course_next_again({ title: itemTitle(again) })}</a>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .next {
+    display: grid;
+    gap: var(--s-2);
+    width: 100%;
+  }
+  /* In a row of other buttons, it takes the line above them. */
+  .finished {
+    display: flex;
+    flex-basis: 100%;
+    order: -1;
+    align-items: center;
+    justify-content: center;
+    gap: var(--s-1);
+    color: var(--army-3);
+    font: 600 var(--text-1) / 1.25 var(--font-body);
+  }
+  .button {
+    padding-block: var(--s-2);
+    line-height: 1.15;
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,83 @@
+<script lang="ts">
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { LessonForm } from './form.ts';
+
+  /** Edits one lesson text in both languages, side by side. An empty language is omitted. */
+  interface Props {
+    editing: LessonForm;
+    path: string;
+    label: string;
+    rows?: number;
+    /** The whole text is removed once it is empty in both languages. */
+    optional?: boolean;
+  }
+  let { editing, path, label, rows = 3, optional = false }: Props = $props();
+
+  const uid = $props.id();
+
+  const LANGUAGES = [
+    ['en', 'en', m.own_lesson_in_en],
+    ['zh', 'zh-CN', m.own_lesson_in_zh],
+  ] as const;
+  const whole = $derived(editing.faultAt(path));
+
+  function write(language: string, words: string): void {
+    editing.set(`${path}.${language}`, words === '' ? undefined : words);
+    if (optional && Object.keys(editing.at(path) ?? {}).length === 0) editing.set(path, undefined);
+  }
+</script>
+
+<div class="pair" role="group" aria-label={label}>
+  {#each LANGUAGES as [language, lang, words] (language)}
+    {@const at = `${path}.${language}`}
+    {@const fault = editing.faultAt(at) ?? whole}
+    <div>
+      <label class="muted small" for="{uid}-{language}">{words({ what: label })}</label>
+      <textarea
+        id="{uid}-{language}"
+        data-path={at}
+        {lang}
+        {rows}
+        aria-invalid={fault !== null}
+        aria-describedby={fault === null ? null : `${uid}-${language}-fault`}
+        value={editing.textAt(at)}
+        oninput={(event) => write(language, event.currentTarget.value)}></textarea>
+      {#if fault !== null}<p class="fault fault-text small" id="{uid}-{language}-fault">{fault}</p>{/if}
+    </div>
+  {/each}
+</div>
+
+<style>
+  .pair {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 15rem), 1fr));
+    gap: var(--s-2) var(--s-4);
+    min-width: 0;
+  }
+  .pair > div {
+    display: grid;
+    align-content: start;
+    gap: 0.35rem;
+    min-width: 0;
+  }
+  textarea {
+    width: 100%;
+    min-height: var(--touch);
+    padding: var(--s-2) var(--s-3);
+    border: 0;
+    border-bottom: 2px solid var(--line);
+    border-radius: 3px 3px 0 0;
+    background: var(--sunk);
+    line-height: 1.45;
+    resize: vertical;
+    /* The field grows with its content, if the browser supports that. */
+    field-sizing: content;
+    max-height: 24rem;
+  }
+  [aria-invalid='true'] {
+    border-bottom-color: var(--violation);
+  }
+  .fault {
+    line-height: 1.35;
+  }
+</style>

@@ -1,0 +1,199 @@
+<script lang="ts" generics="T extends Types">
+  import { tick, untrack, type Snippet } from 'svelte';
+  import type { Types } from '../../../shared/learning/puzzles/part.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Earned } from '../lessons/stored-progress.ts';
+  import { playableProtocols } from '../../protocol.ts';
+  import type { Attempt } from './attempt.svelte.ts';
+  import { endingOf } from './ending.ts';
+  import FilmScreen from './FilmScreen.svelte';
+  import type { Hint } from './kit.ts';
+  import Note from './Note.svelte';
+  import Screen from './Screen.svelte';
+  import { Search } from './search.svelte.ts';
+
+  interface Props {
+    attempt: Attempt<T>;
+    /** Left out, it is the challenge's goal. */
+    task?: string;
+    /** Shown before the first move. */
+    intro: string;
+    /** Comes before the hints that the search finds, and points at the faulty line. */
+    firstHint?: string;
+    /**
+     * For a plan that may have no break. Its controls replace the hints, and the student is told which rules are in the
+     * way.
+     */
+    unaided?: Snippet | undefined;
+    /** The heading, the stars, the faulty line, the text and the controls after a win. */
+    won: {
+      readonly heading: string;
+      readonly stars?: Earned | undefined;
+      readonly faulty?: string | undefined;
+      readonly words: string;
+    };
+    onward: Snippet;
+    /** Leaves the game without winning it. */
+    onleave?: () => void;
+  }
+  let { attempt, task, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
+
+  /** After this many moves a hint is suggested anyway, because some lost games never run out. */
+  const LONG = 24;
+
+  const protocols = playableProtocols();
+  const { kit, challenge, position, positions, moves, isWon, isAtStart } = $derived(attempt);
+  const plan = $derived(kit.planOf(challenge, positions));
+  const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);
+  let screen = $state<ReturnType<typeof Screen>>();
+  let text = $state<HTMLElement>();
+
+  /** The student is watching the moves that were made before their first. */
+  let isLookingBack = $state(false);
+
+  const search = new Search(untrack(() => kit));
+  $effect(() => (unaided === undefined && !isWon ? search.start(challenge, moves) : undefined));
+
+  /** How many hints the student has asked for. The latest is shown until the next move. */
+  let asked = $state(0);
+  let askedAfter = $state.raw<readonly T['move'][] | null>(null);
+  const hints = $derived.by((): readonly Hint<T>[] => {
+    if (search.win === null || isWon) return [];
+    const found = kit.hints(challenge, position, search.win);
+    return firstHint === undefined ? found : [{ text: firstHint, line: won.faulty }, ...found];
+  });
+  const hint = $derived(askedAfter === moves ? hints[Math.min(asked, hints.length) - 1] : undefined);
+
+  /** In a lost position, the hint is how many moves to go back. Until it is asked for, nothing gives the loss away. */
+  const undo = $derived(askedAfter === moves ? (search.result?.undo ?? null) : null);
+  /** The board itself shows that the attack has failed. */
+  const hasRunOut = $derived(
+    kit.model.legalMoves(challenge, position).length === 0 || kit.model.isHopeless?.(challenge, position) === true,
+  );
+  let undoneTo = $state.raw<readonly T['move'][] | null>(null);
+
+  const remark = $derived(kit.remark?.(challenge, position, unaided !== undefined) ?? null);
+
+  function play(id: string): void {
+    const move = kit.model.legalMove(challenge, position, id);
+    if (move !== undefined) attempt.play(move);
+  }
+
+  function askHint(): void {
+    if (search.failed) search.start(challenge, moves);
+    if (!search.result?.undo) asked += 1;
+    askedAfter = moves;
+  }
+
+  function takeBack(): void {
+    attempt.undo();
+    undoneTo = attempt.moves;
+  }
+
+  $effect(() => {
+    if (hint !== undefined || undo !== null) attempt.isAided = true;
+  });
+
+  /** A control that leaves with the change hands the focus to the heading. */
+  $effect(() => {
+    void [isWon, undo, moves];
+    void tick().then(tick).then(screen?.focus);
+  });
+
+  $effect(() => {
+    if (isWon) void tick().then(() => text && screen?.reveal(text));
+  });
+</script>
+
+{#if isLookingBack}
+  <FilmScreen
+    {kit}
+    task={task ?? kit.goalWords(challenge, position)}
+    setup={challenge}
+    {positions}
+    intro={m.puzzle_so_far()}
+    isNarrated
+  >
+    {#snippet verdict()}<p>{intro}</p>{/snippet}
+    {#snippet onward()}<button class="button primary" onclick={() => (isLookingBack = false)}>
+        {m.puzzle_begin()}
+      </button>{/snippet}
+  </FilmScreen>
+{:else}
+  <Screen
+    bind:this={screen}
+    task={task ?? kit.goalWords(challenge, position)}
+    isAttacking
+    isFitted={isWon}
+    heading={isWon ? won.heading : undefined}
+    board={{
+      scene: kit.sceneOf(challenge, positions),
+      onmove: isWon ? undefined : play,
+      hinted: hint?.move && kit.model.moveId(hint.move),
+      ending,
+      stars: won.stars,
+    }}
+    code={isWon && won.faulty
+      ? { plan, active: [won.faulty], faulty: [won.faulty] }
+      : { plan, active: hint?.line === undefined ? kit.linesRun(challenge, position) : [hint.line] }}
+  >
+    {#snippet status()}<kit.Status {challenge} {position} />{/snippet}
+    <div class="stack-1" role="status" bind:this={text}>
+      {#if isWon}
+        <Note tone="good">{won.words}</Note>
+      {:else if undo !== null}
+        <Note tone="bad">
+          <b>{m.puzzle_lost()}</b>
+          {kit.lossWords(challenge, positions.slice(0, positions.length - undo + 1))}
+        </Note>
+      {:else if hint !== undefined}
+        <Note>{hint.text}</Note>
+      {:else if search.failed && askedAfter === moves}
+        <Note tone="bad">{m.puzzle_search_failed()}</Note>
+      {:else if isAtStart}
+        <p>{intro}</p>
+      {:else if undoneTo === moves && won.stars !== undefined}
+        <p>{m.puzzle_undo_counts()}</p>
+      {:else}
+        <p>{kit.turnWords(challenge, positions)}</p>
+        {#if hasRunOut && unaided === undefined}<Note>{m.puzzle_run_out()} {m.puzzle_try_hint()}</Note>
+        {:else if remark !== null}<Note>{remark}</Note>
+        {:else if hasRunOut}<Note>{m.puzzle_run_out()}</Note>{/if}
+      {/if}
+    </div>
+    {#snippet actions()}
+      {#if isWon}
+        {@render onward()}
+      {:else}
+        <button class="button" aria-disabled={isAtStart} onclick={takeBack}>
+          {m.puzzle_undo()}
+        </button>
+        {#if onleave && isAtStart}
+          <button class="button" onclick={onleave}>{m.sandbox_back()}</button>
+        {:else if isAtStart && positions.length > 1}
+          <!-- The second half of a double tap on Restart would land here. -->
+          <button class="button" onclick={({ detail }) => (isLookingBack = detail < 2)}>{m.puzzle_so_far()}</button>
+        {:else}
+          <button class="button" aria-disabled={isAtStart} onclick={() => attempt.undo(moves.length)}>
+            {m.puzzle_restart()}
+          </button>
+        {/if}
+        {#if unaided}
+          {@render unaided()}
+        {:else if undo !== null}
+          <button class="button primary" onclick={() => attempt.undo(undo)}>
+            {m.puzzle_undo_lost({ count: undo })}
+          </button>
+        {:else}
+          <button class={['button', { primary: hasRunOut || attempt.spent >= LONG }]} onclick={askHint}>
+            {hint === undefined
+              ? m.puzzle_hint()
+              : asked + 1 < hints.length
+                ? m.puzzle_hint_more()
+                : m.puzzle_hint_show()}
+          </button>
+        {/if}
+      {/if}
+    {/snippet}
+  </Screen>
+{/if}

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import Icon from '../../ui/parts/Icon.svelte';
+  import type { Dawn } from './dawn.svelte.ts';
+  import type { Earned } from '../lessons/stored-progress.ts';
+  import Stars from './Stars.svelte';
+
+  /** Lies at the foot of the valley at dawn. It tells the hour of each charge, and then the outcome. */
+  let { dawn, stars }: { dawn: Dawn; stars?: Earned | undefined } = $props();
+
+  const hour = $derived(dawn.waves.at(-1)?.hour);
+</script>
+
+{#if dawn.isOver}
+  <div class="outcome">
+    <p aria-hidden="true">{dawn.ending?.words}</p>
+    {#if dawn.ending?.reason}<p class="reason">{dawn.ending.reason}</p>{/if}
+    {#if stars}<Stars earned={stars} />{/if}
+  </div>
+{:else if hour}
+  {#key hour}<p class="hour" aria-hidden="true"><Icon name="dawn" />{hour}</p>{/key}
+{/if}
+
+<style>
+  .outcome,
+  .hour {
+    margin-bottom: -0.6rem;
+    padding: 0.2rem var(--s-2);
+    border: 1px solid var(--edge);
+    border-radius: var(--r-paper);
+    background: var(--raised);
+    box-shadow: var(--lift-1);
+    font-variant-numeric: lining-nums;
+    text-align: center;
+    animation: rise var(--t-move) var(--ease);
+  }
+  p {
+    font: 700 calc(1.15 * var(--size)) / 1.2 var(--font-display);
+  }
+  .reason {
+    font: var(--size) / 1.25 var(--font-body);
+  }
+  .hour {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    font-size: calc(2.6 * var(--size));
+  }
+  @keyframes rise {
+    from {
+      opacity: 0;
+      transform: scale(1.3);
+    }
+  }
+</style>

@@ -1,0 +1,99 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import Card from '../../ui/board/Card.svelte';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import type { Letter } from './scene.ts';
+
+  /** A letter that waits to be let through. */
+  interface Props {
+    letter: Letter;
+    from: Seat;
+    label: string | undefined;
+    hinted: boolean;
+    /** It has just set out. If it is `late`, it waits for the letter that caused it to arrive. */
+    sent: boolean;
+    late: boolean;
+    onpress: (() => unknown) | undefined;
+  }
+  let { letter, from, label, hinted, sent, late, onpress }: Props = $props();
+
+  // A letter sets out once, however many moves it then waits through.
+  const departure = untrack(() => ({ sent, late }));
+</script>
+
+<div class={['envelope', letter.look, departure]} data-from={from}>
+  <Card move={letter.id} title={letter.title} detail={letter.detail} {label} {hinted} {onpress} />
+  <Badge seat={from} />
+  {#if letter.note}<i>{letter.note}</i>{/if}
+</div>
+
+<style>
+  /* The gradients draw the flap. */
+  .envelope {
+    --flap: #e3d6b8;
+    --slip:
+      linear-gradient(to top right, transparent 49%, var(--flap) 51%) 0 0 / 50% 45% no-repeat,
+      linear-gradient(to top left, transparent 49%, var(--flap) 51%) 100% 0 / 50% 45% no-repeat var(--bright);
+    --ink: var(--on-bright);
+    --lift-1: 0 0 14px 2px rgb(244 207 124 / 0.28);
+    --text-1: var(--size);
+    --text-2: calc(1.1 * var(--size));
+    --s-1: 0px;
+    position: relative;
+    display: grid;
+    width: 5.5em;
+    font-size: var(--size);
+    white-space: nowrap;
+  }
+  .ask {
+    --flap: #c9d6ea;
+  }
+  .lost {
+    --slip: var(--valley-deep);
+    --ink: var(--red-on-valley);
+    --edge: var(--red-on-valley);
+    --lift-1: none;
+  }
+  .lost :global(b) {
+    text-decoration: line-through;
+  }
+  .envelope :global(small) {
+    font-weight: 700;
+  }
+  .envelope > :global(.badge) {
+    position: absolute;
+    top: -0.6em;
+    left: -0.25em;
+    width: 1.45em;
+    height: 1.45em;
+    filter: drop-shadow(0 0 1px var(--bright));
+    pointer-events: none;
+  }
+  i {
+    position: absolute;
+    top: 105%;
+    left: 0;
+    color: var(--on-valley);
+    font: var(--slanted) var(--text-2) var(--font-display);
+  }
+  .sent {
+    animation: sent 280ms var(--ease) backwards;
+  }
+  .sent.late {
+    animation: sent 400ms 200ms var(--ease) backwards;
+  }
+  @keyframes sent {
+    from {
+      transform: translate(var(--from-x), var(--from-y)) scale(0);
+    }
+  }
+  .envelope :global(.hinted) {
+    box-shadow: 0 0 0 6px var(--violation);
+  }
+  @media (forced-colors: active) {
+    .envelope :global(.hinted) {
+      border: 4px double;
+    }
+  }
+</style>

@@ -1,0 +1,207 @@
+<script lang="ts" generics="T extends Types">
+  import { tick, untrack, type Snippet } from 'svelte';
+  import { prefersReducedMotion } from 'svelte/motion';
+  import type { Types } from '../../../shared/learning/puzzles/part.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { playableProtocols } from '../../protocol.ts';
+  import { endingOf } from './ending.ts';
+  import type { Kit } from './kit.ts';
+  import { narrated, paceOf, QUICK } from './pace.ts';
+  import type { Guess } from './puzzle-run.svelte.ts';
+  import Screen from './Screen.svelte';
+
+  /** Plays a game by itself. The student can pause it, step through it, or skip to the end. */
+  interface Props {
+    kit: Kit<T>;
+    task?: string;
+    heading?: string;
+    /** Replaces the heading once the verdict is shown, because it would give that away. */
+    conclusion?: string;
+    setup: T['challenge'];
+    positions: readonly T['position'][];
+    /** The lines that a repair has changed. */
+    added?: readonly string[];
+    /** The position at which the film begins. */
+    from?: number;
+    /** After this position, the red army no longer interferes. */
+    attackEnds?: number;
+    /**
+     * Whether the film ends with dawn, as it does by default if the attack wins. Ask for it after a plan has held: with
+     * one time chosen, the armies charge together.
+     */
+    dawn?: boolean;
+    /**
+     * The film runs to this position without captions, and waits there with the verdict and the last of the `added` lines.
+     * The student may then play on.
+     */
+    stopAt?: number | undefined;
+    opensAtStop?: boolean;
+    /** The student's prediction, which is marked along with the verdict. */
+    guess?: Guess | undefined;
+    /** The text before the first move. */
+    intro?: string;
+    /** For an attack that the student has never seen: ordinary moves get a caption now and then. */
+    isNarrated?: boolean;
+    /** The text and the controls after the last move. */
+    verdict: Snippet;
+    onward: Snippet;
+  }
+  let {
+    kit,
+    task,
+    heading,
+    conclusion,
+    setup,
+    positions,
+    added = [],
+    from = 0,
+    attackEnds = Infinity,
+    dawn,
+    stopAt,
+    opensAtStop = false,
+    guess,
+    intro = '',
+    isNarrated = false,
+    verdict,
+    onward,
+  }: Props = $props();
+
+  const protocols = playableProtocols();
+
+  /** A stop at the last position is the film's end, so that dawn follows. */
+  const stop = $derived(stopAt === positions.length - 1 ? positions.length : stopAt);
+  /** The index of the position shown. One past the last shows the verdict. */
+  let frame = $derived(stop !== undefined && (opensAtStop || prefersReducedMotion.current) ? stop : from);
+  let isPlaying = $state(!prefersReducedMotion.current && !untrack(() => opensAtStop));
+  let screen = $state<ReturnType<typeof Screen>>();
+  let text = $state<HTMLElement>();
+  const isOver = $derived(frame >= positions.length);
+  const isStopped = $derived(frame === stop);
+  const shown = $derived(positions.slice(0, frame + 1));
+  const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
+  const hasDawn = $derived(isOver && (dawn ?? kit.model.isWon(setup, position)));
+  const ending = $derived(hasDawn ? endingOf(protocols, kit, setup, positions) : undefined);
+
+  /** The short captions of a film that is playing. Most moves have none. */
+  const highlights = $derived(
+    positions.map((_, index) => {
+      if (index <= from || index < (stopAt ?? 0)) return index === from ? intro : null;
+      // The verdict replaces the introduction here, so its reading time must be over.
+      if (index === stop) return '';
+      return index === attackEnds + 1 ? m.puzzle_film_open() : kit.highlight(setup, positions.slice(0, index + 1));
+    }),
+  );
+  const captions = $derived(
+    isNarrated ? narrated(highlights, (index) => kit.turnWords(setup, positions.slice(0, index + 1))) : highlights,
+  );
+  /** The frame whose caption and plan line are shown. Nobody could read them if they changed with every move. */
+  const told = $derived(isPlaying ? captions.slice(0, frame + 1).findLastIndex((caption) => caption !== null) : frame);
+  const duration = $derived(paceOf(captions)[frame]);
+
+  $effect(() => {
+    if (!isPlaying || isOver) return undefined;
+    const next = frame + 1;
+    const timer = setTimeout(() => (next === stop ? step(next) : (frame = next)), duration);
+    return () => clearTimeout(timer);
+  });
+
+  $effect(() => {
+    void tick().then(screen?.focus);
+    if (isOver || isStopped) void tick().then(() => text && screen?.reveal(text));
+  });
+
+  function step(to: number): void {
+    isPlaying = false;
+    frame = Math.max(from, to);
+  }
+
+  function playOn(): void {
+    frame += 1;
+    isPlaying = true;
+  }
+
+  const active = $derived.by(() => {
+    if (isStopped && added.length > 0) return added.slice(-1);
+    return !isStopped && (told === from || isOver) ? added : kit.linesRun(setup, positions[told] ?? position);
+  });
+</script>
+
+<Screen
+  bind:this={screen}
+  {task}
+  heading={isOver || isStopped ? (conclusion ?? heading) : heading}
+  isFitted={stop !== undefined && frame >= stop}
+  board={{
+    scene: kit.sceneOf(setup, shown),
+    ending,
+    tripMs: isPlaying && duration === QUICK ? QUICK : undefined,
+  }}
+  code={{ plan: kit.planOf(setup, shown), added, active }}
+>
+  {#snippet status()}<kit.Status challenge={setup} {position} />{/snippet}
+  <div class="stack-1" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
+    {#if guess !== undefined && (stop === undefined ? isOver : isStopped)}
+      {@const { isRight, outcome } = guess}
+      <p class="guess">
+        <Icon name={isRight ? 'check' : 'close'} />
+        <b>{isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong()}</b>
+        {outcome}
+      </p>
+    {/if}
+    {#if isStopped && (guess === undefined || guess.at !== stopAt)}
+      <p class="bold">{kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)}</p>
+    {/if}
+    {#if isOver || isStopped}{@render verdict()}
+    {:else if frame === from}<p>{intro}</p>
+    {:else if isPlaying}<p>{captions[told]}</p>
+    {:else}<p>
+        {#if frame > attackEnds}<b>{m.puzzle_film_open()}</b>{/if}
+        {kit.turnWords(setup, shown)}
+      </p>{/if}
+  </div>
+  {#snippet actions()}
+    {#if isOver}
+      <button class="button square" aria-label={m.puzzle_film_again()} onclick={() => step(0)}>
+        <Icon name="first" />
+      </button>
+      {@render onward()}
+    {:else if isStopped}
+      <button class="button square" aria-label={m.puzzle_film_back()} onclick={() => step(frame - 1)}>
+        <Icon name="back" />
+      </button>
+      <button class="button square" aria-label={m.puzzle_film_go_on()} onclick={playOn}><Icon name="play" /></button>
+      {@render onward()}
+    {:else}
+      <button class="button square" aria-label={m.puzzle_film_back()} onclick={() => step(frame - 1)}>
+        <Icon name="back" />
+      </button>
+      <button
+        class="button square"
+        aria-label={isPlaying ? m.puzzle_film_pause() : m.puzzle_film_play()}
+        onclick={() => (isPlaying = !isPlaying)}
+      >
+        <Icon name={isPlaying ? 'pause' : 'play'} />
+      </button>
+      <button class="button square" aria-label={m.puzzle_film_forward()} onclick={() => step(frame + 1)}>
+        <Icon name="forward" />
+      </button>
+      <button
+        class="button"
+        aria-label={m.puzzle_film_skip()}
+        onclick={() => step(stop !== undefined && frame < stop ? stop : positions.length)}
+      >
+        {m.puzzle_film_skip_short()}
+      </button>
+    {/if}
+  {/snippet}
+</Screen>
+
+<style>
+  .guess :global(.icon) {
+    display: inline;
+    width: 1.1em;
+    height: 1.1em;
+    vertical-align: -0.2em;
+  }
+</style>

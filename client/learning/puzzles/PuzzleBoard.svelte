@@ -1,0 +1,337 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { prefersReducedMotion, Tween } from 'svelte/motion';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import Board from '../../ui/board/Board.svelte';
+  import Charge from '../../ui/board/Charge.svelte';
+  import { roadOf } from '../../ui/board/layout.ts';
+  import Stamp from '../../ui/board/Stamp.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Earned } from '../lessons/stored-progress.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import CampLines from './CampLines.svelte';
+  import { Dawn } from './dawn.svelte.ts';
+  import DawnNote from './DawnNote.svelte';
+  import type { Ending } from './ending.ts';
+  import Envelope from './Envelope.svelte';
+  import Inbox from './Inbox.svelte';
+  import OrderLabel from './OrderLabel.svelte';
+  import { leastHeight, rowsIn } from './rows.ts';
+  import type { Action, Letter, Scene, Stop } from './scene.ts';
+
+  /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
+  interface Props {
+    scene: Scene;
+    /** Left out while the student only watches. Moves go by their ids. */
+    onmove?: ((id: string) => void) | undefined;
+    hinted?: string | undefined;
+    compact?: boolean;
+    /** Once it is given, dawn comes and the armies charge. The stars follow. */
+    ending?: Ending | undefined;
+    stars?: Earned | undefined;
+    /** The milliseconds in which a letter arrives and its reply returns. */
+    tripMs?: number | undefined;
+  }
+  let { scene, onmove, hinted, compact = false, ending, stars, tripMs = 950 }: Props = $props();
+
+  /** The letter's share of a trip. */
+  const OUTWARD = 0.2;
+
+  const dawn = new Dawn(() => ending);
+
+  let board = $state<HTMLElement>();
+  let height = $state(0);
+  const least = $derived(leastHeight(scene));
+  const rows = $derived(rowsIn(scene, Math.max(height, least)));
+  /** Between two camps' roads, so that no letter waits on top of it. */
+  const redAt = $derived(Math.ceil(scene.far.length / 2) / scene.far.length);
+
+  const turn = $derived(scene.turn);
+  let shown = Number.NaN;
+  const isMoving = $derived.by(() => {
+    const before = shown;
+    shown = turn;
+    return turn === before + 1 && !prefersReducedMotion.current;
+  });
+
+  const trip = new Tween(1);
+  $effect(() => {
+    void turn;
+    void trip.set(isMoving ? 0 : 1, { duration: 0 });
+    if (isMoving) void trip.set(1, { duration: untrack(() => tripMs) });
+  });
+
+  function placeOf({ from, row }: Stop): number {
+    const progress = rows.progress[row] ?? 0;
+    return scene.near.includes(from) ? progress : 1 - progress;
+  }
+
+  type Piece = Omit<Stop, 'row'> & { readonly key: string; readonly progress: number; readonly text?: string };
+  const waiting = $derived(
+    scene.stops.map((stop): Piece => ({ ...stop, key: `${stop.from} ${stop.to}`, progress: placeOf(stop) })),
+  );
+  const travelling = $derived.by((): readonly Piece[] => {
+    const [{ delivered, reply }, t] = [scene, trip.current];
+    if (t < OUTWARD && delivered) {
+      const progress = placeOf(delivered) + ((1 - placeOf(delivered)) * t) / OUTWARD;
+      return [{ key: 'out', from: delivered.from, to: delivered.to, progress, text: '' }];
+    }
+    return t >= OUTWARD && t < 1 && reply ? [{ ...reply, key: 'back', progress: (t - OUTWARD) / (1 - OUTWARD) }] : [];
+  });
+
+  const labelOf = ({ id, label }: Action): string => (id === hinted ? m.puzzle_hinted({ move: label }) : label);
+
+  /** The pressed control usually disappears. The focus then goes to the same seat's next letter, if there is one. */
+  async function press(id: string, seat: Seat): Promise<void> {
+    onmove?.(id);
+    await tick();
+    if (document.activeElement !== document.body) return;
+    [`[data-from=${seat}] button`, '.stamp', '[data-from] button', 'button']
+      .map((selector) => board?.querySelector<HTMLElement>(selector))
+      .find(Boolean)
+      ?.focus({ preventScroll: true });
+  }
+</script>
+
+{#snippet envelope(letter: Letter, from: Seat)}
+  <Envelope
+    {letter}
+    {from}
+    label={onmove && labelOf(letter)}
+    hinted={letter.id === hinted}
+    sent={isMoving}
+    late={(scene.reply ?? scene.delivered) !== undefined}
+    onpress={onmove && (() => press(letter.id, from))}
+  />
+{/snippet}
+
+{#snippet powers(actions: readonly Action[], seat: Seat)}
+  <div class="powers">
+    {#each onmove ? actions : [] as action (action.id)}
+      <button
+        class:hinted={action.id === hinted}
+        data-move={action.id}
+        aria-label={labelOf(action)}
+        onclick={() => void press(action.id, seat)}
+      >
+        {action.title}
+      </button>
+    {/each}
+  </div>
+{/snippet}
+
+<div class="puzzle" style:--valley-height="{least}px" style:--gate-inset="{rows.inset}px" bind:this={board}>
+  <Board
+    far={scene.far}
+    near={scene.near}
+    nameOf={(seat) => scene.campOf(seat).name}
+    down={scene.down ?? []}
+    letters={dawn.ending ? [] : [...waiting, ...travelling]}
+    redAt={dawn.ending ? 0.5 : redAt}
+    sky={dawn.sky}
+    {compact}
+    bind:height
+  >
+    {#snippet camp(seat)}
+      {@const camp = scene.campOf(seat)}
+      {@const start = onmove && camp.start}
+      <div class="camp" style:--room={camp.room}>
+        {#if start}
+          <Stamp
+            {...start}
+            move={start.id}
+            label={labelOf(start)}
+            hinted={start.id === hinted}
+            onpress={() => press(start.id, seat)}
+          />
+        {:else}<CampLines {camp} active={seat === scene.active} />{/if}
+      </div>
+    {/snippet}
+    {#snippet gate(seat)}
+      {@const order = dawn.ending?.orders.find((one) => one.seat === seat)}
+      {@const { powers: offered = [], inbox, name = '' } = scene.campOf(seat)}
+      {#if order}<OrderLabel {order} {scene} />
+      {:else if inbox === undefined}{@render powers(offered, seat)}
+      {:else if !dawn.ending}
+        <div class:reserved={onmove}>{@render powers(offered, seat)}</div>
+        <Inbox {name} letters={inbox} rows={scene.rows} {turn} {hinted} {envelope} />
+      {/if}
+    {/snippet}
+    {#snippet ground(layout)}
+      {#each dawn.waves as wave (wave.hour)}<Charge battle={wave} {layout} charging={wave.charging} />{/each}
+      {#each dawn.ending ? [] : scene.used as { from, to } (`${from} ${to}`)}<path
+          d={roadOf(layout, from, to)}
+        />{/each}
+      {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
+    {/snippet}
+    {#snippet letter({ from, letter, straggler, power, trace, text }: Piece)}
+      {#if straggler}
+        <button
+          class={['straggler', { hinted: straggler.id === hinted, narrow: scene.far.length > 3 }]}
+          data-move={straggler.id}
+          aria-label={labelOf(straggler)}
+          disabled={!onmove}
+          onclick={() => void press(straggler.id, from)}
+        >
+          <span>{straggler.title}</span><b>{straggler.detail}</b>
+        </button>
+      {/if}
+      {#if letter}
+        {#key `${letter.title} ${letter.detail}`}
+          {@render envelope(letter, from)}
+        {/key}
+      {:else if power && onmove}
+        {@render powers([power], from)}
+      {:else if trace}
+        <span class="trace" class:chosen={trace.isChosen}><Icon name={trace.icon} /></span>
+      {:else if text !== undefined}
+        <b class="travelling" aria-hidden="true"><Icon name="slip" />{text}</b>
+      {/if}
+    {/snippet}
+    {#if dawn.ending && scene.finale}<scene.finale.Picture {...scene.finale.props} />{/if}
+    <DawnNote {dawn} {stars} />
+  </Board>
+  {#if scene.chart}<scene.chart.Picture {...scene.chart.props} />{/if}
+</div>
+
+<style>
+  .puzzle {
+    --size: var(--board-size, 0.75rem);
+    --line-height: calc(1.4 * var(--size));
+    /* A letter is bright in both themes. */
+    --bright: #fffdf7;
+    --on-bright: #241d14;
+    --s-1: 2px;
+    --t-charge: calc(1.35 * var(--t-mark));
+    display: grid;
+    grid-template: minmax(min-content, 1fr) auto / minmax(0, 1fr);
+    min-width: 0;
+  }
+  .reserved {
+    height: 2rem;
+    margin-top: -2px;
+  }
+  .camp,
+  .powers,
+  .trace,
+  .travelling {
+    font-size: var(--size);
+  }
+  .camp {
+    display: flex;
+    min-height: calc(var(--room) * var(--line-height) + 2px);
+  }
+  path {
+    fill: none;
+    stroke: var(--on-valley);
+    stroke-width: 2;
+  }
+  text {
+    fill: var(--red-on-valley);
+    stroke: var(--valley);
+    stroke-width: 5;
+    font: var(--slanted) var(--text-2) var(--font-display);
+    paint-order: stroke;
+    text-anchor: middle;
+  }
+  /* It stands beside the newer letter, which moves over. Five generals leave no room, so there it covers a corner. */
+  .straggler {
+    position: absolute;
+    z-index: 1;
+    top: 50%;
+    left: calc(50% + 2.15 * var(--size));
+    display: grid;
+    min-width: 1.75rem;
+    min-height: 2.25rem;
+    padding: 0 2px;
+    border: 1px dashed var(--on-bright);
+    border-radius: var(--r-paper);
+    background: #e3d6b8;
+    color: var(--on-bright);
+    font-size: calc(0.8 * var(--size));
+    line-height: 1.1;
+    place-content: center;
+    translate: 0 -50%;
+  }
+  .straggler:not(.narrow) + :global(.envelope) {
+    left: -0.7em;
+  }
+  .straggler:enabled {
+    cursor: pointer;
+  }
+  .narrow {
+    top: 20%;
+    left: calc(50% + 1.1 * var(--size));
+    min-width: 1.5rem;
+    min-height: 1.5rem;
+  }
+  .narrow span {
+    display: none;
+  }
+  /* It passes over the letters that wait at the gates. */
+  .puzzle :global(.letter:has(.travelling)) {
+    z-index: 1;
+    pointer-events: none;
+  }
+  .travelling,
+  .trace {
+    display: flex;
+    align-items: center;
+    gap: 0.25em;
+    padding: 3px;
+    border: 1px solid var(--valley-line);
+    border-radius: var(--r-round);
+    background: var(--valley-deep);
+    color: var(--on-valley-2);
+  }
+  .travelling {
+    border-radius: var(--r-paper);
+    background: var(--bright);
+    color: var(--on-bright);
+  }
+  :is(.travelling, .trace) > :global(.icon) {
+    width: 1.2em;
+    height: 1.2em;
+  }
+  .chosen {
+    border-color: transparent;
+    background: var(--chosen);
+    color: var(--on-bright);
+  }
+  .powers {
+    display: flex;
+    justify-content: center;
+    gap: 3px;
+  }
+  .powers button {
+    position: relative;
+    flex: 0 1 auto;
+    min-width: var(--touch);
+    height: 2rem;
+    padding: 0 0.4em;
+    border: 1px solid var(--red-on-valley);
+    border-radius: var(--r-round);
+    background: var(--valley-deep);
+    color: var(--red-on-valley);
+    font-size: inherit;
+    font-weight: 600;
+    white-space: nowrap;
+    cursor: pointer;
+  }
+  /* Enlarges the touch target. */
+  .powers button::after {
+    content: '';
+    position: absolute;
+    inset: -0.4rem 0;
+  }
+  .straggler.hinted,
+  .powers .hinted {
+    box-shadow: 0 0 0 6px var(--violation);
+  }
+  @media (forced-colors: active) {
+    .chosen,
+    .powers .hinted {
+      border: 4px double;
+    }
+  }
+</style>

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { itemWith } from '../../../shared/learning/course/course.ts';
+  import CoursePlace from '../../ui/parts/CoursePlace.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import Page from '../../ui/parts/Page.svelte';
+
+  /** The page around a puzzle. Its header is low, so that the board fits on a phone. `id` is the course item's. */
+  let { id, title, score, children }: { id: string; title: string; score: string; children: Snippet } = $props();
+
+  const item = $derived(itemWith(id));
+</script>
+
+<Page {title} footer={false}>
+  {#snippet seat()}
+    <a class="button plain square" href="/lessons" aria-label={m.course_back()}><Icon name="down" /></a>
+    <div class="about">
+      <h1 class="heading-3-tight">{title}</h1>
+      {#if item !== null}<CoursePlace {item} />{/if}
+      <span class="small muted">{score}</span>
+    </div>
+  {/snippet}
+  {#snippet bar()}
+    <a class="button plain" href="/glossary">{m.glossary_title()}</a>
+  {/snippet}
+  {@render children()}
+</Page>
+
+<style>
+  .square.square {
+    margin: 0 calc(-1 * var(--s-3)) 0 calc(-1 * var(--s-4));
+    rotate: 90deg;
+  }
+  .about {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr) auto;
+    column-gap: var(--s-2);
+  }
+  h1 {
+    grid-column: 1 / -1;
+  }
+  span {
+    line-height: 1.3;
+    white-space: nowrap;
+  }
+  /* The longest title still takes one line. */
+  @media (max-width: 380px) {
+    h1 {
+      font-size: var(--text-2);
+    }
+  }
+</style>

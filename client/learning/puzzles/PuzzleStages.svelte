@@ -1,0 +1,94 @@
+<script lang="ts">
+  import { protocolOfPuzzle } from '../../../shared/learning/puzzles/puzzles.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
+  import { progress } from '../lessons/progress.svelte.ts';
+  import { offeredProtocols } from '../../protocol.ts';
+  import { puzzleTitle } from '../../ui/words/by-id.ts';
+  import { scoreWords } from '../../ui/words/puzzles.ts';
+  import AttackScreen from './AttackScreen.svelte';
+  import FilmScreen from './FilmScreen.svelte';
+  import Note from './Note.svelte';
+  import type { PuzzleRun } from './puzzle-run.svelte.ts';
+  import PuzzleSummary from './PuzzleSummary.svelte';
+  import RepairChoice from './RepairChoice.svelte';
+  import RepairPrediction from './RepairPrediction.svelte';
+  import RepairTrial from './RepairTrial.svelte';
+  import ReplayLink from './ReplayLink.svelte';
+  import type { Search } from './search.svelte.ts';
+
+  /** `search` runs from the puzzle's first position. It gives the par, or shows that there is no break. */
+  let { run, search }: { run: PuzzleRun; search: Search } = $props();
+
+  const { kit, id, puzzle, attempt, stage } = $derived(run);
+  const { flaw } = $derived(puzzle);
+  const words = $derived(kit.puzzleWords(id));
+  const brief = $derived(words.headStart ?? words.brief);
+  const protocols = offeredProtocols();
+  const { outline } = $derived(protocolOfPuzzle(protocols, id));
+  const knowsMoves = $derived(outline.puzzles?.some((one) => progress.isDone(one)));
+
+  $effect(() => {
+    if (flaw === null && stage === 'attack' && attempt.isWon) run.markDone();
+  });
+</script>
+
+{#snippet repair()}
+  <button class="button primary" onclick={() => (run.stage = 'choose')}>{m.puzzle_repair()}</button>
+{/snippet}
+{#snippet giveUp()}
+  {@const hasTried = kit.hasTried?.(attempt.position) ?? true}
+  <button class={['button', { primary: hasTried }]} aria-disabled={!hasTried} onclick={() => hasTried && run.finish()}>
+    {m.puzzle_give_up()}
+  </button>
+{/snippet}
+
+{#if stage === 'old-attack'}
+  <FilmScreen
+    {kit}
+    task={kit.taskWords(id)}
+    heading={m.puzzle_old_attack()}
+    setup={puzzle}
+    positions={kit.model.positionsOf(puzzle, run.attack)}
+    intro={words.brief}
+  >
+    {#snippet verdict()}<Note tone="good">{words.why}</Note>{/snippet}
+    {#snippet onward()}
+      <button class="button" onclick={() => run.begin()}>{m.puzzle_by_hand()}</button>
+      {@render repair()}
+    {/snippet}
+  </FilmScreen>
+{:else if stage === 'attack'}
+  <AttackScreen
+    {attempt}
+    task={kit.taskWords(id, attempt.position)}
+    intro={knowsMoves ? brief : m.puzzle_sentences({ first: brief, second: kit.howWords() })}
+    firstHint={words.hint}
+    unaided={puzzle.isImpossible ? giveUp : undefined}
+    won={{
+      heading: scoreWords(attempt.spent, attempt.par(search.win?.length)),
+      stars: attempt.stars(search.win?.length),
+      faulty: flaw?.line,
+      words: words.why,
+    }}
+  >
+    {#snippet onward()}
+      <button class="button" onclick={() => run.begin()}>{m.puzzle_restart()}</button>
+      {#if flaw === null}<NextInCourse after={id} />
+      {:else}
+        {#if !kit.hidesReplay?.(puzzle)}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/if}
+        {@render repair()}
+      {/if}
+    {/snippet}
+  </AttackScreen>
+{:else if stage === 'choose' && flaw !== null}
+  <RepairChoice {run} {flaw} />
+{:else if typeof stage === 'object' && stage.step === 'predict'}
+  <RepairPrediction {run} repair={stage.repair} />
+{:else if typeof stage === 'object'}
+  <RepairTrial {run} repair={stage.repair} />
+{:else if stage === 'interlude' && run.Interlude !== undefined}
+  <run.Interlude><NextInCourse after={id} /></run.Interlude>
+{:else}
+  <PuzzleSummary {run} {search} />
+{/if}

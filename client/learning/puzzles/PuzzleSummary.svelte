@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { isFromExam } from '../lessons/from-exam.ts';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
+  import { puzzleTitle } from '../../ui/words/by-id.ts';
+  import FilmScreen from './FilmScreen.svelte';
+  import Note from './Note.svelte';
+  import type { PuzzleRun } from './puzzle-run.svelte.ts';
+  import ReplayLink from './ReplayLink.svelte';
+  import Screen from './Screen.svelte';
+  import type { Search } from './search.svelte.ts';
+  import SearchStatus from './SearchStatus.svelte';
+
+  /** What a puzzle teaches: the attack, stopped where the repair defeats it, and the takeaway. */
+  let { run, search }: { run: PuzzleRun; search: Search } = $props();
+
+  const uid = $props.id();
+  const { kit, id, puzzle, attempt } = $derived(run);
+  const words = $derived(kit.puzzleWords(id));
+  const film = $derived.by(() => {
+    if (puzzle.flaw !== null) return run.trial(puzzle.flaw.right);
+    const positions = kit.model.positionsOf(puzzle, run.attack);
+    return { challenge: puzzle, added: [], positions, attackEnds: Infinity, stopAt: positions.length - 1 };
+  });
+  const guess = $derived(puzzle.flaw === null ? undefined : run.guess(puzzle.flaw.right));
+</script>
+
+{#snippet verdict()}<Note tone="good">{words.takeaway}</Note>{/snippet}
+
+{#snippet onward()}
+  {#if !run.isPreview}
+    <button class="button square" popovertarget="{uid}-more" aria-label={m.puzzle_more()}>•••</button>
+    <div class="more floating" id="{uid}-more" popover>
+      <button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>
+      {#if puzzle.flaw !== null}
+        <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
+      {/if}
+      {#if attempt.isWon}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/if}
+    </div>
+  {/if}
+  {#if isFromExam()}
+    <NextInCourse after={id} />
+  {:else if run.isPreview}
+    <a class="button primary" href="/puzzles/{id}">{m.puzzle_play()}</a>
+  {:else if run.Interlude !== undefined}
+    <button class="button primary" onclick={() => (run.stage = 'interlude')}>{m.puzzle_continue()}</button>
+  {:else}
+    <NextInCourse after={id} />
+  {/if}
+{/snippet}
+
+{#if puzzle.isImpossible}
+  <Screen task={kit.taskWords(id)} heading={words.earned} code={{ plan: kit.planOf(puzzle) }} actions={onward}>
+    <SearchStatus {search} />
+    {@render verdict()}
+  </Screen>
+{:else}
+  <FilmScreen
+    {kit}
+    task={kit.taskWords(id)}
+    conclusion={words.earned}
+    setup={film.challenge}
+    positions={film.positions}
+    added={film.added}
+    attackEnds={film.attackEnds}
+    stopAt={film.stopAt}
+    opensAtStop={guess === undefined}
+    {guess}
+    dawn
+    intro={puzzle.flaw === null ? '' : m.puzzle_rematch()}
+    {verdict}
+    {onward}
+  />
+{/if}
+
+<style>
+  .more {
+    position: fixed;
+    inset: auto auto 4rem 50%;
+    translate: -50%;
+    display: grid;
+    gap: var(--s-2);
+    width: 16rem;
+    margin: 0;
+    padding: var(--s-3);
+  }
+</style>

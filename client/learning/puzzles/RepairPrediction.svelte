@@ -1,0 +1,45 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { PuzzleRun } from './puzzle-run.svelte.ts';
+  import Screen from './Screen.svelte';
+
+  /** Shows the moment at which the attack meets the repair, and asks what happens next. The answer starts the replay. */
+  let { run, repair }: { run: PuzzleRun; repair: string } = $props();
+
+  const uid = $props.id();
+  const { kit, id } = $derived(run);
+  const { challenge, added, positions } = $derived(run.trial(repair));
+  const { at, move, question, options } = $derived(run.prediction(repair));
+  const shown = $derived(positions.slice(0, Math.max(1, at)));
+</script>
+
+<Screen
+  task={kit.taskWords(id)}
+  heading={m.puzzle_predict()}
+  isFitted
+  board={{ scene: kit.sceneOf(challenge, shown), hinted: move }}
+  code={{ plan: kit.planOf(challenge, shown), added, active: added }}
+>
+  {#snippet status()}<kit.Status {challenge} position={shown.at(-1) ?? kit.model.opening(challenge)} />{/snippet}
+  <p id="{uid}-question">{question}</p>
+  {#snippet actions()}
+    <div role="group" aria-labelledby="{uid}-question">
+      {#each options as option, index (index)}
+        <button class="button primary" data-guess={index} onclick={() => run.predict(repair, index)}>{option}</button>
+      {/each}
+    </div>
+  {/snippet}
+</Screen>
+
+<style>
+  div {
+    display: flex;
+    flex: 1;
+    gap: var(--s-2);
+  }
+  button {
+    flex: 1 1 0;
+    padding-inline: var(--s-1);
+    line-height: 1.15;
+  }
+</style>

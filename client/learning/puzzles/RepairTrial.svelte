@@ -1,0 +1,76 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import AttackScreen from './AttackScreen.svelte';
+  import { Attempt } from './attempt.svelte.ts';
+  import FilmScreen from './FilmScreen.svelte';
+  import Note from './Note.svelte';
+  import type { PuzzleRun } from './puzzle-run.svelte.ts';
+  import { Search } from './search.svelte.ts';
+
+  /** Shows by play that a repair is wrong: with the student's own attack or, if it stops that, with a new one. */
+  let { run, repair }: { run: PuzzleRun; repair: string } = $props();
+
+  const { kit, id, puzzle } = $derived(run);
+  const { challenge, added, positions, isBroken, attackEnds, stopAt } = $derived(run.trial(repair));
+  const reason = $derived(kit.failureWords(repair));
+  const attempt = untrack(() => new Attempt(kit, challenge));
+  let stage = $state<'rematch' | 'attack' | 'watch'>('rematch');
+
+  const search = new Search(attempt.kit);
+  $effect(() => search.start(challenge));
+
+  const leave = (): void => void (run.stage = 'choose');
+</script>
+
+{#snippet failure()}<Note tone="bad"><b>{m.puzzle_repair_fails()}</b> {reason}</Note>{/snippet}
+{#snippet another()}<button class="button primary" onclick={leave}>{m.puzzle_repair_another()}</button>{/snippet}
+
+{#if stage === 'rematch'}
+  <FilmScreen
+    {kit}
+    task={kit.taskWords(id)}
+    setup={challenge}
+    {positions}
+    {added}
+    {attackEnds}
+    {stopAt}
+    guess={run.guess(repair)}
+    dawn={isBroken}
+    intro={m.puzzle_rematch()}
+  >
+    {#snippet verdict()}
+      {#if isBroken}{@render failure()}
+      {:else}<Note><b>{m.puzzle_attack_fails()}</b> {m.puzzle_repair_weak()}</Note>{/if}
+    {/snippet}
+    {#snippet onward()}
+      {#if isBroken}{@render another()}
+      {:else}
+        <button class="button" onclick={() => (stage = 'attack')}>{m.puzzle_repair_attack()}</button>
+        {#if !search.failed}
+          <button class="button primary" onclick={() => (stage = 'watch')}>{m.puzzle_repair_watch()}</button>
+        {/if}
+      {/if}
+    {/snippet}
+  </FilmScreen>
+{:else if stage === 'watch' && search.win !== null}
+  <FilmScreen
+    {kit}
+    task={kit.goalWords(challenge)}
+    setup={challenge}
+    positions={new Attempt(kit, challenge, search.win).positions}
+    from={kit.model.prologue?.(challenge).length ?? 0}
+    {added}
+    intro={m.puzzle_new_attack()}
+    verdict={failure}
+    onward={another}
+  />
+{:else}
+  <AttackScreen
+    {attempt}
+    intro={kit.powerWords(challenge)}
+    won={{ heading: m.puzzle_repair_broken(), faulty: puzzle.flaw?.line, words: reason }}
+    onward={another}
+    onleave={leave}
+  />
+{/if}

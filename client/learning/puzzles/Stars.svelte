@@ -1,0 +1,59 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { STARS, type Earned } from '../lessons/stored-progress.ts';
+  import Star from '../../ui/parts/Star.svelte';
+
+  /** A puzzle's three stars. */
+  interface Props {
+    earned: Earned;
+    /** For a challenge whose stars mean something else. */
+    labels?: Partial<Record<keyof Earned, string>>;
+    /** For a list: small and still, without labels. */
+    small?: boolean;
+  }
+  let { earned, labels = {}, small = false }: Props = $props();
+
+  const LABELS = { solved: m.puzzle_star_solved, par: m.puzzle_star_par, unaided: m.puzzle_star_unaided };
+
+  const total = $derived(m.library_stars({ stars: STARS.filter((star) => earned[star]).length, most: STARS.length }));
+</script>
+
+{#if small}
+  <span role="img" aria-label={total}>
+    {#each STARS as star (star)}<Star earned={earned[star]} />{/each}
+  </span>
+{:else}
+  <ul aria-label={total}>
+    {#each STARS as star, order (star)}
+      <li class:missed={!earned[star]}><Star earned={earned[star]} {order} />{labels[star] ?? LABELS[star]()}</li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  span {
+    --star: 1rem;
+    display: inline-flex;
+    align-self: center;
+  }
+  ul {
+    --star: 2em;
+    --t-star: var(--t-move);
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 0 0.75em;
+    font-size: var(--size, var(--text-2));
+    font-weight: 600;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 0.2em;
+  }
+  .missed {
+    color: var(--ink-2);
+    font-weight: 400;
+    text-decoration: line-through;
+  }
+</style>

@@ -1,0 +1,99 @@
+/** A student's attack on a plan: the moves so far, and the positions that they lead through. */
+import { startIn, type Types } from '../../../shared/learning/puzzles/part.ts';
+import type { Earned } from '../lessons/stored-progress.ts';
+import type { Kit } from './kit.ts';
+
+const [UNDONE, AIDED] = ['undone=', 'aided'];
+
+export class Attempt<T extends Types = Types> {
+  readonly kit: Kit<T>;
+  readonly challenge: T['challenge'];
+  moves = $state.raw<readonly T['move'][]>([]);
+  /** Moves that were taken back since the attack last started. They count against par. */
+  undone = $state(0);
+  /** The student has had help. Starting again doesn't make them forget it, unless they have won. */
+  isAided = $state(false);
+  /** The prologue's positions come first, so that the board knows their history too. */
+  readonly positions: readonly T['position'][];
+  readonly position: T['position'];
+  readonly isWon: boolean;
+  /** Moves that are made for the student at every start. Unlike a prologue, they are stored with the student's own. */
+  #headStart: readonly T['move'][] = [];
+
+  constructor(kit: Kit<T>, challenge: T['challenge'], moves: readonly T['move'][] = []) {
+    const { model } = kit;
+    this.kit = kit;
+    this.challenge = challenge;
+    this.moves = moves;
+    this.positions = $derived(model.positionsOf(challenge, this.allMoves));
+    this.position = $derived(this.positions.at(-1) ?? model.opening(challenge));
+    this.isWon = $derived(model.isWon(challenge, this.position));
+  }
+
+  /** Continues from the parts of `saved`, as far as its moves are legal. */
+  static after(kit: Kit, challenge: object, ids: readonly string[], headStart: readonly string[] = []): Attempt {
+    const named = (some: readonly string[]) => kit.model.movesNamed(challenge, some, startIn(kit.model, challenge));
+    const attempt = new Attempt(kit, challenge, named(ids));
+    attempt.#headStart = named(headStart);
+    if (attempt.moves.length === 0) attempt.moves = attempt.#headStart;
+    const undone = Number(ids.find((id) => id.startsWith(UNDONE))?.slice(UNDONE.length));
+    attempt.undone = Number.isSafeInteger(undone) && undone > 0 ? undone : 0;
+    attempt.isAided = ids.includes(AIDED);
+    return attempt;
+  }
+
+  /** The ids of the moves, and then what the stars depend on, joined by dots. */
+  get saved(): string {
+    const notes = [...(this.undone > 0 ? [UNDONE + this.undone] : []), ...(this.isAided ? [AIDED] : [])];
+    return [...this.moveIds, ...notes].join('.');
+  }
+
+  /** How many moves can't be undone. A stored game may have begun without the head start. */
+  get #fixed(): number {
+    const { moveIds } = this;
+    return this.#headStart.every((move, index) => this.kit.model.moveId(move) === moveIds[index])
+      ? this.#headStart.length
+      : 0;
+  }
+
+  get isAtStart(): boolean {
+    return this.moves.length === this.#fixed;
+  }
+
+  /** The student's own moves, including those that were undone. */
+  get spent(): number {
+    return this.moves.length - this.#fixed + this.undone;
+  }
+
+  /** The student's share of the shortest win, which has `shortest` moves and begins with the head start. */
+  par(shortest: number | undefined): number | undefined {
+    return shortest === undefined ? undefined : shortest - this.#fixed;
+  }
+
+  stars(shortest: number | undefined): Earned {
+    const solved = this.isWon;
+    return { solved, par: solved && this.spent <= (this.par(shortest) ?? 0), unaided: solved && !this.isAided };
+  }
+
+  get allMoves(): readonly T['move'][] {
+    return [...(this.kit.model.prologue?.(this.challenge) ?? []), ...this.moves];
+  }
+
+  get moveIds(): readonly string[] {
+    return this.moves.map(this.kit.model.moveId);
+  }
+
+  /** A second tap on a letter that has already gone does nothing. */
+  play(move: T['move']): void {
+    const { legalMove, moveId } = this.kit.model;
+    if (!this.isWon && legalMove(this.challenge, this.position, moveId(move))) this.moves = [...this.moves, move];
+  }
+
+  undo(count = 1): void {
+    const left = this.moves.length - count;
+    const restarts = left <= this.#fixed;
+    if (restarts && this.isWon) this.isAided = false;
+    this.undone = restarts ? 0 : this.undone + count;
+    this.moves = restarts ? [...this.#headStart] : this.moves.slice(0, left);
+  }
+}

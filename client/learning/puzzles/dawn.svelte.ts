@@ -1,0 +1,55 @@
+/** Plays the ending of a puzzle's game: dawn comes, and the armies charge, one wave for each hour. */
+import { prefersReducedMotion } from 'svelte/motion';
+import type { Battle } from '../../ui/board/battle.ts';
+import type { Ending } from './ending.ts';
+
+/** Milliseconds. The night lasts long enough for the last letter to arrive. */
+const [NIGHT, CHARGE, CLASH] = [700, 950, 650];
+
+const hoursOf = (orders: Ending['orders']): readonly string[] =>
+  orders
+    .map(({ hour = '' }) => hour)
+    .filter((hour, index, all) => all.indexOf(hour) === index)
+    .toSorted();
+
+/** Create it during component initialisation. With reduced motion, it shows only its last frame. */
+export class Dawn {
+  /** Undefined while it is still night. */
+  readonly ending: Ending | undefined;
+  /** The waves that have set out so far. */
+  readonly waves: readonly (Battle & { readonly hour: string; readonly charging: boolean })[];
+  readonly isOver: boolean;
+
+  constructor(current: () => Ending | undefined) {
+    /** Step 0 is the night. Each wave then takes two steps, its charge and its clash. */
+    let reached = $state(0);
+    const { won = false, orders = [] } = $derived(current() ?? ({} as Partial<Ending>));
+    const attacks = $derived(orders.filter(({ fate }) => fate !== 'stays'));
+    const hours = $derived(hoursOf(attacks));
+    const last = $derived(current() === undefined ? 0 : 2 * hours.length + 1);
+    const step = $derived(prefersReducedMotion.current ? last : Math.min(last, reached));
+
+    this.ending = $derived(step === 0 ? undefined : current());
+    this.isOver = $derived(step > 0 && step === last);
+    this.waves = $derived(
+      hours.slice(0, Math.ceil(step / 2)).map((hour, index) => ({
+        won,
+        hour,
+        orders: attacks.filter((order) => (order.hour ?? '') === hour),
+        charging: step === 2 * index + 1,
+      })),
+    );
+
+    $effect(() => {
+      if (last === 0) reached = 0;
+      if (step === last) return undefined;
+      const timer = setTimeout(() => (reached += 1), step === 0 ? NIGHT : step % 2 === 1 ? CHARGE : CLASH);
+      return () => clearTimeout(timer);
+    });
+  }
+
+  get sky(): 'sunrise' | 'overcast' | undefined {
+    if (this.ending === undefined) return undefined;
+    return this.ending.won && !this.waves.some(({ charging }) => charging) ? 'sunrise' : 'overcast';
+  }
+}

@@ -1,0 +1,44 @@
+/** How a puzzle's game ends. Its record is judged and told as in the replay, so that the two can't disagree. */
+import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import type { Types } from '../../../shared/learning/puzzles/part.ts';
+import type { Battle } from '../../ui/board/battle.ts';
+import type { Playable } from '../../protocol.ts';
+import { replayOf } from '../../replay/viewer/replay-part.ts';
+import { namedCast } from '../../ui/words/named-cast.ts';
+import type { Kit } from './kit.ts';
+
+/** What the armies would do at dawn, if the night ended in this position. */
+export interface Ending extends Battle {
+  /** The outcome, in a few words. */
+  readonly words: string;
+  /** Who gave the orders. */
+  readonly reason: string | null;
+}
+
+/** Undefined until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
+export function endingOf<T extends Types>(
+  protocols: readonly Playable[],
+  kit: Kit<T>,
+  challenge: T['challenge'],
+  positions: readonly T['position'][],
+): Ending | undefined {
+  const record = kit.model.recordOf?.(challenge, positions, 'puzzle');
+  if (record === undefined)
+    return kit.outcomeOf && { ...kit.outcomeOf(challenge, positions), orders: [], reason: null };
+  const { full } = protocolIn(protocols, record.header);
+  full.prefetch();
+  const protocol = full.value;
+  if (protocol === undefined) return undefined;
+
+  const replay = replayOf(protocol);
+  const account = replay.account(protocol.judge(record), replay.index(record));
+  // The story's cause would call a sound early plan lucky, because the referee expects the whole protocol.
+  const { outcome, charge, battle } = replay.story(account, {
+    cast: namedCast(protocol.words.cast),
+  });
+  return {
+    ...(battle ?? { won: false, orders: [] }),
+    words: kit.redefinesChosen?.(challenge) === true ? (charge ?? '') : outcome,
+    reason: kit.ordersWords?.(record) ?? null,
+  };
+}

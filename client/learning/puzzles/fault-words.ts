@@ -1,0 +1,13 @@
+import type { Types } from '../../../shared/learning/puzzles/part.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { Kit } from './kit.ts';
+
+/** The puzzle's faulty line, and what went wrong. */
+export function faultWords<T extends Types>(kit: Kit<T>, id: string): readonly string[] {
+  const puzzle = kit.model.puzzle(id);
+  const line = kit
+    .planOf(puzzle)
+    .flatMap(({ lines }) => lines)
+    .find((one) => one.id === puzzle.flaw?.line);
+  return [...(line === undefined ? [] : [m.replay_plan_fault({ line: line.text })]), kit.puzzleWords(id).why];
+}

@@ -1,0 +1,107 @@
+import type { Component, Snippet } from 'svelte';
+import type { SessionRecord } from '../../../shared/engine/game/record.ts';
+import type { Model, Types } from '../../../shared/learning/puzzles/part.ts';
+import type { PlanSection } from '../../ui/parts/plan-sections.ts';
+import type { Scene } from './scene.ts';
+
+/** A hint may also point at a line of the plan, or at a move on the board. */
+export interface Hint<T extends Types> {
+  readonly text: string;
+  readonly line?: string | undefined;
+  readonly move?: T['move'] | undefined;
+}
+
+export interface PuzzleWords {
+  /** Sets the scene, without giving the attack away. */
+  readonly brief: string;
+  /** Replaces the brief after a head start. */
+  readonly headStart?: string | undefined;
+  /** The first hint: what to aim for, without the moves. */
+  readonly hint: string;
+  /** What went wrong. It is true of every winning attack. */
+  readonly why: string;
+  /** Asks how to rewrite the faulty line, and explains any idea that the choices need. */
+  readonly question: string;
+  /** The heading and the text of the summary. */
+  readonly earned: string;
+  readonly takeaway: string;
+}
+
+/** A question about one move of a game, which is asked in the position before it. */
+export interface Prediction {
+  /** The move's id, which outlines its letter on the board. */
+  readonly move?: string;
+  readonly question: string;
+  readonly options: readonly string[];
+  /** The option that comes true, and the same as a sentence. */
+  readonly answer: string;
+  readonly outcome: string;
+}
+
+/** How a protocol shows its puzzles. */
+export interface Kit<T extends Types = Types> {
+  readonly model: Model<T>;
+  /** Starts a worker that calls `serveSearches` with the model. */
+  readonly newWorker: () => Worker;
+  /** Describes the last position of a game. */
+  readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => Scene;
+  /** A few words beside the heading on how things stand. */
+  readonly Status: Component<{ challenge: T['challenge']; position: T['position'] }>;
+
+  /** A plan may leave a line out until one of the game's `positions` has run it. */
+  readonly planOf: (challenge: T['challenge'], positions?: readonly T['position'][]) => readonly PlanSection[];
+  /** The lines of the plan that the last move ran. The last one matters most. */
+  readonly linesRun: (challenge: T['challenge'], position: T['position']) => readonly string[];
+  /** A few words on the last move, if it matters enough for a film to dwell on it. */
+  readonly highlight: (challenge: T['challenge'], positions: readonly T['position'][]) => string | null;
+  /** Asks about the last move, if it puts the plan to the test. `isTurningPoint`: it shows a repair at work. */
+  readonly predictionOf: (
+    challenge: T['challenge'],
+    positions: readonly T['position'][],
+    isTurningPoint: boolean,
+  ) => Prediction | null;
+  /** Each gives away more of the solution than the one before. */
+  readonly hints: (
+    challenge: T['challenge'],
+    position: T['position'],
+    solution: readonly T['move'][],
+  ) => readonly Hint<T>[];
+
+  readonly puzzleWords: (id: string) => PuzzleWords;
+  /** The puzzle's own goal, as a phrase that fits on two lines of a phone. It stays on screen in every stage. */
+  readonly taskWords: (id: string, position?: T['position']) => string;
+  /** Why a wrong repair fails. */
+  readonly failureWords: (repair: string) => string;
+  /** How to make a move. */
+  readonly howWords: () => string;
+  /** Stands in for the task in any other challenge, such as an attack on a repair. */
+  readonly goalWords: (challenge: T['challenge'], position?: T['position']) => string;
+  /** The goal and the powers of an attack on a repair, which may differ from the puzzle's. */
+  readonly powerWords: (challenge: T['challenge']) => string;
+  /** Tells the last move. */
+  readonly turnWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
+  /** Why a game can't be won. Its last position is the first lost one. */
+  readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
+
+  /** The ids of the opening moves that the course makes for the student. */
+  readonly headStart?: (id: string) => readonly string[] | undefined;
+  /** A note under the last move. `unaided`: the student gets no hints. */
+  readonly remark?: (challenge: T['challenge'], position: T['position'], unaided: boolean) => string | null;
+  /** Whether the goal is to stop the armies from deciding, where by default it is to split them. */
+  readonly isAboutProgress?: (challenge: T['challenge']) => boolean;
+  /** How a game ends, if the model has no record to tell it from. */
+  readonly outcomeOf?: (
+    challenge: T['challenge'],
+    positions: readonly T['position'][],
+  ) => { won: boolean; words: string };
+  /** One sentence on who ordered the armies to attack, where the board doesn't show it. */
+  readonly ordersWords?: (record: SessionRecord) => string | null;
+  /** Whether the plan has its own idea of what is chosen, so that the referee's would contradict the board. */
+  readonly redefinesChosen?: (challenge: T['challenge']) => boolean;
+  /** Whether the replay's board would show numbers or promises that the plan doesn't have yet. */
+  readonly hidesReplay?: (challenge: T['challenge']) => boolean;
+  /** A screen that follows the right repair. It is given the control that leads on. */
+  readonly interludeAfter?: (repair: string) => Component<{ children: Snippet }> | undefined;
+  /** Whether the student has tried an impossible puzzle for long enough to give up. */
+  readonly hasTried?: (position: T['position']) => boolean;
+}

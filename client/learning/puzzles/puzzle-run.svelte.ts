@@ -1,0 +1,177 @@
+/**
+ * A student's way through one puzzle: the attack, the repairs that they have tried, and the stage that they are at. The
+ * browser remembers it, so a reload or a visit to the replay loses nothing.
+ */
+import type { Component, Snippet } from 'svelte';
+import type { Puzzle, Rematch } from '../../../shared/learning/puzzles/part.ts';
+import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
+import { finish, search } from '../../../shared/learning/puzzles/search.ts';
+import { recall, remember } from '../../platform/browser/storage.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { progress } from '../lessons/progress.svelte.ts';
+import { keepSolution } from '../lessons/solutions.ts';
+import { changedLines } from '../../ui/parts/plan-sections.ts';
+import { Attempt } from './attempt.svelte.ts';
+import type { Kit, Prediction } from './kit.ts';
+
+/** A repair that awaits the student's prediction, or a wrong one on trial. */
+interface Repairing {
+  readonly step: 'predict' | 'trial';
+  readonly repair: string;
+}
+
+/** `old-attack` replays an earlier puzzle's attack, and `end` is the summary. */
+export type Stage = 'old-attack' | 'attack' | 'choose' | Repairing | 'end' | 'interlude';
+
+/** A prediction about the move that leads to the position at this index. */
+type Asked = Prediction & { readonly at: number };
+
+export type Guess = Asked & { readonly isRight: boolean };
+
+interface Trial extends Rematch<object> {
+  readonly challenge: object;
+  /** The lines that the repair has changed. The one that the student rewrote comes last. */
+  readonly added: readonly string[];
+  /** Where the film waits with its verdict, unless the attack still works. */
+  readonly stopAt: number | undefined;
+}
+
+function recalled(id: string): Readonly<Record<'stage' | 'moves' | 'tried', string>> {
+  const [stage = '', moves = '', tried = ''] = (recall(`puzzle:${id}`) ?? '').split(' ');
+  return { stage, moves, tried };
+}
+
+export class PuzzleRun {
+  readonly kit: Kit;
+  readonly id: PuzzleId;
+  readonly puzzle: Puzzle;
+  readonly attempt: Attempt;
+  /** The student is only reading the summary of an unfinished puzzle, so nothing is stored. */
+  readonly isPreview: boolean;
+  stage = $state.raw<Stage>('attack');
+  tried = $state.raw<readonly string[]>([]);
+  /** The index of the option that the student has just predicted. Without one, the summary opens at its verdict. */
+  #picked = $state<number | null>(null);
+
+  /** Continues where the student was. A finished puzzle opens at its summary, and a trial at the choice of repairs. */
+  constructor(kit: Kit, id: PuzzleId, atSummary = false) {
+    this.kit = kit;
+    this.id = id;
+    this.puzzle = kit.model.puzzle(id);
+    const { stage, moves, tried } = recalled(id);
+    const isDone = progress.isDone(id);
+    const isOver = stage === 'end' || stage === 'interlude';
+    this.isPreview = atSummary && !isDone;
+    this.attempt = Attempt.after(kit, this.puzzle, moves.split('.'), kit.headStart?.(id));
+    this.tried = this.puzzle.flaw?.repairs.filter((repair) => tried.split('.').includes(repair)) ?? [];
+    // The student has cleared their progress since.
+    if (isOver && !isDone) this.begin();
+
+    const mayRepair = this.attempt.isWon || isDone || this.puzzle.repeats !== undefined;
+    if (atSummary || (isOver && isDone)) this.stage = 'end';
+    else if (stage === 'choose' && mayRepair) this.stage = 'choose';
+    else if (stage !== 'attack') this.showAttack();
+  }
+
+  get isRepaired(): boolean {
+    return this.tried.some((repair) => repair === this.puzzle.flaw?.right);
+  }
+
+  get Interlude(): Component<{ children: Snippet }> | undefined {
+    return this.puzzle.flaw === null ? undefined : this.kit.interludeAfter?.(this.puzzle.flaw.right);
+  }
+
+  /** The student's own win, here or in the puzzle that this one repeats. */
+  get ownWin(): Attempt | null {
+    const { kit, puzzle, attempt } = this;
+    if (attempt.isWon) return attempt;
+    const old =
+      puzzle.repeats === undefined ? null : Attempt.after(kit, puzzle, recalled(puzzle.repeats).moves.split('.'));
+    return old?.isWon ? old : null;
+  }
+
+  /** A winning attack, with its prologue: the student's own, or else the shortest. */
+  get attack(): readonly object[] {
+    const { kit, puzzle, ownWin } = this;
+    if (ownWin !== null) return ownWin.allMoves;
+    const found = finish(search(kit.model, puzzle));
+    return new Attempt(kit, puzzle, found.kind === 'win' ? found.moves : []).allMoves;
+  }
+
+  /** How the attack goes after this repair. */
+  trial(repair: string): Trial {
+    const { kit, puzzle } = this;
+    const challenge = kit.model.repaired(puzzle, repair);
+    const isRewritten = (line: string): number => Number(line === puzzle.flaw?.line);
+    const changed = changedLines(kit.planOf(puzzle), kit.planOf(challenge));
+    const added = changed.toSorted((a, b) => isRewritten(a) - isRewritten(b));
+    const rematch = kit.model.rematch(puzzle, this.attack, challenge);
+    // A wrong plan might fail if other letters arrived, so its film must not pick some and then look safe.
+    const playsOn = repair === puzzle.flaw?.right || kit.isAboutProgress?.(puzzle) === true;
+    const positions = playsOn ? rematch.positions : rematch.positions.slice(0, rematch.attackEnds + 1);
+    const stopAt = rematch.isBroken ? undefined : Math.min(rematch.turnsAt, positions.length - 1);
+    return { ...rematch, positions, challenge, added, stopAt };
+  }
+
+  /** Asks about the last move before the verdict that puts the plan to the test, or else about the whole attack. */
+  prediction(repair: string): Asked {
+    const { challenge, positions, isBroken, stopAt } = this.trial(repair);
+    for (let at = stopAt ?? positions.length - 1; at > 0; at -= 1) {
+      const prediction = this.kit.predictionOf(challenge, positions.slice(0, at + 1), at === stopAt);
+      if (prediction !== null) return { ...prediction, at };
+    }
+    const [works, stopped] = [m.puzzle_predict_works(), m.puzzle_predict_stopped()];
+    return {
+      at: 0,
+      question: m.puzzle_predict_attack(),
+      options: [works, stopped],
+      answer: isBroken ? works : stopped,
+      outcome: isBroken ? m.puzzle_attack_works() : '',
+    };
+  }
+
+  /** What the student has just predicted about this repair. */
+  guess(repair: string): Guess | undefined {
+    if (this.#picked === null) return undefined;
+    const prediction = this.prediction(repair);
+    return { ...prediction, isRight: prediction.options[this.#picked] === prediction.answer };
+  }
+
+  /** Starts a new attack by hand. The repairs are then a fresh choice too. */
+  begin(): void {
+    this.attempt.undo(this.attempt.moves.length);
+    this.tried = [];
+    this.stage = 'attack';
+  }
+
+  showAttack(): void {
+    this.stage = this.puzzle.repeats === undefined || this.attempt.isWon ? 'attack' : 'old-attack';
+  }
+
+  /** Replays the attack against the repair, now that the student has picked this option of its prediction. */
+  predict(repair: string, option: number): void {
+    if (!this.tried.includes(repair)) this.tried = [...this.tried, repair];
+    if (repair === this.puzzle.flaw?.right) this.finish();
+    else this.stage = { step: 'trial', repair };
+    this.#picked = option;
+  }
+
+  /** Goes to the summary. */
+  finish(): void {
+    this.markDone();
+    this.#picked = null;
+    this.stage = 'end';
+  }
+
+  markDone(): void {
+    progress.finish(this.id, this.attempt.isWon ? { fewest: this.attempt.moves.length } : {});
+  }
+
+  save(): void {
+    if (this.isPreview) return;
+    const { ownWin } = this;
+    if (ownWin !== null) keepSolution(this.id, ownWin.moveIds.join('.'));
+    const stage = typeof this.stage === 'object' ? 'choose' : this.stage;
+    remember(`puzzle:${this.id}`, [stage, this.attempt.saved, this.tried.join('.')].join(' '));
+  }
+}

@@ -1,0 +1,32 @@
+/** Spaces the rows of waiting letters, in pixels, so that they overlap neither each other nor the powers. */
+import { fanOf, ridgeOf } from '../../ui/board/layout.ts';
+import type { Scene } from './scene.ts';
+
+type Rows = Pick<Scene, 'rows' | 'targets' | 'near'>;
+
+const ROW = 46;
+/** The height of a camp's powers, and of the part of each hill that a letter may not cover. */
+const POWERS = 35;
+const FAR_HILL = 17;
+const NEAR_HILL = 33;
+/** The margin that the board keeps for notes. */
+const NOTES = 7;
+
+export function leastHeight({ rows, targets, near }: Rows): number {
+  if (near.length === 0) return POWERS + rows * ROW + NOTES;
+  return (targets === undefined ? FAR_HILL : POWERS) + rows * ROW + (targets === 'all' ? POWERS : NEAR_HILL);
+}
+
+/** `inset`: how far the powers stand into the valley. `progress`: a row's place on a road from the near edge. */
+export function rowsIn({ rows, targets, near }: Rows, height: number): { inset: number; progress: number[] } {
+  const ridge = ridgeOf({ height });
+  const road = height - 2 * ridge;
+  const spareAbove = (y: number, taken: number): number => Math.max(0, y - taken - (rows - 0.5) * ROW);
+  const inLanes = height - ridge - fanOf({ near, height }) * road;
+  const last = targets === 'all' ? Math.min(inLanes, height - POWERS - ROW / 2) : inLanes;
+  const inset = Math.min(ridge - 8, spareAbove(last, POWERS));
+  const top = targets === undefined ? ridge - 6 : inset + POWERS;
+  const step = ROW + spareAbove(last, top) / (rows - 0.6);
+  const progress = Array.from({ length: rows }, (_, row) => (height - ridge - last + (rows - 1 - row) * step) / road);
+  return { inset, progress };
+}

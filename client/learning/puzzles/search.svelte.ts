@@ -1,0 +1,81 @@
+/** A search that runs in the worker, as the page sees it. */
+import { createBirpc, type BirpcReturn } from 'birpc';
+import type { Types } from '../../../shared/learning/puzzles/part.ts';
+import type { Analysis, Progress } from '../../../shared/learning/puzzles/search.ts';
+import { channelTo } from '../../platform/browser/worker-channel.ts';
+import type { Kit } from './kit.ts';
+import type { SearchListener, SearchWorker } from './search-server.ts';
+
+type Calls = BirpcReturn<SearchWorker, SearchListener>;
+
+const listeners: Partial<Record<number, (progress: Progress) => void>> = {};
+/** One worker for each protocol. */
+const workers = new WeakMap<Kit['newWorker'], Calls>();
+let lastId = 0;
+
+/** If the worker dies, its open calls fail, and the next call starts a new one. */
+function connect(newWorker: Kit['newWorker']): Calls {
+  const calls = workers.get(newWorker);
+  if (calls?.$closed === false) return calls;
+  const worker = newWorker();
+  const opened = createBirpc<SearchWorker, SearchListener>(
+    { progress: (id, progress) => listeners[id]?.(progress) },
+    channelTo(worker),
+  );
+  worker.addEventListener('error', () => {
+    worker.terminate();
+    opened.$close();
+  });
+  workers.set(newWorker, opened);
+  return opened;
+}
+
+export class Search<T extends Types = Types> {
+  /** Null unless it is running. */
+  progress = $state.raw<Progress | null>(null);
+  result = $state.raw<Analysis<T['move']> | null>(null);
+  /** True if the worker couldn't be loaded, or died. */
+  failed = $state(false);
+  #id: number | null = null;
+  readonly #newWorker: Kit['newWorker'];
+
+  constructor({ newWorker }: Kit<T>) {
+    this.#newWorker = newWorker;
+  }
+
+  /** Searches from the position after these moves, in place of any earlier search. Returns `stop`, for an effect. */
+  start(challenge: T['challenge'], moves: readonly T['move'][] = []): () => void {
+    this.stop();
+    const id = (this.#id = lastId += 1);
+    this.progress = { searched: 0, depth: 0 };
+    listeners[id] = (progress) => (this.progress = progress);
+    const end = (result: Analysis | null): void => {
+      if (this.#id !== id) return;
+      this.stop();
+      this.result = result;
+      this.failed = result === null;
+    };
+    connect(this.#newWorker)
+      .analyse(id, challenge, moves)
+      .then(end, () => end(null));
+    return () => this.stop();
+  }
+
+  /** Stops the search and forgets its result. */
+  stop(): void {
+    if (this.#id !== null) {
+      Reflect.deleteProperty(listeners, this.#id);
+      const calls = workers.get(this.#newWorker);
+      if (calls?.$closed === false) void calls.stop.asEvent(this.#id);
+    }
+    this.#id = null;
+    this.progress = null;
+    this.result = null;
+    this.failed = false;
+  }
+
+  /** The shortest win, once one has been found. */
+  get win(): readonly T['move'][] | null {
+    return this.result?.found.kind === 'win' ? this.result.found.moves : null;
+  }
+}

@@ -1,0 +1,83 @@
+<script lang="ts">
+  import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { offeredProtocols } from '../../protocol.ts';
+  import { explanationWords, faceWords, misconceptionWords, optionFaces } from './words.ts';
+  import OptionStamps from './OptionStamps.svelte';
+  import PositionView from './PositionView.svelte';
+  import WitnessGames from './WitnessGames.svelte';
+  import AnswerText from './AnswerText.svelte';
+
+  /** A question's position and options, and the explanation once it is answered. The caller shows the heading. */
+  interface Props {
+    /** Without its key, an answer is shown as a selection until the server has marked it. */
+    question: PosedClassQuestion | ClassQuestion;
+    /** The id of the option that was picked. */
+    answer: string | null;
+    /** The position is from the game on screen. */
+    own?: boolean;
+    onanswer: (id: string) => void;
+  }
+  let { question, answer: selected, own = false, onanswer }: Props = $props();
+
+  const protocols = offeredProtocols();
+  let result = $state<HTMLElement>();
+
+  const keyed = $derived('key' in question ? question : null);
+  const answer = $derived(keyed === null ? null : selected);
+  const rights = $derived(keyed === null || answer === null ? [] : rightOptions(keyed));
+  const right = $derived(optionFaces(protocols, question).find(({ id }) => id === keyed?.key));
+  const misconception = $derived(answer === null ? undefined : keyed?.explanation.misconceptions[answer]);
+
+  function pick(id: string): void {
+    isPicked = true;
+    onanswer(id);
+  }
+
+  /** A card that opens with its answer doesn't move the page. */
+  let isPicked = false;
+
+  // The caller may have to store the answer before it passes it back.
+  $effect(() => {
+    if (answer !== null && isPicked) result?.scrollIntoView({ block: 'nearest' });
+  });
+</script>
+
+<div class="question stack-2">
+  <PositionView {question} {own} />
+  <OptionStamps
+    {question}
+    picked={selected}
+    key={rights[0]}
+    alsoRight={rights.slice(1)}
+    onpick={answer === null ? pick : undefined}
+  />
+  <div class="result stack-2" role="status" bind:this={result}>
+    {#if keyed !== null && right !== undefined && answer !== null}
+      {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>{/if}
+      <div class="breaks"><AnswerText of={keyed} text={explanationWords(protocols, keyed)} /></div>
+      {#if misconception !== undefined}
+        <p class="muted">{m.question_belief({ belief: misconceptionWords(protocols, misconception) })}</p>
+      {/if}
+      {#if !rights.includes(answer)}
+        <p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(right)}</span></p>
+      {/if}
+      {#if 'corrections' in keyed}<p class="muted">{m.own_question_was_corrected()}</p>{/if}
+    {/if}
+  </div>
+  {#if keyed !== null && answer !== null}<WitnessGames question={keyed} />{/if}
+</div>
+
+<style>
+  .question {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .result {
+    position: relative;
+    scroll-margin-bottom: var(--s-4);
+    line-height: 1.4;
+  }
+  .right {
+    color: var(--army-3);
+  }
+</style>

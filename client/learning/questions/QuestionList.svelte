@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
+  import type { Named } from '../../../shared/engine/game/protocol-id.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import { BLANK_QUESTION } from './question-draft.ts';
+  import QuestionForm from './QuestionForm.svelte';
+
+  /** Edits the instructor's questions in an exit ticket or homework. */
+  interface Props {
+    questions: readonly OwnQuestion[];
+    of: Named;
+    most: number;
+    checked?: boolean;
+    onchange: (questions: readonly OwnQuestion[]) => void;
+  }
+  let { questions, of, most, checked = false, onchange }: Props = $props();
+
+  let list = $state<HTMLElement>();
+
+  async function add(): Promise<void> {
+    onchange([...questions, BLANK_QUESTION]);
+    await tick();
+    [...(list?.querySelectorAll('section') ?? [])].at(-1)?.querySelector('textarea')?.focus();
+  }
+
+  async function remove(index: number): Promise<void> {
+    onchange(questions.filter((_, i) => i !== index));
+    await tick();
+    list?.querySelector<HTMLElement>('.add')?.focus();
+  }
+</script>
+
+<div class="list stack-3" bind:this={list}>
+  {#each questions as question, i (i)}
+    <section class="stack-2" aria-label={m.own_question_numbered({ number: i + 1 })}>
+      <header class="line-2">
+        <b class="heading-3">{m.own_question_numbered({ number: i + 1 })}</b>
+        <SureButton sure={m.own_question_remove_sure()} onsure={() => remove(i)}>{m.own_question_remove()}</SureButton>
+      </header>
+      <QuestionForm
+        {question}
+        {of}
+        {checked}
+        onchange={(changed: OwnQuestion) => onchange(questions.with(i, changed))}
+      />
+    </section>
+  {/each}
+  {#if questions.length < most}
+    <p><button class="add button" type="button" onclick={add}>{m.own_question_add()}</button></p>
+  {/if}
+</div>
+
+<style>
+  .list,
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  section {
+    padding-top: var(--s-3);
+    border-top: 1px solid var(--edge);
+  }
+  header {
+    justify-content: space-between;
+  }
+</style>

@@ -1,0 +1,53 @@
+import type { Component } from 'svelte';
+import type { Held, MoveSource } from '../../../shared/class/model/evidence.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Misconception } from '../../../shared/learning/questions/concepts.ts';
+import type { PosedQuestion, Question } from '../../../shared/learning/questions/question.ts';
+import type { Line } from '../../ui/board/Notebook.svelte';
+import type { Face } from '../../ui/words/protocol-words.ts';
+
+/** How a protocol shows its generated questions. */
+export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
+  /** Null for a question that has no position. */
+  readonly pictureOf?: (question: Posed) => Picture | null;
+  /** Draws a position that isn't one seat's view. */
+  readonly Position?: Component<{ question: Posed }>;
+  /** What a player held when they made a move in a game, with that move. */
+  readonly pictureOfMove?: (move: MoveSource, held: Held) => Picture;
+  readonly optionFace: (question: Posed, option: Posed['options'][number]) => OptionFace;
+  /** Shown only for a question that has witnesses. */
+  readonly WitnessGames?: Component<{ question: Keyed }>;
+  readonly questionWords: (question: Posed) => string;
+  readonly explanationWords: (question: Keyed) => string;
+  readonly misconceptionWords: (misconception: Belief) => string;
+}
+
+/** What the seat of a question sees. */
+export interface Picture {
+  readonly seat: Seat;
+  readonly far: readonly Seat[];
+  readonly down?: readonly Seat[];
+  /** What the student needs to know besides the letters. */
+  readonly setting: readonly string[];
+  /** What has happened at the seat, oldest first. */
+  readonly story: readonly Entry[];
+  /** The story leaves letters out, so a seat without any may still have written. */
+  readonly partial?: boolean;
+  /** Cards that have no place in the story. */
+  readonly aside?: readonly (Face & { readonly caption: string })[];
+  /** The letter that lies open to be answered. It is the story's last. */
+  readonly open: { readonly from: Seat; readonly kind: string; readonly words: string } | null;
+  readonly notebook: readonly Line[] | null;
+}
+
+/** A letter that came `from` a seat or went `to` some. With neither, it is something that befell the camp. */
+export interface Entry extends Face {
+  readonly from?: Seat;
+  readonly to?: readonly Seat[];
+  readonly burnt?: boolean;
+}
+
+/** An option is a stamp, with the page of the notebook that goes with it, if any. */
+export interface OptionFace extends Face {
+  readonly notebook?: readonly Line[];
+}

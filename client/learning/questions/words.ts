@@ -1,0 +1,103 @@
+/** The text of questions. A generated one is in the reader's language, and its words are empty until they have loaded. */
+import {
+  isOwn,
+  type ClassQuestion,
+  type PosedClassQuestion,
+  type PosedOwn,
+} from '../../../shared/class/model/questions.ts';
+import type { Outline } from '../../../shared/engine/game/outline.ts';
+import {
+  conceptOfMisconception,
+  protocolOfTopic,
+  type Misconception,
+  type Concept,
+} from '../../../shared/learning/questions/concepts.ts';
+import type { PosedQuestion, Question } from '../../../shared/learning/questions/question.ts';
+import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { firstLine } from '../../ui/words/first-line.ts';
+import type { OptionFace, Presenter } from './presenter.ts';
+import { hasFormula, withoutPictures } from '../../ui/words/formulas.ts';
+
+/** The protocols that a question may be about. */
+export type Presenters = readonly {
+  readonly outline: Outline;
+  readonly full: Lazy<{ readonly presenter?: Presenter }>;
+}[];
+
+/** Reactive. If the concept's protocol hasn't loaded yet, this starts loading it, and `PositionView` reports a failure. */
+export function presenterOf(protocols: Presenters, concept: Concept): Presenter | undefined {
+  const { full } = protocolOfTopic(protocols, concept);
+  if (full.value === undefined) full.prefetch();
+  return full.value?.presenter;
+}
+
+/** A short first paragraph in which nothing could be Markdown. */
+const PLAIN_LEAD = /^(?![-+>#=\s]|\d+[.)])([^\n`*_~[\\&<|]{1,160})(?:\n\s*\n|\n(?=```)|$)/;
+
+/** The most characters in a summary. */
+const SUMMARY = 160;
+
+/** An instructor's text, divided into a heading and the Markdown below it. Either may be empty. */
+export function splitText({ text, rich = false }: PosedOwn): { readonly lead: string; readonly rest: string } {
+  const [whole = '', lead = ''] = PLAIN_LEAD.exec(text) ?? [];
+  return rich && hasFormula(lead) ? { lead: '', rest: text } : { lead, rest: text.slice(whole.length) };
+}
+
+/** The question itself, for a heading. `PositionView` shows whatever else belongs to it. */
+export function questionWords(protocols: Presenters, question: PosedClassQuestion): string {
+  if (isOwn(question)) return splitText(question).lead || m.own_question_heading();
+  return presenterOf(protocols, question.concept)?.questionWords(question) ?? '';
+}
+
+/** One line by which a question can be found in a list. */
+export function questionSummary(protocols: Presenters, question: PosedClassQuestion): string {
+  if (!isOwn(question)) return questionWords(protocols, question);
+  const letters = Array.from(firstLine(question.text));
+  return letters.length > SUMMARY ? `${letters.slice(0, SUMMARY).join('')}…` : letters.join('');
+}
+
+export function optionFaces(
+  protocols: Presenters,
+  question: PosedClassQuestion,
+): readonly (OptionFace & { readonly id: string })[] {
+  if (isOwn(question)) return question.options.map(({ id, text }) => ({ id, title: withoutPictures(text) }));
+  return question.options.map((option) => ({ id: option.id, ...optionFace(protocols, question, option) }));
+}
+
+export function optionFace(
+  protocols: Presenters,
+  question: PosedQuestion,
+  option: PosedQuestion['options'][number],
+): OptionFace {
+  return presenterOf(protocols, question.concept)?.optionFace(question, option) ?? { title: '' };
+}
+
+/** A card, a stamp or a notebook, read aloud. */
+export function faceWords({ title, detail = '', notebook }: OptionFace): string {
+  const face = `${title} ${detail}`.trim();
+  if (notebook === undefined) return face;
+  const lines = notebook.map(({ label, entry }) => `${label} ${entry === '' ? m.general_empty() : entry}`);
+  return `${m.question_notebook({ lines: lines.join(m.list_comma()) })} ${face}`.trim();
+}
+
+export function explanationWords(protocols: Presenters, question: ClassQuestion): string {
+  if (isOwn(question)) return question.explanation.text;
+  return presenterOf(protocols, question.concept)?.explanationWords(question) ?? '';
+}
+
+/** What a student with this misconception believes, as a clause: "a copy of a letter counts twice". */
+export function misconceptionWords(protocols: Presenters, misconception: Misconception): string {
+  return (
+    presenterOf(protocols, conceptOfMisconception(protocols, misconception))?.misconceptionWords(misconception) ?? ''
+  );
+}
+
+/** Why the key is right, after what a wrong answer suggests that the student believes. */
+export function feedbackWords(protocols: Presenters, question: Question, answer: string): string {
+  const misconception = question.explanation.misconceptions[answer];
+  const why = explanationWords(protocols, question);
+  if (misconception === undefined) return why;
+  const belief = misconceptionWords(protocols, misconception);
+  return m.puzzle_sentences({ first: m.question_belief({ belief }), second: why });
+}

@@ -1,0 +1,110 @@
+<script lang="ts" generics="T extends Types, D extends Design">
+  import { untrack, type Snippet } from 'svelte';
+  import type { Types } from '../../../shared/learning/puzzles/part.ts';
+  import type { Design } from '../../../shared/learning/puzzles/workshop.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { Attempt } from '../puzzles/attempt.svelte.ts';
+  import FilmScreen from '../puzzles/FilmScreen.svelte';
+  import Note from '../puzzles/Note.svelte';
+  import Screen from '../puzzles/Screen.svelte';
+  import { Search } from '../puzzles/search.svelte.ts';
+  import SearchStatus from '../puzzles/SearchStatus.svelte';
+  import { faultWords, type WorkshopKit } from './kit.ts';
+  import type { Fault } from './stored-work.ts';
+
+  /** A design faces the red army, which first tries to make the armies disagree, and then to stop them. */
+  interface Props {
+    kit: WorkshopKit<T, D>;
+    design: D;
+    attack: T['challenge'];
+    /** Moves that the student has made. The search goes on from them, and the second test is left out. */
+    played?: readonly T['move'][];
+    down: 0 | 1;
+    /** The controls after a defeat. `split` is the attack, if it made the armies disagree. */
+    lost: Snippet<[fault: Fault, split: Attempt<T> | null]>;
+    won: Snippet;
+    /** Called as soon as the design has passed both tests. */
+    onwon?: () => void;
+    onleave: () => void;
+  }
+  let { kit, design, attack, played = [], down, lost, won, onwon, onleave }: Props = $props();
+
+  const { board, model, words } = untrack(() => kit);
+  const stored = $derived(played.length === 0 ? kit.storedAttack?.(attack) : undefined);
+  const outage = $derived(kit.outageOf(attack, down));
+  const safety = new Search(board);
+  const liveness = new Search(board);
+  let test = $state<'safety' | 'liveness'>('safety');
+
+  const search = $derived(test === 'safety' ? safety : liveness);
+  const win = $derived(stored ?? safety.win);
+  const isSafe = $derived(safety.result?.found.kind === 'none' && played.length === 0);
+  /** An undecided design can't win a task, but the second test may still show what is wrong with it. */
+  const isUndecided = $derived(safety.result?.found.kind === 'limit' && onwon !== undefined);
+  const isLive = $derived(liveness.result?.found.kind === 'none');
+
+  $effect(() => (stored ? undefined : safety.start(attack, played)));
+  $effect(() => (isSafe || isUndecided ? liveness.start(outage) : undefined));
+  $effect(() => {
+    if (test === 'liveness' && isLive) untrack(() => onwon?.());
+  });
+
+  /** The red army's moves, and then a fresh round. */
+  function outageFilm(moves: readonly T['move'][]): readonly T['position'][] {
+    const before = model.positionsOf(outage, moves);
+    return [...before, ...kit.freshRound(outage, before.at(-1) ?? model.opening(outage), down)];
+  }
+
+  const heading = $derived(
+    test === 'safety' ? m.workshop_test_safety() : down === 1 ? m.workshop_test_down() : m.workshop_test_progress(),
+  );
+</script>
+
+{#if test === 'safety' && win !== null}
+  {@const split = new Attempt(board, attack, [...played, ...win])}
+  {@const fault = { line: kit.lineAtFault(design, attack, split.moves), goal: 'split' as const }}
+  <FilmScreen
+    kit={board}
+    {heading}
+    setup={attack}
+    positions={split.positions}
+    from={played.length}
+    intro={m.workshop_attack_found({ count: win.length })}
+    isNarrated
+  >
+    {#snippet verdict()}<Note tone="bad"><b>{words.split()}</b> {faultWords(kit, design, fault)}</Note>{/snippet}
+    {#snippet onward()}{@render lost(fault, split)}{/snippet}
+  </FilmScreen>
+{:else if test === 'liveness' && (isLive || liveness.win !== null)}
+  {@const fault = { line: kit.lineAtFault(design, outage, liveness.win ?? []), goal: 'outage' as const }}
+  <FilmScreen
+    kit={board}
+    {heading}
+    setup={outage}
+    positions={outageFilm(liveness.win ?? [])}
+    dawn
+    intro={words.outage()}
+  >
+    {#snippet verdict()}
+      {#if isLive}<Note tone="good">{words.survives(down)}</Note>
+      {:else}<Note tone="bad"><b>{words.stuck()}</b> {faultWords(kit, design, fault)}</Note>{/if}
+    {/snippet}
+    {#snippet onward()}{#if isLive}{@render won()}{:else}{@render lost(fault, null)}{/if}{/snippet}
+  </FilmScreen>
+{:else}
+  <Screen {heading}>
+    <SearchStatus {search} unbroken={words.unbroken} undecided={words.undecided} />
+    {#if test === 'safety' && (isSafe || isUndecided)}
+      <p class="small muted">{words.searched(attack)}</p>
+      {#if isSafe}<p>{words.safe()}</p>{/if}
+    {:else if search.result?.undo}<p>{m.sandbox_undo({ count: search.result.undo })}</p>{/if}
+    {#snippet actions()}
+      <button class="button" onclick={onleave}>{m.sandbox_back()}</button>
+      {#if test === 'safety' && (isSafe || liveness.win !== null)}
+        <button class="button primary" onclick={() => (test = 'liveness')}>
+          {down === 1 ? m.workshop_lose_general() : m.workshop_run_round()}
+        </button>
+      {/if}
+    {/snippet}
+  </Screen>
+{/if}

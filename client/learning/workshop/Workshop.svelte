@@ -1,0 +1,204 @@
+<script lang="ts" generics="T extends Types, D extends Design">
+  import { untrack, type Snippet } from 'svelte';
+  import type { Types } from '../../../shared/learning/puzzles/part.ts';
+  import { changedLines, writeDesign, type Design } from '../../../shared/learning/puzzles/workshop.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
+  import { progress } from '../lessons/progress.svelte.ts';
+  import { keepSolution } from '../lessons/solutions.ts';
+  import type { WorkshopProps } from '../../protocol.ts';
+  import Note from '../puzzles/Note.svelte';
+  import PuzzleFrame from '../puzzles/PuzzleFrame.svelte';
+  import ReplayLink from '../puzzles/ReplayLink.svelte';
+  import Screen from '../puzzles/Screen.svelte';
+  import Stars from '../puzzles/Stars.svelte';
+  import { pageTitle } from '../../ui/words/course.ts';
+  import Battle from './Battle.svelte';
+  import { Bench } from './bench.svelte.ts';
+  import DesignEditor from './DesignEditor.svelte';
+  import { choicesIn, gapOf, planOf, type Task, type WorkshopKit } from './kit.ts';
+  import type { Fault } from './stored-work.ts';
+
+  /**
+   * The student writes a design from blank lines, and repairs it until the red army can't beat it.
+   * A different task creates a new component.
+   */
+  interface Props extends WorkshopProps {
+    kit: WorkshopKit<T, D>;
+    task: Task;
+    /** Follows the takeaway. */
+    children?: Snippet;
+  }
+  let { kit, task, id, homework, children }: Props = $props();
+
+  const title = $derived(pageTitle(id));
+  const isChallenge = $derived(Object.keys(task.locked).length > 0);
+  const bench = untrack(() =>
+    homework ? new Bench(kit, `${homework.owner}/${id}`, task, true) : new Bench(kit, id, task, progress.isDone(id)),
+  );
+
+  let stage = $state<'edit' | 'battle' | 'won'>(bench.work.isWon ? 'won' : 'edit');
+  let editor = $state<{ openLine: () => string | undefined; show: (line: string, isOpen: boolean) => void }>();
+  /** The student has asked for a battle too soon. */
+  let isEarly = $state(false);
+  let taskHeight = $state(0);
+  const attack = $derived(kit.attackOn(bench.design));
+
+  const firstBlankWords = $derived.by(() => {
+    const [line] = bench.blanks;
+    const gap = line && gapOf(kit, bench.design, line);
+    return gap && m.workshop_blanks({ count: bench.blanks.length, line: `${gap.before}…${gap.after}` });
+  });
+
+  function markOf(line: string): string | undefined {
+    if (line in task.locked) return m.workshop_locked();
+    return bench.work.hinted.includes(line) ? m.workshop_hinted() : undefined;
+  }
+
+  /** Filling a blank opens the next one. */
+  function write(line: string, choice: string): void {
+    const at = bench.blanks.indexOf(line);
+    bench.write(line, choice);
+    isEarly = false;
+    const next = at < 0 ? undefined : (bench.blanks[at] ?? bench.blanks[0]);
+    if (next !== undefined) editor?.show(next, true);
+  }
+
+  function hint(): void {
+    const line = bench.hint(editor?.openLine());
+    isEarly = false;
+    if (line !== undefined) editor?.show(line, false);
+  }
+
+  function face(): void {
+    const [blank] = bench.blanks;
+    isEarly = blank !== undefined;
+    if (blank !== undefined) return editor?.show(blank, true);
+    bench.face();
+    stage = 'battle';
+  }
+
+  function repair(fault: Fault): void {
+    bench.lose(fault);
+    stage = 'edit';
+  }
+
+  function win(): void {
+    if (!homework) progress.finish(id, { stars: bench.stars });
+    bench.win();
+  }
+
+  function again(): void {
+    bench.reset();
+    [stage, isEarly] = ['edit', false];
+  }
+
+  // This also hands in a design that had won before a reload.
+  $effect(() => {
+    if (!bench.work.isWon) return;
+    untrack(() => {
+      const design = writeDesign(kit, bench.design);
+      if (homework) homework.onsolved(design);
+      else keepSolution(id, design);
+    });
+  });
+</script>
+
+{#snippet body()}
+  {#if stage !== 'won'}
+    <div class="task sticky-top" bind:offsetHeight={taskHeight}>
+      <p>{task.goal()}</p>
+      {#if isEarly}<p class="fault-text" role="alert">{firstBlankWords}</p>{/if}
+    </div>
+  {/if}
+  <div style:--above="{stage === 'won' ? 0 : taskHeight}px">
+    {#if stage === 'battle'}
+      <Battle {kit} design={bench.design} {attack} down={task.down} onwon={win} onleave={() => (stage = 'edit')}>
+        {#snippet lost(shown, split)}
+          {#if split !== null && kit.board.redefinesChosen?.(attack) !== true && !homework}<ReplayLink
+              attempt={split}
+              {id}
+              {title}
+            />{/if}
+          <button class="button primary" onclick={() => repair(shown)}>{m.puzzle_repair()}</button>
+        {/snippet}
+        {#snippet won()}<button class="button primary" onclick={() => (stage = 'won')}>
+            {m.workshop_victory()}
+          </button>{/snippet}
+      </Battle>
+    {:else if stage === 'won'}
+      {@const added = changedLines(kit.textbook, bench.design).map((line) => kit.lineIds[line] ?? line)}
+      <Screen
+        heading={isChallenge ? m.workshop_challenge_won() : m.workshop_won()}
+        code={{ plan: planOf(kit, bench.design), added }}
+      >
+        <Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />
+        <p>{task.takeaway(bench.design)}</p>
+        {@render children?.()}
+        <p><button class="button" onclick={again}>{m.workshop_again()}</button></p>
+        {#snippet actions()}{#if homework}{@render homework.leave()}{:else}<NextInCourse after={id} />{/if}{/snippet}
+      </Screen>
+    {:else}
+      {@const { seed, draft, battles } = bench.work}
+      <!-- Starting over removes the button that had the focus, and a new screen takes it. -->
+      {#key seed}
+        <Screen heading={m.workshop_goal()} isWide>
+          {#if battles === 0 || isChallenge}<p>{task.brief()}</p>{/if}
+          {#if bench.defeatWords !== null}
+            <Note tone="bad">{bench.defeatWords} {bench.isUnchanged ? m.workshop_which_line() : ''}</Note>
+          {/if}
+          <p class="small muted">{m.workshop_battles({ count: battles, par: task.par })}</p>
+          <DesignEditor
+            bind:this={editor}
+            {kit}
+            design={bench.design}
+            choices={choicesIn(kit, task)}
+            {seed}
+            blanks={bench.blanks}
+            {markOf}
+            onpick={write}
+          />
+          {#if Object.keys(draft).length > 0}<p>
+              <button class="button plain" onclick={again}>{m.workshop_again()}</button>
+            </p>{/if}
+          {#snippet actions()}
+            {#if bench.hasHint}<button class="button" onclick={hint}>{m.puzzle_hint()}</button>{/if}
+            <button class="button" class:primary={bench.blanks.length === 0} onclick={face}>{m.workshop_face()}</button>
+          {/snippet}
+        </Screen>
+      {/key}
+    {/if}
+  </div>
+{/snippet}
+
+{#if homework}
+  {@render body()}
+{:else}
+  <PuzzleFrame {id} {title} score={stage === 'battle' ? m.workshop_battle({ count: bench.work.battles }) : ''}>
+    {@render body()}
+  </PuzzleFrame>
+{/if}
+
+<style>
+  .task {
+    padding: var(--s-1) var(--s-3);
+    border-block: 1px solid var(--edge);
+    background: var(--sunk);
+  }
+  .task p {
+    max-width: none;
+    font-size: 0.875rem;
+    font-weight: 600;
+    line-height: 1.25;
+  }
+  /* The task stays above the plan and the board as they scroll. */
+  .task + div {
+    isolation: isolate;
+  }
+  @media (min-width: 60rem) {
+    .task p {
+      font-size: var(--text-3);
+      text-align: center;
+    }
+  }
+</style>

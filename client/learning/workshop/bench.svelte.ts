@@ -1,0 +1,98 @@
+/** A student's work on one task. The browser remembers it, so a reload or a visit to the replay loses nothing. */
+import type { Types } from '../../../shared/learning/puzzles/part.ts';
+import { readDesign, writeDesign, type Design } from '../../../shared/learning/puzzles/workshop.ts';
+import { recall, remember } from '../../platform/browser/storage.ts';
+import type { Earned } from '../lessons/stored-progress.ts';
+import { choicesIn, faultWords, linesIn, nearestAnswer, type Task, type WorkshopKit } from './kit.ts';
+import { blankWork, readWork, type Fault, type Work } from './stored-work.ts';
+
+export class Bench<T extends Types, D extends Design> {
+  readonly #kit: WorkshopKit<T, D>;
+  readonly #key: string;
+  readonly #task: Task;
+  #work: Work;
+  /** Derived on its own, so that other changes keep `design` the same object. A new one would restart a battle. */
+  readonly #draft = $derived.by(() => this.#work.draft);
+  /** The textbook stands in for the blank lines, so those must never be shown or sent into battle. */
+  readonly design: D = $derived.by(() => ({ ...this.#kit.textbook, ...this.#draft, ...this.#task.locked }));
+
+  constructor(kit: WorkshopKit<T, D>, id: string, task: Task, isDone: boolean) {
+    this.#kit = kit;
+    this.#key = `workshop:${id}`;
+    this.#task = task;
+    const stored = recall(this.#key) ?? '';
+    const work = readWork(stored, choicesIn(kit, task), isDone) ?? kit.readEarlierWork?.(stored, task, isDone);
+    this.#work = $state.raw(work ?? blankWork());
+  }
+
+  get work(): Work {
+    return this.#work;
+  }
+
+  get blanks(): readonly string[] {
+    return linesIn(this.#kit, this.#task).filter((line) => this.#work.draft[line] === undefined);
+  }
+
+  /** Whether this is the design that last faced the red army. */
+  get isUnchanged(): boolean {
+    return this.#work.faced === writeDesign(this.#kit, this.design);
+  }
+
+  /** What the red army exploited in the last battle. Null unless it won. */
+  get defeatWords(): string | null {
+    const { faced, defeat } = this.#work;
+    return defeat && faultWords(this.#kit, readDesign(this.#kit, faced ?? '').design, defeat);
+  }
+
+  /** A full design gets a hint only after it has lost. Otherwise the button would tell whether it is right. */
+  get hasHint(): boolean {
+    return this.blanks.length > 0 || (this.#work.defeat !== null && this.isUnchanged);
+  }
+
+  get stars(): Earned {
+    return { solved: true, par: this.#work.battles <= this.#task.par, unaided: !this.#work.isAided };
+  }
+
+  write(line: string, choice: string): void {
+    const { draft, hinted } = this.#work;
+    if (draft[line] === choice) return;
+    this.#change({ draft: { ...draft, [line]: choice }, hinted: hinted.filter((other) => other !== line) });
+  }
+
+  /**
+   * Fills one line and returns it: the blank that the student has `open`, the first blank, or the cause of the last
+   * defeat. If that cause is locked, it fills a line that makes up for it.
+   */
+  hint(open?: string): string | undefined {
+    const { draft, hinted, defeat } = this.#work;
+    const { answer, differing } = nearestAnswer(this.#kit, this.#task, draft);
+    const [lines, wanted] = this.blanks.length > 0 ? [this.blanks, open] : [differing, defeat?.line];
+    const line = lines.find((one) => one === wanted) ?? lines[0];
+    if (line !== undefined)
+      this.#change({ draft: { ...draft, [line]: answer[line] }, hinted: [...hinted, line], isAided: true });
+    return line;
+  }
+
+  /** Watching the same battle again is free. */
+  face(): void {
+    if (!this.isUnchanged)
+      this.#change({ battles: this.#work.battles + 1, faced: writeDesign(this.#kit, this.design), defeat: null });
+  }
+
+  lose(defeat: Fault): void {
+    this.#change({ defeat });
+  }
+
+  win(): void {
+    this.#change({ isWon: true });
+  }
+
+  reset(): void {
+    this.#change(blankWork());
+  }
+
+  #change(changes: Partial<Work>): void {
+    this.#work = { ...this.#work, ...changes };
+    remember(this.#key, JSON.stringify(this.#work));
+  }
+}

@@ -1,0 +1,79 @@
+/** How a protocol shows its workshop, and what a task leaves to the student. */
+import type { Types } from '../../../shared/learning/puzzles/part.ts';
+import type { Choices, Demands, Design, Workshop } from '../../../shared/learning/puzzles/workshop.ts';
+import type { Gap, PlanSection } from '../../ui/parts/plan-sections.ts';
+import type { Kit } from '../puzzles/kit.ts';
+import type { Fault, Work } from './stored-work.ts';
+
+export interface Task extends Demands {
+  /** Winning designs, for hints. Each lists what it changes in the textbook's, besides the locked lines. */
+  readonly answers: readonly [Design, ...Design[]];
+  /** The most battles that earn the second star. */
+  readonly par: number;
+  /** It stays on screen until the task is won. */
+  readonly goal: () => string;
+  readonly brief: () => string;
+  readonly takeaway: (design: Design) => string;
+}
+
+/** For each line and choice, what the red army made of it. */
+export type Reasons = Readonly<Partial<Record<string, Partial<Record<string, () => string>>>>>;
+
+export interface WorkshopKit<T extends Types, D extends Design> extends Workshop<T, D> {
+  /** Plays the attacks. In its plan of a design, every line that can be chosen has a gap. */
+  readonly board: Kit<T>;
+  /** Where each line stands in that plan, in reading order. */
+  readonly lineIds: Readonly<Record<string, string>>;
+  readonly reasons: Readonly<Record<Fault['goal'], Reasons>>;
+  readonly words: {
+    /** The first test: its bound, its three results, and why a second test follows. */
+    readonly searched: (attack: T['challenge']) => string;
+    readonly split: () => string;
+    readonly unbroken: (positions: { count: number }) => string;
+    readonly undecided: (positions: { count: number }) => string;
+    readonly safe: () => string;
+    /** The second test: its question, and its two results. */
+    readonly outage: () => string;
+    readonly stuck: () => string;
+    readonly survives: (down: Demands['down']) => string;
+  };
+  /** Reads work that an earlier release stored in another form. */
+  readonly readEarlierWork?: (stored: string, task: Task, isDone: boolean) => Work | null;
+}
+
+type Lines = Pick<WorkshopKit<Types, Design>, 'textbook' | 'choices' | 'lineIds' | 'reasons'>;
+
+/** The lines that the student writes, in reading order. */
+export function linesIn({ lineIds, choices }: Lines, { locked }: Task): readonly string[] {
+  return Object.keys(lineIds).filter((line) => line in choices && !(line in locked));
+}
+
+export function choicesIn(kit: Lines, task: Task): Choices {
+  return Object.fromEntries(linesIn(kit, task).map((line) => [line, kit.choices[line]]));
+}
+
+/** The winning design that keeps the most of a draft, and the lines in which the two differ. */
+export function nearestAnswer(kit: Lines, task: Task, draft: Design): { answer: Design; differing: readonly string[] } {
+  return task.answers
+    .map((changes) => ({ ...kit.textbook, ...task.locked, ...changes }))
+    .map((answer) => ({ answer, differing: linesIn(kit, task).filter((line) => draft[line] !== answer[line]) }))
+    .reduce((best, other) => (other.differing.length < best.differing.length ? other : best));
+}
+
+export function faultWords({ reasons }: Lines, design: Design, { line = '', goal }: Fault): string {
+  return reasons[goal][line]?.[design[line] ?? '']?.() ?? '';
+}
+
+export function planOf<T extends Types, D extends Design>(kit: WorkshopKit<T, D>, design: D): readonly PlanSection[] {
+  return kit.board.planOf(kit.attackOn(design));
+}
+
+export function gapOf<T extends Types, D extends Design>(
+  kit: WorkshopKit<T, D>,
+  design: D,
+  line: string,
+): Gap | undefined {
+  return planOf(kit, design)
+    .flatMap(({ lines }) => lines)
+    .find(({ id }) => id === kit.lineIds[line])?.gap;
+}

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { BASE, HAS_SERVER } from '../../platform/browser/base.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { isAlone } from '../../platform/net/alone-room-code.ts';
+  import { ownClasses } from '../../platform/net/instructor-credentials.ts';
+  import { lookAt } from '../../platform/net/join-requests.ts';
+  import { addressOf, forgetVisit, recentPlaces, type RecentPlace } from '../../platform/net/recent-places.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { backWords } from '../../ui/words/places.ts';
+
+  /** Links back to this browser's latest rooms, its unfinished solo campaign and the classes that it leads. */
+  const MOST_ROOMS = 2;
+  const ICONS = { room: 'back', class: 'back', desk: 'host' } as const;
+
+  const led = HAS_SERVER ? ownClasses() : [];
+  let recent = $state.raw(recentPlaces());
+
+  const solo = $derived(recent.find(({ code }) => isAlone(code)));
+  const rooms = $derived(
+    recent
+      .filter((place) => (isAlone(place.code) ? place === solo : HAS_SERVER && place.kind !== 'desk'))
+      .slice(0, MOST_ROOMS),
+  );
+  /** One link stands for all classes that are led from here, however long ago. */
+  const desks = $derived(
+    led.slice(0, 1).map((code): RecentPlace => {
+      return { kind: 'desk', code, at: recent.find(({ kind }) => kind === 'desk')?.at ?? 0 };
+    }),
+  );
+  const places = $derived([...rooms, ...desks].sort((a, b) => b.at - a.at));
+
+  onMount(() => {
+    for (const { code } of rooms) if (!isAlone(code)) void dropIfGone(code);
+  });
+
+  async function dropIfGone(code: string): Promise<void> {
+    const reply = await lookAt(code);
+    if (reply.ok || reply.code !== 'unknown-room') return;
+    forgetVisit(code);
+    recent = recent.filter((place) => place.code !== code);
+  }
+</script>
+
+{#if places.length > 0}
+  <div class="back-links" class:several={places.length > 1}>
+    {#each places as place (addressOf(place))}
+      {@const all = place.kind === 'desk' && led.length > 1}
+      <a href="{BASE}{all ? '/desk' : addressOf(place)}">
+        <Icon name={ICONS[place.kind]} />{all ? m.desk_back_mine() : backWords(place)}
+      </a>
+    {/each}
+  </div>
+{/if}
+
+<style>
+  /* Always one row, because the prerendered page reserves that much. */
+  .back-links {
+    display: flex;
+    gap: 1px;
+    color: #241d14;
+    font: 700 var(--text-4) / 1.25 var(--font-display);
+  }
+  a {
+    display: flex;
+    flex: 1;
+    align-items: center;
+    justify-content: center;
+    gap: var(--s-2);
+    min-width: 0;
+    min-height: 3.25rem;
+    padding: var(--s-1) var(--s-2);
+    background: var(--lantern);
+    color: inherit;
+    text-align: center;
+    text-decoration: underline;
+    text-underline-offset: 4px;
+  }
+  a:focus-visible {
+    outline-color: currentColor;
+    outline-offset: -5px;
+  }
+  @media (max-width: 900px) {
+    .several {
+      font-size: var(--text-2);
+    }
+    .several :global(.icon) {
+      display: none;
+    }
+  }
+</style>

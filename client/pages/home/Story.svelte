@@ -1,0 +1,132 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Flag from './Flag.svelte';
+
+  /** What the game is about, in three pictures. */
+  const SCENES = [
+    { scene: 'together', words: m.home_story_together },
+    { scene: 'messengers', words: m.home_story_messengers },
+    { scene: 'majority', words: m.home_story_majority },
+  ];
+  /** The feet of the two hills. */
+  const LEFT = 'M34 -6Q40 16 32 34T38 70';
+  const RIGHT = 'M94 -6Q88 16 96 34T90 70';
+  const HILLS = 'M-6 52Q20 44 42 50T84 50T134 52V70H-6Z';
+  const TENTS = [
+    { x: 57, y: 36 },
+    { x: 71, y: 36 },
+    { x: 64, y: 29 },
+    { x: 64, y: 44 },
+  ];
+</script>
+
+<ol>
+  {#each SCENES as { scene, words } (scene)}
+    <li>
+      <svg viewBox="0 0 128 64" aria-hidden="true">
+        <rect class="valley" width="128" height="64" />
+        {#if scene === 'majority'}
+          <path class="hill" d={HILLS} />
+          <path class="slope" d={HILLS} />
+        {:else}
+          <path class="hill" d="{LEFT}H-6V-6Z" />
+          <path class="hill" d="{RIGHT}H134V-6Z" />
+          <path class="slope" d={LEFT} />
+          <path class="slope" d={RIGHT} />
+        {/if}
+        {#if scene === 'together'}
+          {#each TENTS as { x, y } (`${x} ${y}`)}<path class="red" d="M{x - 5} {y + 3}l5 -7l5 7z" />{/each}
+          <path class="attack" d="M38 34h9m-4 -4l4 4l-4 4" />
+          <path class="attack" d="M90 34h-9m4 -4l-4 4l4 4" />
+        {:else if scene === 'messengers'}
+          <path class="way" d="M38 20H52" />
+          <g transform="translate(54 12)">
+            <path class="letter" d="M0 0h22v15h-22zl11 8.5l11 -8.5" />
+            <circle class="a1 wax" cx="11" cy="8" r="3.4" />
+          </g>
+          <path class="way" d="M90 48H72" />
+          <path class="caught" d="M56 43l10 10M66 43l-10 10" />
+        {/if}
+        {#if scene === 'majority'}
+          <Flag army={1} x={8} y={56} />
+          <Flag army={2} x={48} y={56} />
+          <g class="absent"><Flag army={3} x={90} y={56} /></g>
+          <path class="attack" d="M14 39l5 5l9 -10M54 39l5 5l9 -10" />
+        {:else}
+          <Flag army={1} x={4} y={54} />
+          <Flag army={2} x={98} y={54} />
+        {/if}
+      </svg>
+      <span>{words()}</span>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    display: grid;
+    gap: var(--s-2);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 6.75rem minmax(0, 1fr);
+    align-items: center;
+    gap: var(--s-3);
+    font: 600 1rem / 1.3 var(--font-display);
+  }
+  svg {
+    display: block;
+    border: 1px solid var(--ink);
+    border-radius: var(--r-paper);
+  }
+  .valley {
+    fill: var(--valley);
+  }
+  .hill {
+    fill: var(--paper);
+  }
+  /* Strokes down the slope, as on the map. */
+  .slope {
+    fill: none;
+    stroke: var(--ink);
+    stroke-width: 7;
+    stroke-dasharray: 0.7 2.6;
+    opacity: 0.6;
+  }
+  .red {
+    fill: var(--valley-deep);
+    stroke: var(--red-on-valley);
+    stroke-width: 1.2;
+    stroke-linejoin: round;
+  }
+  .attack,
+  .way,
+  .caught {
+    fill: none;
+    stroke: var(--lantern);
+    stroke-width: 2.6;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .way {
+    stroke: var(--on-valley);
+    stroke-width: 1.6;
+    stroke-dasharray: 0.1 4;
+  }
+  .caught {
+    stroke: var(--red-on-valley);
+    stroke-width: 3;
+  }
+  .letter {
+    fill: var(--slip);
+    stroke: var(--lantern);
+    stroke-width: 1;
+    stroke-linejoin: round;
+  }
+  .wax {
+    fill: currentColor;
+  }
+  .absent {
+    opacity: 0.45;
+  }
+</style>

@@ -1,6 +1,0 @@
-<script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
-  import Icon from './Icon.svelte';
-</script>
-
-<button class="button" type="button" onclick={() => print()}><Icon name="slip" />{m.print()}</button>

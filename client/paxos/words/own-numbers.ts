@@ -1,8 +1,0 @@
-/** Lists an officer's own ballot numbers. Each call reads the current language, so callers redraw. */
-import { firstOwnNumbers, type Officers } from '../../../shared/paxos/own-numbers.ts';
-import type { Seat } from '../../../shared/game/seats.ts';
-import { m } from '../../i18n/generated/messages.js';
-
-export function ownNumbersWords(officer: Seat, among: Officers): string {
-  return m.own_numbers({ numbers: firstOwnNumbers(officer, among).join(m.list_comma()) });
-}

@@ -1,0 +1,167 @@
+/** The current address, and navigation to others. pages/ decides which page an address shows. */
+import { tick, type Component } from 'svelte';
+import { createRouter, serializeSearch, type HooksContext, type RouterApi } from 'sv-router';
+import { repairAddress } from '../../../shared/wire/altered-links.ts';
+import type { PageAddress } from '../../../shared/wire/page-addresses.ts';
+import { BASE } from './base.ts';
+import { nextTask } from './frame-queue.ts';
+import { focusContent } from './keep-focus.ts';
+import { latePage } from './late-page.svelte.ts';
+
+/** Each page is a file of its own. It is fetched when its address is opened. */
+type LazyPage = () => Promise<{ readonly default: Component }>;
+
+/** `*`: any other address. */
+export type Pages = Record<PageAddress | '*', LazyPage>;
+
+let router: RouterApi<Pages>;
+/** The path of the page that is shown. */
+let shown: string | null = null;
+
+/** Called once, before anything else here. */
+export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
+  repairLocation();
+  const beforeLoad = async (to: HooksContext): Promise<void> => {
+    latePage.want(() => loadWhole(to));
+    // The first page is made in a task of its own, after the frame around it.
+    if (shown === null) await nextTask();
+  };
+  const afterLoad = async (at: { readonly pathname: string }): Promise<void> => {
+    latePage.want(null);
+    onshown(at.pathname);
+    await Promise.all([replacePrerendered(), focusNewPage(at)]);
+  };
+  router = createRouter({ ...pages, hooks: { beforeLoad, afterLoad } });
+}
+
+/** A server redirects most altered links, but it never sees a fragment, and a static site has no server. */
+function repairLocation(): void {
+  const address = location.pathname + location.search + location.hash;
+  const repaired = repairAddress(address, BASE);
+  if (repaired !== null && BASE + repaired !== address) history.replaceState(history.state, '', BASE + repaired);
+}
+
+/** Opens the address as a new document. On the first load and after Back, the browser is at that address already. */
+function loadWhole({ pathname, search, hash = '' }: HooksContext): void {
+  if (location.pathname === BASE + pathname) location.reload();
+  else location.assign(`${BASE}${pathname}${serializeSearch(search) ?? ''}${hash}`);
+}
+
+/** Removes the prerendered home page, and passes a tap on one of its controls to the real one. */
+async function replacePrerendered(): Promise<void> {
+  const tapped = document.querySelector<HTMLElement>('#first .tapped')?.dataset['early'];
+  document.getElementById('first')?.remove();
+  if (tapped === undefined) return;
+  await tick();
+  const control = document.querySelector<HTMLElement>(`[data-early='${tapped}']`);
+  control?.focus();
+  control?.click();
+}
+
+/** Moves the focus to the new page, for users of a keyboard or a screen reader. */
+async function focusNewPage({ pathname }: { readonly pathname: string }): Promise<void> {
+  const before = shown;
+  shown = pathname;
+  if (before === null || before === pathname) return;
+  await tick();
+  // The element that the fragment names may have the focus already.
+  if (document.getElementById(location.hash.slice(1))?.matches(':focus') === true) return;
+  focusContent();
+}
+
+/** Scrolls to the URL fragment. A page renders after navigation, so the browser cannot do this itself. */
+export function showFragment(): void {
+  const part = document.getElementById(location.hash.slice(1));
+  part?.scrollIntoView({ block: 'start' });
+  part?.focus({ preventScroll: true });
+}
+
+export const route = {
+  /** The parameters of the address, such as `:code` and `:id`. */
+  get params(): Readonly<Record<string, string | undefined>> {
+    return router.route.params;
+  },
+};
+export function goHome(): Promise<unknown> {
+  return router.navigate('/');
+}
+
+/** Preloads the room's page while the room is opened. After a failure, the navigation fetches it again. */
+export function readyRoom(): void {
+  router.preload('/room/:code').catch(() => undefined);
+}
+
+export function readyPuzzle(): void {
+  router.preload('/puzzles/:id').catch(() => undefined);
+}
+
+export function goToRoom(code: string): Promise<unknown> {
+  return router.navigate('/room/:code', { params: { code } });
+}
+
+export function goToDesk(code: string): Promise<unknown> {
+  return router.navigate('/desk/:code', { params: { code } });
+}
+
+/** Changes only the query. The scroll position and the focus stay. */
+export function showAtDesk(code: string, search: Readonly<Record<string, string>>, replace: boolean): Promise<unknown> {
+  return router.navigate('/desk/:code', { params: { code }, search, replace, scrollToTop: false });
+}
+
+/** Turns the debrief of a room's last game on or off. */
+export function showInRoom(code: string, search: { readonly debrief?: string }, replace = false): Promise<unknown> {
+  return router.navigate('/room/:code', { params: { code }, search, replace, scrollToTop: false });
+}
+
+/** Keeps the sandbox's position in the address, so that a reload doesn't lose it. */
+export function showInSandbox(search: Readonly<Record<string, string>>): Promise<unknown> {
+  return router.navigate('/sandbox', { search, replace: true, scrollToTop: false });
+}
+
+export function showTrack(track: string): Promise<unknown> {
+  return router.navigate('/lessons', { search: { track }, replace: true, scrollToTop: false });
+}
+
+export function goToOwnLesson(key: string): Promise<unknown> {
+  return router.navigate('/lessons/edit/:id', { params: { id: key } });
+}
+
+export function goBack(): Promise<unknown> {
+  return router.navigate(-1);
+}
+
+/** A query parameter as text. The router would turn some codes into numbers. */
+export function searchOf(name: string): string | null {
+  void router.route.search;
+  return new URLSearchParams(location.search).get(name);
+}
+
+/** At an event, or at the beginning. With `fort`, `seq` counts that fort's events. */
+export function goToReplay(id: string, seq = 0, fort?: number): Promise<unknown> {
+  const search = { ...(fort !== undefined && { fort }), ...(seq > 0 && { at: seq }) };
+  return router.navigate('/replay/:id', { params: { id }, ...(Object.keys(search).length > 0 && { search }) });
+}
+
+/** Starts the guided tour of a game that has just ended. */
+export function goToTour(id: string): Promise<unknown> {
+  return router.navigate('/replay/:id', { params: { id }, search: { tour: 1 } });
+}
+
+/** `secret`: that of a personal link. */
+export function goToClass(code: string, secret?: string): Promise<unknown> {
+  return router.navigate('/class/:code', { params: { code }, ...(secret !== undefined && { hash: secret }) });
+}
+
+export function goToAssignment(code: string, number: string): Promise<unknown> {
+  return router.navigate('/class/:code/assignment/:number', { params: { code, number } });
+}
+
+/** The router takes every click on a link; one that asks for a new tab or window is the browser's. */
+addEventListener(
+  'click',
+  (event) => {
+    const asked = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
+    if (asked && event.target instanceof Element && event.target.closest('a')) event.stopPropagation();
+  },
+  { capture: true },
+);

@@ -1,0 +1,35 @@
+/** Notices that a newer version has replaced this page's, on a server or on the static site. */
+import { BASE } from './base.ts';
+import { tabMemory } from './storage.ts';
+import { unsaved } from './unsaved.svelte.ts';
+
+/** `isAvailable`: the user is asked to reload. On the static site, client/platform/site/no-server.js finds this out. */
+export const update = $state({ isAvailable: 'outdated' in document.documentElement.dataset });
+addEventListener('outdated', () => (update.isAvailable = true));
+
+/** The name of a page's entry script identifies its build, because it includes a hash of all the code. */
+const buildIn = (html: string): string | undefined => /assets\/(index-[\w-]+)\.js/.exec(html)?.[1];
+
+/** True while a longer text, such as a roster, is being written. Only the forms of a game store their drafts. */
+const isWriting = (): boolean =>
+  document.activeElement instanceof HTMLTextAreaElement && document.activeElement.value !== '';
+
+/**
+ * Reloads the page if the server now has another build. Queued commands are in storage, and are sent afterwards. If the
+ * reload would lose something, or has been tried already, the user is asked instead.
+ *
+ * `home` is the load balancer's key, so the answer comes from the server that has this page's socket.
+ */
+export async function reloadIfUpgraded(home = ''): Promise<void> {
+  const own = buildIn(document.querySelector('script[type=module]')?.outerHTML ?? '');
+  if (own === undefined) return;
+  const served = await fetch(`${BASE}/page.html?home=${home}`, { cache: 'no-store' })
+    .then(async (response) => buildIn(await response.text()))
+    .catch(() => undefined);
+  if (served === undefined || served === own) return;
+  update.isAvailable = true;
+  // A cache, or another server of a cluster, may send the old build again. This key prevents a reload loop.
+  const tried = `reloaded/${own}/${served}`;
+  if (unsaved.any || isWriting() || tabMemory.recall(tried) !== null) return;
+  if (tabMemory.remember(tried, 'yes')) location.reload();
+}

@@ -1,0 +1,66 @@
+/** The messages of the code that has been loaded, in the languages that have been used. See tools/message-chunks.ts. */
+import type { CompiledMessage } from 'icu-minify/format';
+import { onceEach } from '../browser/once-each.ts';
+
+export type Locale = 'en' | 'zh';
+export type Catalogue = Readonly<Record<string, CompiledMessage>>;
+
+/** What reads differently in the textbook's words: messages by key, and the built-in lessons' texts by their wording. */
+export interface Wording {
+  readonly messages: Catalogue;
+  readonly lessons: Readonly<Record<string, string>>;
+}
+
+/** A language appears here once it has the messages of every loaded chunk. */
+export const catalogues: Partial<Record<Locale, Catalogue>> = {};
+
+/** Empty until a reader asks for the textbook's words. Both languages load together. */
+export const textbook: Partial<Record<Locale, Wording>> = {};
+
+/** The URL of each chunk's messages, without the final `en.json`. In development, one file has them all. */
+const chunks = new Set([import.meta.env.DEV ? '/platform/i18n/generated/' : import.meta.url.replace(/js$/, '')]);
+
+/** One for each edition in use. It fetches a chunk's messages, unless it has them already. */
+const loaders = new Set<(chunk: string) => Promise<void>>();
+
+/** Uses fetch rather than import(), because browsers never retry a failed import. */
+async function fetchJson(url: string): Promise<unknown> {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
+  return response.json();
+}
+
+/** Fetches an edition for the chunks so far, and from then on for each new chunk. */
+async function follow(edition: Locale | 'textbook', add: (file: unknown) => void): Promise<void> {
+  const load = onceEach(async (chunk) => add(await fetchJson(`${chunk}${edition}.json`)));
+  loaders.add(load);
+  try {
+    await Promise.all([...chunks].map(load));
+  } catch (error) {
+    loaders.delete(load);
+    throw error;
+  }
+}
+
+export async function loadMessages(chunk: string): Promise<void> {
+  chunks.add(chunk);
+  await Promise.all([...loaders].map((load) => load(chunk)));
+}
+
+export async function loadCatalogue(locale: Locale): Promise<void> {
+  const catalogue = {};
+  await follow(locale, (file) => Object.assign(catalogue, file));
+  catalogues[locale] = catalogue;
+}
+
+export async function loadTextbook(): Promise<void> {
+  const wordings = { en: { messages: {}, lessons: {} }, zh: { messages: {}, lessons: {} } };
+  await follow('textbook', (file) => {
+    for (const locale of ['en', 'zh'] as const) {
+      const { messages, lessons } = (file as Record<Locale, Wording>)[locale];
+      Object.assign(wordings[locale].messages, messages);
+      Object.assign(wordings[locale].lessons, lessons);
+    }
+  });
+  Object.assign(textbook, wordings);
+}

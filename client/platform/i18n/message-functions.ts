@@ -1,0 +1,28 @@
+/**
+ * A function for each message: `m.hill({ army: 2 })` formats `Hill {army}` in the page's language. Import `m` from
+ * generated/messages.js, which adds the types.
+ */
+import { formatMessage, type Params } from '../../../messages/format.ts';
+import { catalogues } from './catalogues.ts';
+import { language } from './language.svelte.ts';
+import { terms } from './terms.svelte.ts';
+
+type Message = (params?: Params) => string | undefined;
+
+const message =
+  (key: string): Message =>
+  (params) => {
+    const { locale } = language;
+    const compiled = terms.wording(locale)?.messages[key] ?? catalogues[locale]?.[key];
+    if (compiled !== undefined) return formatMessage(compiled, locale, params);
+    console.error(`No message ${key} in ${locale}`);
+    return undefined;
+  };
+
+export const m = new Proxy<Record<string, Message>>(
+  {},
+  {
+    has: (_, key) => key in (catalogues[language.locale] ?? {}),
+    get: (made, key) => (made[String(key)] ??= message(String(key))),
+  },
+);

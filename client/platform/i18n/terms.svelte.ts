@@ -1,0 +1,41 @@
+/**
+ * The page's vocabulary: the story's words with the textbook's beside them, or the textbook's alone. Messages and lesson
+ * texts read it, so switching redraws them. See docs/contributors/words.md.
+ */
+import { recall, remember } from '../browser/storage.ts';
+import { loadTextbook, textbook, type Locale, type Wording } from './catalogues.ts';
+
+class Terms {
+  #chosen = $state(recall('terms') === 'textbook');
+  #loaded = $state(false);
+  /** True if the textbook's words could not be fetched. */
+  lost = $state(false);
+
+  /** True while the page shows the textbook's words alone. */
+  get textbook(): boolean {
+    return this.#chosen && (this.#loaded || textbook.en !== undefined);
+  }
+
+  /** The texts that replace the story's, if any do. */
+  wording(locale: Locale): Wording | undefined {
+    return this.textbook ? textbook[locale] : undefined;
+  }
+
+  /** Fetches the textbook's words if they are wanted. It never rejects: on failure, the page keeps the story's. */
+  async load(): Promise<void> {
+    if (this.textbook || !this.#chosen) return;
+    this.lost = false;
+    await loadTextbook().then(
+      () => (this.#loaded = true),
+      () => (this.lost = true),
+    );
+  }
+
+  choose(alone: boolean): void {
+    this.#chosen = alone;
+    remember('terms', alone ? 'textbook' : 'story');
+    void this.load();
+  }
+}
+
+export const terms = new Terms();

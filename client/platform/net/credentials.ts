@@ -1,0 +1,184 @@
+/** This browser's credentials for rooms and classes. Their tokens are stored, so they survive a reload. */
+import { CODE, plainCode, plainText } from '../../../shared/engine/room/typed-text.ts';
+import { decodeLink } from '../../../shared/wire/altered-links.ts';
+import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
+
+export interface Credential {
+  readonly code: string;
+  readonly token: string;
+}
+
+/** The greedy start picks the last match, because the site's base path may look like a link too. */
+const IN_LINK = /.*\/(?:room|class|desk)\/([a-z\d]{6,10})(?![a-z\d])/is;
+/** Among other words, a code must stand out: in capitals, or in one piece with both letters and digits. */
+const AMONG_WORDS = [/\b[A-Z\d]{3}[ -]?[A-Z\d]{3}\b/g, /\b(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{6}\b/gi];
+
+/** Finds the code in typed or pasted text: on its own, in a link or in a sentence. Null if there isn't exactly one. */
+export function codeFrom(typed: string): string | null {
+  const text = plainText(decodeLink(typed));
+  if (text.includes('/')) return IN_LINK.exec(text)?.[1]?.toUpperCase() ?? null;
+  const found = new Set(AMONG_WORDS.flatMap((pattern) => text.match(pattern) ?? []).map(plainCode));
+  const [code = plainCode(text.replaceAll(/^[^a-z\d]+|[^a-z\d]+$/gi, ''))] = found;
+  return found.size <= 1 && CODE.test(code) ? code : null;
+}
+
+/** In two halves, to be read aloud: K7Q 4MX. */
+export function formatCode(code: string): string {
+  const half = Math.ceil(code.length / 2);
+  return `${code.slice(0, half)} ${code.slice(half)}`;
+}
+
+/** A credential, and the name used to join from this browser. The member may have been renamed since. */
+export interface OwnPlace extends Credential {
+  readonly name: string | null;
+  /** Somebody else has this name too, so typing it doesn't show whose credential this is. */
+  readonly namesake: boolean;
+}
+
+export interface CredentialStore {
+  /** This tab's credential for the code. */
+  readonly recall: (code: string) => Credential | null;
+  /** All of this browser's credentials for the code. The last one to join comes last. */
+  readonly all: (code: string) => readonly OwnPlace[];
+  /** Stores the credential as this tab's, and as the one for new tabs. Other people in this browser keep theirs. */
+  readonly remember: (place: Credential, name?: string, namesake?: boolean) => void;
+  /** Like `remember`, for a stored credential that may be somebody else's. */
+  readonly resume: (place: OwnPlace) => void;
+  /** Whether this tab took its credential from the browser, and the user has not yet confirmed it. */
+  readonly isResumed: (code: string) => boolean;
+  readonly confirm: (code: string) => void;
+  /** Leaves this tab without a credential, so that somebody else can join. The credential stays in the browser. */
+  readonly release: (code: string) => void;
+  /** Deletes this tab's credential for the code. */
+  readonly forget: (code: string) => void;
+  /** Deletes a credential that is no longer valid. */
+  readonly drop: (place: Credential) => void;
+}
+
+/** Stands in for the token of a tab that has released its credential. */
+const RELEASED = '-';
+
+/** A browser has one credential list per code. A new tab uses the last entry, and a tab remembers the one it chose. */
+export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
+  /** This page's tokens, by code. If storage is unavailable, they last until the page is closed. */
+  const held = new Map<string, string>();
+  const resumed = new Set<string>();
+  const keyOf = (code: string): string => `${kind}/${code}`;
+  const stored = (code: string): readonly OwnPlace[] => readPlaces(code, recall(keyOf(code)) ?? '');
+  const hold = (code: string, token: string): void => {
+    held.set(code, token);
+    resumed.delete(code);
+    tabMemory.remember(keyOf(code), token);
+  };
+  const ownToken = (code: string): string | null => {
+    if (!held.has(code)) {
+      const [chosen, places] = [tabMemory.recall(keyOf(code)), stored(code)];
+      const token = chosen ?? places.at(-1)?.token;
+      if (token !== undefined) held.set(code, token);
+      if (chosen === null || places.length > 1 || !isReload()) resumed.add(code);
+    }
+    const token = held.get(code) ?? RELEASED;
+    return token === RELEASED ? null : token;
+  };
+  const keep = (own: OwnPlace): void => {
+    const { code, token } = own;
+    remember(keyOf(code), writePlaces([...stored(code).filter((other) => other.token !== token), own]));
+    hold(code, token);
+  };
+  const drop = ({ code, token }: Credential): void => {
+    const others = stored(code).filter((other) => other.token !== token);
+    if (ownToken(code) === token) {
+      held.delete(code);
+      tabMemory.forget(keyOf(code));
+    }
+    if (others.length === 0) forget(keyOf(code));
+    else remember(keyOf(code), writePlaces(others));
+  };
+  return {
+    recall: (code) => {
+      const token = ownToken(code);
+      return token === null ? null : { code, token };
+    },
+    all: stored,
+    remember: ({ code, token }, name, namesake = false) => {
+      keep({ code, token, name: name ?? null, namesake });
+    },
+    resume: (place) => {
+      keep(place);
+      resumed.add(place.code);
+    },
+    isResumed: (code) => resumed.has(code),
+    confirm: (code) => {
+      hold(code, ownToken(code) ?? RELEASED);
+    },
+    release: (code) => {
+      hold(code, RELEASED);
+    },
+    forget: (code) => {
+      const token = ownToken(code);
+      if (token !== null) drop({ code, token });
+    },
+    drop,
+  };
+}
+
+function isReload(): boolean {
+  return performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
+}
+
+/** Entries are separated by spaces. Each is a token, optionally followed by `/` and a name, and by `/namesake`. */
+function readPlaces(code: string, text: string): readonly OwnPlace[] {
+  return text
+    .split(' ')
+    .filter((entry) => entry !== '')
+    .map((entry) => {
+      const [token = '', name, namesake] = entry.split('/');
+      return {
+        code,
+        token,
+        name: name === undefined ? null : decodeURIComponent(name),
+        namesake: namesake !== undefined,
+      };
+    });
+}
+
+function writePlaces(places: readonly OwnPlace[]): string {
+  const written = ({ token, name, namesake }: OwnPlace): string =>
+    name === null ? token : `${token}/${encodeURIComponent(name)}${namesake ? '/namesake' : ''}`;
+  return places.map(written).join(' ');
+}
+
+export const roomCredentials = credentialsIn('room');
+export const { recall: recallPlace, remember: rememberPlace, forget: forgetPlace } = roomCredentials;
+
+/** The room of this browser's last attempt, if the browser still has a credential for it. */
+export function recallAttempt(code: string, assignment: number): string | null {
+  const room = recall(`attempt/${code}/${assignment}`);
+  return room !== null && recallPlace(room) !== null ? room : null;
+}
+
+export function rememberAttempt(code: string, assignment: number, room: string): void {
+  remember(`attempt/${code}/${assignment}`, room);
+}
+
+/** The name under which homework of this class was last begun in this browser. Null if that student was signed in. */
+export function recallPerson(code: string): string | null {
+  return recall(`person/${code}`);
+}
+
+export function rememberPerson(code: string, name: string | null): void {
+  if (name === null) forget(`person/${code}`);
+  else remember(`person/${code}`, name);
+}
+
+/** What a solo game calls a player without a name, in each language. Earlier releases stored it as the name. */
+const STAND_INS: ReadonlySet<string> = new Set(['Player', '玩家']);
+
+export function recallName(): string {
+  const name = recall('name') ?? '';
+  return STAND_INS.has(name) ? '' : name;
+}
+
+export function rememberName(name: string): void {
+  if (!STAND_INS.has(name)) remember('name', name);
+}

@@ -1,0 +1,191 @@
+/**
+ * This page's state in a debrief: the cursor of the class or room, and whether the page leads or follows. The
+ * presenter's page sends the cursor at most a few times a second. It always sends the last move, and sends it again
+ * after re-entering.
+ */
+import { RETRY, type Refused } from '../../../shared/wire/refusal.ts';
+import {
+  BEGINNING,
+  type Followers,
+  type FollowersFrame,
+  type DebriefCursor,
+  type DebriefFrame,
+  type DebriefPlace,
+  type Stance,
+} from '../../../shared/wire/debrief.ts';
+import type { Connection } from './connection.svelte.ts';
+import type { Reply } from './response.ts';
+
+const GAP_MS = 100;
+const NOBODY: Followers = { follow: 0, wander: 0 };
+
+const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+export class DebriefFollow {
+  /** The cursor as the server last sent it. Null while nobody leads. */
+  cursor = $state.raw<DebriefCursor | null>(null);
+  /** True if this page leads. */
+  leading = $state(false);
+  followers = $state.raw<Followers>(NOBODY);
+  /** The refusal, if this page tried to lead and was refused. */
+  refusal = $state.raw<Refused | null>(null);
+  /** The turning points, in ascending order. They are known once this page has judged the game. */
+  halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPlace[] } | null>(null);
+  readonly #request: Connection['request'];
+  /** Null for the class. */
+  readonly #room: string | null;
+  readonly #named: { readonly room?: string };
+  #stance: Stance = 'away';
+  #wanted: DebriefCursor | null = null;
+  #sent: DebriefCursor | null = null;
+  #sending = false;
+  /** True while a move is in flight. Cursors that arrive from the server meanwhile are older. */
+  #flying = false;
+  /** This page's last broadcast move, and the moves it has sent since. Any other move comes from another page. */
+  #own: readonly DebriefCursor[] = [];
+
+  /** `named`: the room has to be named in requests, because the connection is in several. */
+  constructor(request: Connection['request'], room: string | null = null, named = false) {
+    this.#request = request;
+    this.#room = room;
+    this.#named = room !== null && named ? { room } : {};
+  }
+
+  /** Takes the cursor that the server reported when this page entered the room or class. */
+  entered(led: DebriefCursor | undefined): void {
+    if (this.leading && (led === undefined || this.#isOwn(led))) {
+      // Sends the cursor again. The server may have lost it, or missed the last move.
+      this.#sent = null;
+      void this.#pump();
+      return;
+    }
+    if (this.leading) this.#end();
+    this.cursor = led ?? null;
+    if (this.cursor !== null && this.#stance !== 'away') void this.#say();
+  }
+
+  take({ room, cursor }: DebriefFrame): void {
+    if (room !== this.#room) return;
+    this.cursor = cursor;
+    // The move in flight would restart the debrief, and nobody would end it.
+    if (cursor === null && this.#flying) this.stop();
+    // A move from another page means that it has taken over as presenter.
+    if (cursor === null || (this.leading && !this.#isOwn(cursor) && !this.#flying)) this.#end();
+  }
+
+  count({ room, follow, wander }: FollowersFrame): void {
+    if (room === this.#room) this.followers = { follow, wander };
+  }
+
+  /** Makes this page the presenter, starting at this cursor. */
+  begin(cursor: DebriefCursor): void {
+    this.leading = true;
+    this.refusal = null;
+    this.#sent = null;
+    this.#own = [];
+    this.move(cursor);
+  }
+
+  move(cursor: DebriefCursor): void {
+    if (!this.leading) return;
+    this.#wanted = cursor;
+    void this.#pump();
+  }
+
+  /** True if a debrief is running and is not known to be at its last halt. */
+  get goesOn(): boolean {
+    const { cursor, halts } = this;
+    return cursor !== null && (halts?.session !== cursor.session || halts.places.some(({ seq }) => seq > cursor.seq));
+  }
+
+  /** Moves to the next or previous halt. This page then leads. */
+  step(by: 1 | -1): void {
+    const from = this.#wanted ?? this.cursor;
+    if (from === null || this.halts?.session !== from.session) return;
+    const { places } = this.halts;
+    const place = by === 1 ? places.find(({ seq }) => seq > from.seq) : places.findLast(({ seq }) => seq < from.seq);
+    if (place === undefined) return;
+    if (this.leading) this.move({ ...from, ...place });
+    else this.begin({ ...from, ...place });
+  }
+
+  stop(): void {
+    if (this.leading) this.finish();
+  }
+
+  /** Ends the debrief, even if another page leads. */
+  finish(): void {
+    this.#end();
+    void this.#request('lead', { cursor: null, ...this.#named });
+  }
+
+  follow(stance: Stance): void {
+    if (this.#stance === stance) return;
+    this.#stance = stance;
+    if (this.cursor !== null) void this.#say();
+  }
+
+  /** Fetches the game that is being presented. */
+  fetch(): Promise<Reply<'debrief'>> {
+    return this.#request('debrief', this.#named);
+  }
+
+  /** Whether this page sent the cursor. If so, drops the page's earlier moves from the list. */
+  #isOwn(cursor: DebriefCursor): boolean {
+    const index = this.#own.findIndex((one) => isSame(one, cursor));
+    if (index !== -1) this.#own = this.#own.slice(index);
+    return index !== -1;
+  }
+
+  #end(): void {
+    this.leading = false;
+    this.followers = NOBODY;
+    this.#wanted = null;
+    this.#stance = 'away';
+  }
+
+  async #say(): Promise<void> {
+    const stance = this.#stance;
+    const reply = await this.#request('follow', { stance, ...this.#named });
+    if (reply.ok || (reply.code !== 'too-fast' && reply.code !== 'store-down')) return;
+    await pause(10 * GAP_MS);
+    if (this.#stance === stance && this.cursor !== null) await this.#say();
+  }
+
+  /** Applies the follower counts at once, so that they do not overwrite a newer frame that arrives right after. */
+  async #send(cursor: DebriefCursor): Promise<Reply<'lead'>> {
+    this.#own = [...this.#own, cursor];
+    this.#flying = true;
+    const reply = await this.#request('lead', { cursor, ...this.#named });
+    this.#flying = false;
+    if (reply.ok) this.followers = { follow: reply.follow, wander: reply.wander };
+    return reply;
+  }
+
+  async #pump(): Promise<void> {
+    if (this.#sending) return;
+    this.#sending = true;
+    while (this.#wanted !== null && this.#wanted !== this.#sent) {
+      const cursor = this.#wanted;
+      const [reply] = await Promise.all([this.#send(cursor), pause(GAP_MS)]);
+      if (reply.ok) this.#sent = cursor;
+      else if (reply.code === 'too-fast' || reply.code === 'store-down') await pause(10 * GAP_MS);
+      // When offline, the cursor is sent again after re-entering.
+      else if (reply.code === 'offline' || RETRY.has(reply.code)) break;
+      else {
+        this.refusal = reply;
+        this.#end();
+      }
+    }
+    this.#sending = false;
+  }
+}
+
+function isSame(one: DebriefCursor, other: DebriefCursor): boolean {
+  return one.session === other.session && one.seq === other.seq && one.at === other.at && one.eyes === other.eyes;
+}
+
+/** The first cursor of a debrief, with the view of no particular seat. */
+export function startOf(session: string, { seq, at } = BEGINNING): DebriefCursor {
+  return { session, seq, at, eyes: 'all' };
+}

@@ -1,0 +1,42 @@
+/**
+ * Opens a room that continues a game from a chosen moment: in this browser with bots, or on the server with others. The
+ * server request uses HTTP, because a record is large.
+ */
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Refused } from '../../../shared/wire/refusal.ts';
+import { forkAlone } from './alone-worker-socket.ts';
+import { newToken } from './new-token.ts';
+import { rememberName, rememberPlace, type Credential } from './credentials.ts';
+import { HERE } from './balancer-key.ts';
+import { post } from './http.ts';
+import type { Offline } from './response.ts';
+
+export interface ForkRequest {
+  readonly name: string;
+  /** Null to watch. */
+  readonly seat: Seat | null;
+  /** The record up to the moment. */
+  readonly text: string;
+}
+
+/** The last request without a successful response, and its token. A retry reuses the token and gets the same room. */
+let unanswered: { readonly wish: string; readonly token: string } | null = null;
+
+/** A fork opens paused. These rooms' clocks start as soon as this page enters them. */
+export const forksToStart = new Set<string>();
+
+export type ForkReply = ({ readonly ok: true } & Credential) | Refused | Offline;
+
+/** Opens the room, and stores the host's credential in this browser. */
+export async function openFork(wish: ForkRequest, withOthers = false): Promise<ForkReply> {
+  const asked = JSON.stringify(wish);
+  if (unanswered?.wish !== asked) unanswered = { wish: asked, token: newToken() };
+  const fork = { ...wish, token: unanswered.token, battle: true as const };
+  const reply = await (withOthers ? post<Credential>(`/forks?home=${HERE}`, fork) : forkAlone(fork));
+  if (!reply.ok) return reply;
+  unanswered = null;
+  const { code, token } = reply;
+  rememberPlace({ code, token }, wish.name);
+  rememberName(wish.name);
+  return reply;
+}

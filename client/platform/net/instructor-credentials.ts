@@ -1,0 +1,141 @@
+/** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
+import { PLANS, type Step } from '../../../shared/class/model/plan.ts';
+import { refused } from '../../../shared/wire/refusal.ts';
+import { BASE } from '../browser/base.ts';
+import { newToken } from './new-token.ts';
+import type { Connection } from './connection.svelte.ts';
+import type { Credential } from './credentials.ts';
+import { tryTokens } from './link-secrets.ts';
+import type { Refusal } from './retry-when-busy.ts';
+import type { Reply } from './response.ts';
+import { once } from './join-requests.ts';
+import { noteVisit } from './recent-places.ts';
+import { openSocket } from './open-socket.ts';
+import { saveFile } from '../browser/save-file.ts';
+import { askToPersist, forget, recall, remember } from '../browser/storage.ts';
+import type { ClassSettings } from '../../../shared/class/model/events.ts';
+
+/** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
+const asked = new Map<string, string>();
+/** Colleagues' tokens that an owner is trying out, by code. They last until a reload, and never replace the owner's. */
+const tried = new Map<string, string>();
+/** The maximum number of listed classes. */
+const MOST = 12;
+
+export function recallOwnClass(code: string): Credential | null {
+  const token = tried.get(code) ?? recall(`desk/${code}`);
+  return token === null ? null : { code, token };
+}
+
+export function rememberOwnClass({ code, token }: Credential): void {
+  tried.delete(code);
+  remember(`desk/${code}`, token, { kind: 'link', download: () => downloadLink({ code, token }) });
+  remember('desks', [code, ...ownClasses().filter((one) => one !== code)].slice(0, MOST).join(' '));
+  noteVisit('desk', code);
+}
+
+/** Codes of the classes that were led from here, the latest first. */
+export function ownClasses(): readonly string[] {
+  return (recall('desks') ?? '').split(' ').filter((code) => code !== '');
+}
+
+/** Removes a class that no longer exists from the list. */
+export function forgetOwnClass(code: string): void {
+  remember(
+    'desks',
+    ownClasses()
+      .filter((one) => one !== code)
+      .join(' '),
+  );
+}
+
+/** The instructor's link, with a host that other machines can reach. The part after # never reaches a server log. */
+export function linkOf({ code, token }: Credential, host = location.host + BASE): string {
+  return `${location.protocol}//${host}/desk/${code}#${token}`;
+}
+
+export function downloadLink(place: Credential, host?: string): void {
+  saveFile(`instructor-link-${place.code}.txt`, `${linkOf(place, host)}\n`, 'text/plain');
+}
+
+/** Stores the token, because a saved link is worthless once it has been replaced. */
+export function noteLinkSaved({ code, token }: Credential): void {
+  remember(`desk-saved/${code}`, token);
+}
+
+export function isLinkSaved({ code, token }: Credential): boolean {
+  return recall(`desk-saved/${code}`) === token;
+}
+
+/** Stores the token of an instructor's link if it works, so that an old link can't displace a valid one. */
+export function adoptLink(code: string, secret: string): Promise<({ readonly ok: true } & Credential) | Refusal> {
+  const adopt = async (connection: Connection, token: string) => {
+    const reply = await connection.request('enterClass', { code, token, attended: 0 });
+    if (!reply.ok) return reply;
+    if (reply.class.role !== 'instructor') return refused('bad-token');
+    if (reply.class.you !== undefined && (await mayOwn(connection, code))) tried.set(code, token);
+    else rememberOwnClass({ code, token });
+    return { ok: true, code, token } as const;
+  };
+  return once((line) => tryTokens(secret, 'bad-token', (token) => adopt(line, token)), openSocket(code, true));
+}
+
+/** False only if it is certain that this browser doesn't have the owner's token. */
+async function mayOwn(connection: Connection, code: string): Promise<boolean> {
+  const token = recall(`desk/${code}`);
+  if (token === null) return false;
+  const reply = await connection.request('enterClass', { code, token, attended: 0 });
+  return reply.ok ? !('you' in reply.class) : reply.code !== 'bad-token';
+}
+
+/** The token of a request without a successful response. A retry reuses it and gets the same class. */
+let unanswered: string | null = null;
+
+/** `password` is the server's. */
+export async function openClass(
+  password: string,
+  plan: readonly Step[] = PLANS[50],
+  more: { readonly settings?: ClassSettings; readonly rehearsal?: true } = {},
+): Promise<Reply<'openClass'>> {
+  const token = (unanswered ??= newToken());
+  const secrets = password === '' ? {} : { password };
+  const reply = await once((connection) =>
+    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets }),
+  );
+  if (!reply.ok) return reply;
+  unanswered = null;
+  askToPersist();
+  rememberOwnClass(reply);
+  return reply;
+}
+
+export async function recoverDesk(code: string, passphrase: string): Promise<Reply<'recover'>> {
+  const token = nextToken(code);
+  const reply = await once(
+    (connection) => connection.request('recover', { code, passphrase, token }),
+    openSocket(code, true),
+  );
+  if (reply.ok) takeNext(code);
+  return reply;
+}
+
+/**
+ * Returns the replacement token for a class. It is stored before the request is sent. If the response is lost, either
+ * the old token or this one opens the dashboard.
+ */
+export function nextToken(code: string): string {
+  const token = asked.get(code) ?? recall(`desk-next/${code}`) ?? newToken();
+  asked.set(code, token);
+  remember(`desk-next/${code}`, token);
+  return token;
+}
+
+/** Switches to the replacement token, once it is accepted or is the last option. Null if none was requested. */
+export function takeNext(code: string): Credential | null {
+  const token = asked.get(code) ?? recall(`desk-next/${code}`);
+  asked.delete(code);
+  forget(`desk-next/${code}`);
+  if (token === null) return null;
+  rememberOwnClass({ code, token });
+  return { code, token };
+}

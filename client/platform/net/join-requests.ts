@@ -1,0 +1,219 @@
+/** Requests that are sent before entering a room or a class. Each uses its own short-lived connection. */
+import type { Introduction } from '../../../shared/class/students/identify.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
+import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import { classCredentials } from './student-credentials.ts';
+import { Connection } from './connection.svelte.ts';
+import { aloneSocket } from './alone-worker-socket.ts';
+import { HERE, rememberHome } from './balancer-key.ts';
+import { openSocket } from './open-socket.ts';
+import { connectSocket } from './socket-interface.ts';
+import { newId } from './new-id.ts';
+import { newToken } from './new-token.ts';
+import {
+  rememberName,
+  rememberPlace,
+  roomCredentials,
+  type Credential,
+  type CredentialStore,
+  type OwnPlace,
+} from './credentials.ts';
+import { isNamesake, nameKey, sameName, withoutNumber } from '../../../shared/engine/room/names.ts';
+import type { Reply } from './response.ts';
+import type { Refusal } from './retry-when-busy.ts';
+import { wantSeat } from './wanted-seat.ts';
+import { forget, recall, remember } from '../browser/storage.ts';
+
+/** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
+export async function once<Result>(
+  use: (connection: Connection) => Promise<Result>,
+  line = connectSocket(HERE, { brief: true }),
+): Promise<Result> {
+  const connection = new Connection(line);
+  try {
+    return await use(connection);
+  } finally {
+    connection.close();
+  }
+}
+
+export async function lookAt(code: string): Promise<Reply<'look'>> {
+  const reply = await once((connection) => connection.request('look', { code }), openSocket(code, true));
+  if (reply.ok) rememberHome(code, reply.home);
+  return reply;
+}
+
+/** Tokens of requests without a successful response, by code. A retry reuses the token and gets the same membership. */
+const unanswered = new Map<string, string>();
+
+/** The requests that differ between a room and a class. */
+interface Entrance {
+  readonly credentials: CredentialStore;
+  readonly join: (connection: Connection, place: Credential, said: Introduction) => Promise<Reply<'join'>>;
+  /** The current name of a credential's holder. */
+  readonly nameOf: (connection: Connection, place: Credential) => Promise<string | null | Refusal>;
+}
+
+export const ENTRANCES: Readonly<Record<'room' | 'class', Entrance>> = {
+  room: {
+    credentials: roomCredentials,
+    join: (connection, place, { name, namesake }) =>
+      connection.request('join', { ...place, name, ...(namesake === true && { namesake }) }),
+    nameOf: async (connection, place) => {
+      const reply = await connection.request('enter', { ...place, session: null, have: 0 });
+      return reply.ok ? reply.room.you.name : reply;
+    },
+  },
+  class: {
+    credentials: classCredentials,
+    join: (connection, place, said) => connection.request('attend', { ...place, ...said }),
+    nameOf: async (connection, place) => {
+      const reply = await connection.request('enterClass', { ...place, attended: 0 });
+      if (!reply.ok) return reply;
+      return reply.class.role === 'student' ? reply.class.name : null;
+    },
+  },
+};
+
+/**
+ * Joins a room or a class, and stores the credential. Somebody who has joined from this browser under the same name gets
+ * their membership back, unless there are namesakes or this tab is switching to another person.
+ */
+export async function enterByName(of: 'room' | 'class', code: string, said: Introduction): Promise<Reply<'join'>> {
+  const { credentials, join } = ENTRANCES[of];
+  const name = said.name.trim();
+  const namesake = said.namesake === true || said.identifier !== undefined;
+  const isDoubtful =
+    namesake ||
+    credentials.recall(code) === null ||
+    credentials.all(code).some((place) => place.namesake && isNamesake(place.name ?? '', name));
+  const own = isDoubtful ? null : await ownPlace(of, code, name);
+  if (own !== null) {
+    credentials.resume(own);
+    rememberName(said.name);
+    return { ok: true, code, token: own.token };
+  }
+  const reply = await asking(code, name, (token) =>
+    once((line) => join(line, { code, token }, said), openSocket(code, true)),
+  );
+  if (!reply.ok) return reply;
+  credentials.remember(reply, reply.name ?? name, namesake);
+  if (of === 'room') wantSeat(code);
+  rememberName(said.name);
+  return reply;
+}
+
+/** This browser's credential for the member who has this name, or who joined under it. Invalid ones are deleted. */
+async function ownPlace(of: 'room' | 'class', code: string, name: string): Promise<OwnPlace | null> {
+  const { credentials, nameOf } = ENTRANCES[of];
+  const places = credentials.all(code);
+  const find = async (connection: Connection): Promise<OwnPlace | null> => {
+    for (const place of places) {
+      const found = await nameOf(connection, { code, token: place.token });
+      const isLost = found !== null && typeof found === 'object';
+      if (isLost && found.code === 'bad-token') credentials.drop(place);
+      if (!isLost && [found, place.name].some((other) => other !== null && sameName(other, name))) return place;
+    }
+    return null;
+  };
+  return places.length === 0 ? null : once(find, openSocket(code, true));
+}
+
+export async function asking<Answered extends { readonly ok: boolean }>(
+  code: string,
+  name: string,
+  ask: (token: string) => Promise<Answered>,
+): Promise<Answered> {
+  const token = tokenFor(code, name);
+  const reply = await ask(token);
+  if (reply.ok) forgetToken(code, name);
+  return reply;
+}
+
+/** A claim is stored by name, so that the next person at a shared computer does not inherit it. */
+const claimKey = (code: string, name: string): string => `claim/${code}/${nameKey(withoutNumber(name.trim()))}`;
+
+/** The token of a claim survives a reload, because the instructor may admit it meanwhile. */
+function tokenFor(code: string, name: string): string {
+  const token = unanswered.get(code) ?? recall(claimKey(code, name)) ?? newToken();
+  unanswered.set(code, token);
+  return token;
+}
+
+function forgetToken(code: string, name: string): void {
+  unanswered.delete(code);
+  forget(claimKey(code, name));
+}
+
+/**
+ * Asks the instructor or host to restore this name's lost membership, or to grant admission. `again`: this page has
+ * asked before. After admission, this browser stores the credential. Nobody is asked if it still has one.
+ */
+export async function claimPlace(
+  of: 'class' | 'room',
+  code: string,
+  { name, identifier }: Introduction,
+  again: boolean,
+): Promise<Reply<'claim'>> {
+  const { credentials } = ENTRANCES[of];
+  const own = again ? null : await ownPlace(of, code, name);
+  if (own !== null) {
+    credentials.remember(own, name, own.namesake);
+    return { ok: true, in: true };
+  }
+  const token = tokenFor(code, name);
+  remember(claimKey(code, name), token);
+  const reply = await once(
+    (connection) =>
+      connection.request('claim', { code, name, token, again, ...(identifier !== undefined && { identifier }) }),
+    openSocket(code, true),
+  );
+  if (reply.ok && reply.in) {
+    credentials.remember({ code, token }, name.trim(), identifier !== undefined || withoutNumber(name) !== name);
+    rememberName(withoutNumber(name));
+    if (of === 'room') wantSeat(code);
+  }
+  if (reply.ok ? reply.in : reply.code === 'claim-over') forgetToken(code, name);
+  return reply;
+}
+
+export async function openRoom(
+  name: string,
+  settings: RoomSettings,
+  where: 'server' | 'browser' = 'server',
+): Promise<Reply<'open'>> {
+  const line = where === 'browser' ? aloneSocket() : undefined;
+  const reply = await once((connection) => connection.request('open', { name, settings }), line);
+  if (!reply.ok) return reply;
+  keep(reply, name);
+  wantSeat(reply.code);
+  return reply;
+}
+
+/**
+ * Opens a local room, fills all other seats with bots, and starts the game. A player without a seat sees everything,
+ * and may play the red army. If only the opening succeeds, the player can do the rest in the lobby.
+ */
+export function playWithBots(name: string, seat: Seat | null, settings: RoomSettings): Promise<Reply<'open'>> {
+  return once(async (connection) => {
+    const reply = await connection.request('open', { name, settings });
+    if (!reply.ok) return reply;
+    keep(reply, name);
+    const { code, token } = reply;
+    const entered = await connection.request('enter', { code, token, session: null, have: 0 });
+    const steps: readonly RoomCommand[] = [
+      ...(seat === null ? [] : [{ type: 'sit', seat } as const]),
+      { type: 'fill' },
+      { type: 'start' },
+    ];
+    // They are carried out in this order.
+    if (entered.ok) await Promise.all(steps.map((command) => connection.request('arrange', { id: newId(), command })));
+    return reply;
+  }, aloneSocket());
+}
+
+export function keep({ code, token }: Credential, name: string): void {
+  rememberPlace({ code, token }, name.trim());
+  rememberName(name);
+}

@@ -1,0 +1,59 @@
+/** The secret of a personal or an instructor's link, from the address bar until the user has decided to use it. */
+import { decodeLink } from '../../../shared/wire/altered-links.ts';
+import { tabMemory } from '../browser/storage.ts';
+import type { Refusal } from './retry-when-busy.ts';
+
+const TOKEN_LENGTH = 32;
+
+/**
+ * The secret in a link. Ignores punctuation or words that were copied along with the link. It may be short of a token,
+ * because earlier releases made links that end in `-` or `_`, and mail programs drop those.
+ */
+export function secretIn(link: string): string | null {
+  return /#([\w-]{29,32})[-_]*(?![\w-])/.exec(decodeLink(link))?.[1] ?? null;
+}
+
+function tokensFor(secret: string): readonly string[] {
+  return secret.length < TOKEN_LENGTH ? ['-', '_'].flatMap((last) => tokensFor(secret + last)) : [secret];
+}
+
+/** Asks with each token that the secret may stand for, until the refusal is another than `wrong`. */
+export async function tryTokens<Reply extends { readonly ok: true } | Refusal>(
+  secret: string,
+  wrong: Refusal['code'],
+  ask: (token: string) => Promise<Reply>,
+): Promise<Reply> {
+  const [first = secret, ...others] = tokensFor(secret);
+  let reply = await ask(first);
+  for (const token of others) if (!reply.ok && reply.code === wrong) reply = await ask(token);
+  return reply;
+}
+
+/** `secret` is null if the link was damaged on its way. */
+export interface OpenedLink {
+  readonly secret: string | null;
+}
+
+const keyOf = (kind: 'class' | 'desk', code: string): string => `opened-link/${kind}/${code}`;
+
+/**
+ * The link that this tab was opened with, if any. Its secret leaves the address bar, which others may see, and stays in
+ * the tab until `forgetLink`, so that a reload doesn't lose it.
+ */
+export function takeLink(kind: 'class' | 'desk', code: string): OpenedLink | null {
+  const { hash } = location;
+  // `#content` is the target of the skip link. Some sites add a fragment without any letters.
+  if (hash === '#content' || !/[a-z\d]/i.test(hash)) {
+    const secret = tabMemory.recall(keyOf(kind, code));
+    return secret === null ? null : { secret };
+  }
+  const secret = secretIn(hash);
+  history.replaceState(history.state, '', location.pathname + location.search);
+  if (secret === null) forgetLink(kind, code);
+  else tabMemory.remember(keyOf(kind, code), secret);
+  return { secret };
+}
+
+export function forgetLink(kind: 'class' | 'desk', code: string): void {
+  tabMemory.forget(keyOf(kind, code));
+}

@@ -1,0 +1,104 @@
+/** The socket interface that the connection uses, so that a test can replace the socket. */
+import type { Socket } from 'socket.io-client';
+import { BASE } from '../browser/base.ts';
+import { reloadIfUpgraded } from '../browser/update.svelte.ts';
+import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
+import { RECONNECTION, WIRE_VERSION, type Answered, type ServerToClient } from '../../../shared/wire/wire.ts';
+
+/** Events of the socket itself, beside the frames of the protocol. */
+interface OwnEvents {
+  readonly connect: () => void;
+  readonly disconnect: (reason: string) => void;
+  readonly connect_error: (error: Error) => void;
+}
+
+/** The frames that a page handles. `withPatches` turns patches into them. */
+export type ServerFrames = Omit<ServerToClient, 'refused' | 'patch'>;
+
+export type SocketEvents = OwnEvents & Omit<ServerToClient, 'refused'>;
+
+export interface SocketOptions {
+  /** For one request. It skips the WebSocket upgrade, because it would close before the upgrade finishes. */
+  readonly brief?: boolean;
+  readonly compress?: boolean;
+}
+
+export interface ClientSocket {
+  readonly connected: boolean;
+  /** True if the socket reconnects by itself. */
+  readonly active: boolean;
+  on: <Name extends keyof SocketEvents>(event: Name, listener: SocketEvents[Name]) => void;
+  emit: <Name extends RequestName>(name: Name, request: Requests[Name], answer: Answered<Name>) => void;
+  connect: () => void;
+  disconnect: () => void;
+}
+
+/** Loads the library lazily, because most pages show something before they need a socket. */
+const library = (): Promise<typeof import('socket.io-client')> => import('socket.io-client');
+
+/**
+ * Connects to the page's own origin, with any transport that works. In a cluster, sockets with the same `home` reach the
+ * same server.
+ */
+export function connectSocket(home: string, { brief = false, compress = false }: SocketOptions = {}): ClientSocket {
+  let socket: Socket | null = null;
+  let wanted = false;
+  /** Listeners to attach once the socket exists. */
+  const listening: ((line: Socket) => void)[] = [];
+  const failing: ((error: Error) => void)[] = [];
+
+  /** The socket may have been closed or opened again while the library was loading. */
+  const isSettled = (): boolean => !wanted || socket !== null;
+
+  const checkBuild = (): void => void reloadIfUpgraded(home);
+
+  async function connect(): Promise<void> {
+    wanted = true;
+    if (socket !== null) return void socket.connect();
+    try {
+      const { io } = await library();
+      if (isSettled()) return;
+      socket = io({
+        path: `${BASE}/socket.io`,
+        query: { home, version: WIRE_VERSION, ...(compress && { compress: 1 }) },
+        upgrade: !brief,
+        auth: { version: WIRE_VERSION },
+        forceNew: true,
+        ...RECONNECTION,
+      });
+      for (const listen of listening) listen(socket);
+      // An upgrade restarts the server, so it ends every connection. A reload would lose a brief socket's response.
+      if (!brief) socket.on('connect', checkBuild);
+      socket.on('connect_error', ({ message }) => message === 'old-version' && checkBuild());
+    } catch {
+      for (const fail of failing) fail(new Error('no-library'));
+      checkBuild();
+    }
+  }
+
+  void connect();
+  return {
+    get connected() {
+      return socket?.connected ?? false;
+    },
+    get active() {
+      return socket?.active ?? false;
+    },
+    on: (event, listener) => {
+      const name: string = event;
+      const listen = (line: Socket): void => void line.on(name, listener);
+      listening.push(listen);
+      if (socket !== null) listen(socket);
+      if (event === 'connect_error') failing.push(listener as OwnEvents['connect_error']);
+    },
+    emit: (request, ...args) => {
+      const name: string = request;
+      socket?.emit(name, ...args);
+    },
+    connect: () => void connect(),
+    disconnect: () => {
+      wanted = false;
+      socket?.disconnect();
+    },
+  };
+}

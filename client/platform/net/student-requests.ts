@@ -1,0 +1,59 @@
+/** The requests with which a student signs in or begins homework. The home page needs none of them. */
+import { withoutNumber } from '../../../shared/engine/room/names.ts';
+import type { Requests } from '../../../shared/wire/schemas.ts';
+import { rememberHome } from './balancer-key.ts';
+import { rememberAttempt, rememberPerson, rememberPlace } from './credentials.ts';
+import { asking, keep, once } from './join-requests.ts';
+import { tryTokens } from './link-secrets.ts';
+import { openSocket } from './open-socket.ts';
+import type { Reply } from './response.ts';
+import { keepPersonalLink } from './student-credentials.ts';
+
+/** Finds out whose personal link this is, and its whole token. It changes nothing. */
+export function previewLink(code: string, secret: string): Promise<Reply<'signIn'>> {
+  return once(
+    (connection) =>
+      tryTokens(secret, 'bad-personal-link', (link) => connection.request('signIn', { code, link, preview: true })),
+    openSocket(code, true),
+  );
+}
+
+/** Signs in with the secret of a personal link, and stores the credential. */
+export async function signIn(code: string, link: string): Promise<Reply<'signIn'>> {
+  const reply = await once((connection) => connection.request('signIn', { code, link }), openSocket(code, true));
+  if (reply.ok) keepPersonalLink({ code, token: reply.token });
+  return reply;
+}
+
+/** Fetches the details of an assignment. `as`: a student's token, to get their name and their own deadline. */
+export function lookAtAssignment(code: string, assignment: number, as: string | null): Promise<Reply<'assignment'>> {
+  const request = { code, assignment, ...(as !== null && { as }) };
+  return once((connection) => connection.request('assignment', request), openSocket(code, true));
+}
+
+/** Begins an attempt, and stores the credential for its room. The game there is already running. */
+export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Promise<Reply<'attempt'>> {
+  const { code, assignment, name = '' } = wish;
+  const reply = await asking(`${code}/${assignment}`, name, (token) =>
+    once((connection) => connection.request('attempt', { ...wish, token }), openSocket(code, true)),
+  );
+  if (!reply.ok) return reply;
+  if (wish.name !== undefined) keep(reply, withoutNumber(name));
+  else rememberPlace(reply);
+  if (wish.worksheet === undefined) rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
+  rememberAttempt(code, assignment, reply.code);
+  rememberHome(reply.code, code);
+  return reply;
+}
+
+/** Begins or continues a person's worksheet. The reply's token opens it. */
+export async function beginWorksheet(
+  wish: Omit<Requests['beginWorksheet'], 'token'>,
+): Promise<Reply<'beginWorksheet'>> {
+  const { code, assignment, name = '' } = wish;
+  const reply = await asking(`${code}/${assignment}`, name, (token) =>
+    once((connection) => connection.request('beginWorksheet', { ...wish, token }), openSocket(code, true)),
+  );
+  if (reply.ok) rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
+  return reply;
+}

@@ -1,0 +1,65 @@
+<script lang="ts">
+  import type { Slide } from '../../../../shared/class/model/plan.ts';
+  import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+  import { movesNamed, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+  import type { Setup } from '../../../../shared/protocols/paxos/puzzles/position.ts';
+  import NetworkPicture from '../../../learning/course/NetworkPicture.svelte';
+  import { broadcast, inValley } from '../../../learning/course/opening-messages.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import SlideBoard from '../../../learning/puzzles/SlideBoard.svelte';
+  import { sceneOf } from '../puzzles/scene.ts';
+  import { turnWords } from '../puzzles/words.ts';
+  import { lecture } from './lecture.ts';
+
+  /** Shows a slide's picture. A story's board comes with the rule at work and the moves made so far. */
+  let { slide, beat }: { slide: Slide; beat: number } = $props();
+
+  const SETUP: Setup = { plan: PAXOS, cast: { generals: 3, officers: 2 } };
+  const DISAGREEMENT = [
+    ...broadcast(1, '06:00', (to) => (to === 1 ? 'delivered' : 'lost')).filter(({ to }) => to !== 3),
+    ...broadcast(2, '07:00', () => 'delivered').filter(({ to }) => to === 3),
+  ];
+  const RULES: Partial<Record<Slide, () => string>> = {
+    'phase-1': m.slide_prepare_rule,
+    'phase-2': m.slide_accept_rule,
+    failure: m.slide_adopt_rule,
+  };
+
+  const { story } = $derived(lecture.slides[slide]);
+</script>
+
+{#if slide === 'problem'}
+  <SlideBoard scene={inValley(DISAGREEMENT, m.term_red())} />
+{:else if slide === 'purpose'}
+  <div class="picture"><NetworkPicture messages={broadcast(1, '06:00', () => 'delivered')} /></div>
+{:else if story !== undefined}
+  {@const moves = story.moves.slice(0, beat)}
+  {@const game = positionsOf(SETUP, movesNamed(SETUP, [...story.before, ...moves]))}
+  {#key slide}
+    <SlideBoard scene={sceneOf(SETUP, game)} />
+    <div>
+      <p class="card">{RULES[slide]?.()}</p>
+      <ol aria-live="polite">
+        {#each moves as _, i (i)}
+          <li class:muted={i + 1 < moves.length}>{turnWords(SETUP, game.slice(0, story.before.length + i + 2))}</li>
+        {/each}
+      </ol>
+    </div>
+  {/key}
+{/if}
+
+<style>
+  .picture {
+    align-self: center;
+  }
+  ol {
+    display: grid;
+    gap: 0.56em;
+    font-size: max(1rem, 0.78em);
+  }
+  p {
+    margin-bottom: 0.74em;
+    padding: 0.52em 0.74em;
+    font: 700 max(1rem, 0.84em) / 1.25 var(--font-display);
+  }
+</style>

@@ -1,0 +1,218 @@
+<script lang="ts">
+  import { acceptorOf } from '../../../../shared/engine/game/seats.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Badge from '../../../ui/parts/Badge.svelte';
+  import { seatLabel } from '../../../ui/words/seats.ts';
+  import { capitalised } from '../../../ui/words/text.ts';
+  import { ballotLabel, kindWords } from '../words/letters.ts';
+  import { firstOpen, REPLICAS, type Log, type Slot } from './log.ts';
+
+  /** Each general's notebook as a row of pages, above the round trips that each page has cost. */
+  interface Props {
+    log: Log;
+    nameOf: (order: string) => string;
+    /** A general who hasn't answered the student, and whose open pages are therefore hidden. */
+    unseen?: number | undefined;
+    /** Offers the open pages. They count from 0. */
+    onpick?: ((slot: number) => void) | undefined;
+  }
+  let { log, nameOf, unseen, onpick }: Props = $props();
+
+  /** `learned`: the general knows that the order is chosen. `promised`: the page is empty, and phase 1 is done. */
+  const STATES = {
+    empty: m.replicas_empty,
+    unseen: m.log_cell_unseen,
+    promised: m.puzzle_promised,
+    accepted: m.puzzle_vote,
+    learned: m.puzzle_vote_chosen,
+  };
+  const PHASES = [
+    [1, 'prepare'],
+    [2, 'accept'],
+  ] as const;
+
+  function cellOf(slot: Slot, general: number): { state: keyof typeof STATES; text?: string; n?: number } {
+    const known = slot.learned[general - 1] ?? null;
+    const { promised = 0, accepted = null } = slot.notebooks[general - 1] ?? {};
+    if (known !== null) return { state: 'learned', text: nameOf(known) };
+    if (general === unseen) return { state: 'unseen', text: '?' };
+    if (accepted !== null) return { state: 'accepted', text: nameOf(accepted.value), n: accepted.n };
+    return promised === 0 ? { state: 'empty' } : { state: 'promised', n: promised };
+  }
+</script>
+
+<table>
+  <thead>
+    <tr>
+      <th scope="col" class="side">{m.log_slot()}</th>
+      {#each log, at (at)}
+        <th scope="col">
+          {#if onpick !== undefined && at >= firstOpen(log)}
+            <button class="button primary" aria-label={m.log_pick({ page: at + 1 })} onclick={() => onpick(at)}>
+              {at + 1}
+            </button>
+          {:else}{at + 1}{/if}
+        </th>
+      {/each}
+    </tr>
+  </thead>
+  <tbody>
+    {#each REPLICAS as general (general)}
+      <tr>
+        <th scope="row"><Badge seat={acceptorOf(general)} />{capitalised(seatLabel(acceptorOf(general)))}</th>
+        {#each log as slot, at (at)}
+          {@const { state, text, n } = cellOf(slot, general)}
+          <td>
+            <span class="cell {state}">
+              {text}
+              {#if n !== undefined}<small>{ballotLabel(n)}</small>{/if}
+              <span class="hidden">{STATES[state]()}</span>
+            </span>
+          </td>
+        {/each}
+      </tr>
+    {/each}
+  </tbody>
+  <tfoot>
+    <tr><th scope="rowgroup" colspan={log.length + 1} class="label">{m.log_trips()}</th></tr>
+    {#each PHASES as [phase, kind] (phase)}
+      <tr>
+        <th scope="row">{kindWords(kind)}</th>
+        {#each log as { trips }, at (at)}
+          <td>
+            <span class="trips">
+              {#each trips.filter((one) => one === phase), i (i)}
+                <svg class="trip" viewBox="0 0 24 18" role="img" aria-label={m.log_trip()}>
+                  <path d="M4 5.5h15l-4-3M20 12.5H5l4 3" />
+                </svg>
+              {/each}
+            </span>
+          </td>
+        {/each}
+      </tr>
+    {/each}
+  </tfoot>
+</table>
+
+<style>
+  table {
+    width: 100%;
+    height: 100%;
+    table-layout: fixed;
+    border-collapse: collapse;
+    background: var(--raised);
+    box-shadow: var(--lift-1);
+    font-size: var(--board-size);
+  }
+  table,
+  table :global(*) {
+    line-height: 1.15;
+  }
+  th,
+  td {
+    position: relative;
+    padding: 3px 1px;
+    text-align: center;
+  }
+  th {
+    color: var(--ink-2);
+    font-weight: 400;
+  }
+  tbody th {
+    white-space: nowrap;
+  }
+  /* Room for the buttons, so that the rows stay in place. */
+  thead th {
+    height: calc(var(--touch) + 6px);
+  }
+  .button {
+    width: 100%;
+    min-width: 0;
+    padding: 0;
+  }
+  .side {
+    width: 5.3em;
+  }
+  th > :global(.badge) {
+    display: block;
+    margin-inline: auto;
+  }
+  tbody tr,
+  tfoot tr {
+    border-top: 1px solid var(--edge);
+  }
+  small {
+    font-size: inherit;
+    font-weight: 400;
+  }
+  .cell {
+    display: grid;
+    place-content: center;
+    height: 3.8em;
+    border: 1px solid var(--line);
+    border-radius: var(--r-paper);
+    background: var(--notebook);
+    font-weight: 700;
+    transition: background var(--t-mark) var(--ease);
+  }
+  .empty,
+  .unseen {
+    border-color: var(--edge);
+    background: none;
+  }
+  .promised {
+    border-style: dashed;
+    background: none;
+    color: var(--ink-2);
+  }
+  .learned {
+    border-color: var(--chosen);
+    background: var(--chosen-soft);
+  }
+  tfoot th {
+    height: 2.2em;
+  }
+  tfoot .label {
+    height: auto;
+    font-weight: 700;
+  }
+  .trips {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 1px;
+  }
+  .trip {
+    height: 1.5em;
+    border-radius: var(--r-paper);
+    background: var(--action);
+    fill: none;
+    stroke: var(--on-action);
+    stroke-width: 1.8;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+    animation: trip var(--t-seal) var(--ease);
+  }
+  /* A duel's round trips fit in two rows. */
+  .trips:has(> :nth-child(2)) .trip {
+    height: 0.9em;
+  }
+  @keyframes trip {
+    from {
+      scale: 0 1;
+    }
+  }
+  @media (forced-colors: active) {
+    .empty,
+    .unseen {
+      border: 1px dotted GrayText;
+    }
+    .learned {
+      border: 4px double;
+    }
+    .trip {
+      outline: 1px solid;
+      stroke: CanvasText;
+    }
+  }
+</style>

@@ -1,0 +1,186 @@
+<script lang="ts">
+  import Explorable from '../../../learning/course/Explorable.svelte';
+  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import { progress } from '../../../learning/lessons/progress.svelte.ts';
+  import { accept, commit, EMPTY_LOG, firstOpen, prepare, REPLICAS, reportedIn, type Proposer } from './log.ts';
+  import LeadTheLog from './LeadTheLog.svelte';
+  import LogTable from './LogTable.svelte';
+
+  /** From one chosen time to Multi-Paxos: the student fills a log, ends a duel with a leader, raids it and takes over. */
+  const CAPTIONS = {
+    first: { heading: m.log_first_heading, words: m.log_first },
+    second: { heading: m.log_second_heading, words: m.log_second },
+    rival: { heading: m.log_rival_heading, words: m.log_rival },
+    duel: { heading: m.log_duel_heading, words: m.log_duel },
+    elect: { heading: m.log_elect_heading, words: m.log_elect },
+    lead: { heading: m.log_lead_heading, words: m.log_lead },
+    raid: { heading: m.log_raid_heading, words: m.log_raid },
+    succeed: { heading: m.log_succeed_heading, words: m.log_succeed },
+    recover: { heading: m.log_recover_heading, words: m.log_recover },
+    taken: { heading: m.log_recover_heading, words: m.log_taken },
+    return: { heading: m.log_return_heading, words: m.log_return },
+    safe: { heading: m.log_safe_heading, words: m.log_safe },
+    systems: { heading: m.log_systems_heading, words: m.log_systems },
+  };
+  const SYSTEMS = [
+    ['Multi-Paxos', m.log_systems_paxos],
+    ['Paxos', m.log_systems_cassandra],
+    ['Zab', m.log_systems_zab],
+  ] as const;
+
+  /** The log holds the keys of the orders, so that it follows a change of language. */
+  const ORDERS: Readonly<Record<string, () => string>> = {
+    march: m.log_order_march,
+    scout: m.log_order_scout,
+    camp: m.log_order_camp,
+    attack: m.log_order_attack,
+    rest: m.log_order_rest,
+    flee: m.log_order_flee,
+  };
+  const nameOf = (order: string): string => ORDERS[order]?.() ?? order;
+
+  /** As in the puzzles, officer 1's numbers are 1, 4, 7 and officer 2's are 2, 5, 8. */
+  const bid = (n: number): Proposer => ({ n, reach: REPLICAS });
+  const LEADER = bid(7);
+  const SUCCESSOR: Proposer = { n: 8, reach: [2, 3] };
+
+  let step = $state<keyof typeof CAPTIONS>('first');
+  let log = $state.raw(EMPTY_LOG);
+  /** The order that the duel holds up. */
+  let delayed = $state('');
+  keepPlace('replicated-log', {
+    read: () => ({ step, log, delayed }),
+    restore: (place) => ({ step, log, delayed } = place),
+    isAtEnd: () => step === 'systems',
+  });
+
+  const open = $derived(firstOpen(log));
+  const isRecovering = $derived(step === 'recover' || step === 'taken');
+
+  function send(order: string): void {
+    if (step === 'lead') {
+      log = commit(log, LEADER, open, order);
+      step = 'raid';
+      return;
+    }
+    log = prepare(log, bid(1), open, open);
+    if (step === 'first') {
+      log = commit(log, bid(1), open, order);
+      step = 'second';
+    } else {
+      delayed = order;
+      outbid(2, 1, 'rival');
+    }
+  }
+
+  /** The prepare for `n` arrives just before the accept for `beaten`, which is therefore refused. */
+  function outbid(n: number, beaten: number, next: typeof step): void {
+    log = accept(prepare(log, bid(n), open, open), bid(beaten), open, delayed);
+    step = next;
+  }
+
+  function elect(): void {
+    log = commit(prepare(log, LEADER, open), LEADER, open, delayed);
+    step = 'lead';
+  }
+
+  function raid(): void {
+    log = accept(log, { ...LEADER, reach: [1, 2] }, open, 'attack');
+    step = 'succeed';
+  }
+
+  function succeed(): void {
+    log = prepare(log, SUCCESSOR, open);
+    step = 'recover';
+  }
+
+  /** The successor finishes the interrupted slot, and puts its own order in the free one. */
+  function place(picked: number): void {
+    if (reportedIn(log, SUCCESSOR, picked) !== null) {
+      step = 'taken';
+      return;
+    }
+    for (const slot of [open, picked]) log = commit(log, SUCCESSOR, slot, reportedIn(log, SUCCESSOR, slot) ?? 'rest');
+    step = 'return';
+  }
+
+  function overwrite(): void {
+    log = accept(log, LEADER, log.length - 1, 'flee');
+    step = 'safe';
+  }
+
+  function leave(): void {
+    step = 'systems';
+    progress.finish('replicated-log');
+  }
+</script>
+
+{#snippet button(label: string, onclick: () => void)}
+  <button class="button primary main-button" {onclick}>{label}</button>
+{/snippet}
+
+<Explorable heading={CAPTIONS[step].heading()} words={CAPTIONS[step].words()}>
+  {#if step === 'systems'}
+    <dl class="card">
+      {#each SYSTEMS as [protocol, users] (protocol)}
+        <div>
+          <dt class="bold">{protocol}</dt>
+          <dd>{users()}</dd>
+        </div>
+      {/each}
+      <div>
+        <dt class="bold">{m.term_raft()}</dt>
+        <dd><a href="/lessons?track=raft">{m.log_systems_raft()}</a></dd>
+      </div>
+    </dl>
+  {:else}
+    <LogTable {log} {nameOf} unseen={isRecovering ? 1 : undefined} onpick={isRecovering ? place : undefined} />
+  {/if}
+  {#snippet action()}
+    {#if step === 'first' || step === 'second' || step === 'lead'}
+      <div class="orders" role="group" aria-label={m.log_orders()}>
+        {#each ['march', 'scout', 'camp'] as order (order)}{@render button(nameOf(order), () => send(order))}{/each}
+      </div>
+    {:else if step === 'rival'}{@render button(m.log_outbid_button({ officer: 1 }), () => outbid(4, 2, 'duel'))}
+    {:else if step === 'duel'}{@render button(m.log_outbid_button({ officer: 2 }), () => outbid(5, 4, 'elect'))}
+    {:else if step === 'elect'}{@render button(m.log_elect_button(), elect)}
+    {:else if step === 'raid'}{@render button(m.log_raid_button(), raid)}
+    {:else if step === 'succeed'}{@render button(m.log_succeed_button(SUCCESSOR), succeed)}
+    {:else if step === 'return'}{@render button(m.log_return_button(), overwrite)}
+    {:else if step === 'safe'}{@render button(m.log_safe_button(), leave)}
+    {:else if step === 'systems'}<div class="stack-3"><NextInCourse after="replicated-log" /><LeadTheLog /></div>{/if}
+  {/snippet}
+</Explorable>
+
+<style>
+  .orders {
+    display: grid;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+    gap: var(--s-2);
+  }
+  .orders .button {
+    min-width: 0;
+    padding-inline: var(--s-1);
+  }
+  dl {
+    display: grid;
+    padding-inline: var(--s-3);
+    font-size: calc(1.15 * var(--board-size));
+  }
+  dl div {
+    display: grid;
+    grid-template-columns: 7em 1fr;
+    align-items: center;
+    gap: var(--s-2);
+    padding-block: var(--s-2);
+  }
+  dl div + div {
+    border-top: 1px solid var(--edge);
+  }
+  dt,
+  dd {
+    line-height: 1.3;
+  }
+</style>

@@ -1,0 +1,85 @@
+/** A replicated log with one instance of Paxos in each slot. Every replica is an acceptor and a learner. */
+import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
+import { highestReported } from '../../../../shared/protocols/paxos/safe-values.ts';
+import { armiesOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
+
+export const REPLICAS = armiesOf(3);
+
+export interface Slot {
+  /** One for each replica, in order. */
+  readonly notebooks: readonly Notebook[];
+  /** The command that each replica knows to be chosen. */
+  readonly learned: readonly (string | null)[];
+  /** The phase of each round trip that began at this slot. */
+  readonly trips: readonly (1 | 2)[];
+}
+export type Log = readonly Slot[];
+
+export const EMPTY_LOG: Log = Array.from({ length: 5 }, () => ({
+  notebooks: REPLICAS.map(() => EMPTY_NOTEBOOK),
+  learned: REPLICAS.map(() => null),
+  trips: [],
+}));
+
+/** A proposer's ballot, and the replicas that its messages reach. */
+export interface Proposer {
+  readonly n: number;
+  readonly reach: readonly number[];
+}
+
+/** Each replica that is reached, and has promised nothing higher, promises the ballot and accepts `pair` if given. */
+function granted({ notebooks }: Slot, { n, reach }: Proposer, pair?: Pair): readonly Notebook[] {
+  return notebooks.map((notebook, at) =>
+    reach.includes(at + 1) && n >= notebook.promised ? { promised: n, accepted: pair ?? notebook.accepted } : notebook,
+  );
+}
+
+/** Phase 1 for the slots from `first` to `last`, in one round trip. A leader leaves out `last`. */
+export function prepare(log: Log, proposer: Proposer, first: number, last = Infinity): Log {
+  return log.map((slot, at) =>
+    at < first || at > last
+      ? slot
+      : { ...slot, notebooks: granted(slot, proposer), trips: at === first ? [...slot.trips, 1] : slot.trips },
+  );
+}
+
+/** Phase 2 for one slot. */
+export function accept(log: Log, proposer: Proposer, index: number, value: string): Log {
+  return log.map((slot, at) =>
+    at === index
+      ? { ...slot, notebooks: granted(slot, proposer, { n: proposer.n, value }), trips: [...slot.trips, 2] }
+      : slot,
+  );
+}
+
+export function chosenIn({ notebooks }: Slot): string | null {
+  const votes = notebooks.map(({ accepted }) => accepted).filter((pair) => pair !== null);
+  return (
+    votes.find((pair) => votes.filter((other) => samePair(pair, other)).length >= quorumOf(REPLICAS.length))?.value ??
+    null
+  );
+}
+
+/** The command that the proposer must propose in a slot, or null if it's free to pick one. */
+export function reportedIn(log: Log, { reach }: Proposer, index: number): string | null {
+  const reports = new Map(reach.map((replica) => [replica, log[index]?.notebooks[replica - 1]?.accepted ?? null]));
+  return highestReported(reports)[0] ?? null;
+}
+
+/** Phase 2, after which the proposer tells the replicas what was chosen, if anything was. */
+export function commit(log: Log, proposer: Proposer, index: number, value: string): Log {
+  return accept(log, proposer, index, value).map((slot, at) =>
+    at === index
+      ? {
+          ...slot,
+          learned: slot.learned.map((known, i) => (proposer.reach.includes(i + 1) ? (known ?? chosenIn(slot)) : known)),
+        }
+      : slot,
+  );
+}
+
+/** The first slot whose command no replica has learned. */
+export function firstOpen(log: Log): number {
+  return log.findIndex(({ learned }) => learned.every((command) => command === null));
+}

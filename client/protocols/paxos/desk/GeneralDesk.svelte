@@ -1,0 +1,210 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
+  import { samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+  import type { Notebook as Page } from '../../../../shared/protocols/paxos/notebook.ts';
+  import { enter, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+  import Notebook, { type Line } from '../../../ui/board/Notebook.svelte';
+  import Slip from '../../../ui/board/Slip.svelte';
+  import Stamp from '../../../ui/board/Stamp.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
+  import Panels from '../../../game/seat/Panels.svelte';
+  import Row from '../../../game/seat/Row.svelte';
+  import type { PlayerGame, Submission } from '../player-game.ts';
+  import { ballotLabel, kindWords, pairSign } from '../words/letters.ts';
+  import { rowStep, sheetFor, type Progress } from './steps.ts';
+
+  /** A general's open letter beside the notebook. What is written counts once the answer is stamped. */
+  interface Props {
+    play: Pick<PlayerGame, 'view' | 'notebooks'>;
+    letter: Request | null;
+    submission: Pick<Submission, 'pending' | 'submit' | 'remind' | 'dismiss'>;
+    drafts: Drafts;
+    /** Whether the letter can be left without a reply. */
+    offersSilence: boolean;
+    /** The move whose taps are pointed at. */
+    shown: PlayerCommand | null;
+    progress?: Progress | null;
+    onaside: (id: string) => void;
+    /** On the march: the letter's writer if it isn't the seat's player, the notebook's page, and how the reply travels. */
+    sender?: string | undefined;
+    heading?: string;
+    post?: Snippet | undefined;
+    /** Without a letter, these take its place and that of its stamps. */
+    instead: Snippet;
+    children: Snippet;
+  }
+  let {
+    play,
+    letter,
+    submission,
+    drafts,
+    offersSilence,
+    shown,
+    progress = null,
+    onaside,
+    sender,
+    heading,
+    post,
+    instead,
+    children,
+  }: Props = $props();
+
+  /** The letter that the player has tried to promise without a report. */
+  let unreported = $state<string>();
+
+  const notebook = $derived(play.view.notebook);
+  /** After a slip in the notebook, this is the report that the rules still require. */
+  const remembered = $derived(play.view.acceptor.accepted);
+  const sheet = $derived(sheetFor(drafts, play.view, letter));
+  const right = $derived(shown?.type === 'answer' && shown.re === letter?.id ? shown : null);
+  const due = $derived(enter(notebook, right?.entry ?? {}));
+  const written = $derived(enter(notebook, sheet.entry));
+
+  function lineOf(label: string, read: (page: Page) => string): Line {
+    const entry = read(written);
+    return { label, entry, struck: [...play.notebooks.map(read)].findLast((earlier) => earlier !== entry) };
+  }
+
+  function draft(part: keyof Page | 'report', value: string | undefined): void {
+    if (submission.pending) return;
+    submission.dismiss();
+    drafts.set({ [`${letter?.id} ${part}`]: value });
+  }
+
+  function answer({ id }: Request, reply: ReplyDraft | null, entry = sheet.entry): void {
+    if (submission.pending) return;
+    if (reply === null && Object.keys(entry).length === 0) onaside(id);
+    else submission.submit({ type: 'answer', re: id, entry, reply });
+  }
+
+  function grant(request: Request): void {
+    if (request.kind === 'accept') answer(request, { kind: 'accepted' });
+    else if (sheet.report === undefined) {
+      unreported = request.id;
+      submission.remind(
+        progress?.current === 'write' ? () => m.desk_write_first({ n: request.n }) : m.desk_enclose_first,
+      );
+    } else answer(request, { kind: 'promise', accepted: sheet.report });
+  }
+
+  /** A refusal changes nothing, so it rubs out what was written for this letter. */
+  function refuse(request: Request): void {
+    for (const part of ['promised', 'accepted', 'report'] as const) draft(part, undefined);
+    answer(request, { kind: 'reject', promised: notebook.promised });
+  }
+</script>
+
+{#snippet token(line: keyof Page, title: string, hinted: boolean)}
+  {@const isWritten = sheet.entry[line] !== undefined}
+  {@const isOneOfTwo = letter?.kind === 'accept' && letter.n > notebook.promised}
+  <Stamp
+    {title}
+    detail={isOneOfTwo
+      ? (line === 'promised' ? m.notebook_promised : m.notebook_accepted)()
+      : isWritten
+        ? m.desk_written()
+        : m.desk_write()}
+    label={(line === 'promised' ? m.desk_write_promised : m.desk_write_accepted)({ entry: title })}
+    aria-keyshortcuts={line === 'promised' && letter?.kind === 'accept' ? 'Q' : 'W'}
+    pressed={isWritten}
+    {hinted}
+    onpress={() => draft(line, isWritten ? undefined : 'written')}
+  />
+{/snippet}
+
+{#snippet enclosure(report: Pair | null, source: 'accepted' | 'remembered' | 'nothing')}
+  {@const title = report === null ? m.desk_nothing() : pairSign(report)}
+  {@const isEnclosed = sheet.report !== undefined && samePair(sheet.report, report)}
+  <Stamp
+    {title}
+    detail={isEnclosed ? m.desk_enclosed() : m.desk_enclose()}
+    label={m.desk_enclose_label({ entry: title })}
+    aria-keyshortcuts={{ accepted: 'R', remembered: undefined, nothing: 'N' }[source]}
+    pressed={isEnclosed}
+    hinted={right?.reply?.kind === 'promise' && samePair(right.reply.accepted, report)}
+    onpress={() => draft('report', source)}
+  />
+{/snippet}
+
+<Panels tall>
+  {#if letter === null}
+    {@render instead()}
+  {:else}
+    {#key letter.id}
+      <Slip
+        from={letter.from}
+        {sender}
+        kind={kindWords(letter.kind)}
+        term={letter.kind === 'prepare' ? m.terms_phase_prepare() : m.terms_phase_accept()}
+        words={letter.kind === 'prepare' ? m.letter_prepare_means() : m.letter_accept_means()}
+      >
+        <!-- Once there is a promise to compare with, a marked row would suggest writing. -->
+        <Row label={m.desk_write()} step={notebook.promised === 0 ? rowStep(progress, 'write') : undefined} bare>
+          <!-- An accept's number needs writing by itself only if it raises the promise. -->
+          {#if letter.kind === 'prepare' || letter.n > notebook.promised}
+            {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}
+            {@render token('promised', ballotLabel(letter.n), isDue)}
+          {/if}
+          {#if letter.kind === 'accept'}
+            {@const pair = { n: letter.n, value: letter.value }}
+            {@render token('accepted', pairSign(pair), !samePair(due.accepted, notebook.accepted))}
+          {/if}
+        </Row>
+      </Slip>
+    {/key}
+  {/if}
+  <Notebook
+    {heading}
+    lines={[
+      lineOf(m.notebook_promised(), ({ promised }) => (promised === 0 ? '' : ballotLabel(promised))),
+      lineOf(m.notebook_accepted(), ({ accepted }) => (accepted === null ? '' : pairSign(accepted))),
+    ]}
+  >
+    {#if letter?.kind === 'prepare' && (notebook.accepted ?? remembered) === null}
+      <p class="small muted">{m.desk_no_report()}</p>
+    {:else if letter?.kind === 'prepare'}
+      <Row
+        label={m.desk_enclose()}
+        step={unreported === letter.id && sheet.report === undefined ? 'missed' : rowStep(progress, 'report')}
+        bare
+      >
+        {#if notebook.accepted !== null}{@render enclosure(notebook.accepted, 'accepted')}{/if}
+        {#if remembered !== null && !samePair(remembered, notebook.accepted)}{@render enclosure(
+            remembered,
+            'remembered',
+          )}{/if}
+        {@render enclosure(null, 'nothing')}
+      </Row>
+    {/if}
+  </Notebook>
+</Panels>
+{#if letter === null}
+  {@render children()}
+{:else}
+  {@const kind = right === null ? '' : (right.reply?.kind ?? null)}
+  <Row
+    label={m.desk_reply()}
+    step={rowStep(progress, 'reply')}
+    columns={2 + Number(offersSilence) + Number(post !== undefined)}
+    bare
+  >
+    {@render post?.()}
+    <Stamp
+      title={letter.kind === 'prepare' ? m.stamp_promise() : m.stamp_accept()}
+      aria-keyshortcuts="1"
+      hinted={kind === 'promise' || kind === 'accepted'}
+      onpress={() => grant(letter)}
+    />
+    <Stamp title={m.stamp_refuse()} aria-keyshortcuts="2" hinted={kind === 'reject'} onpress={() => refuse(letter)} />
+    {#if offersSilence}
+      <Stamp
+        title={m.stamp_silence()}
+        aria-keyshortcuts="3"
+        hinted={kind === null}
+        onpress={() => answer(letter, null)}
+      />
+    {/if}
+  </Row>
+{/if}

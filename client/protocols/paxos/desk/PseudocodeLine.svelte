@@ -1,0 +1,46 @@
+<script lang="ts">
+  import { decisionAt } from '../../../../shared/learning/lessons/decisions.ts';
+  import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
+  import { actIn } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
+  import { isRequest } from '../../../../shared/protocols/paxos/letters.ts';
+  import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+  import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+  import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+  import Note from '../../../ui/board/Note.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { PlayerGame } from '../player-game.ts';
+  import Pseudocode from '../Pseudocode.svelte';
+  import { linesOf, type Step } from '../words/plan-steps.ts';
+
+  /** The line of pseudocode that the player is carrying out, from their own view alone. `due`: the move to make now. */
+  let { play, due, decisions }: { play: PlayerGame; due: PlayerCommand | null; decisions: readonly Decision[] } =
+    $props();
+
+  const step = $derived(stepOf(play.view));
+
+  /** The line would give a marked decision away, so it is `withheld` until that is made. */
+  function stepOf(view: PlayerView): Step | 'withheld' | null {
+    if (due === null) return view.down ? null : lastStep(view);
+    if (view.cue?.open === true || decisionAt(decisions, view.seat, actIn(due, view)) !== -1) return 'withheld';
+    return due.type === 'answer' ? stepOn(view, due.re) : due.type;
+  }
+
+  function stepOn({ received }: PlayerView, id: string): Step | null {
+    const letter = received.get(id)?.letter;
+    return letter !== undefined && isRequest(letter) ? `on-${letter.kind}` : null;
+  }
+
+  /** The player's last move, or the wait for promises that follows a prepare. */
+  function lastStep(view: PlayerView): Step | null {
+    const last = view.sent.at(-1);
+    if (last === undefined) return null;
+    if ('re' in last) return stepOn(view, last.re);
+    return last.kind === 'prepare' ? 'on-promise' : last.kind;
+  }
+</script>
+
+{#if step === 'withheld'}
+  <Note>{m.line_withheld()}</Note>
+{:else}
+  <div class="note card"><Pseudocode plan={PAXOS} active={linesOf(step).active} folded /></div>
+{/if}

@@ -1,0 +1,128 @@
+/**
+ * The order of the steps at a Paxos desk, and how far the player has come. A step never says whether to promise or refuse,
+ * or which number, report or time to pick, and it forbids nothing.
+ */
+import { quorumOf } from '../../../../shared/engine/game/seats.ts';
+import { isRequest, samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
+import { roundInHand, untold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import { enter, type NotebookChange, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
+import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
+import { doneWords } from '../lessons/next-step.ts';
+
+const NAMES = {
+  read: m.desk_step_read,
+  write: m.desk_write_row,
+  report: m.desk_step_report,
+  reply: m.desk_reply,
+  ask: m.desk_ask,
+  propose: m.desk_propose,
+  announce: m.desk_announce_any,
+  attack: m.desk_step_attack,
+};
+type Step = keyof typeof NAMES;
+export type OfficerStep = 'ask' | 'propose' | 'announce' | 'attack';
+
+/** The forts of the march have the keys A to L. */
+const KEYS: Partial<Record<Step, string>> = { ask: 'Q', propose: 'P', announce: 'N', attack: 'T' };
+
+export interface Progress {
+  readonly steps: readonly Step[];
+  readonly current: Step | null;
+  /** How to take the current step. */
+  readonly words?: string | undefined;
+}
+
+export const stepName = (step: Step): string => NAMES[step]();
+
+export const namedSteps = <One extends Step>(steps: readonly One[]) =>
+  steps.map((step) => ({ step, name: stepName(step), key: KEYS[step] ?? '' }));
+
+/** How the row of stamps for a step is marked. A reply never lies ahead, because a refusal needs no other step. */
+export function rowStep(progress: Progress | null, step: Step): 'current' | 'ahead' | undefined {
+  if (!progress?.current) return undefined;
+  const { steps, current } = progress;
+  if (current === step) return 'current';
+  return step !== 'reply' && steps.indexOf(step) > steps.indexOf(current) ? 'ahead' : undefined;
+}
+
+/** What a general has tapped towards an answer. `report` is undefined until they have chosen what to enclose. */
+interface Sheet {
+  readonly entry: NotebookChange;
+  readonly report?: Pair | null;
+}
+
+/** Each letter has drafts of its own: one for each line of the notebook, and one for what is enclosed. */
+export function sheetFor(drafts: Drafts, { notebook, acceptor }: PlayerView, letter: Request | null): Sheet {
+  if (letter === null) return { entry: {} };
+  const { id, n } = letter;
+  const drafted = (part: keyof Notebook | 'report'): string | undefined => drafts.get(`${id} ${part}`);
+  const entry = {
+    ...(drafted('promised') && { promised: n }),
+    ...(drafted('accepted') && letter.kind === 'accept' && { accepted: { n, value: letter.value } }),
+  };
+  // A general who has never accepted anything has no report to choose.
+  const report = drafted('report') ?? ((notebook.accepted ?? acceptor.accepted) === null ? 'nothing' : undefined);
+  if (report === undefined) return { entry };
+  return { entry, report: report === 'nothing' ? null : (report === 'remembered' ? acceptor : notebook).accepted };
+}
+
+/** It follows the player's taps, and is the same for a letter that should be refused. */
+export function generalProgress(view: PlayerView, letter: Request | null, drafts: Drafts): Progress {
+  const { notebook, knowledge, order } = view;
+  const steps: readonly Step[] =
+    letter?.kind === 'accept' ? ['read', 'write', 'reply'] : ['read', 'write', 'report', 'reply'];
+  if (letter === null) return { steps, current: knowledge.told.size === 0 && order === undefined ? 'read' : null };
+  const { entry, report } = sheetFor(drafts, view, letter);
+  const { promised, accepted } = enter(notebook, entry);
+  if (letter.kind === 'accept') {
+    if (!samePair(accepted, letter)) return { steps, current: 'write', words: m.desk_how_accept() };
+    if (promised < letter.n) return { steps, current: 'write', words: m.desk_how_raise({ n: letter.n }) };
+  } else {
+    if (promised !== letter.n) return { steps, current: 'write', words: m.desk_how_promise({ n: letter.n }) };
+    if (report === undefined) return { steps, current: 'report', words: m.desk_enclose_first() };
+  }
+  return { steps, current: 'reply', words: m.desk_how_reply() };
+}
+
+export function stepOf({ type }: PlayerCommand): OfficerStep {
+  return type === 'prepare' ? 'ask' : type === 'accept' ? 'propose' : type === 'order' ? 'attack' : 'announce';
+}
+
+/** The step after the officer's last letter. It doesn't depend on any reply, so it gives nothing away. */
+export function stepAfter({ sent, mishap }: PlayerView): OfficerStep {
+  const kind = mishap === 'raid' ? undefined : sent.at(-1)?.kind;
+  return kind === undefined ? 'ask' : kind === 'prepare' ? 'propose' : kind === 'accept' ? 'announce' : 'attack';
+}
+
+/** The step that an officer's letters call for, or null while they wait. `isRetryDue`: they have waited long enough. */
+export function dueStep(
+  view: PlayerView,
+  isRetryDue: boolean,
+): { readonly step: OfficerStep | null; readonly words?: string } {
+  const { battle, armies } = view.header;
+  const { known, told } = view.knowledge;
+  const quorum = quorumOf(armies);
+
+  // An officer who has received an announcement has nothing left to prove.
+  if (told.size > 0 || (known.size > 0 && untold(view).length === 0))
+    return view.order === undefined
+      ? { step: 'attack', words: m.desk_how_order() }
+      : { step: null, words: doneWords(view) };
+  const last = view.sent.findLast(isRequest);
+  if (known.size > 0)
+    return { step: 'announce', words: last?.kind === 'accept' ? m.decide_claim() : m.desk_how_reports() };
+  if (last === undefined || view.mishap === 'raid') return { step: 'ask' };
+  const { n } = last;
+  const isProposed = view.proposer.accepts.has(n);
+  if (!isProposed && roundInHand(view) === n) return { step: 'propose', words: m.desk_how_propose() };
+  if (isRefused(view))
+    return battle && !isRetryDue
+      ? { step: null, words: m.desk_how_back_off() }
+      : { step: 'ask', words: m.desk_how_refused({ n }) };
+  if (battle && isRetryDue) return { step: 'ask', words: m.desk_how_silence() };
+  return { step: null, words: (isProposed ? m.desk_how_await_acceptances : m.desk_how_await_promises)({ quorum }) };
+}

@@ -1,0 +1,29 @@
+/** All that Paxos supplies to the page. */
+import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { definePage } from '../../protocol.ts';
+import { faultWords } from '../../learning/puzzles/fault-words.ts';
+import state from './boards/state.ts';
+import dashboard from './class/dashboard.ts';
+import { lecture } from './class/lecture.ts';
+import slide from './class/SlidePicture.svelte';
+import diagram from './diagram.ts';
+import ending from './judge/LessonDebrief.svelte';
+import puzzleKit from './puzzles/kit.ts';
+import presenter from './questions/presenter.ts';
+import replay from './replay/replay.ts';
+import table from './table.ts';
+import settingsFields from './WishFields.svelte';
+
+export default definePage(paxos, table, {
+  diagram,
+  replay: { ...replay, puzzleFault: (id: string) => faultWords(puzzleKit, id) },
+  dashboard,
+  lecture,
+  slide,
+  presenter,
+  puzzleKit,
+  workshopScreen: () => import('./workshop/PaxosWorkshop.svelte'),
+  state,
+  ending,
+  settingsFields,
+});

@@ -1,0 +1,123 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { clockOf, type Reached } from '../../../../shared/learning/lessons/goals.ts';
+  import type { Clock } from '../../../../shared/learning/lessons/part.ts';
+  import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
+  import { scoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Debrief from '../../../learning/course/Debrief.svelte';
+  import { roleIn } from '../../../game/model/room-view.ts';
+  import { progress } from '../../../learning/lessons/progress.svelte.ts';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import { stopsBefore } from '../../../game/model/red-army-view.ts';
+  import { redGoalOf } from '../../../game/red-army/red-goal.ts';
+  import type { EndingProps } from '../../../game/room/protocol-parts.ts';
+  import type { Headline } from '../../../ui/words/protocol-words.ts';
+  import SeatName from '../../../ui/parts/SeatName.svelte';
+  import AnswerLines from '../../../compat/lessons/AnswerLines.svelte';
+  import { answers as kept } from '../../../compat/lessons/answers.ts';
+  import { goalsHeadline } from '../../../ui/words/lesson-result.ts';
+  import LessonScore from '../lessons/LessonScore.svelte';
+  import { indexOf } from '../replayed-session.ts';
+  import { ruleWords } from '../../../ui/words/by-id.ts';
+
+  /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
+  let { model, view, lesson, verdict, session, game, story: told, layout, next }: EndingProps<Verdict> = $props();
+
+  const index = $derived(game && indexOf(game.session));
+  /** The game time at which a time was first chosen, if the record shows one. */
+  const chosenAt = $derived(index?.events.find(({ seq }) => seq === verdict.chosen[0]?.seq)?.at ?? null);
+
+  /**
+   * The player's seat in the finished game, even if the player has changed seats since. The red army has goals only in
+   * a lesson about preventing agreement.
+   */
+  const role = $derived.by(() => {
+    const played = model.play?.seat ?? roleIn(view);
+    return played === 'red' && redGoalOf(lesson, view) === null ? null : played;
+  });
+  const plain = $derived(lesson.letters === 'announcements');
+
+  const clock = $derived.by((): Clock | null => {
+    if (index) return clockOf(index.events);
+    const end = view.game?.now ?? 0;
+    const stopped = (before: number): number | null => (model.red ? stopsBefore(model.red.march, before) : null);
+    // Without the record, the end of the game settles the goal unless a time was chosen and the game outlasted it.
+    return verdict.chosen.length === 0 || end < (delay ?? 0) ? { at: () => end, end, stopped } : null;
+  });
+  const answers = $derived(kept.of(session));
+
+  /** How long the red army must keep everyone undecided; null if that is not the player's goal. */
+  const delay = $derived(role === 'red' ? (lesson.goals.find((goal) => goal.kind === 'delay')?.for ?? null) : null);
+  const budget = $derived(lesson.goals.find((goal) => goal.kind === 'delay')?.budget ?? null);
+  /** The red army held out for long enough, but stopped too many messengers. */
+  const overBudget = $derived(
+    delay !== null &&
+      budget !== null &&
+      clock !== null &&
+      (chosenAt ?? clock.end) >= delay &&
+      (clock.stopped(delay) ?? 0) > budget,
+  );
+  const score = $derived(delay === null || !index ? null : scoreOf(index, delay));
+
+  function headlineOf(goals: readonly Reached[], acted: boolean): Headline {
+    if (role === null) return told.headline;
+    if (role !== 'red') return goalsHeadline({ lesson, goals, acted }, told.headline.words);
+    const held = delay === null ? told.headline.words : m.headline_red_held({ seconds: Math.round(delay / 1000) });
+    return goalsHeadline({ lesson, goals, acted }, held, redFailureWords());
+  }
+
+  function redFailureWords(): string {
+    if (overBudget) return m.headline_red_over_budget();
+    if (verdict.chosen.length === 0) return m.headline_red_early();
+    if (chosenAt === null) return told.headline.words;
+    return m.headline_red_agreed_after({ seconds: Math.floor(chosenAt / 1000) });
+  }
+
+  /** A lone host in the red army's role is only a spectator, unless the lesson has a delay goal. */
+  const counts = $derived(role !== 'red' || (delay !== null && Boolean(index)));
+</script>
+
+<Debrief
+  {model}
+  {view}
+  {lesson}
+  {verdict}
+  {session}
+  {role}
+  {headlineOf}
+  {next}
+  {clock}
+  lastAnswer={answers.at(-1)?.right}
+  alwaysTold={plain || delay !== null}
+  {counts}
+  stopped={score?.stopped ?? null}
+  retries={!plain}
+>
+  {#snippet ending(headline: Headline, lead: Snippet, story: Snippet)}
+    {#snippet more()}
+      {#if delay !== null && index}
+        <LessonScore {score} {delay} {budget} best={progress.climbed(lesson.id)?.fewest ?? null} />
+      {/if}
+      {#each view.lesson?.saboteurs ?? [] as { seat, rule } (seat)}
+        <p class="saboteur">
+          <SeatName who={seat} />
+          {m.lesson_saboteur({ name: ruleWords(rule) })}
+          {m.lesson_secret_words()}
+        </p>
+      {/each}
+      {@render story()}
+      {#if answers.length > 0}<Fold heading={m.lesson_answers()} kept><AnswerLines {answers} /></Fold>{/if}
+    {/snippet}
+    {@render layout(headline, lead, more)}
+  {/snippet}
+</Debrief>
+
+<style>
+  .saboteur {
+    padding: var(--s-2) var(--s-3);
+    border-left: 4px solid var(--violation);
+    background: var(--violation-soft);
+    line-height: 1.4;
+  }
+</style>

@@ -1,0 +1,189 @@
+/** One moment of a game of Paxos, in words. Each call reads the current language, so callers redraw. */
+import { quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
+import type { Stall } from '../../../../shared/protocols/paxos/account/cause.ts';
+import type { Mistake } from '../../../../shared/protocols/paxos/account/mistakes.ts';
+import type { Point } from '../../../../shared/protocols/paxos/account/points.ts';
+import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Beat, Reader } from '../../../replay/viewer/story.ts';
+import { moverOf, voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
+import type { NamedCast } from '../../../ui/words/named-cast.ts';
+import { listed } from '../../../ui/words/text.ts';
+import { letterLabel, pairSign } from '../words/letters.ts';
+
+export interface Telling extends Voice<Letter> {
+  readonly account: Account;
+  readonly cast: NamedCast;
+}
+
+export function tellingOf(account: Account, reader: Reader): Telling {
+  const red = reader.red ?? (account.fort?.night === 'turncoat' ? m.fort_turncoat() : null);
+  return { ...voiceOf(account, { ...reader, red }, letterLabel), account, cast: reader.cast };
+}
+
+/** For a reader who doesn't see the board. */
+export function pointWords(point: Point, telling: Telling): string {
+  return point.type === 'stall' ? stallWords(point.stall, telling) : beatOf(point, telling).words;
+}
+
+export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'seats' | 'tone'> {
+  const { who, all } = telling;
+  const { seq } = point;
+  switch (point.type) {
+    case 'asked': {
+      const { officer, n } = point.ballot;
+      return { words: m.dawn_asked({ who: who(officer, seq), n }), seats: [officer] };
+    }
+    case 'proposed': {
+      const { value, ballot } = point;
+      const { officer, report, gaveUp, n } = ballot;
+      const by = who(officer, seq);
+      if (report === null)
+        return { words: m.dawn_proposed({ who: by, pair: pairSign({ n, value }) }), seats: [officer] };
+      const params = { who: by, reporter: who(report.letter.from, report.sent), value };
+      const words = gaveUp === null ? m.dawn_adopted(params) : m.dawn_gave_up({ ...params, wish: gaveUp });
+      return { words, seats: [report.letter.from, officer] };
+    }
+    case 'outbid': {
+      const { ballot, rival } = point.outbid;
+      const names = { who: who(ballot.officer, ballot.seq), rival: who(rival.officer, rival.seq) };
+      return {
+        words: m.dawn_outbid({ ...names, n: ballot.n, higher: rival.n }),
+        seats: [rival.officer, ballot.officer],
+      };
+    }
+    case 'minority':
+      return {
+        words: m.dawn_minority({ who: all(point.votes), pair: pairSign(point.pair) }),
+        seats: point.votes.map(({ seat }) => seat),
+      };
+    case 'chosen': {
+      const [params, seats] = [
+        { who: all(point.votes), pair: pairSign(point.pair) },
+        point.votes.map(({ seat }) => seat),
+      ];
+      return point.before === null
+        ? { words: m.dawn_chosen(params), seats, tone: 'chosen' }
+        : { words: m.dawn_conflict({ ...params, before: point.before }), seats, tone: 'warning' };
+    }
+    case 'proved': {
+      const { officer, pair } = point.proof;
+      // The seat may have changed hands between the proof and the announcement.
+      const isBoth = point.announced !== null && who(officer, point.announced) === who(officer, seq);
+      const isReported = point.letters.length > 0 && point.letters.every(({ kind }) => kind === 'promise');
+      const say = isBoth ? m.dawn_proved_announced : isReported ? m.dawn_proved_reports : m.dawn_proved;
+      return { words: say({ who: who(officer, seq), value: pair.value }), seats: [officer], tone: 'known' };
+    }
+    case 'mistake':
+      return { words: mistakeWords(point.mistake, telling), seats: [point.mistake.by as Seat], tone: 'warning' };
+    case 'rain':
+      return { words: telling.rained(point.seat), seats: [point.seat], tone: 'warning' };
+    case 'forgot':
+      return { words: m.verdict_forgot({ who: who(point.seat, seq) }), seats: [point.seat], tone: 'warning' };
+    case 'raid':
+      return { words: telling.raided(point.seat, seq), seats: [point.seat], tone: 'warning' };
+    case 'stall': {
+      const { stall } = point;
+      if (stall.type === 'captured' && isStorm(telling.account))
+        return { ...telling.hitchBeat(stall), words: stallWords(stall, telling) };
+      if ('sent' in stall) return telling.hitchBeat(stall);
+      if ('seat' in stall) return { words: stallWords(stall, telling), seats: [stall.seat] };
+      const seats = 'officer' in stall ? [stall.officer] : 'letter' in stall ? [stall.letter.from] : [];
+      return { words: stallWords(stall, telling), seats };
+    }
+    case 'copied':
+    case 'arrived': {
+      const { letter, sent } = point.trail;
+      const about = { from: who(letter.from, sent), to: who(letter.to, seq), letter: letterLabel(letter) };
+      return {
+        words: (point.type === 'copied' ? m.dawn_copied : m.dawn_arrived)(about),
+        seats: [letter.from, letter.to],
+      };
+    }
+  }
+}
+
+const isStorm = ({ fort }: Account): boolean => fort?.night === 'storm';
+
+function stallWords(stall: Stall, { account, who, all, hitch, raided }: Telling): string {
+  const { seq } = stall;
+  switch (stall.type) {
+    case 'unasked':
+      return account.fort === null ? m.dawn_unasked() : m.fort_unwritten();
+    case 'duel':
+      return m.dawn_duel({ who: all(stall.officers.map((seat) => ({ seat, seq }))), rounds: stall.rounds });
+    case 'refused':
+      return m.dawn_refused({ who: who(stall.letter.from, seq), officer: who(stall.letter.to, seq) });
+    case 'too-few':
+      return m.dawn_too_few({ who: who(stall.officer, seq) });
+    case 'unproposed':
+      return m.dawn_unproposed({ who: who(stall.officer, seq), n: stall.n });
+    case 'unannounced':
+      return m.dawn_unannounced({ who: who(stall.officer, seq), value: stall.value });
+    case 'out-of-time':
+      return m.dawn_out_of_time({ who: who(stall.seat, seq) });
+    case 'captured': {
+      const { letter, sent } = stall;
+      if (!isStorm(account)) return hitch(stall);
+      return m.fort_storm_took({ from: who(letter.from, sent), to: who(letter.to, seq), letter: letterLabel(letter) });
+    }
+    case 'cut-off':
+      return raided(stall.officer, seq);
+    default:
+      return hitch(stall);
+  }
+}
+
+function orderWords(
+  { pair, shown, numbers, isRefused }: NonNullable<Mistake['order']>,
+  who: string,
+  quorum: number,
+): string {
+  const { value } = pair;
+  const flaw =
+    numbers.length > 1
+      ? m.fort_order_mixed({ who, pairs: listed(numbers.map((n) => pairSign({ n, value }))) })
+      : m.fort_order_short({ who, pair: pairSign(pair), shown, quorum });
+  return isRefused ? `${flaw} ${m.fort_order_refused()}` : flaw;
+}
+
+/** The commonest mistakes are told as what happened. The others go by their rule's name. */
+export function mistakeWords(mistake: Mistake, { account, cast, who, broke }: Telling): string {
+  const { rule, letter, value, copied, ignored, reuse, switched, order } = mistake;
+  const by = who(mistake.by, mistake.seq);
+  const nameOf = (seat: Seat, seq = mistake.seq): string => moverOf(account, { cast }, seat, seq).name;
+  if (order !== undefined) return orderWords(order, by, quorumOf(account.armies.length));
+  if (switched !== undefined) return m.dawn_slip_switched({ who: by, ...switched });
+  if (reuse !== undefined)
+    return m.dawn_slip_reused({
+      who: by,
+      n: reuse.n,
+      first: nameOf(reuse.first.seat, reuse.first.seq),
+      owner: nameOf(reuse.meantFor),
+    });
+  if (rule === 'G4') return m.dawn_slip_hid({ who: by });
+  if (rule === 'G3' && letter?.kind === 'accepted') return m.dawn_slip_lower({ who: by, n: letter.n });
+  if (value === undefined) return broke(mistake);
+  const params = { who: by, value };
+  const copy = copied === undefined ? null : { ...params, general: nameOf(copied) };
+  switch (rule) {
+    case 'O1':
+      return copy === null ? m.dawn_slip_early(params) : m.dawn_slip_copy(copy);
+    case 'O3':
+    case 'O4': {
+      if (ignored === undefined) return broke(mistake);
+      const told = { ...params, general: nameOf(ignored.seat, ignored.seq), reported: ignored.pair.value };
+      return rule === 'O3' ? m.dawn_slip_own(told) : m.dawn_slip_older(told);
+    }
+    case 'O7':
+    case 'O8':
+      if (copy !== null) return m.dawn_slip_counted(copy);
+      if (account.chosen.some((pair) => pair.value === value)) return m.dawn_slip_unproven(params);
+      return m.dawn_false_news(params);
+    case 'X1':
+      return m.dawn_slip_guess(params);
+    default:
+      return broke(mistake);
+  }
+}

@@ -1,0 +1,306 @@
+/** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
+import { acceptorOf, armyOf, proposerOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import type { Violation } from '../../../../shared/engine/game/verdict.ts';
+import type { Account, Army } from '../../../../shared/protocols/paxos/account/account.ts';
+import type { Deed } from '../../../../shared/protocols/paxos/account/credits.ts';
+import type { Insight } from '../../../../shared/protocols/paxos/account/insight.ts';
+import type { Point } from '../../../../shared/protocols/paxos/account/points.ts';
+import { seatingAt } from '../../../../shared/engine/replay/account.ts';
+import type { Battle } from '../../../ui/board/battle.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Fact, Reader, Story } from '../../../replay/viewer/story.ts';
+import type { NamedCast } from '../../../ui/words/named-cast.ts';
+import { listed } from '../../../ui/words/text.ts';
+import { pairSign } from '../words/letters.ts';
+import { beatOf, mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
+import { fortPlace } from '../words/forts.ts';
+
+export function storyOf(account: Account, reader: Reader): Story {
+  const { cast, seat = null, plain = false } = reader;
+  const telling = tellingOf(account, reader);
+  const { ending, attacked, stars } = account;
+  const isFought = ending !== 'chosen';
+  const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
+  const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
+  const insight = seat === null || plain || wasCovered ? null : account.insights[seat];
+  const isLucky = attacked !== null && !stars.agreed;
+  const orders = ordersWords(account.armies).map(cast.sentence).join(' ');
+  const headline = plain ? plainHeadline(account) : headlineOf(account);
+  const won = plain ? attacked !== null : account.won;
+  const unfought = isFought ? null : m.dawn_battle_unfought();
+  const miss = { broken: m.dawn_miss_broken, undecided: m.reason_undecided, consensus: m.dawn_miss_battle };
+  const shortfall = shortfalls(telling).slice(0, 2).map(cast.sentence).join(' ') || m.dawn_miss_no_plan();
+  return {
+    ...telling.common(
+      {
+        agreed: [m.dawn_star_agreed(), unfought ?? miss[account.outcome]()],
+        together: unfought ?? (isLucky && ending !== 'astray' ? m.dawn_miss_luck() : shortfall),
+      },
+      (mistake: Account['mistakes'][number]) => mistakeWords(mistake, telling),
+    ),
+    headline,
+    won,
+    outcome: plain ? headline.words : outcomeWords(account),
+    cause: plain ? plainCause(telling) : causeWords(telling),
+    beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
+    charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
+    battle: isFought ? battleOf(account, won) : null,
+    credits: telling.credits(account.deeds, deedWords),
+    facts: factsOf(account),
+    insight: insight ? insightWords(insight, cast) : null,
+    upset: ending === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
+  };
+}
+
+const timesOf = ({ chosen }: Account): readonly string[] => [...new Set(chosen.map(({ value }) => value))];
+
+function outcomeWords(account: Account): string {
+  const [value, ...more] = timesOf(account);
+  if (value === undefined) return m.dawn_head_undecided();
+  return more.length === 0 ? m.dawn_head_chosen({ value }) : m.dawn_head_broken({ values: listed([value, ...more]) });
+}
+
+function headlineOf(account: Account): Story['headline'] {
+  const times = timesOf(account);
+  const [value] = times;
+  if (value === undefined) return { words: m.dawn_consensus_none(), won: false };
+  if (times.length === 1) return { words: m.dawn_consensus({ value }), won: true };
+  return { words: m.dawn_consensus_broken({ values: listed(times), count: times.length }), won: false };
+}
+
+/** Names the rarest of the turning points, so that victories read differently. */
+function victoryWords(
+  value: string,
+  { account: { points, catches, chosen, vanguard = 0 }, captor, who }: Telling,
+): string {
+  const has = (type: Point['type']): boolean => points.some((point) => point.type === type);
+  const lost = points.flatMap((point) =>
+    point.type === 'stall' && point.stall.type === 'captured' ? [point.stall] : [],
+  );
+  const [rescue] = points.flatMap((point) =>
+    point.type === 'proposed' && point.ballot.n === chosen[0]?.n ? (point.ballot.report ?? []) : [],
+  );
+  if (points.some((one) => one.type === 'mistake' && one.mistake.severity === 'unsafe'))
+    return m.dawn_battle_slip({ value });
+  if (chosen.some(({ seq }) => seq <= vanguard)) return m.fort_battle_yesterday({ value });
+  if (has('raid')) return m.dawn_battle_raid({ value });
+  if (lost.some(({ caught }) => caught)) return m.dawn_battle_catches({ value, red: captor, count: catches.length });
+  if (has('copied')) return m.dawn_battle_copy({ value });
+  if (rescue) return m.dawn_battle_rescue({ value, who: who(rescue.letter.from, rescue.sent) });
+  if (lost.length > 0) return m.dawn_battle_losses({ value });
+  return has('outbid') ? m.dawn_battle_rivals({ value }) : m.dawn_battle_all({ value });
+}
+
+/** What the armies made of the outcome, and why. */
+function causeWords(telling: Telling): readonly string[] {
+  const { account, who } = telling;
+  const { ending, armies, known } = account;
+  const cause = account.cause.map((point) => pointWords(point, telling));
+  const [value = ''] = timesOf(account);
+  const attacks = account.won ? [] : ordersWords(armies);
+  switch (ending) {
+    case 'broken':
+      return [luckWords(account) ?? [], telling.blame((one) => whatIfWords(one, telling))].flat();
+    case 'undecided':
+    case 'guessed':
+      return [...attacks, ...(cause.length > 0 ? cause : [m.chosen_none()])];
+    case 'chosen':
+      return cause;
+    case 'proved':
+      return [
+        ...known.slice(0, 1).map(({ seat, seq }) => m.dawn_proved({ who: who(seat, seq), value })),
+        m.dawn_no_charge(),
+      ];
+    case 'together':
+      return [victoryWords(value, telling), ...cause];
+    default: {
+      const battle = {
+        astray: m.dawn_battle_astray,
+        unknown: m.dawn_battle_unknown,
+        unheard: m.dawn_battle_unheard,
+        unused: m.dawn_battle_unused,
+        most: m.dawn_battle_most,
+        unproven: m.dawn_battle_unproven,
+      }[ending]({ value });
+      // Without the record, only the verdict's facts can explain the result.
+      return [battle, ...(cause.length > 0 ? [...cause, ...attacks] : shortfalls(telling).slice(0, 2))];
+    }
+  }
+}
+
+function whatIfWords(blamed: Violation, telling: Telling): readonly string[] {
+  const { account, who, charged } = telling;
+  const mistake = account.mistakes.find(({ seq }) => seq === blamed.seq);
+  if (mistake === undefined) return [];
+  if (account.alsoBlamed.length > 0)
+    return [...new Set([mistake, ...account.alsoBlamed].map((one) => mistakeWords(one, telling))), m.dawn_blame_any()];
+  if (account.whatIf === null) return [mistakeWords(mistake, telling), m.dawn_if_corrected()];
+  const { instead, effect } = account.whatIf;
+  const params = {
+    who: who(mistake.by, mistake.seq),
+    effect:
+      effect === null ? m.dawn_then_one() : m.dawn_then_proposed({ ...effect, who: who(effect.officer, effect.seq) }),
+  };
+  switch (instead.type) {
+    case 'enclose':
+      return [m.dawn_if_enclosed({ ...params, pair: pairSign(instead.pair) })];
+    case 'write-vote':
+      return [m.dawn_if_written({ ...params, entry: pairSign(instead.pair) })];
+    case 'write-promise':
+      return [m.dawn_if_written({ ...params, entry: `#${instead.n}` })];
+    case 'reject':
+      return [m.dawn_if_rejected({ ...params, n: instead.n })];
+    case 'propose':
+      return [m.dawn_if_proposed({ ...params, value: instead.value })];
+    case 'wait':
+      return [mistakeWords(mistake, telling), m.dawn_if_waited(params)];
+    case 'keep-rule':
+      return [m.dawn_if_kept({ ...params, name: charged(mistake).name })];
+  }
+}
+
+function armiesWords(armies: readonly Army[]): string {
+  const [army = 0, ...more] = armies.map((one) => one.army);
+  return more.length === 0 ? m.seat_army({ army }) : m.seat_armies({ armies: listed([army, ...more].map(String)) });
+}
+
+function ordersWords(armies: readonly Army[]): readonly string[] {
+  return [...new Set(armies.flatMap(({ value }) => value ?? []))].map((value) => {
+    const together = armies.filter((one) => one.value === value);
+    const words = armiesWords(together);
+    if (together.every(({ basis }) => basis === 'guess')) return m.outcome_guess({ armies: words, value });
+    return together.length === 1
+      ? m.outcome_alone({ army: words, value })
+      : m.outcome_together({ armies: words, value });
+  });
+}
+
+/** Null unless the armies won their battle although agreement broke. */
+function luckWords(account: Account): string | null {
+  const { ending, attacked: value, armies } = account;
+  if (ending !== 'broken' || value === null) return null;
+  const together = armiesWords(armies.filter((one) => one.value === value));
+  return m.dawn_lucky_charge({ armies: together, value, count: timesOf(account).length });
+}
+
+/** What kept each army from attacking at the chosen time, knowing it. */
+function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): readonly string[] {
+  const plan = outcome === 'consensus' ? chosen[0]?.value : undefined;
+  const kinds = [
+    [m.dawn_army_guessed, armies.filter(({ basis }) => basis === 'guess')],
+    [m.dawn_army_astray, armies.filter(({ value, basis }) => basis === 'informed' && value !== null && value !== plan)],
+    [m.dawn_army_unheard, armies.filter(({ basis }) => basis === 'unheard')],
+    [m.dawn_army_stayed, armies.filter(({ value, basis }) => basis === 'informed' && value === null)],
+  ] as const;
+  return kinds.slice(0, plan === undefined ? 1 : undefined).flatMap(([say, some]) => {
+    if (some.length === 0) return [];
+    const names = some.flatMap(({ army }) => [acceptorOf, proposerOf].flatMap((of) => cast.player(of(army)) ?? []));
+    const isNamed = some.length === 1 && names.length > 0;
+    return [
+      say({
+        armies: isNamed ? m.dawn_army_named({ army: armiesWords(some), names: listed(names) }) : armiesWords(some),
+      }),
+    ];
+  });
+}
+
+/** The sun rises only if the armies won, and not whenever the orders happen to match. */
+function battleOf({ armies, attacked }: Account, won: boolean): Battle {
+  return {
+    won,
+    orders: armies.map(({ army, value, by }) => ({
+      seat: acceptorOf(army),
+      by,
+      words: value === null ? m.army_holds() : m.army_attacks({ value }),
+      ...(value === null ? {} : { hour: value }),
+      fate: value === null ? 'stays' : value === attacked ? 'attacks' : 'repelled',
+    })),
+  };
+}
+
+/** A time that is chosen again is shown this often. */
+const SHOWN = 3;
+
+function factsOf(account: Account): readonly Fact[] {
+  const { fort, chosen, known, told, armies } = account;
+  const since = ({ seat, value, seq }: Account['known'][number]) => ({
+    who: seat,
+    seq,
+    words: m.knew_since({ value, seq }),
+  });
+  const choices = timesOf(account).flatMap((time) =>
+    chosen
+      .filter(({ value }) => value === time)
+      .slice(0, SHOWN)
+      .map(({ n, seq }, i) => ({ chosen: time, seq, words: (i === 0 ? m.chosen_first : m.chosen_again)({ n, seq }) })),
+  );
+  const orders = armies.flatMap(({ army, value, basis }) => {
+    const say = basis === 'guess' ? m.army_attacked_guessing : m.army_attacked;
+    return value === null ? [] : [{ who: `army ${army}` as const, words: say({ value }) }];
+  });
+  return [
+    ...(fort === null ? [] : [{ label: m.fort_label(), lines: [{ words: fortPlace(fort) }] }]),
+    { label: m.line_chosen(), lines: choices.length > 0 ? choices : [{ words: m.chosen_none() }] },
+    { label: m.line_knew(), lines: known.length > 0 ? known.map(since) : [{ words: m.knew_nobody() }] },
+    ...(told.length > 0 ? [{ label: m.line_told(), lines: told.map(since) }] : []),
+    { label: m.line_attacked(), lines: orders.length > 0 ? orders : [{ words: m.dawn_no_charge() }] },
+  ];
+}
+
+function plainHeadline({ attacked, armies }: Account): Story['headline'] {
+  if (attacked !== null) return { words: m.dawn_head_together(), won: true };
+  return {
+    words: armies.some(({ value }) => value !== null) ? m.dawn_head_alone() : m.outcome_stalemate(),
+    won: false,
+  };
+}
+
+function plainCause({ account: { armies, attacked, lastLetter }, who }: Telling): readonly string[] {
+  return [
+    ...ordersWords(armies),
+    ...(attacked === null ? [] : [m.outcome_unsure()]),
+    ...(lastLetter === null ? [] : [m.reason_unconfirmed({ who: who(lastLetter.seat, lastLetter.seq) })]),
+  ];
+}
+
+function insightWords(insight: Insight, cast: NamedCast): string {
+  const generals = (some: readonly Acceptor[]): string =>
+    some.length > 1 && some.every((one) => cast.player(one) === null)
+      ? m.lesson_generals({ numbers: listed(some.map(armyOf)) })
+      : listed(some.map(cast.label));
+  switch (insight.type) {
+    case 'knew':
+      return insight.by.length === 0 ? m.insight_knew() : m.insight_knew_by({ generals: generals(insight.by) });
+    case 'knew-again':
+      return m.insight_knew_again({ n: insight.n, generals: generals(insight.by) });
+    case 'told':
+      return m.insight_told();
+    case 'answers':
+      return insight.by.length === 0 ? m.insight_no_answers() : m.insight_answers({ generals: generals(insight.by) });
+    case 'general':
+      return m.insight_general();
+  }
+}
+
+function deedWords(deed: Deed): string {
+  switch (deed.type) {
+    case 'promised':
+      return m.dawn_credit_promised();
+    case 'reported':
+      return m.dawn_credit_reported(deed);
+    case 'proposed':
+      return m.dawn_credit_proposed(deed);
+    case 'adopted':
+      return m.dawn_credit_adopted(deed);
+    case 'gave-up':
+      return m.dawn_credit_gave_up(deed);
+    case 'accepted':
+      return m.dawn_credit_accepted();
+    case 'vouched':
+      return m.dawn_credit_vouched();
+    case 'proved':
+      return m.dawn_credit_proved();
+    case 'announced':
+      return m.dawn_credit_announced();
+  }
+}

@@ -1,0 +1,51 @@
+<script lang="ts">
+  import type { Score } from '../../../../shared/protocols/paxos/lessons/score.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+
+  /** Shows how many messengers the red army stopped to keep everyone undecided, and why that worked. */
+  interface Props {
+    /** Null if the red army failed. */
+    score: Score | null;
+    /** The required delay, in milliseconds. */
+    delay: number;
+    /** The most messengers that the goal allows the red army to stop. Null if there is no limit. */
+    budget: number | null;
+    /** The best score of all games so far, this one included. */
+    best: number | null;
+  }
+  let { score, delay, budget, best }: Props = $props();
+
+  const uid = $props.id();
+  const seconds = $derived(Math.round(delay / 1000));
+  const isBest = $derived(score !== null && score.stopped === best);
+
+  function whyWords({ lack: { of, most, quorum } }: Score): string {
+    return of === 'promises'
+      ? m.lesson_score_why_promises({ quorum, most })
+      : m.lesson_score_why_votes({ quorum, most });
+  }
+</script>
+
+<div class="stack-2" role="group" aria-labelledby="{uid}-score">
+  <h3 class="heading-4" id="{uid}-score">
+    {score === null ? m.lesson_score_none() : m.lesson_score({ stopped: score.stopped })}
+  </h3>
+  {#if best !== null}
+    <p><b>{isBest ? m.lesson_score_is_best() : m.lesson_score_best({ best })}</b></p>
+  {/if}
+  <p>{score === null ? m.lesson_score_none_words({ seconds }) : m.lesson_score_words({ seconds })}</p>
+  {#if score !== null}
+    <p>{whyWords(score)}</p>
+    {#if budget !== null && score.stopped > budget}<p>{m.lesson_score_over_budget({ budget })}</p>{/if}
+  {/if}
+</div>
+
+<style>
+  div {
+    max-width: 46rem;
+    padding: var(--s-3) var(--s-4);
+    border-left: 4px solid var(--line);
+    background: var(--sunk);
+    line-height: 1.4;
+  }
+</style>

@@ -1,0 +1,64 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Term from '../../../ui/parts/Term.svelte';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import GlossaryTable from './GlossaryTable.svelte';
+  import { progress } from '../../../learning/lessons/progress.svelte.ts';
+  import { rulesMet } from './rule-cards.ts';
+  import type { PlayerGame } from '../player-game.ts';
+  import { ruleWords } from '../../../ui/words/by-id.ts';
+
+  /** The rule card of this seat. It shows only the rules that the player has met so far. */
+  let { play }: { play: PlayerGame } = $props();
+
+  const met = $derived(rulesMet(play.view));
+  /** The rules that had been shown before the card was opened. */
+  const before = progress.kept.rules;
+
+  $effect(() => {
+    const ids = met.flatMap((rule) => rule.ids);
+    untrack(() => progress.showed(ids));
+  });
+</script>
+
+{#if met.length === 0}<p>{m.lesson_rules_none()}</p>{/if}
+<ul class="stack-2">
+  {#each met as { ids, name, term, words } (ids[0])}
+    <li>
+      <h3>
+        {name()}{#if term !== undefined}<Term of={term()} />{/if}
+        {#if !before.includes(ids[0])}<span class="chip">{m.lesson_new()}</span>{/if}
+      </h3>
+      <p>{words(play.view)}</p>
+      <details class="muted">
+        <summary class="tap-line">{m.letter_why()}</summary>
+        <p>{ruleWords(ids[0], 'why')}</p>
+      </details>
+    </li>
+  {/each}
+</ul>
+{#if play.header.level !== 'exam' && play.header.letters !== 'announcements'}
+  <label class="option tap-line">
+    <input class="small-tick-box" type="checkbox" bind:checked={pseudocode.shown} />{m.line_show()}
+  </label>
+{/if}
+<Fold heading={m.glossary_title()}><GlossaryTable /></Fold>
+
+<style>
+  h3 {
+    font: 700 var(--text-3) / 1.3 var(--font-display);
+  }
+  li p {
+    line-height: 1.4;
+  }
+  details {
+    font-size: var(--text-1);
+  }
+  summary {
+    text-decoration: underline;
+    text-underline-offset: 3px;
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Page from '../../../../ui/parts/Page.svelte';
+  import RoomNote from '../../../../ui/parts/RoomNote.svelte';
+  import { route } from '../../../../platform/browser/navigation.ts';
+  import LessonEditor from './LessonEditor.svelte';
+  import { nameOf } from './new-lesson.ts';
+  import NotLasting from './NotLasting.svelte';
+  import { ownLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
+
+  const kept = $derived(ownLessons.find(String(route.params.id ?? '')));
+</script>
+
+<!-- Another tab may have changed it. -->
+<svelte:window onfocus={() => ownLessons.look()} />
+
+<Page title={kept === null ? m.own_lessons_title() : nameOf(kept)}>
+  {#snippet bar()}<a class="button plain" href="/lessons/edit">{m.own_lessons_title()}</a>{/snippet}
+  {#if kept === null}
+    <RoomNote heading={m.own_lesson_unknown()} words={m.own_lesson_unknown_words()}>
+      <a class="button primary" href="/lessons/edit">{m.own_lessons_title()}</a>
+    </RoomNote>
+  {:else}
+    <article class="page-body stack-5">
+      <NotLasting own={ownLessons} />
+      {#key kept.key}<LessonEditor own={ownLessons} {kept} />{/key}
+    </article>
+  {/if}
+</Page>
+
+<style>
+  article {
+    max-width: 90rem;
+  }
+</style>

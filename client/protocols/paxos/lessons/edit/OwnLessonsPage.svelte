@@ -1,0 +1,172 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
+  import { PAXOS_LESSONS } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { dateWords } from '../../../../ui/words/dates.ts';
+  import type { JudgedFile } from '../../../../replay/judge/judged-files.svelte.ts';
+  import DropZone from '../../../../replay/judge/DropZone.svelte';
+  import Icon from '../../../../ui/parts/Icon.svelte';
+  import Page from '../../../../ui/parts/Page.svelte';
+  import SureButton from '../../../../ui/parts/SureButton.svelte';
+  import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
+  import { localized } from '../../../../ui/words/lesson-texts.ts';
+  import BroughtList from './BroughtList.svelte';
+  import { LessonIntake, type Brought } from './lesson-intake.svelte.ts';
+  import { copyText, emptyText, nameOf } from './new-lesson.ts';
+  import NotLasting from './NotLasting.svelte';
+  import { exportLesson, ownLessons, type OwnLesson } from '../../../../learning/lessons/own-lessons.svelte.ts';
+  import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
+
+  const own = ownLessons;
+  own.look();
+  const intake = new LessonIntake(own);
+
+  let model = $state(PAXOS_LESSONS[0]?.id ?? '');
+  let said = $state.raw<() => string>(() => '');
+  let heading = $state<HTMLElement>();
+
+  const models = $derived(PAXOS_LESSONS.map(({ id, title }) => [id, localized(title)] as const));
+  const about = (what: string, lesson: OwnLesson): string => m.own_lesson_about({ what, name: nameOf(lesson) });
+
+  function standing({ text }: OwnLesson): string {
+    const checked = parseLesson(text);
+    return checked.ok ? m.own_lesson_sound() : m.own_lesson_faults({ count: checked.faults.length });
+  }
+
+  function changed({ at }: OwnLesson): string {
+    const when = dateWords(at);
+    return m.own_lesson_changed({ when });
+  }
+
+  async function write(text: string): Promise<void> {
+    await goToOwnLesson(own.add(text));
+  }
+
+  function copy(): void {
+    const lesson = PAXOS_LESSONS.find(({ id }) => id === model) ?? null;
+    if (lesson !== null) void write(copyText(lesson, own));
+  }
+
+  async function mend(one: Brought): Promise<void> {
+    const key = intake.mend(one);
+    if (key !== null) await goToOwnLesson(key);
+  }
+
+  async function remove(lesson: OwnLesson): Promise<void> {
+    own.remove(lesson.key);
+    const name = nameOf(lesson);
+    said = () => m.library_deleted({ name });
+    await tick();
+    // The button that was pressed is gone.
+    heading?.focus();
+  }
+</script>
+
+<!-- Another tab may have changed the lessons. -->
+<svelte:window onfocus={() => own.look()} />
+
+<Page title={m.own_lessons_title()}>
+  {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
+  <div class="page page-body stack-5">
+    <header class="stack-2">
+      <h1 class="heading-6">{m.own_lessons_title()}</h1>
+      <p class="readable muted large">{m.own_lessons_words()}</p>
+    </header>
+    <NotLasting {own} />
+    <div class="ways stack-4">
+      <section class="card stack-4 pad-4" aria-labelledby="new-heading">
+        <h2 class="heading-5" id="new-heading">{m.own_lesson_new()}</h2>
+        <SelectField
+          label={m.own_lesson_copy_of()}
+          value={model}
+          options={models}
+          onchoose={(id: string) => (model = id)}
+        />
+        <p class="wrap-2">
+          <button class="button primary" onclick={copy}><Icon name="copy" />{m.own_lesson_copy()}</button>
+          <button class="button" onclick={() => void write(emptyText(own))}>{m.own_lesson_empty()}</button>
+        </p>
+      </section>
+      <section class="stack-4" aria-label={m.own_lesson_bring()}>
+        <DropZone
+          onrecords={(submissions: readonly JudgedFile[]) => void intake.take(submissions)}
+          words={{
+            now: m.library_drop_now(),
+            act: m.library_paste_keep(),
+            privacy: m.own_lesson_privacy(),
+            label: m.own_lesson_bring(),
+            invite: m.own_lesson_drop(),
+            hint: m.own_lesson_drop_hint(),
+            paste: m.own_lesson_paste(),
+            text: m.own_lesson_paste_label(),
+            empty: m.own_lesson_paste_empty(),
+          }}
+        />
+      </section>
+    </div>
+    {#if intake.brought.length > 0}
+      <BroughtList
+        brought={intake.brought}
+        onmend={(one: Brought) => void mend(one)}
+        onreplace={(one: Brought) => intake.replace(one)}
+        onboth={(one: Brought) => intake.keepBoth(one)}
+      />
+    {/if}
+    <section class="stack-4" aria-labelledby="own-heading">
+      <h2 class="heading-5" id="own-heading" tabindex="-1" bind:this={heading}>{m.library_kept_heading()}</h2>
+      {#if own.all.length === 0}<p class="quiet">{m.own_lessons_none()}</p>{/if}
+      <ul class="stack-4">
+        {#each own.all as lesson (lesson.key)}
+          <li class="card stack-2">
+            <h3><a href="/lessons/edit/{lesson.key}">{nameOf(lesson)}</a></h3>
+            <p class="small quiet">{standing(lesson)}&ensp;{changed(lesson)}</p>
+            <p class="wrap-2">
+              <button
+                class="button"
+                aria-label={about(m.own_lesson_export(), lesson)}
+                onclick={() => exportLesson(lesson.text)}
+              >
+                <Icon name="save" />{m.own_lesson_export()}
+              </button>
+              <SureButton
+                sure={m.keep_delete_sure()}
+                label={about(m.keep_delete(), lesson)}
+                onsure={() => void remove(lesson)}
+              >
+                {m.keep_delete()}
+              </SureButton>
+            </p>
+          </li>
+        {/each}
+      </ul>
+      <p class="hidden" role="status">{said()}</p>
+    </section>
+  </div>
+</Page>
+
+<style>
+  .page {
+    max-width: 70rem;
+  }
+  .ways {
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
+    align-items: start;
+  }
+  ul {
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20rem), 1fr));
+  }
+  li {
+    align-content: start;
+    padding: var(--s-3) var(--s-4) var(--s-4);
+  }
+  h3 {
+    font: 700 var(--text-4) / 1.25 var(--font-display);
+    overflow-wrap: anywhere;
+  }
+  h3 a {
+    color: inherit;
+    text-decoration-thickness: 1px;
+    text-underline-offset: 4px;
+  }
+</style>

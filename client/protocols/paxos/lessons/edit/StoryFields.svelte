@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { DEFINITIONS, type Citation } from '../../../../../shared/learning/lessons/lesson.ts';
+  import { RULES } from '../../../../../shared/protocols/paxos/rules.ts';
+  import { plainText } from '../../../../../shared/engine/room/typed-text.ts';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { definitionName } from '../../../../ui/words/definitions.ts';
+  import type { EditedLesson } from './edited-lesson.svelte.ts';
+  import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
+  import { ruleOptions } from './options.ts';
+  import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
+  import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
+  import TextPair from '../../../../learning/lessons/form/TextPair.svelte';
+
+  /** Edits a lesson's texts. */
+  let { editing }: { editing: EditedLesson } = $props();
+
+  const CITATIONS: readonly (readonly [Citation, string])[] = $derived([
+    ...DEFINITIONS.map((one) => [one, definitionName(one)] as const),
+    ...ruleOptions(RULES.map(({ id }) => id)),
+  ]);
+
+  const paragraph = (number: number): string => m.own_lesson_paragraph({ number });
+</script>
+
+<section class="stack-4" aria-labelledby="story-heading">
+  <h2 id="story-heading">{m.own_lesson_texts()}</h2>
+  <div class="row stack-4">
+    <PlainField {editing} path="id" label={m.own_lesson_id()} parse={plainText} />
+    <PlainField {editing} path="minutes" label={m.own_lesson_minutes()} unit={1} />
+  </div>
+  <TextPair {editing} path="title" label={m.own_lesson_title()} rows={1} />
+  <TextPair {editing} path="idea" label={m.own_lesson_idea()} />
+  {#each [['before', m.own_lesson_before()], ['after', m.own_lesson_after()]] as const as [path, heading] (path)}
+    <ListOf {editing} {path} {heading} entry={paragraph} fresh={{}}>
+      {#snippet children(place: string, i: number)}<TextPair
+          {editing}
+          path={place}
+          label={paragraph(i + 1)}
+        />{/snippet}
+    </ListOf>
+  {/each}
+  <TextPair {editing} path="headline" label={m.own_lesson_headline()} rows={1} optional />
+  <ListOf
+    {editing}
+    path="cards"
+    heading={m.own_lesson_cards()}
+    entry={(number: number) => m.own_lesson_card({ number })}
+    fresh={{ cites: 'quorum', text: {} }}
+  >
+    {#snippet children(path: string, i: number)}
+      <SelectField
+        label={m.own_lesson_cites()}
+        path="{path}.cites"
+        value={editing.textAt(`${path}.cites`)}
+        options={CITATIONS}
+        onchoose={(cites: Citation) => editing.set(`${path}.cites`, cites)}
+      />
+      <TextPair {editing} path="{path}.text" label={m.own_lesson_card({ number: i + 1 })} rows={2} />
+    {/snippet}
+  </ListOf>
+</section>
+
+<style>
+  h2 {
+    font: 700 var(--text-5) / 1.2 var(--font-display);
+  }
+  .row {
+    grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
+  }
+</style>

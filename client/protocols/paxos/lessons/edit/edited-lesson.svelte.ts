@@ -1,0 +1,143 @@
+/** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
+import * as v from 'valibot';
+import { offsetOf, placeOf, valueAt, withAt, type TextRange } from '../../../../learning/lessons/json-text.ts';
+import { jsonIn } from '../../../../learning/lessons/own-lessons.svelte.ts';
+import type { EditableSettings } from '../../../../game/room/settings/settings-editor.svelte.ts';
+import { CALM_VALLEY } from '../../../../../shared/engine/game/network.ts';
+import { armies, span } from '../../../../../shared/engine/game/schemas.ts';
+import { MAX_ARMIES, proposersOf } from '../../../../../shared/engine/game/seats.ts';
+import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
+import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
+import { rehearse } from '../../../../../shared/protocols/paxos/lessons/files/rehearsal.ts';
+import { time, valley } from '../../../../../shared/protocols/paxos/play/command-schemas.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../../../../shared/protocols/paxos/room/settings.ts';
+import type { SceneLesson } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
+import { lessonFaultWords } from '../../../../ui/words/by-id.ts';
+
+export class EditedLesson implements EditableSettings {
+  readonly #text: () => string;
+  readonly #write: (text: string) => void;
+  readonly #checked = $derived.by(() => parseLesson(this.#text()));
+  readonly #value = $derived.by(() => jsonIn(this.#text()));
+  readonly #faults = $derived.by(() => {
+    const checked = this.#checked;
+    if (!checked.ok) return checked.faults;
+    return 'scene' in checked.lesson ? rehearse(checked.lesson as SceneLesson) : [];
+  });
+  readonly #settings = $derived.by(() => this.#readSettings());
+
+  /** `text` reads the current text, and `write` replaces it. */
+  constructor(text: () => string, write: (text: string) => void) {
+    this.#text = text;
+    this.#write = write;
+  }
+
+  get text(): string {
+    return this.#text();
+  }
+
+  set text(text: string) {
+    this.#write(text);
+  }
+
+  /** Null while the lesson has errors. */
+  get lesson() {
+    return this.#checked.ok ? this.#checked.lesson : null;
+  }
+
+  /** The errors of an invalid lesson, or the warnings from rehearsing a valid one. */
+  get faults(): readonly LessonFault[] {
+    return this.#faults;
+  }
+
+  get hasPaxos(): boolean {
+    return this.at('letters') !== 'announcements';
+  }
+
+  get freshStep(): { readonly do: string; readonly by: unknown } {
+    return { do: this.hasPaxos ? 'prepare' : 'confirm', by: this.at('scene.officers.0') ?? 'P1' };
+  }
+
+  /** The text is a JSON object, so the form can show it. */
+  get isForm(): boolean {
+    return typeof this.#value === 'object' && this.#value !== null && !Array.isArray(this.#value);
+  }
+
+  at(path: string): unknown {
+    return valueAt(this.#value, path);
+  }
+
+  textAt(path: string): string {
+    const value = this.at(path);
+    return typeof value === 'string' ? value : '';
+  }
+
+  listAt(path: string): readonly unknown[] {
+    const value = this.at(path);
+    return Array.isArray(value) ? value : [];
+  }
+
+  /** Undefined removes the value. */
+  set(path: string, value: unknown): void {
+    this.#write(withAt(this.#text(), path, value));
+  }
+
+  add(path: string, value: unknown): void {
+    this.set(path, [...this.listAt(path), value]);
+  }
+
+  /** The fault message for exactly this path; null if there is none. */
+  faultAt(path: string): string | null {
+    const fault = this.faults.find((one) => one.path === path);
+    return fault === undefined ? null : lessonFaultWords(fault);
+  }
+
+  /** The fault messages for this path and everything in it, each once. */
+  faultsWithin(path: string): readonly string[] {
+    const words = this.faults.filter((one) => `${one.path}.`.startsWith(`${path}.`)).map(lessonFaultWords);
+    return words.filter((one, i) => words.indexOf(one) === i);
+  }
+
+  /** The position of a fault in the text. */
+  placeOf({ code, path, params }: LessonFault): TextRange {
+    if (code !== 'not-json') return path === '' ? { from: 0, to: 0 } : placeOf(this.text, path);
+    const from = offsetOf(this.text, Number(params['line']), Number(params['column']));
+    return { from, to: from + 1 };
+  }
+
+  get settings(): RoomSettings {
+    return this.#settings;
+  }
+
+  /** Settings that the form needs for rendering get valid defaults. Other invalid values show as no option selected. */
+  #readSettings(): RoomSettings {
+    const count = this.#validAt('armies', armies, MAX_ARMIES);
+    const shown = this.#validAt('valley', valley, CALM_VALLEY);
+    const pace = this.#validAt('pace', span, ROOM_DEFAULTS.pace);
+    const rest = (this.#value ?? {}) as RoomSettings;
+    return { ...rest, armies: count, valley: shown, wishes: this.#wishes(count), pace };
+  }
+
+  change(part: Partial<RoomSettings>): void {
+    const wishes = part.armies === undefined ? {} : { wishes: this.#wishes(part.armies) };
+    const changes = Object.entries({ ...part, ...wishes });
+    this.#write(changes.reduce((text, [path, value]) => withAt(text, path, value), this.#text()));
+  }
+
+  changeValley(part: Partial<RoomSettings['valley']>): void {
+    this.change({ valley: { ...this.settings.valley, ...part } });
+  }
+
+  #validAt<Value>(path: string, schema: v.GenericSchema<unknown, Value>, otherwise: Value): Value {
+    const parsed = v.safeParse(schema, this.at(path));
+    return parsed.success ? parsed.output : otherwise;
+  }
+
+  /** One for each army. */
+  #wishes(count: number): readonly string[] {
+    return proposersOf(count).map((_, i) => {
+      const wish = this.at(`wishes.${i}`);
+      return v.is(time, wish) ? wish : (ROOM_DEFAULTS.wishes[i] ?? '06:00');
+    });
+  }
+}

@@ -1,0 +1,78 @@
+/** Imports lesson files. A file with faults is not imported. If the id already exists, the user decides what to do. */
+import type { FileFault } from '../../../../../shared/files/text-file.ts';
+import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
+import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
+import { readText } from '../../../../platform/browser/read-file.ts';
+import type { JudgedFile } from '../../../../replay/judge/judged-files.svelte.ts';
+import { withFreeId } from './new-lesson.ts';
+import type { OwnLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
+
+export type Fate =
+  | { readonly state: 'kept'; readonly key: string }
+  | { readonly state: 'faulty'; readonly text: string; readonly faults: readonly LessonFault[] }
+  /** Another lesson has the same id. */
+  | { readonly state: 'known'; readonly text: string; readonly id: string }
+  /** It was refused for this fault, or the browser could not read it. */
+  | { readonly state: 'failed'; readonly fault: FileFault | null };
+
+export interface Brought {
+  readonly number: number;
+  readonly name: string;
+  readonly fate: Fate;
+}
+
+export class LessonIntake {
+  brought = $state.raw<readonly Brought[]>([]);
+  readonly #own: OwnLessons;
+  #last = 0;
+
+  constructor(own: OwnLessons) {
+    this.#own = own;
+  }
+
+  async take(submissions: readonly JudgedFile[]): Promise<void> {
+    const brought: Brought[] = [];
+    for (const { name, content } of submissions) {
+      const file = await readText(content, 'lesson').catch(() => null);
+      const fate: Fate = file?.ok ? this.#fateOf(file.text) : { state: 'failed', fault: file?.flaw ?? null };
+      this.#last += 1;
+      brought.push({ number: this.#last, name, fate });
+    }
+    this.brought = brought;
+  }
+
+  /** Replaces the stored lesson that has the same id. */
+  replace({ number, fate }: Brought): void {
+    if (fate.state !== 'known') return;
+    const key = this.#own.withId(fate.id)?.key ?? this.#own.add(fate.text);
+    this.#own.change(key, fate.text);
+    this.#settle(number, { state: 'kept', key });
+  }
+
+  /** Keeps the stored lesson, and adds the imported one under a free id. */
+  keepBoth({ number, fate }: Brought): void {
+    if (fate.state !== 'known') return;
+    this.#settle(number, { state: 'kept', key: this.#own.add(withFreeId(fate.text, this.#own)) });
+  }
+
+  /** Stores a faulty file as a draft, and returns its key. */
+  mend({ number, fate }: Brought): string | null {
+    if (fate.state !== 'faulty') return null;
+    const key = this.#own.add(fate.text);
+    this.#settle(number, { state: 'kept', key });
+    return key;
+  }
+
+  #fateOf(text: string): Fate {
+    const checked = parseLesson(text);
+    if (!checked.ok) return { state: 'faulty', text, faults: checked.faults };
+    const { id } = checked.lesson;
+    const here = this.#own.withId(id);
+    if (here === null) return { state: 'kept', key: this.#own.add(text) };
+    return here.text === text ? { state: 'kept', key: here.key } : { state: 'known', text, id };
+  }
+
+  #settle(number: number, fate: Fate): void {
+    this.brought = this.brought.map((one) => (one.number === number ? { ...one, fate } : one));
+  }
+}

@@ -1,0 +1,82 @@
+/** What a lesson, a mission or a class asks of the seat at a desk. */
+import { isProposer } from '../../../../shared/engine/game/seats.ts';
+import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
+import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import { decisionAt } from '../../../../shared/learning/lessons/decisions.ts';
+import { actIn, classDecisions, missionDecisions } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
+import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
+import { noteChoice } from '../../../learning/lessons/choices.ts';
+import { hasCompany } from '../../../game/model/room-view.ts';
+import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
+import type { PartView } from '../../../../shared/engine/room/hosting.ts';
+
+export class LessonContext {
+  readonly #part: () => PartView | null;
+  readonly #decisions: () => readonly Decision[];
+  readonly #company: () => boolean;
+
+  constructor(part: () => PartView | null, decisions: () => readonly Decision[], company: () => boolean) {
+    this.#part = part;
+    this.#decisions = decisions;
+    this.#company = company;
+  }
+
+  /** A scene says whose turn it is. */
+  isDirected({ header, cue }: PlayerView): boolean {
+    return header.officers !== undefined && cue?.task !== 'play';
+  }
+
+  /** Other people play, too. In a battle, only officers count. */
+  get company(): boolean {
+    return this.#company();
+  }
+
+  /** The decisions that teach the lesson's main idea. */
+  get decisions(): readonly Decision[] {
+    return this.#decisions();
+  }
+
+  /** True if the player decides this command alone, with no advice. */
+  decides(command: PlayerCommand | null, view: PlayerView): boolean {
+    return command !== null && decisionAt(this.decisions, view.seat, actIn(command, view)) !== -1;
+  }
+
+  get part(): PartView | null {
+    return this.#part();
+  }
+
+  /** What the scene asks for now. */
+  asked(view: PlayerView): PlayerCommand | null {
+    return this.isDirected(view) ? moveAsked(view) : null;
+  }
+}
+
+/** The lesson, mission or class game that a room plays. */
+export function lessonIn(room: RoomModel): LessonContext {
+  const isMission = $derived(room.view?.game?.header.mission !== undefined);
+  const decisions = $derived.by(() => {
+    const { view } = room;
+    if (view === null) return [];
+    if (isMission) return missionDecisions(view.armies);
+    if (view.lesson !== null) return room.lesson?.decisions ?? [];
+    return view.class === null && view.story === null ? [] : classDecisions(view.armies);
+  });
+  $effect(() => {
+    const { play } = room;
+    if (play !== null) play.tried = (command) => noteChoice(lessons, decisions, play.header.id, play.view, command);
+  });
+  return new LessonContext(
+    () => (room.view === null || (room.view.lesson ?? room.view.story) === null ? null : room.view.you.part),
+    () => decisions,
+    () => room.view !== null && hasCompany(room.view, room.view.battle ? isProposer : undefined),
+  );
+}
+
+/** For a desk outside a room, such as in a replay. */
+export const NO_LESSON = new LessonContext(
+  () => null,
+  () => [],
+  () => false,
+);

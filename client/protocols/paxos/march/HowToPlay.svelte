@@ -1,0 +1,14 @@
+<script lang="ts">
+  import { quorumOf } from '../../../../shared/engine/game/seats.ts';
+  import { messengersOf } from '../../../../shared/protocols/paxos/march/header.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+
+  let { armies }: { armies: number } = $props();
+</script>
+
+<div class="stack-2">
+  <p>{m.march_rules_road()}</p>
+  <p>{m.march_rules_officer({ messengers: messengersOf(armies), quorum: quorumOf(armies) })}</p>
+  <p>{m.march_rules_general()}</p>
+  <p>{m.march_rules_team()}</p>
+</div>

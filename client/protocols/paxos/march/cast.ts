@@ -1,0 +1,29 @@
+/** How the march and its nights are named. */
+import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
+import { outline } from '../../../../shared/protocols/paxos/march/outline.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { defineCast } from '../../../ui/words/protocol-words.ts';
+
+/** The number of the night that introduces Multi-Paxos. */
+export const LONG_LETTER = outline.nights.indexOf('raids') + 1;
+
+export const cast = defineCast({
+  outline,
+  title: m.march_title,
+  starRules: m.march_rules_stars,
+  job: (seat) => (isAcceptor(seat) ? m.march_council_general() : m.march_council_officer()),
+  nights: {
+    first: [m.march_night_first, m.march_night_first_words],
+    road: [m.march_night_road, m.march_night_road_words],
+    storm: [m.march_night_storm, m.march_night_storm_words],
+    raids: [m.march_night_raids, m.march_night_raids_words],
+    turncoat: [m.march_night_turncoat, m.march_night_turncoat_words],
+  },
+  firstEditionNights: {
+    first: [m.march_night_first, m.march_night_old_first_words],
+    storm: [m.march_night_storm, m.march_night_old_storm_words],
+    raids: [m.march_night_old_raids, m.march_night_old_raids_words],
+    turncoat: [m.march_night_turncoat, m.march_night_old_turncoat_words],
+  },
+  nightPicture: () => import('./NightPicture.svelte'),
+});

@@ -1,0 +1,14 @@
+<script lang="ts">
+  import { runOf } from '../../../../../shared/protocols/paxos/march/referee.ts';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { watchedTiles } from '../tiles.ts';
+  import Road from '../Road.svelte';
+  import type { Reading } from './room-reader.ts';
+
+  /** A room's road on its card. */
+  let { reading }: { reading: Reading } = $props();
+
+  const { statuses, attackers } = $derived(reading);
+</script>
+
+<Road label={m.fort_all()} tiles={watchedTiles(reading, statuses, attackers)} run={runOf(statuses)} terse />

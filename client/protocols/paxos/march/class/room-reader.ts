@@ -1,0 +1,86 @@
+/** Reads a running night for its card on the dashboard: how each fort stands, and what each player has left undone. */
+import type { WatchedGame } from '../../../../../shared/engine/diagram/watched-game.ts';
+import { letterOf } from '../../../../../shared/engine/game/message-log.ts';
+import { redact } from '../../../../../shared/engine/game/redact.ts';
+import { isAcceptor, seatsOf } from '../../../../../shared/engine/game/seats.ts';
+import { isMoot, nextMove } from '../../../../../shared/protocols/paxos/march/bots.ts';
+import type { MarchEvent, SeenEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
+import {
+  atFort,
+  fortsOf,
+  LEEWAY,
+  type PlayerHeader,
+  type Table,
+} from '../../../../../shared/protocols/paxos/march/header.ts';
+import {
+  reveal,
+  runOf,
+  statusesIn,
+  type FortStatus,
+  type MarchReferee,
+} from '../../../../../shared/protocols/paxos/march/referee.ts';
+import { newView, viewEvent, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
+import type { GameReader, Reading as AnyReading, Task } from '../../../../class/model/protocol-parts.ts';
+import { attackersIn } from '../tiles.ts';
+
+export interface Reading extends AnyReading, Table {
+  readonly statuses: readonly FortStatus[];
+  readonly attackers: readonly number[];
+  /** The game time at which the army reached the fort where it waits. */
+  readonly since: number;
+}
+
+/** At the brisk pace, an army that has waited this long at one fort may need help. */
+const STALLED_MS = 120_000;
+
+export function newReader(game: WatchedGame): GameReader {
+  const referee = game.referee as MarchReferee;
+  const header = game.setting as PlayerHeader;
+  const { armies, march } = header;
+  // A watcher isn't told the wishes, and no task depends on them.
+  const views = seatsOf(armies).map((seat) => newView({ ...header, wishes: fortsOf(march).map(() => '') }, seat));
+  const orderedAt = fortsOf(march).map(() => 0);
+  const find = (id: string) => letterOf(referee.messages, id);
+  return {
+    follow({ event }) {
+      const own = event as MarchEvent;
+      if (own.type === 'ordered') orderedAt[own.fort - 1] = own.at;
+      for (const view of views) {
+        const seen = redact(event, { role: 'player', seat: view.seat }, find) ?? reveal(own, view.seat);
+        if (seen !== null) viewEvent(view, seen as SeenEvent);
+      }
+    },
+    taskOf(seat, lastAct, now) {
+      const view = views.find((one) => one.seat === seat);
+      return view === undefined ? null : taskOf(view, lastAct, now);
+    },
+    read({ on, now }): Reading {
+      const statuses = statusesIn(referee, !on);
+      const run = runOf(statuses);
+      const since = Math.max(0, ...orderedAt.slice(0, run));
+      const waiting = on && now - since >= STALLED_MS * LEEWAY[march.clock] ? 'stuck' : 'undecided';
+      const kind = statuses.includes('split') ? 'broken' : run === march.forts ? 'chosen' : waiting;
+      return { outcome: { kind }, resting: [], armies, march, statuses, attackers: attackersIn(referee), since };
+    },
+  };
+}
+
+function taskOf(view: MarchView, lastAct: number, now: number): Task | null {
+  const task = (todo: string, from = 0): Task => ({
+    seat: view.seat,
+    todo,
+    since: Math.max(lastAct, from),
+    begins: false,
+  });
+  if (isAcceptor(view.seat)) {
+    const oldest = view.pending.find((letter) => !isMoot(view, letter));
+    return oldest === undefined ? null : task('letter', oldest.at);
+  }
+  const move = nextMove(view, now);
+  if (move?.type === 'long-prepare') return task(view.lastSentAt > 0 ? 'again' : 'first', view.raidedAt ?? 0);
+  if (move?.type !== 'prepare' && move?.type !== 'accept' && move?.type !== 'attack') return null;
+  const page = atFort(view.pages, move.fort);
+  const lastLetter = [...page.view.received.values()].at(-1);
+  const asking = page.ballot === null ? 'first' : 'again';
+  return task({ prepare: asking, accept: 'accept', attack: 'claim' }[move.type], lastLetter?.firstAt);
+}

@@ -1,0 +1,105 @@
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
+  import CreditList from '../../../../game/dawn/CreditList.svelte';
+  import EndingColumns from '../../../../game/dawn/EndingColumns.svelte';
+  import ResultHeader from '../../../../game/dawn/ResultHeader.svelte';
+  import TeamStars from '../../../../game/dawn/TeamStars.svelte';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Road from '../Road.svelte';
+  import { withStars } from '../tiles.ts';
+  import FortSheet from './FortSheet.svelte';
+  import LongLetters from './LongLetters.svelte';
+  import NearMiss from './NearMiss.svelte';
+  import type { NightStory } from './story.ts';
+  import Unmasking from './Unmasking.svelte';
+
+  /** The result of a night: how far the army got, why it stopped, and who did what. */
+  interface Props {
+    story: NightStory;
+    /** Opens a fort's replay. */
+    onopen?: ((fort: number) => void) | undefined;
+    /** True if embedded in a page that has its own heading. */
+    within?: boolean;
+    /** What follows the last night is the finale, which comes before the night's own result. */
+    isLast?: boolean;
+    /** What to do next. */
+    children?: Snippet;
+  }
+  let { story, onopen, within = false, isLast = false, children }: Props = $props();
+
+  let selected = $state<number | null>(null);
+  const { treason, longLetters, namesMultiPaxos, nearMiss } = $derived(story);
+  const mistakes = $derived(story.charges.filter(({ kind }) => kind === 'mistake'));
+
+  /** The sheet first gives the focus back to its fort. */
+  async function open(fort: number): Promise<void> {
+    selected = null;
+    await tick();
+    onopen?.(fort);
+  }
+</script>
+
+{#if treason}<div class="treason"><Unmasking story={treason} /></div>{/if}
+<EndingColumns>
+  {#if isLast}{@render children?.()}{/if}
+  <div class="stack-3">
+    {#if within}<h2 class="heading-5 breaks">{story.headline.words}</h2>
+    {:else}<ResultHeader headline={story.headline} />{/if}
+    {#if namesMultiPaxos}<LongLetters story={longLetters} explains />{/if}
+    <div>
+      <Road
+        label={m.fort_all()}
+        tiles={withStars(
+          story.forts.map(({ tile }) => tile),
+          story.goals,
+          story.taken,
+        )}
+        run={story.taken}
+        onselect={(fort: number) => (selected = fort)}
+        opens
+      />
+      <p class="muted small screen-only">{m.march_dawn_tap()}</p>
+    </div>
+    <p class="cause breaks"><b>{story.halt}</b> {story.why.join(' ')}</p>
+    {#each story.footnotes as words (words)}<p class="muted small">{words}</p>{/each}
+    {#if longLetters && !namesMultiPaxos}<LongLetters story={longLetters} explains={false} />{/if}
+    <TeamStars stars={story.stars} />
+    <!-- The third star tells a single one by itself. -->
+    {#if mistakes.length > 1}
+      <h3 class="heading-3">{m.march_dawn_mistakes()}</h3>
+      <ul class="mistakes stack-1 small">
+        {#each mistakes as { words, isOwn, seqs }, i (i)}
+          <li class="breaks" class:own={isOwn}>
+            {words}
+            {seqs.length > 1 ? m.verdict_repeated({ count: seqs.length }) : ''}
+          </li>
+        {/each}
+      </ul>
+    {/if}
+    {#if nearMiss}<NearMiss story={nearMiss} />{/if}
+    <CreditList credits={story.credits} />
+  </div>
+  {#if !isLast}{@render children?.()}{/if}
+</EndingColumns>
+{#if selected !== null}
+  {@const fort = selected}
+  <FortSheet
+    fort={atFort(story.forts, fort)}
+    onopen={onopen && (() => void open(fort))}
+    onclose={() => (selected = null)}
+  />
+{/if}
+
+<style>
+  .treason {
+    margin-bottom: var(--s-4);
+  }
+  .mistakes {
+    padding-left: var(--s-3);
+    border-left: 4px solid var(--violation);
+  }
+  .own {
+    font-weight: 700;
+  }
+</style>

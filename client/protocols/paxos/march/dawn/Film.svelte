@@ -1,0 +1,188 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import { proposersOf } from '../../../../../shared/engine/game/seats.ts';
+  import { FilmClock } from '../../../../game/dawn/film-clock.svelte.ts';
+  import FilmFrame from '../../../../game/dawn/FilmFrame.svelte';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Badge from '../../../../ui/parts/Badge.svelte';
+  import { castHere } from '../../../../ui/parts/cast.ts';
+  import Road from '../Road.svelte';
+  import { withStars, type Tile } from '../tiles.ts';
+  import type { NightStory } from './story.ts';
+  import { frameAt } from './timeline.ts';
+
+  /** The army takes fort after fort, and stops at the gap. Then the turncoat is unmasked. */
+  interface Props {
+    story: NightStory;
+    /** How many milliseconds ago the film began for everyone else. */
+    since: number;
+    onend: () => void;
+    /** A control at the end of the top bar. */
+    children: Snippet;
+  }
+  let { story, since, onend, children }: Props = $props();
+
+  const cast = castHere();
+  const clock = new FilmClock(untrack(() => since));
+
+  const { treason } = $derived(story);
+  const { scene, run } = $derived(frameAt(clock.elapsed, story.taken, treason !== null));
+  $effect(() => {
+    if (scene === 'over') untrack(onend);
+  });
+
+  const halted = $derived(scene !== 'fog' && scene !== 'march');
+  const unmasking = $derived(scene === 'suspense' || scene === 'reveal');
+  const tiles = $derived(
+    story.forts.map(({ tile }, i): Tile =>
+      halted || i < run ? tile : { name: tile.name, note: '', label: '', look: 'standing', army: 0 },
+    ),
+  );
+  const [title, ...lines] = $derived.by(() => {
+    if (scene === 'fog') return [m.march_dawn_opening()];
+    if (scene === 'march') return [story.forts[run - 1]?.fall];
+    if (scene === 'suspense') return [m.march_dawn_suspense()];
+    if (scene === 'reveal' && treason) return [treason.title, ...treason.acts.slice(0, 2).map(({ words }) => words)];
+    return [story.halt, ...story.gist];
+  });
+</script>
+
+<FilmFrame
+  steps={tiles.length}
+  step={scene === 'fog' ? -1 : halted ? run : run - 1}
+  tone={scene === 'reveal' ? 'captured' : undefined}
+  hurried={scene === 'march'}
+  control={children}
+>
+  <div class="picture" class:long={tiles.length > 4} aria-hidden="true">
+    <div class="sky" class:unmasking>
+      {#if treason && unmasking}
+        <div class={['suspects', scene]}>
+          {#each proposersOf(story.armies) as seat, i (seat)}
+            <p class:guilty={scene === 'reveal' && seat === treason.seat} style:--turn={i}>
+              <Badge {seat} /><span data-cuts>{cast.sentence(cast.label(seat))}</span>
+            </p>
+          {/each}
+        </div>
+        {#if scene === 'reveal'}<p class="result heading-4">{treason.result}</p>{/if}
+      {:else}
+        <i class="sun" style:--risen={run / tiles.length}></i>
+        <p class="score">
+          {#key run}<b>{run}</b>{/key}/{tiles.length}
+        </p>
+      {/if}
+    </div>
+    {#if !unmasking}
+      <Road label={m.fort_all()} tiles={withStars(tiles, story.goals, run)} {run} large />
+    {/if}
+  </div>
+  {#snippet caption()}
+    <span class="breaks">{title}</span>
+    {#if lines.length > 0}<span class="lines breaks">{lines.join(' ')}</span>{/if}
+  {/snippet}
+</FilmFrame>
+
+<style>
+  .picture {
+    display: grid;
+    grid-template: minmax(min-content, 1fr) minmax(0, var(--road, 1fr)) / minmax(0, 1fr);
+    height: 100%;
+  }
+  .long {
+    --road: 2.2fr;
+  }
+  .sky {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: space-evenly;
+    gap: var(--s-3);
+    padding: var(--s-3) 0;
+    overflow: hidden;
+    background: linear-gradient(var(--valley-deep), var(--valley) 35%, #6b5262);
+    color: var(--on-valley);
+    text-align: center;
+  }
+  .unmasking {
+    grid-row: 1 / -1;
+  }
+  /* It rises as the army advances. */
+  .sun {
+    position: absolute;
+    top: 100%;
+    right: 7%;
+    width: 20vmin;
+    height: 20vmin;
+    border-radius: 50%;
+    background: #f3c9a5;
+    box-shadow: 0 0 12vmin 3vmin rgb(243 201 165 / 0.4);
+    transform: translateY(calc(-15% - 75% * var(--risen)));
+    transition: transform var(--t-mark) ease-in-out;
+  }
+  .score {
+    position: relative;
+    font: 700 var(--text-5) / 1 var(--font-display);
+    font-variant-numeric: lining-nums;
+  }
+  .score b {
+    display: inline-block;
+    font-size: 11vh;
+    line-height: 1;
+    animation: stamp 0.3s var(--ease);
+  }
+  .suspects {
+    display: flex;
+    justify-content: center;
+    padding: 0 var(--s-4);
+  }
+  .suspects p {
+    display: grid;
+    flex: 0 1 7rem;
+    grid-template-columns: minmax(0, 1fr);
+    justify-items: center;
+    min-width: 0;
+    padding: var(--s-2) 2px;
+    border-radius: var(--r-control);
+    font-weight: 700;
+    transition: all 0.3s var(--ease);
+  }
+  .suspects span {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .suspects :global(.badge) {
+    width: 3.5rem;
+    height: 3.5rem;
+  }
+  .suspects.suspense p {
+    animation: fidget 0.35s calc(var(--turn) * -0.23s) infinite alternate;
+  }
+  .suspects.reveal p:not(.guilty) {
+    transform: scale(0.7);
+  }
+  .guilty {
+    background: var(--captured);
+    color: var(--on-army);
+    transform: scale(1.25) rotate(-4deg);
+  }
+  .result {
+    padding: 0 var(--s-4);
+    animation: stamp 0.4s 1.2s var(--ease) backwards;
+  }
+  .lines {
+    font: var(--text-2) / 1.35 var(--font-body);
+  }
+  @keyframes stamp {
+    from {
+      opacity: 0;
+      transform: scale(1.8);
+    }
+  }
+  @keyframes fidget {
+    to {
+      transform: translateY(-0.75rem);
+    }
+  }
+</style>

@@ -1,0 +1,134 @@
+<script lang="ts">
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Emblem from '../../../../ui/parts/Emblem.svelte';
+  import Icon from '../../../../ui/parts/Icon.svelte';
+  import type { LongLetterStory } from './long-letter-story.ts';
+
+  /** The letters that were saved, and the road as a log with its leaders. `story` is null without the record. */
+  let { story, explains }: { story: LongLetterStory | null; explains: boolean } = $props();
+
+  /** A longer row of envelopes is cut short. Its number still counts them all. */
+  const MOST_DRAWN = 96;
+</script>
+
+{#snippet pile(label: string, count: number, isLong: boolean)}
+  <dt>{label}</dt>
+  <dd>
+    <b>{count}</b>
+    <span class={['pile', { long: isLong }]} aria-hidden="true">
+      {#each { length: Math.min(count, MOST_DRAWN) }, i (i)}
+        <svg viewBox="0 0 14 10"><path d="M.5 .5h13v9H.5z" /><path d="M.5 .5l6.5 5l6.5 -5" /></svg>
+      {/each}
+    </span>
+  </dd>
+{/snippet}
+
+<section class="card" aria-label={m.march_post_long()}>
+  {#if explains}
+    <div class="lesson stack-2">
+      <h3 class="heading-4">{story?.leaders ? m.march_multi_done() : m.march_multi_idea()}</h3>
+      <p>{m.march_multi_names()}</p>
+      <p class="small"><b>{m.march_multi_why()}</b> {m.march_multi_why_words()}</p>
+      <p class="small"><b>{m.march_multi_when()}</b> {m.march_multi_when_words()}</p>
+      <p class="small"><b>{m.march_multi_real()}</b> {m.march_multi_real_words()}</p>
+    </div>
+  {/if}
+  {#if story}
+    <div class="stack-2">
+      <h3 class="heading-4">{story.title}</h3>
+      <dl class="postage small">
+        {@render pile(m.march_post_single(), story.postage.fortByFort, false)}
+        {@render pile(m.march_post_long(), story.postage.long, true)}
+      </dl>
+      <p class="muted small">{story.basis}</p>
+      {#if story.log.length > 0}
+        <div class="log" role="img" aria-label={story.leaders ?? story.duel}>
+          {#each story.log as { name, army, isContested }, i (i)}
+            <span class="entry" title={name}>
+              {name.charAt(0)}
+              {#if army > 0}<Emblem {army} />{/if}
+              {#if isContested}<Icon name="duel" />{/if}
+            </span>
+          {/each}
+        </div>
+        {#if story.leaders}<p class="small breaks" aria-hidden="true">{story.leaders}</p>{/if}
+      {/if}
+      {#if story.duel}<p class="duel small breaks"><Icon name="duel" />{story.duel}</p>{/if}
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr));
+    overflow: hidden;
+    border: 1px solid var(--edge);
+    line-height: 1.3;
+  }
+  section > div {
+    align-content: start;
+    padding: var(--s-3);
+  }
+  .lesson {
+    background: var(--valley);
+    color: var(--on-valley);
+  }
+  .postage {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--s-2);
+    align-items: center;
+  }
+  dd,
+  .duel {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+  }
+  dd b {
+    flex: none;
+    min-width: 2ch;
+    font: 700 var(--text-5) / 1 var(--font-display);
+    font-variant-numeric: lining-nums;
+    text-align: right;
+  }
+  .pile {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px;
+    fill: var(--slip);
+    stroke: var(--line);
+    stroke-linejoin: round;
+  }
+  .pile svg {
+    width: 14px;
+    height: 10px;
+  }
+  .long {
+    fill: var(--action);
+    stroke: var(--on-action);
+  }
+  .log {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    border: solid var(--line);
+    border-width: 1px 0 1px 1px;
+  }
+  .entry {
+    display: grid;
+    align-content: start;
+    justify-items: center;
+    gap: 2px;
+    padding: 2px 0 var(--s-1);
+    border-right: 1px solid var(--line);
+    font: 700 var(--text-1) / 1.2 var(--font-display);
+  }
+  .entry :global(svg),
+  .duel :global(svg) {
+    flex: none;
+    width: 1.125rem;
+    height: 1.125rem;
+  }
+</style>

@@ -1,0 +1,63 @@
+<script lang="ts">
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Badge from '../../../../ui/parts/Badge.svelte';
+  import type { NearMissStory } from './near-miss-story.ts';
+
+  /** Each step shows its generals in fixed columns, so that the reader can see where two majorities meet. */
+  let { story }: { story: NearMissStory } = $props();
+</script>
+
+<section class="stack-2">
+  <h3 class="heading-4">{story.title}</h3>
+  <p class="small breaks"><b>{story.mistake}</b> {m.march_near_suppose()}</p>
+  <ol class="small">
+    {#each story.steps as { words, generals, chosen }, i (i)}
+      <li>
+        <span class="generals">
+          {#each story.generals as seat (seat)}<span class:absent={!generals.includes(seat)}>
+              <Badge {seat} />
+            </span>{/each}
+        </span>
+        <p class="breaks">
+          {words}
+          {#if chosen}<b class="choice">{m.diagram_chosen({ value: chosen })}</b>{/if}
+        </p>
+      </li>
+    {/each}
+  </ol>
+  <p class="fault-text"><b>{story.ending}</b></p>
+</section>
+
+<style>
+  /* Dashed, because it never happened. */
+  section {
+    padding: var(--s-3);
+    border: 2px dashed var(--line);
+    border-radius: var(--r-control);
+    line-height: 1.3;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    padding: var(--s-1) 0;
+    border-top: 1px solid var(--edge);
+  }
+  .generals {
+    display: flex;
+  }
+  .generals :global(.badge) {
+    display: block;
+    width: 1.375rem;
+    height: 1.375rem;
+  }
+  .absent {
+    opacity: 0.15;
+  }
+  .choice {
+    padding: 0 var(--s-1);
+    border-radius: var(--r-paper);
+    background: var(--chosen-soft);
+    white-space: nowrap;
+  }
+</style>

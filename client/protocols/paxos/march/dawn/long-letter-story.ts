@@ -1,0 +1,43 @@
+/** What the night's long letters saved or cost, in words. */
+import { armyOf } from '../../../../../shared/engine/game/seats.ts';
+import type { NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
+import type { LongLetters } from '../../../../../shared/protocols/paxos/march/long-letters.ts';
+import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { NightVoice } from './night-voice.ts';
+
+export interface LongLetterStory extends Pick<LongLetters, 'postage'> {
+  readonly title: string;
+  /** What the postage is for. */
+  readonly basis: string;
+  /** Each fort with its leader's army, or 0. Empty if nobody led or duelled. */
+  readonly log: readonly { readonly name: string; readonly army: number; readonly isContested: boolean }[];
+  readonly leaders: string | null;
+  readonly duel: string | null;
+}
+
+export function longLetterStory({ longLetters, forts }: NightAccount, voice: NightVoice): LongLetterStory | null {
+  if (longLetters === null) return null;
+  const { isUsed, postage, leads, duels } = longLetters;
+  const count = postage.fortByFort - postage.long;
+  const contested = duels.map(({ loser }) => loser.fort);
+  const futile = duels.length > 0 ? m.march_post_duelled() : m.march_post_futile();
+  const leaders = [...new Set(leads.map(voice.who))].map((who) =>
+    m.march_post_led({ who, forts: voice.forts(leads.flatMap((one) => (voice.who(one) === who ? [one.fort] : []))) }),
+  );
+  const log = forts.map(({ number }) => {
+    const lead = leads.find(({ fort }) => fort === number);
+    return { name: voice.fort(number), army: lead ? armyOf(lead.seat) : 0, isContested: contested.includes(number) };
+  });
+  const rivals = voice.all(duels.flatMap(({ winner, loser }) => [winner, loser]));
+  return {
+    postage,
+    title: isUsed ? (count > 0 ? m.march_post_saved({ count }) : futile) : m.march_post_unused({ count }),
+    basis: (isUsed ? m.march_post_basis : m.march_post_basis_unused)({ count: postage.forts }),
+    log: leads.length + duels.length > 0 ? log : [],
+    leaders: leads.length > 0 ? leaders.map(voice.sentence).join(' ') : null,
+    duel:
+      duels.length > 0
+        ? voice.sentence(m.march_post_duel({ who: rivals, forts: voice.forts(contested), count: duels.length }))
+        : null,
+  };
+}

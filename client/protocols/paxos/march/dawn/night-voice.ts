@@ -1,0 +1,30 @@
+/** Names the players and the forts of a night, for each part of its story. */
+import type { NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
+import type { FortMove } from '../../../../../shared/protocols/paxos/march/fort-game.ts';
+import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
+import type { Move } from '../../../../../shared/engine/replay/account.ts';
+import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { Reader } from '../../../../replay/viewer/story.ts';
+import { voiceOf } from '../../../../replay/viewer/voice.ts';
+import { listed } from '../../../../ui/words/text.ts';
+import { letterLabel } from '../../words/letters.ts';
+import { fortName } from '../../words/forts.ts';
+
+/** Any more forts than this are counted instead. */
+const NAMED_FORTS = 4;
+
+export function nightVoice(account: NightAccount, reader: Reader) {
+  const fort = (number: number): string => fortName({ night: account.night, forts: account.forts.length }, number);
+  function forts(numbers: readonly number[]): string {
+    const names = [...new Set(numbers)].map(fort);
+    return names.length > NAMED_FORTS ? m.march_forts({ count: names.length }) : listed(names);
+  }
+  function who(move: Move | FortMove): string {
+    const counted = 'fort' in move ? atFort(account.forts, move.fort).account : account;
+    return voiceOf(counted, reader, letterLabel).who(move.seat, move.seq);
+  }
+  const all = (moves: readonly (Move | FortMove)[]): string => listed([...new Set(moves.map(who))]);
+  return { fort, forts, who, all, sentence: reader.cast.sentence };
+}
+
+export type NightVoice = ReturnType<typeof nightVoice>;

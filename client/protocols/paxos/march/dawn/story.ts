@@ -1,0 +1,203 @@
+/** Puts the account of a night into words. Each fort is told by Paxos's own story. Each call reads the current language. */
+import { armyOf } from '../../../../../shared/engine/game/seats.ts';
+import type { FortAccount, NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
+import { DEEDS, type NightDeed } from '../../../../../shared/protocols/paxos/march/deeds.ts';
+import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
+import { seatingAt, type Move } from '../../../../../shared/engine/replay/account.ts';
+import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { Charge, Credit, Reader, Story } from '../../../../replay/viewer/story.ts';
+import { moverOf } from '../../../../replay/viewer/voice.ts';
+import { storyOf as paxosStoryOf } from '../../judge/story.ts';
+import { tileOf, type Tile } from '../tiles.ts';
+import { longLetterStory, type LongLetterStory } from './long-letter-story.ts';
+import { nearMissStory, type NearMissStory } from './near-miss-story.ts';
+import { nightVoice, type NightVoice } from './night-voice.ts';
+import { treasonStory, type TreasonStory } from './treason-story.ts';
+
+export interface FortStory {
+  readonly tile: Tile;
+  readonly story: Story;
+  /** Who took it. Null if it stands. */
+  readonly fall: string | null;
+  /** Why it doesn't count, if the armies attacked or could have. */
+  readonly ruling: string | null;
+  readonly nearMiss: NearMissStory | null;
+  readonly hasVanguard: boolean;
+}
+
+export interface NightStory extends Story, Pick<NightAccount, 'taken' | 'goals' | 'armies'> {
+  readonly forts: readonly FortStory[];
+  /** Where the army stopped, or that nothing stopped it. */
+  readonly halt: string;
+  /** The story of the fort at which it stopped, and of a split fort further on. */
+  readonly why: readonly string[];
+  /** The little of that which the film has room for. */
+  readonly gist: readonly string[];
+  readonly footnotes: readonly string[];
+  /** The reader's own, if there is one. */
+  readonly nearMiss: NearMissStory | null;
+  readonly longLetters: LongLetterStory | null;
+  /** It is the first night with long letters. */
+  readonly namesMultiPaxos: boolean;
+  readonly treason: TreasonStory | null;
+}
+
+export function storyOf(account: NightAccount, reader: Reader): NightStory {
+  const { taken, goals, armies, gap, citadel, stars, mistakes, cutShort } = account;
+  const { cast } = reader;
+  const voice = nightVoice(account, reader);
+  const forts = account.forts.map((fort) => fortStoryOf(fort, account, reader, voice));
+  const charges = chargesOf(account, forts, voice);
+  const nearMisses = forts.flatMap(({ nearMiss }) => nearMiss ?? []);
+
+  const stop = gap === null ? null : atFort(forts, gap);
+  const halt = stop
+    ? (account.stopped ? m.march_dawn_stopped : m.march_dawn_halt)({ fort: stop.tile.name })
+    : m.march_dawn_through();
+  const early = cutShort
+    ? [
+        (cutShort.isConflict ? m.march_dawn_cut_conflict : m.march_dawn_cut_reached)({
+          fort: voice.fort(cutShort.fort),
+        }),
+      ]
+    : [];
+  const tell = ({ story, ruling }: FortStory): readonly string[] =>
+    [m.dawn_sentence(story.headline), ...story.cause, ruling ?? []].flat().map(cast.sentence);
+  const atGap = stop ? tell(stop) : [];
+  const split = cutShort?.fort ?? account.forts.find(({ status }) => status === 'split')?.number;
+  const why =
+    split === undefined || split === gap
+      ? [...early, ...atGap]
+      : [
+          ...atGap,
+          ...(cutShort ? early : [m.march_dawn_also_split({ fort: voice.fort(split) })]),
+          ...tell(atFort(forts, split)),
+        ];
+  const prize = citadel ? [cast.sentence(m.march_dawn_citadel({ who: voice.who(citadel) }))] : [];
+  const told = [...why, ...charges.map((charge) => charge.words)].join().toLowerCase();
+  const footnotes = [
+    ...(told.includes(m.fort_vanguard_name().toLowerCase()) ? [m.fort_vanguard_is()] : []),
+    ...(account.wasted.length > 0 ? [m.march_dawn_wasted({ forts: voice.forts(account.wasted) })] : []),
+  ];
+  const words = m.fort_progress({ taken, of: forts.length });
+  const goal = (earned: boolean, count: number) => ({
+    earned,
+    label: m.march_star_goal({ count }),
+    miss: m.march_star_short({ count: count - taken }),
+  });
+  const [slip, ...more] = charges.filter(({ kind }) => kind === 'mistake');
+  const counted = m.dawn_sentence({ words: m.verdict_mistakes({ count: mistakes.length }) });
+  const unclean = slip === undefined ? m.march_star_idle() : more.length > 0 ? counted : `${counted} ${slip.words}`;
+  return {
+    ...{ taken, goals, armies, forts, halt, why, footnotes, charges },
+    gist: cutShort ? early : stop?.ruling ? [stop.ruling] : [...atGap.slice(0, 2), ...prize],
+    headline: { words, won: account.won && !account.treason?.won },
+    won: account.won,
+    outcome: words,
+    cause: [halt, ...why, ...footnotes],
+    stars: {
+      agreed: goal(stars.agreed, goals[0]),
+      together: goal(stars.together, goals[1]),
+      clean: { earned: stars.clean, label: m.dawn_star_clean(), miss: unclean },
+    },
+    nearMiss: nearMisses.find(({ isOwn }) => isOwn) ?? nearMisses[0] ?? null,
+    longLetters: longLetterStory(account, voice),
+    namesMultiPaxos: account.isLong && account.night === 'raids',
+    treason: treasonStory(account, voice),
+    credits: creditsOf(account, reader, voice),
+    facts: forts.map(({ tile, story }) => ({
+      label: tile.name,
+      lines: [story.headline.words, ...(story.won ? [] : story.cause.slice(0, 1))].map((line) => ({
+        words: cast.sentence(line),
+      })),
+    })),
+    catches: forts.flatMap(({ story }) => story.catches),
+    upset: account.outcome === 'broken' ? 'broken' : null,
+    ...{ beats: [], charge: null, battle: null, insight: null },
+  };
+}
+
+function fortStoryOf(own: FortAccount, { wasted }: NightAccount, reader: Reader, voice: NightVoice): FortStory {
+  const { number, status, taker, account } = own;
+  const fort = voice.fort(number);
+  const tile = tileOf(fort, status, taker ? armyOf(taker.seat) : 0);
+  const note = m.march_dawn_tile_wasted();
+  const isLucky = status !== 'taken' && account.attacked !== null;
+  const split = isLucky ? m.march_dawn_split_won() : m.march_dawn_split();
+  return {
+    tile: wasted.includes(number) ? { ...tile, note, label: note } : tile,
+    story: paxosStoryOf(account, reader),
+    fall: taker && voice.sentence(m.march_dawn_fell({ fort, who: voice.who(taker) })),
+    ruling: status === 'split' ? split : isLucky ? m.march_dawn_unchosen_won() : null,
+    nearMiss: nearMissStory(own, fort, reader),
+    hasVanguard: Boolean(account.vanguard),
+  };
+}
+
+/** Every fort's charges, the reader's first. A mistake that ran through a long letter is told once, with all its forts. */
+function chargesOf(account: NightAccount, stories: readonly FortStory[], voice: NightVoice): readonly Charge[] {
+  const fortOf = new Map(account.forts.flatMap(({ number, seqs }) => [...seqs.values()].map((seq) => [seq, number])));
+  return account.forts
+    .flatMap((fort) =>
+      atFort(stories, fort.number).story.charges.flatMap((charge) => {
+        const all = charge.seqs.map((seq) => fort.seqs.get(seq) ?? 0);
+        const taps = account.mistakes.filter(({ seq }) => all.includes(seq));
+        const seqs = charge.kind === 'mistake' ? taps.map(({ seq }) => seq) : all;
+        const pages = taps.flatMap(({ sequels }) => sequels);
+        const where = voice.forts([fort.number, ...pages.flatMap(({ seq }) => fortOf.get(seq) ?? [])]);
+        const what = [charge.words, ...rescueWords(fort, charge, voice)].join(' ');
+        const isBlamed = charge.isBlamed || pages.some(({ seq }) => account.blame.some((one) => one.seq === seq));
+        return seqs.length === 0 ? [] : [{ ...charge, seqs, isBlamed, words: m.march_at({ fort: where, what }) }];
+      }),
+    )
+    .sort((a, b) => Number(b.isOwn) - Number(a.isOwn));
+}
+
+/** What became of a fort after the armies had refused an order. */
+function rescueWords({ account, taker, seqs }: FortAccount, charge: Charge, voice: NightVoice): readonly string[] {
+  const refused = account.mistakes.find(({ seq, order }) => seq === charge.seqs[0] && order?.isRefused);
+  if (refused === undefined || taker === null || taker.seq < (seqs.get(refused.seq) ?? 0)) return [];
+  const say = taker.seat === refused.by ? m.march_dawn_retook : m.march_dawn_rescued;
+  return [voice.sentence(say({ who: voice.who(taker) }))];
+}
+
+/** Others get this many phrases, and the reader gets them all. */
+const PHRASES = 3;
+
+/** One for each person, the reader's first. Bots are credited only on a night that they played by themselves. */
+function creditsOf(account: NightAccount, reader: Reader, voice: NightVoice): readonly Credit[] {
+  const playerOf = (move: Move): string => `${move.seat} ${seatingAt(account, move)?.player}`;
+  const hasPeople = account.seatings.some(({ player }) => player !== null);
+  return [...new Map(account.deeds.map((deed) => [playerOf(deed), deed]))]
+    .filter(([, deed]) => !hasPeople || seatingAt(account, deed)?.player !== null)
+    .sort(([, a], [, b]) => armyOf(a.seat) - armyOf(b.seat))
+    .map(([player, { seat, seq }]): Credit => {
+      const { name, isOwn } = moverOf(account, reader, seat, seq);
+      const phrases = DEEDS.flatMap((type) => {
+        const deeds = account.deeds.filter((deed) => deed.type === type && playerOf(deed) === player);
+        const forts = voice.forts(deeds.flatMap(({ fort }) => fort ?? []));
+        return deeds.length === 0 ? [] : [deedWords(type, { forts, count: deeds.length })];
+      });
+      return {
+        seat,
+        who: name,
+        isOwn,
+        words: phrases.slice(0, isOwn ? undefined : PHRASES).join(m.march_deed_joint()),
+      };
+    })
+    .sort((a, b) => Number(b.isOwn) - Number(a.isOwn));
+}
+
+function deedWords(type: NightDeed['type'], about: { readonly forts: string; readonly count: number }): string {
+  return {
+    betrayed: m.march_deed_betrayed,
+    unmasked: m.march_deed_unmasked,
+    citadel: m.march_deed_citadel,
+    took: m.march_deed_took,
+    rescued: m.march_deed_rescued,
+    led: m.march_deed_led,
+    saved: m.march_deed_saved,
+    voted: m.march_deed_voted,
+    refused: m.march_deed_refused,
+  }[type](about);
+}

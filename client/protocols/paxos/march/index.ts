@@ -1,0 +1,16 @@
+/** All that the march supplies to the page. */
+import { march } from '../../../../shared/protocols/paxos/march/index.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { definePage } from '../../../protocol.ts';
+import { lecture } from '../class/lecture.ts';
+import dashboard from './class/dashboard.ts';
+import table from './table.ts';
+import road from './replay/road.ts';
+import { replay } from './viewer.ts';
+
+export default definePage(march, table, {
+  dashboard,
+  lecture: { ...lecture, task: () => [m.wall_march(), m.wall_march_rule()] },
+  road,
+  replay,
+});

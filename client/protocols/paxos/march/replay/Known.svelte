@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { armyOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
+  import type { SeenEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
+  import type { PlayerHeader } from '../../../../../shared/protocols/paxos/march/header.ts';
+  import { gapIn, newView, viewEvent, type Page } from '../../../../../shared/protocols/paxos/march/view.ts';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../../../ui/parts/cast.ts';
+  import Road from '../Road.svelte';
+  import { withStars, type Tile } from '../tiles.ts';
+  import { fortName } from '../../words/forts.ts';
+
+  /** The road at the end of a night, from one player's log. It shows the orders that the player had heard of. */
+  interface Props {
+    log: { readonly header: PlayerHeader; readonly seat: Seat; readonly events: readonly SeenEvent[] };
+    onopen: (fort: number) => void;
+  }
+  let { log, onopen }: Props = $props();
+
+  const cast = castHere();
+  const view = $derived.by(() => {
+    const folded = newView(log.header, log.seat);
+    for (const event of log.events) viewEvent(folded, event);
+    return folded;
+  });
+  const run = $derived((gapIn(view)?.fort ?? view.pages.length + 1) - 1);
+
+  function tileOf({ fort, order }: Page): Tile {
+    const name = fortName(log.header.march, fort);
+    if (order === null) return { name, note: '', label: m.fort_unheard(), look: 'standing', army: 0 };
+    const { value, by } = order;
+    return {
+      name,
+      note: value,
+      label: m.march_tile_fallen({ who: cast.seat(by), value }),
+      look: 'fallen',
+      army: armyOf(by),
+    };
+  }
+</script>
+
+<p>{m.replay_only_own({ who: cast.label(log.seat) })} {m.fort_pick()}</p>
+<Road
+  label={m.march_road()}
+  tiles={withStars(view.pages.map(tileOf), log.header.march.goals, run)}
+  {run}
+  onselect={onopen}
+  opens
+/>

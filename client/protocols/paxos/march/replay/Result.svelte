@@ -1,0 +1,21 @@
+<script lang="ts">
+  import { accountOf } from '../../../../../shared/protocols/paxos/march/account.ts';
+  import { judgeNight } from '../../../../../shared/protocols/paxos/march/judge.ts';
+  import type { NightRecord } from '../../../../../shared/protocols/paxos/march/record.ts';
+  import type { SessionIndex } from '../../../../../shared/engine/replay/session-index.ts';
+  import { castHere } from '../../../../ui/parts/cast.ts';
+  import Ending from '../dawn/Ending.svelte';
+  import { storyOf } from '../dawn/story.ts';
+
+  /** A stored night, told as its dawn was. */
+  interface Props {
+    night: { readonly record: NightRecord; readonly index: SessionIndex };
+    onopen?: ((fort: number) => void) | undefined;
+  }
+  let { night, onopen }: Props = $props();
+
+  const cast = castHere();
+  const account = $derived(accountOf(judgeNight(night.record), night.index));
+</script>
+
+<Ending story={storyOf(account, { cast })} {onopen} within />

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { proposersOf } from '../../../../../shared/engine/game/seats.ts';
+  import { mayAccuse } from '../../../../../shared/protocols/paxos/march/decide.ts';
+  import { ACCUSE_FROM_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Badge from '../../../../ui/parts/Badge.svelte';
+  import { castHere } from '../../../../ui/parts/cast.ts';
+  import type { AtDesk } from './at-desk.svelte.ts';
+  import { testimonyOn } from './reading.ts';
+
+  /** The suspects, each with what this player saw them do. `rule` says what it takes to accuse, and what is at stake. */
+  let { at, rule }: { at: AtDesk; rule: string } = $props();
+
+  const { play, submission, now } = $derived(at);
+  const cast = castHere();
+  const seconds = $derived(Math.ceil((ACCUSE_FROM_MS - now) / 1000));
+</script>
+
+<p>{rule}</p>
+<p class="bold">{seconds > 0 ? m.march_accuse_later({ seconds }) : m.march_accuse_title()}</p>
+<div class="suspects">
+  {#each proposersOf(play.header.armies).filter((seat) => seat !== play.seat) as seat (seat)}
+    {@const count = [...play.view.votes.values()].filter((vote) => vote.seat === seat).length}
+    {@const { took, left, cutIn } = testimonyOn(play.view, seat)}
+    <div>
+      <button
+        aria-pressed={play.view.votes.get(play.seat)?.seat === seat}
+        class="button breaks"
+        type="button"
+        disabled={!mayAccuse(play.view, now)}
+        onclick={() => submission.submit({ type: 'accuse', seat })}
+      >
+        <Badge {seat} />{cast.sentence(cast.label(seat))}
+        <span class="votes small" aria-hidden="true">{count > 0 ? m.march_votes({ count }) : ''}</span>
+      </button>
+      <dl class="small">
+        {#each [[m.march_seen_took(), took], [m.march_seen_left(), left], [m.march_seen_cut_in(), cutIn]] as [what, forts] (what)}
+          <div>
+            <dt class="muted">{what}</dt>
+            <dd class="bold">{forts}</dd>
+          </div>
+        {/each}
+      </dl>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .suspects {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
+    gap: var(--s-2) var(--s-4);
+  }
+  button[aria-pressed='true'] {
+    background: var(--action);
+    color: var(--on-action);
+  }
+  button {
+    width: 100%;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    padding-top: var(--s-1);
+    line-height: 1.2;
+    text-align: center;
+  }
+  .votes {
+    flex: none;
+    width: 4em;
+    margin-left: auto;
+  }
+</style>

@@ -1,0 +1,38 @@
+<script lang="ts">
+  import { TURNS_AT_MS } from '../../../../../shared/protocols/paxos/march/nights.ts';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../../ui/parts/Icon.svelte';
+  import type { AtDesk } from './at-desk.svelte.ts';
+
+  /** Every officer gets one, and they look alike, so that a glance at a neighbour's screen tells nothing. */
+  let { at, onread }: { at: AtDesk; onread?: () => void } = $props();
+
+  let isOpen = $state(false);
+  const order = $derived(at.play.view.isTurncoat ? m.march_secret_turncoat : m.march_secret_loyal);
+
+  function toggle(): void {
+    isOpen = !isOpen;
+    if (!isOpen) onread?.();
+  }
+</script>
+
+<p role="status">
+  {#if isOpen}{order({ goal: at.play.header.march.goals[1] })}{:else}<Icon name="letters" />{m.march_secret_hide()}{/if}
+</p>
+<button class="button primary" type="button" disabled={at.now < 2 * TURNS_AT_MS} onclick={toggle}>
+  {isOpen ? m.march_secret_close() : m.march_secret_open()}
+</button>
+
+<style>
+  p {
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    gap: var(--s-2);
+    min-height: 9em;
+    padding: var(--s-3);
+    border: 3px double var(--line);
+    background: var(--slip);
+    text-align: center;
+  }
+</style>

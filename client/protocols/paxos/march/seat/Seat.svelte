@@ -1,0 +1,372 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { isFirstEdition } from '../../../../../shared/compat/march/protocol.ts';
+  import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
+  import { mayAccuse } from '../../../../../shared/protocols/paxos/march/decide.ts';
+  import { isVanguards, stepsOf, type MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
+  import { atFort, HERALDS_MS, RAID_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
+  import { ARRESTED, floodedAt, isTooLate, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
+  import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+  import Note from '../../../../ui/board/Note.svelte';
+  import Stamp from '../../../../ui/board/Stamp.svelte';
+  import Ambush from '../../../../compat/march/Ambush.svelte';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../../../ui/parts/cast.ts';
+  import Dialog from '../../../../ui/parts/Dialog.svelte';
+  import Icon from '../../../../ui/parts/Icon.svelte';
+  import { Ticking } from '../../../../ui/parts/ticking.svelte.ts';
+  import type { DeskProps } from '../../../../game/seat/desk-props.ts';
+  import { Drafts } from '../../../../game/seat/drafts.svelte.ts';
+  import type { Drawer } from '../../../../game/seat/Drawers.svelte';
+  import { held } from '../../../../game/seat/places.svelte.ts';
+  import Row from '../../../../game/seat/Row.svelte';
+  import SeatScreen from '../../../../game/seat/SeatScreen.svelte';
+  import { soundIn } from '../../../../game/seat/sound.svelte.ts';
+  import { Submission } from '../../../../game/seat/submission.svelte.ts';
+  import { comingHome } from '../../../../game/seat/walkers.ts';
+  import { nightBriefing } from '../../../../ui/words/nights.ts';
+  import GeneralDesk from '../../desk/GeneralDesk.svelte';
+  import OfficerDesk from '../../desk/OfficerDesk.svelte';
+  import { generalProgress } from '../../desk/steps.ts';
+  import { faceOf } from '../../words/letters.ts';
+  import HowToPlay from '../HowToPlay.svelte';
+  import Road from '../Road.svelte';
+  import { withStars } from '../tiles.ts';
+  import { fortName } from '../../words/forts.ts';
+  import Accusation from './Accusation.svelte';
+  import { AtDesk } from './at-desk.svelte.ts';
+  import { coachGeneral, coachOfficer, hasSentLong } from './coaching.ts';
+  import Council from './Council.svelte';
+  import { MarchGeneral } from './general.svelte.ts';
+  import LongLetter from './LongLetter.svelte';
+  import { MarchOfficer } from './officer.svelte.ts';
+  import Overview from './Overview.svelte';
+  import { hasTakenPart, newsOf, nextFort, promptAt, runIn, tilesOf, walkersOf } from './reading.ts';
+  import Scenery from './Scenery.svelte';
+  import SealedOrder from './SealedOrder.svelte';
+  import Signals from './Signals.svelte';
+
+  /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
+  const desk: DeskProps<MarchView, MarchMove> = $props();
+
+  /** For how long a line of news stays in the valley, and the night's briefing. */
+  const [NEWS_MS, BRIEFING_MS] = [4000, 8000];
+
+  const cast = castHere();
+  const clock = new Ticking(() => desk.now());
+  // Another night makes another seat.
+  const { play } = untrack(() => desk);
+  const { march, armies, mission = 1, level } = play.header;
+  const isFirstNight = march.night === 'first';
+  const isOlder = isFirstEdition(play.header);
+  const far = (isAcceptor(play.seat) ? proposersOf : acceptorsOf)(armies);
+  /** What happened before the page opened is neither acted out nor read out. */
+  const openedAt = play.view.at;
+
+  const submission: Submission<MarchView, MarchMove> = new Submission({
+    props: () => desk,
+    isGuided: () => isNew || play.view.isTurncoat || (isLong && !hasSentLong(play.view)),
+    hintsOn: (view, move) =>
+      stepsOf(move)
+        .map(({ fort, command }) => hintsOn(atFort(view.pages, fort).view, command))
+        .find((hints) => hints.length > 0) ?? [],
+    onsent(move) {
+      for (const { command } of stepsOf(move)) if (command.type === 'answer') general?.answered(command.re);
+      if (move.type === 'attack' && at.fort === move.fort && page.order !== null)
+        at.fort = nextFort(play.view, clock.now);
+    },
+  });
+  const at = new AtDesk(play, submission, clock, nextFort(play.view, clock.now));
+  const drafts = new Drafts(play, true);
+  const general = isAcceptor(play.seat) ? new MarchGeneral(at) : null;
+  const officer = general === null ? new MarchOfficer(at) : null;
+
+  // The view changes in place, so this is a copy.
+  const page = $derived({ ...atFort(play.view.pages, at.fort) });
+  const name = $derived(fortName(march, at.fort));
+  const letter = $derived(general?.open?.letter ?? null);
+  const isLong = $derived((general?.pages.length ?? 0) > 1);
+  const isAmbusher = $derived(isOlder && play.view.isTurncoat);
+  const mayVote = $derived(mayAccuse(play.view, at.now));
+  const tiles = $derived(withStars(tilesOf(play.view, at.now, cast), march.goals, runIn(play.view)));
+  const hasMoved = $derived(play.view.lastSentAt > 0 || submission.made > 0);
+  const isAwaited = $derived(play.view.pending.some((one) => !isVanguards(one.letter.id)));
+  const isDawn = $derived(isTooLate(play.view, at.now));
+  const isClosed = $derived(isDawn || play.view.down || (page.order !== null && !isLong));
+
+  const news = $derived(newsOf(play.view, mayVote, cast));
+  const told = $derived(news.filter(({ spoken }) => !spoken));
+  const fresh = $derived(news.filter((one) => one.at > openedAt));
+  const headline = $derived(
+    fresh.findLast((one) => one.isUrgent && at.now < one.at + 2 * NEWS_MS) ??
+      fresh.findLast((one) => !one.spoken && at.now < one.at + NEWS_MS),
+  );
+  const latest = $derived(fresh.at(-1)?.words);
+  $effect(() => {
+    if (latest === undefined) return;
+    untrack(() => {
+      const { spoken, cheer } = fresh.at(-1) ?? {};
+      if (officer !== null && spoken && submission.obstacle?.kind === 'reminder') submission.dismiss();
+      submission.reconsider();
+      soundIn(desk.room?.view)?.ring(spoken ? 'letter' : cheer === 'star' ? 'dawn' : 'turn');
+    });
+  });
+
+  // A reminder about messengers is out of date once one has come home.
+  let home = 0;
+  $effect(() => {
+    const isBack = (officer?.home ?? 0) > home;
+    home = officer?.home ?? 0;
+    untrack(() => isBack && submission.obstacle?.kind === 'reminder' && submission.dismiss());
+  });
+
+  const prompt = $derived.by(() => {
+    if (isDawn) return play.view.councilAt === null ? m.march_closed() : m.march_vote_soon();
+    if (play.view.down) return m.march_prompt_raided();
+    if (officer === null) {
+      if (letter === null && !isAwaited) return m.lesson_wait_letters();
+      if (letter === null) return page.order === null ? m.march_which_first() : m.march_prompt_moot({ fort: name });
+      if (isLong) return m.march_prompt_long(letter);
+      return m.march_at({
+        fort: name,
+        what: letter.kind === 'prepare' ? m.march_prompt_promise(letter) : m.march_prompt_accept(letter),
+      });
+    }
+    if (page.order !== null) return m.march_prompt_fallen({ fort: name });
+    return isAmbusher
+      ? m.march_turned()
+      : m.march_at({ fort: name, what: promptAt(page, officer.stage, officer.turn.step) });
+  });
+
+  /** The player is on the guided night, or at their first fort in this role. */
+  const isNewToRole = untrack(() => desk.room?.view?.campaign?.newToRole === true);
+  const isNew = $derived(level === 'guided' || (isNewToRole && !hasTakenPart(play.view, openedAt)));
+  const guidedUntil = held(
+    () => String(isNew),
+    () => play.view.lastSentAt,
+  );
+  /** Before the storm, no reply can be lost. */
+  const hasHorse = !isFirstNight && march.night !== 'road';
+  const hasSecret = officer !== null && march.night === 'turncoat' && !isOlder;
+  let isSealed = $state(hasSecret && play.view.lastSentAt === 0);
+  /** The desk closes first, so that a late tap can't become a vote. */
+  const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + HERALDS_MS);
+  const briefing = $derived(isOlder && !isFirstNight ? m.march_first_edition() : nightBriefing(cast, mission));
+  const guide = $derived.by(() => {
+    if (!hasMoved && letter === null && march.night === 'turncoat' && general && !isOlder)
+      return m.march_guide_witness();
+    if (!hasMoved && letter === null && (isFirstNight || at.now < BRIEFING_MS))
+      return isFirstNight ? m.march_guide_first() : briefing;
+    if (isClosed) return null;
+    if (isNewToRole && !isNew && !isLong && play.view.lastSentAt === guidedUntil.value) return m.march_guide_alone();
+    return officer
+      ? coachOfficer(play.view, page, officer, isNew, cast)
+      : general && coachGeneral(play.view, page, general, isNew, cast);
+  });
+
+  /** Advice on the choice at hand comes before ordinary news. */
+  const showsNews = $derived(
+    guide === null ||
+      headline?.cheer === 'star' ||
+      headline?.isUrgent === true ||
+      (hasMoved && letter === null && officer?.stage !== 'propose'),
+  );
+  const flooded = $derived(floodedAt(play.view, at.now));
+
+  const secondsTo = (time: number): number => Math.max(0, Math.ceil((time - at.now) / 1000));
+
+  const drawers = $derived.by((): readonly Drawer[] => {
+    const always = { name: m.lesson_rules(), icon: 'rules', content: rules } as const;
+    if (isFirstNight && !hasMoved) return [always];
+    const due = mayVote && !play.view.votes.has(play.seat) ? m.march_news_may_accuse() : undefined;
+    return [
+      { name: m.march_news(), icon: 'letters', content: newsDrawer },
+      always,
+      { name: m.march_signal(), icon: 'bell', content: signals },
+      ...(march.night === 'turncoat'
+        ? [{ name: m.march_accuse(), icon: 'eye', content: accusation, news: due } as const]
+        : []),
+    ];
+  });
+
+  function select(fort: number): void {
+    if (general === null) at.fort = fort;
+    else general.turnTo(fort);
+  }
+</script>
+
+{#snippet rules()}<p class="bold">{briefing}</p>
+  {#if hasSecret}<SealedOrder {at} />{/if}
+  {#if isOlder}<p>{m.march_first_edition_rules()}</p>{/if}
+  <HowToPlay {armies} />{/snippet}
+{#snippet signals()}<Signals {at} />{/snippet}
+{#snippet accusation()}<Accusation
+    {at}
+    rule="{isOlder ? m.march_accuse_alone() : m.march_accuse_vote()} {m.march_accuse_words({ count: ARRESTED })}"
+  />{/snippet}
+{#snippet newsList()}
+  <ul class="stack-1 small breaks">
+    {#each told.toReversed() as { at: time, words } (`${time} ${words}`)}<li>{cast.sentence(words)}</li>
+    {:else}<li class="muted">{m.march_no_news()}</li>{/each}
+  </ul>
+{/snippet}
+{#snippet newsDrawer()}<div class="growing">{@render newsList()}</div>{/snippet}
+{#snippet horse()}
+  {#if general !== null}
+    {@const { rest, isSaddled } = general}
+    <Stamp
+      title=""
+      detail={rest > 0 ? m.march_seconds({ seconds: rest }) : m.march_horse()}
+      label={m.march_horse_label()}
+      class="horse"
+      pressed={isSaddled}
+      aria-disabled={rest > 0}
+      aria-keyshortcuts="S"
+      onpress={() => (general.isSaddled = rest === 0 && !isSaddled)}
+    >
+      <Icon name="horse" />
+    </Stamp>
+  {/if}
+{/snippet}
+
+{#snippet top()}
+  <div class="hidden" role="log" aria-label={m.march_news()}>
+    {#each new Set(fresh.map(({ words }) => words)) as words (words)}<p>{words}</p>{/each}
+  </div>
+  <Road label={m.march_road()} {tiles} run={runIn(play.view)} selected={at.fort} onselect={select} terse />{/snippet}
+
+{#if isInCouncil}
+  <Council {at} news={cast.sentence(headline?.words ?? '')} road={top} />
+{:else}
+  {#if isSealed && !desk.past && !desk.paused}
+    <Dialog title={m.march_secret()} onclose={() => (isSealed = false)} low>
+      <SealedOrder {at} onread={() => (isSealed = false)} />
+    </Dialog>
+  {/if}
+  <SeatScreen
+    {top}
+    {desk}
+    {submission}
+    {far}
+    pins={(from: Seat) =>
+      officer && isAcceptor(from) ? officer.pinsOf(from, cast.label(from), isClosed || desk.paused || isAmbusher) : []}
+    partial={officer === null}
+    waiting={general ? (from: Seat) => general.waiting(from, cast, isNew) : undefined}
+    walkers={[...walkersOf(play.view, at.now, openedAt), ...comingHome(play.view, far, openedAt)]}
+    {prompt}
+    situation={officer?.turn.layout ?? `${at.fort} ${letter?.id}`}
+    {isClosed}
+    {drawers}
+  >
+    {#snippet scenery()}<Scenery {at} news={showsNews ? headline : undefined} />{/snippet}
+    {#snippet notes()}
+      <!-- Screen readers are spared the ticking seconds, and get the news from the log. -->
+      <div class="line">
+        {#if play.view.down}
+          {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
+          <Note tone="warning">
+            {m.march_raided()}
+            {#if seconds > 0}<b aria-hidden="true">{m.march_seconds({ seconds })}</b>{/if}
+          </Note>
+        {:else if headline !== undefined && showsNews}
+          <div class="bold breaks" aria-hidden="true"><Note>{cast.sentence(headline.words)}</Note></div>
+        {:else if flooded === play.seat || (flooded !== null && officer !== null && !(isNew && officer.stage === 'propose'))}
+          <Note>
+            {flooded === play.seat
+              ? m.march_news_flooded()
+              : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}
+            <b aria-hidden="true">{m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}</b>
+          </Note>
+        {:else if guide !== null}<Note>{cast.sentence(guide)}</Note>{/if}
+      </div>
+    {/snippet}
+    {#snippet aside()}
+      {#if hasMoved || !isFirstNight}
+        <Overview {tiles} selected={at.fort} onselect={select} />
+      {/if}
+      <h2 class="heading-4">{m.march_news()}</h2>
+      {@render newsList()}
+    {/snippet}
+    {#if general !== null && letter !== null && isLong}
+      {#key letter.id}<LongLetter
+          {at}
+          {letter}
+          pages={general.pages}
+          {drafts}
+          {horse}
+          onanswer={general.answerPages}
+        />{/key}
+    {:else if general !== null}
+      {@const { last } = general}
+      <GeneralDesk
+        play={{ view: page.view, notebooks: [page.view.notebook] }}
+        {letter}
+        sender={letter !== null && isVanguards(letter.id) ? m.march_vanguard() : undefined}
+        heading={name}
+        submission={{
+          pending: submission.pending,
+          submit: general.answer,
+          remind: (words) => submission.remind(words),
+          dismiss: () => submission.dismiss(),
+        }}
+        {drafts}
+        offersSilence={!isFirstNight}
+        shown={null}
+        progress={isNew ? generalProgress(page.view, letter, drafts) : null}
+        onaside={(re: string) => general.answer({ type: 'answer', re, entry: {}, reply: null })}
+        post={hasHorse ? horse : undefined}
+      >
+        {#snippet instead()}
+          <p class="idle muted small">
+            {#if isAwaited}{m.march_tap_letter()}{:else if hasMoved && !isFirstNight}{m.march_inbox_empty()}{/if}
+          </p>
+        {/snippet}
+        <Row label={m.desk_reply()} columns={hasHorse ? 2 : 1} bare>
+          {#if last !== null}
+            {#if hasHorse}{@render horse()}{/if}
+            <Stamp
+              title={m.desk_resend()}
+              detail={faceOf(last).title}
+              aria-keyshortcuts="1"
+              onpress={() => general.repeat(last)}
+            />
+          {/if}
+        </Row>
+      </GeneralDesk>
+    {:else if isAmbusher}<Ambush {at} />
+    {:else if officer !== null}
+      <OfficerDesk
+        view={() => page.view}
+        choices={officer.choices}
+        turn={officer.turn}
+        due={isClosed ? null : officer.due}
+      />
+    {/if}
+  </SeatScreen>
+{/if}
+
+<style>
+  .line {
+    text-align: center;
+  }
+  /* It says how a reply travels, and mustn't look like a reply. */
+  :global(.controls button.stamp.horse) {
+    justify-items: center;
+    border-width: 1px;
+    border-radius: var(--r-round);
+  }
+  .idle {
+    display: grid;
+    place-content: center;
+    padding: var(--s-2);
+    border: 1px dashed var(--edge);
+    border-radius: var(--r-paper);
+    text-align: center;
+    contain: size;
+  }
+  @media (max-width: 36rem) {
+    .line {
+      font-size: var(--text-1);
+    }
+  }
+</style>

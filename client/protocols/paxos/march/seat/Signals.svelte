@@ -1,0 +1,29 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { isAcceptor } from '../../../../../shared/engine/game/seats.ts';
+  import { SIGNALS } from '../../../../../shared/protocols/paxos/march/events.ts';
+  import Stamp from '../../../../ui/board/Stamp.svelte';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Row from '../../../../game/seat/Row.svelte';
+  import { fortName } from '../../words/forts.ts';
+  import { sayWords } from '../words.ts';
+  import type { AtDesk } from './at-desk.svelte.ts';
+
+  /** What a player can say to the others about the fort that was open when they reached for it. */
+  let { at }: { at: AtDesk } = $props();
+
+  const { play, submission, now } = $derived(at);
+  const fort = untrack(() => at.fort);
+  const label = $derived(m.march_signals({ fort: fortName(play.header.march, fort) }));
+</script>
+
+<p>{label}</p>
+<Row {label} bare>
+  {#each isAcceptor(play.seat) ? (['help'] as const) : SIGNALS as say (say)}
+    <Stamp
+      title="“{sayWords(say)}”"
+      disabled={now < play.view.signalAt}
+      onpress={() => submission.submit({ type: 'signal', fort, say })}
+    />
+  {/each}
+</Row>

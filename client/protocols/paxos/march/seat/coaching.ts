@@ -1,0 +1,80 @@
+/** The one line of advice in the valley. It says what to weigh, and never which number, report or time is right. */
+import { quorumOf } from '../../../../../shared/engine/game/seats.ts';
+import { isVanguards } from '../../../../../shared/protocols/paxos/march/events.ts';
+import { ownerOf } from '../../../../../shared/protocols/paxos/march/header.ts';
+import type { MarchView, Page } from '../../../../../shared/protocols/paxos/march/view.ts';
+import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { Cast } from '../../../../ui/words/protocol-words.ts';
+import type { MarchGeneral } from './general.svelte.ts';
+import type { MarchOfficer } from './officer.svelte.ts';
+import { rivalAt } from './reading.ts';
+
+const STEPS = {
+  ...{ ask: m.march_guide_ask, wait: m.march_guide_wait, silent: m.march_guide_silent },
+  ...{ propose: m.march_guide_propose, attack: m.march_guide_attack },
+};
+
+export const hasSentLong = ({ sent }: MarchView): boolean => sent.some((letter) => 'envelope' in letter);
+
+/** `isNew`: this is the player's first fort in the role. */
+export function coachOfficer(
+  view: MarchView,
+  page: Page,
+  { stage, turn }: MarchOfficer,
+  isNew: boolean,
+  cast: Cast,
+): string | null {
+  const { header, seat, pages, raidedAt } = view;
+  const [{ night }, count] = [header.march, quorumOf(header.armies)];
+  if (stage === 'refused') {
+    const rival = rivalAt(page);
+    return rival === null ? m.march_guide_refused_old() : m.march_guide_refused({ who: cast.label(rival) });
+  }
+  if (night === 'first') return isNew ? STEPS[stage]({ count }) : null;
+  const [isAsking, isOwn] = [turn.step === 'ask', ownerOf(header, page.fort) === seat];
+  if (raidedAt !== null && stage === 'ask' && page.ballot !== null) return m.march_guide_burnt();
+  if (isAsking && !isOwn && page.ballot === null) return m.march_guide_take_over();
+  if (night === 'raids' && isAsking && !hasSentLong(view)) return m.march_guide_long();
+  const isLeading = pages.some((one) => one.ballot?.envelope === page.ballot?.envelope && one.ballot?.value);
+  if (night === 'raids' && stage === 'propose' && isLeading && !isNew) return m.march_guide_leader();
+  if (stage === 'wait' && !pages.some(({ order }) => order?.by === seat))
+    return hasSentLong(view) && !page.ballot?.value ? m.march_guide_long_out() : m.march_guide_meanwhile();
+  if (isAsking && (isNew || view.lastSentAt === 0)) return m.march_guide_whom({ count });
+  return isNew ? STEPS[stage]({ count }) : null;
+}
+
+function hasRivals({ pending }: MarchView): boolean {
+  const awaited = pending.filter(({ letter }) => !isVanguards(letter.id));
+  return awaited.some((a) => awaited.some((b) => a.fort === b.fort && a.letter.from !== b.letter.from));
+}
+
+export function coachGeneral(
+  view: MarchView,
+  page: Page,
+  { open, pages, isSaddled }: MarchGeneral,
+  isNew: boolean,
+  cast: Cast,
+): string | null {
+  if (isSaddled) return m.march_horse_label();
+  if (open === null) return hasRivals(view) ? m.march_guide_rivals() : null;
+  const { letter } = open;
+  if (isVanguards(letter.id))
+    return letter.kind === 'accept' ? m.march_guide_late_accept() : m.march_guide_late_prepare();
+  if (pages.length > 1) return m.march_guide_long_answer();
+  const { promised, accepted } = page.view.notebook;
+  if (letter.kind === 'accept') {
+    const { n, value, from } = letter;
+    if (n > promised) return m.march_guide_accept_higher();
+    const isAdopted = page.view.sent.some(
+      (one) => one.kind === 'promise' && one.n === n && one.accepted?.value === value,
+    );
+    if (isNew) return m.march_guide_accept();
+    return isAdopted ? m.march_guide_adopted({ who: cast.label(from), value }) : null;
+  }
+  if (!isNew) return null;
+  return accepted !== null
+    ? m.march_guide_report()
+    : promised > 0
+      ? m.march_guide_prepare()
+      : m.march_guide_blank(letter);
+}

@@ -1,0 +1,146 @@
+/** A general on the march: which of the letters at the gate is on the usual desk, and how its reply travels. */
+import { untrack } from 'svelte';
+import type { Seat } from '../../../../../shared/engine/game/seats.ts';
+import type { ReplyDraft } from '../../../../../shared/protocols/paxos/answer.ts';
+import type { Reply } from '../../../../../shared/protocols/paxos/letters.ts';
+import {
+  envelopeOf,
+  isVanguards,
+  type MarchMove,
+  type PageAnswer,
+} from '../../../../../shared/protocols/paxos/march/events.ts';
+import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
+import { envelopesIn, floodedAt, pagesWith, type Pending } from '../../../../../shared/protocols/paxos/march/view.ts';
+import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
+import type { Pin } from '../../../../ui/board/pieces.ts';
+import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { Cast } from '../../../../ui/words/protocol-words.ts';
+import { ballotLabel, kindWords } from '../../words/letters.ts';
+import type { AtDesk } from './at-desk.svelte.ts';
+import { letterLine, subjectOf } from './reading.ts';
+
+/** After news has interrupted the general, letters open by themselves again once the gate has been empty for this long. */
+const PAUSE_MS = 3000;
+
+const isLate = ({ letter }: Pending): boolean => isVanguards(letter.id);
+
+/** A friend's letter comes before the vanguard's, and then the one about the fort nearest the army. */
+const byUrgency = (a: Pending, b: Pending): number =>
+  Number(isLate(a)) - Number(isLate(b)) || (isLate(a) ? 0 : a.fort - b.fort);
+
+export class MarchGeneral {
+  /** The pages of the letter on the desk, as they were when it was opened. Only a long letter has more than one. */
+  pages = $state.raw<readonly Pending[]>([]);
+  readonly open = $derived(this.pages[0] ?? null);
+  /** The general has turned to a fort with no letter, perhaps to resend, so an arrival mustn't take the desk. */
+  isBrowsing = $state(false);
+  isSaddled = $state(false);
+  readonly #at: AtDesk;
+  #pausedUntil = 0;
+
+  /** The seconds until the horse is back. */
+  readonly rest = $derived.by(() => Math.max(0, Math.ceil((this.#at.play.view.horseAt - this.#at.now) / 1000)));
+
+  /** The last reply about this fort, which may have been lost. It can go again if its letter hasn't burnt. */
+  readonly last = $derived.by(() => {
+    const { order, view } = atFort(this.#at.play.view.pages, this.#at.fort);
+    const reply = view.sent.at(-1);
+    if (!this.isBrowsing || order !== null || reply === undefined || !('re' in reply)) return null;
+    return view.received.has(reply.re) && !isVanguards(reply.re) ? reply : null;
+  });
+
+  /** Create it during component initialisation. */
+  constructor(at: AtDesk) {
+    this.#at = at;
+    // The most urgent letter opens by itself, unless it has a rival, or a tap that was meant for another could land on it.
+    $effect.pre(() => {
+      const [{ pending, down }, { now }, { pending: isSending }] = [at.play.view, at, at.submission];
+      untrack(() => {
+        if (isSending) return;
+        const [next, other] = envelopesIn(at.play.view)
+          .filter((one) => !isLate(one))
+          .sort(byUrgency);
+        const isMoot = this.open !== null && !this.pages.some((page) => pending.includes(page));
+        if (isMoot) this.pages = [];
+        const isStillPaused = now < this.#pausedUntil && next !== undefined;
+        if ((isMoot && !down) || isStillPaused || this.last !== null) this.#pausedUntil = now + PAUSE_MS;
+        if (this.open === null && now >= this.#pausedUntil && next !== undefined && next.fort !== other?.fort)
+          this.take(next);
+      });
+    });
+  }
+
+  take(letter: Pending): void {
+    [this.#at.fort, this.pages, this.isBrowsing] = [letter.fort, pagesWith(this.#at.play.view, letter), false];
+  }
+
+  /** Turning to the same fort again opens its next letter. */
+  turnTo(fort: number): void {
+    const letters = this.#at.play.view.pending.filter((one) => one.fort === fort).sort(byUrgency);
+    const next = letters[letters.findIndex((one) => this.pages.includes(one)) + 1] ?? letters[0] ?? null;
+    if (next === null) [this.#at.fort, this.pages, this.isBrowsing] = [fort, [], true];
+    else this.take(next);
+  }
+
+  /** For a newcomer, the vanguard's letters are only counted. */
+  waiting(from: Seat, cast: Cast, isNew: boolean): readonly Pin[] {
+    const { view } = this.#at.play;
+    return envelopesIn(view)
+      .filter(({ letter }) => letter.from === from)
+      .sort(byUrgency)
+      .map((one) => {
+        const { letter } = one;
+        const forts = pagesWith(view, one).map(({ fort }) => fort);
+        const hasRival = view.pending.some(
+          (other) => forts.includes(other.fort) && !isLate(other) && other.letter.n !== letter.n,
+        );
+        return {
+          key: envelopeOf(letter),
+          title: subjectOf(view, one),
+          detail: `${kindWords(letter.kind)} ${ballotLabel(letter.n)}`,
+          label:
+            'envelope' in letter
+              ? m.march_long_from({ n: letter.n, who: cast.label(from) })
+              : letterLine(view, letter, cast),
+          icon: isLate(one) ? 'moon' : hasRival ? 'duel' : undefined,
+          look: isLate(one) ? 'old' : hasRival ? 'rival' : 'letter',
+          isOpen: this.pages.includes(one),
+          onpress: isNew && isLate(one) ? undefined : () => this.take(one),
+        };
+      });
+  }
+
+  readonly answer = (command: PlayerCommand): void => {
+    if (command.type === 'answer') this.#post({ ...command, fort: this.#at.fort }, command.reply !== null);
+  };
+
+  readonly answerPages = (answers: readonly PageAnswer[]): void => {
+    this.#post(
+      { type: 'long-answer', answers },
+      answers.some(({ reply }) => reply !== null),
+    );
+  };
+
+  /** It takes a second tap to send a messenger into a flood. */
+  #post(move: Extract<MarchMove, { type: 'answer' | 'long-answer' }>, hasReply: boolean): void {
+    const { submission, play, now } = this.#at;
+    const drowns = hasReply && !this.isSaddled && floodedAt(play.view, now) === play.seat;
+    if (drowns && submission.obstacle?.kind !== 'reminder') submission.remind(m.march_would_drown);
+    else submission.submit({ ...move, ...(this.isSaddled && { horse: true }) });
+  }
+
+  answered(re: string): void {
+    if (re === this.open?.letter.id) this.pages = [];
+    [this.isBrowsing, this.isSaddled, this.#pausedUntil] = [false, false, 0];
+  }
+
+  repeat(sent: Reply): void {
+    const reply: ReplyDraft =
+      sent.kind === 'promise'
+        ? { kind: 'promise', accepted: sent.accepted }
+        : sent.kind === 'reject'
+          ? { kind: 'reject', promised: sent.promised }
+          : { kind: 'accepted' };
+    this.answer({ type: 'answer', re: sent.re, entry: {}, reply });
+  }
+}

@@ -1,0 +1,218 @@
+/** An officer at the open fort: what the usual desk and the generals' hills offer there, given the messengers in camp. */
+import { acceptorsOf, armyOf, quorumOf, type Acceptor } from '../../../../../shared/engine/game/seats.ts';
+import { isRequest, type Reply } from '../../../../../shared/protocols/paxos/letters.ts';
+import type { MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
+import { atFort, hasLongLetters, ownerOf } from '../../../../../shared/protocols/paxos/march/header.ts';
+import {
+  askedWith,
+  floodedAt,
+  messengersHome,
+  newNumber,
+  prepareFor,
+  type Page,
+} from '../../../../../shared/protocols/paxos/march/view.ts';
+import type { Pin } from '../../../../ui/board/pieces.ts';
+import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { Choices } from '../../desk/choices.ts';
+import { OpenStep } from '../../desk/open-step.svelte.ts';
+import { pinOf, proofsIn, sendingPin, timesIn, type Proof } from '../../desk/pins.ts';
+import type { OfficerStep } from '../../desk/steps.ts';
+import { fortName } from '../../words/forts.ts';
+import type { AtDesk } from './at-desk.svelte.ts';
+import { stageAt, type Stage } from './reading.ts';
+
+const DUE: Readonly<Record<Stage, OfficerStep | null>> = {
+  ask: 'ask',
+  wait: null,
+  silent: null,
+  refused: 'ask',
+  propose: 'propose',
+  attack: 'attack',
+};
+
+export class MarchOfficer {
+  readonly turn: OpenStep;
+  readonly #at: AtDesk;
+  #reminder: object | null = null;
+  /** Whom a new number goes to. */
+  #to = $state.raw<readonly Acceptor[]>([]);
+
+  readonly stage = $derived.by(() => stageAt(this.#at.play.view, this.#page, this.#at.now));
+  readonly due = $derived(DUE[this.stage]);
+  readonly home = $derived.by(() => messengersHome(this.#at.play.view, this.#at.now));
+
+  readonly flooded = $derived.by(() => floodedAt(this.#at.play.view, this.#at.now));
+
+  readonly choices = $derived.by((): Choices => {
+    const { ballot, view } = this.#page;
+    const {
+      pages,
+      header: { armies, march },
+    } = this.#at.play.view;
+    const isLong = hasLongLetters(march);
+    const [n, replies] = [Math.max(...(isLong ? pages : [this.#page]).map(newNumber)), this.#replies];
+    const proposal = ballot?.value ? { n: ballot.n, value: ballot.value } : null;
+    return {
+      // A player who has heard of a high promise can skip some numbers.
+      numbers: this.#isPlain || isLong ? [n] : [n, n + armies, n + 3 * armies],
+      ask: (number) => this.#ask(number, () => false),
+      reaches: isLong ? this.#reaches : undefined,
+      rounds: ballot === null ? [] : [ballot.n],
+      times: ballot === null ? [] : proposal ? [proposal.value] : timesIn(view, replies),
+      propose: (time) => this.#propose(time),
+      proofs: proofsIn(replies, proposal),
+      prove: (proof) => this.#attack(proof),
+      room: proposal ? 2 : Math.min(5, armies + 1),
+    };
+  });
+
+  constructor(at: AtDesk) {
+    this.#at = at;
+    const {
+      header: { armies },
+      seat,
+    } = at.play;
+    // Each officer begins with another majority, which spreads the work.
+    this.#to = acceptorsOf(armies).filter((one) => (armyOf(one) + armies - armyOf(seat)) % armies < quorumOf(armies));
+    this.turn = new OpenStep(
+      () => [at.fort, this.#page.ballot?.n, this.#page.ballot?.value].join(' '),
+      () => this.due ?? (this.#page.ballot?.value ? 'attack' : 'propose'),
+    );
+  }
+
+  get #page(): Page {
+    return atFort(this.#at.play.view.pages, this.#at.fort);
+  }
+
+  /** On the first night nothing is lost, so neither the number nor the recipients matter until a rival comes. */
+  get #isPlain(): boolean {
+    return this.#at.play.header.march.night === 'first' && this.#page.ballot === null;
+  }
+
+  get #reaches(): Choices['reaches'] {
+    const {
+      play: { header, seat },
+      fort,
+    } = this.#at;
+    const owner = ownerOf(header, fort);
+    return [
+      { title: m.march_reach_fort({ fort: fortName(header.march, fort) }), ask: (n) => this.#ask(n, () => false) },
+      {
+        title: owner === seat ? m.march_reach_own() : m.march_reach_their(),
+        ask: (n) => this.#ask(n, (page) => ownerOf(header, page.fort) === owner),
+      },
+      { title: m.march_reach_road(), ask: (n) => this.#ask(n, () => true) },
+    ];
+  }
+
+  /** The replies to the last request, in the order in which the generals first answered. */
+  get #replies(): readonly Reply[] {
+    const { ballot } = this.#page;
+    return [...(ballot?.replies.values() ?? [])].filter(({ kind }) => kind !== 'promise' || ballot?.value === null);
+  }
+
+  /** The one card on a general's hill: the recipient of a new number, their reply, or the way to send again. */
+  pinsOf(general: Acceptor, who: string, isClosed: boolean): readonly Pin[] {
+    const { play, fort, now } = this.#at;
+    const { ballot, view } = this.#page;
+    const letter = this.#replies.find(({ from }) => from === general);
+    const reply = letter && pinOf({ key: letter.id, letter, isCopy: false }, who);
+    if (this.turn.step === 'ask' && !this.#isPlain && !isClosed) {
+      const picked = this.#to.includes(general);
+      const { title, detail } = reply ?? {
+        title: picked ? m.march_asked() : m.march_skip(),
+        detail: '',
+      };
+      const onpress = (): void => {
+        this.#at.submission.dismiss();
+        this.#to = picked ? this.#to.filter((one) => one !== general) : [...this.#to, general];
+      };
+      return [
+        {
+          key: 'recipient',
+          title,
+          detail: general === this.flooded ? m.march_flooded() : detail,
+          label: m.march_write_to({ who }),
+          look: picked || reply ? 'letter' : 'blank',
+          picked,
+          onpress,
+        },
+      ];
+    }
+    const request = view.sent.findLast(isRequest);
+    if (reply || ballot === null || request === undefined || isClosed)
+      return [reply ?? { key: '', title: '', look: 'blank' }];
+    const errand = play.view.pending.findLast(
+      ({ fort: its, letter: { to, kind, n } }) =>
+        its === fort && to === general && kind === request.kind && n === request.n,
+    );
+    const caption =
+      general === this.flooded
+        ? m.march_flooded()
+        : errand
+          ? m.march_no_reply({ seconds: Math.max(0, Math.floor((now - errand.at) / 1000)) })
+          : '';
+    const [{ n, value }, to] = [ballot, [general]];
+    const send = (): void =>
+      this.#send(
+        value === null ? prepareFor(askedWith(play.view, this.#page), n, to) : { type: 'accept', fort, n, to, value },
+      );
+    return [sendingPin(request, who, caption, send)];
+  }
+
+  /** A long letter leaves out the other forts whose round is going well, because a new number would end it. */
+  #ask(n: number, covers: (page: Page) => boolean): void {
+    const {
+      play: { view },
+      now,
+    } = this.#at;
+    const isStuck = (page: Page): boolean => {
+      const stage = stageAt(view, page, now);
+      return page.order === null && (stage === 'refused' || (!page.ballot?.value && stage !== 'propose'));
+    };
+    this.#send(
+      prepareFor(
+        view.pages.filter((page) => page === this.#page || (covers(page) && isStuck(page))),
+        n,
+        this.#to,
+      ),
+    );
+  }
+
+  #send(move: Extract<MarchMove, { to: unknown }>): void {
+    const [{ submission }, { home }, { to }] = [this.#at, this, move];
+    if (to.length === 0) submission.remind(m.march_pick_generals);
+    else if (to.length > home)
+      submission.remind(() => (home === 0 ? m.march_none_home() : m.refusal_too_few_messengers({ home })));
+    else submission.submit(move);
+  }
+
+  /** A proposal goes to the first majority that promised, unless a road has flooded since. Any other general is one tap away, on their hill. */
+  #propose(time: string): void {
+    const { ballot, view } = this.#page;
+    const quorum = quorumOf(view.header.armies);
+    const willing = [...(ballot?.replies.values() ?? [])].flatMap(({ kind, from }) => (kind === 'reject' ? [] : from));
+    const to = [...willing, ...this.#to, ...acceptorsOf(view.header.armies)]
+      .filter((one, i, all) => one !== this.flooded && all.indexOf(one) === i)
+      .slice(0, quorum);
+    if (ballot === null || (ballot.value === null && this.#holdsBack(willing.length, m.march_need_promises))) return;
+    this.#send({ type: 'accept', fort: this.#at.fort, n: ballot.n, to, value: time });
+  }
+
+  #attack(proof: Proof): void {
+    const { submission, fort } = this.#at;
+    const missing = this.#page.ballot?.value ? m.march_need_acceptances : m.march_need_proposal;
+    if (!this.#holdsBack(proof.evidence.length, missing)) submission.submit({ type: 'attack', fort, ...proof });
+  }
+
+  /** A tap with too few replies names what is missing. It takes a second one to make that mistake, and at least one reply. */
+  #holdsBack(have: number, missing: (counts: { have: number; quorum: number }) => string): boolean {
+    const { submission, play } = this.#at;
+    const quorum = quorumOf(play.header.armies);
+    if (have >= quorum || (have > 0 && submission.obstacle !== null && submission.obstacle === this.#reminder))
+      return false;
+    submission.remind(() => [missing({ have, quorum }), have > 0 ? m.march_tap_again() : ''].join(' '));
+    this.#reminder = submission.obstacle;
+    return true;
+  }
+}

@@ -1,0 +1,258 @@
+/** What a seat's screen says about the night, from that seat's view alone. */
+import { armyOf, isAcceptor, proposersOf, quorumOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
+import { envelopeOf, fortOfLetter, isVanguards } from '../../../../../shared/protocols/paxos/march/events.ts';
+import {
+  ACCUSE_FROM_MS,
+  HORSE_REST_MS,
+  ownerOf,
+  RAID_MS,
+  REPLACED_MS,
+} from '../../../../../shared/protocols/paxos/march/header.ts';
+import {
+  ARRESTED,
+  errandsOf,
+  gapIn,
+  pagesWith,
+  whoSaid,
+  type MarchView,
+  type Page,
+  type Pending,
+} from '../../../../../shared/protocols/paxos/march/view.ts';
+import type { Letter } from '../../../../../shared/protocols/paxos/letters.ts';
+import { isOwnNumber } from '../../../../../shared/protocols/paxos/own-numbers.ts';
+import type { Walker } from '../../../../ui/board/pieces.ts';
+import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { Cast } from '../../../../ui/words/protocol-words.ts';
+import type { OfficerStep } from '../../desk/steps.ts';
+import { ballotLabel, letterLabel } from '../../words/letters.ts';
+import type { Tile } from '../tiles.ts';
+import { fortName } from '../../words/forts.ts';
+import { sayWords } from '../words.ts';
+
+/** Where an officer stands at a fort. It counts replies, and leaves reading them to the player. */
+export type Stage = 'ask' | 'wait' | 'silent' | 'refused' | 'propose' | 'attack';
+
+export function stageAt(view: MarchView, page: Page, now: number): Stage {
+  const { ballot, fort } = page;
+  if (ballot === null) return 'ask';
+  const missing = quorumOf(view.header.armies) - whoSaid(page, ballot.value === null ? 'promise' : 'accepted').length;
+  if (missing > 0 && ballot.value === null && ballot.at <= (view.raidedAt ?? -1)) return 'ask';
+  if (missing <= 0) return ballot.value === null ? 'propose' : 'attack';
+  const away = view.pending.filter(
+    (one) => one.fort === fort && one.letter.n === ballot.n && now < one.at + REPLACED_MS,
+  );
+  if (away.length < missing && whoSaid(page, 'reject').length > 0) return 'refused';
+  return away.length > 0 ? 'wait' : 'silent';
+}
+
+/** How long a signal stays on the road, in milliseconds. */
+const SPEECH_MS = 20_000;
+
+type Face = Pick<Tile, 'note' | 'icon'> & { readonly ready: boolean; readonly label?: string };
+
+function faceOf(view: MarchView, page: Page, now: number): Face {
+  const { seat, header, pending } = view;
+  const { fort, signal } = page;
+  if (isAcceptor(seat)) {
+    const count = pending.filter((one) => one.fort === fort && !isVanguards(one.letter.id)).length;
+    if (count > 0) return { note: String(count), icon: 'slip', label: m.march_tile_letters({ count }), ready: true };
+    const { promised } = page.view.notebook;
+    return { note: promised === 0 ? '' : ballotLabel(promised), ready: false };
+  }
+  const stage = stageAt(view, page, now);
+  if (stage === 'ask') {
+    const holder = signal?.say === 'mine' ? signal.by : ownerOf(header, fort);
+    return { note: holder === null ? m.march_tile_race() : holder === seat ? m.march_tile_yours() : '', ready: false };
+  }
+  const notes = {
+    propose: m.march_tile_propose,
+    attack: m.march_tile_attack,
+    wait: m.march_tile_waiting,
+    silent: m.march_tile_silent,
+    refused: m.march_tile_refused,
+  };
+  return {
+    note: notes[stage](),
+    icon: stage === 'silent' ? 'ask' : stage === 'refused' ? 'close' : undefined,
+    ready: stage !== 'wait',
+  };
+}
+
+/** How many forts the army has passed, as far as this player has heard. */
+export const runIn = (view: MarchView): number => (gapIn(view)?.fort ?? view.pages.length + 1) - 1;
+
+/** Whether this player has been through every step since this game time: to an attack, or a general's report and acceptance. */
+export function hasTakenPart({ seat, sent, received, pages }: MarchView, since: number): boolean {
+  if (!isAcceptor(seat)) return pages.some(({ order }) => order?.by === seat && order.at > since);
+  const replies = sent.filter((one) => 're' in one && (received.get(one.re)?.firstAt ?? 0) > since);
+  return (
+    replies.some(({ kind }) => kind === 'accepted') &&
+    replies.some((one) => one.kind === 'promise' && one.accepted !== null)
+  );
+}
+
+/** An officer's first fort that needs something, or else the one that holds the army up. */
+export function nextFort(view: MarchView, now: number): number {
+  const own = view.pages.filter(
+    (page) =>
+      page.order === null && (page.ballot !== null || (ownerOf(view.header, page.fort) ?? view.seat) === view.seat),
+  );
+  const first = isAcceptor(view.seat) ? undefined : (own.find((page) => stageAt(view, page, now) !== 'wait') ?? own[0]);
+  return (first ?? gapIn(view))?.fort ?? view.pages.length;
+}
+
+/** The question on an officer's desk. */
+export function promptAt(page: Page, stage: Stage, step: OfficerStep): string {
+  const { ballot, view } = page;
+  const need = quorumOf(view.header.armies);
+  if (step === 'ask' || ballot === null) return ballot === null ? m.march_prompt_ask() : m.march_prompt_again();
+  if (stage === 'refused') return m.march_prompt_refused();
+  if (step === 'attack' && ballot.value === null) return m.march_prompt_shortcut({ need });
+  if (stage === 'propose' || stage === 'attack')
+    return stage === 'propose' ? m.march_prompt_propose() : m.march_prompt_attack();
+  return ballot.value === null
+    ? m.march_prompt_promises({ have: whoSaid(page, 'promise').length, need })
+    : m.march_prompt_acceptances({ have: whoSaid(page, 'accepted').length, need });
+}
+
+/** The fort that a letter is about, or how many forts a long letter covers. */
+export function subjectOf(view: MarchView, letter: Pending): string {
+  const count = pagesWith(view, letter).length;
+  return count > 1 ? m.march_forts({ count }) : fortName(view.header.march, letter.fort);
+}
+
+/** After this long, an officer would begin to wonder about a messenger. */
+const USUAL_TRIP_MS = 10_000;
+
+/** An officer's messengers who are away, or a general's last reply if it was sent after this game time. */
+export function walkersOf(view: MarchView, now: number, since: number): readonly Walker[] {
+  if (!isAcceptor(view.seat))
+    return errandsOf(view, now).map((errand) => {
+      const { letter, at } = errand;
+      const label = subjectOf(view, errand) + (now - at > USUAL_TRIP_MS ? '?' : '');
+      return { key: envelopeOf(letter), seat: letter.to, way: 'errand', label };
+    });
+  const reply = view.sent.at(-1);
+  if (reply === undefined || !('re' in reply) || view.lastSentAt <= since) return [];
+  return [{ key: reply.id, seat: reply.to, way: view.horseAt - HORSE_REST_MS === view.lastSentAt ? 'horse' : 'out' }];
+}
+
+export function tilesOf(view: MarchView, now: number, { label }: Cast): readonly Tile[] {
+  return view.pages.map((page) => {
+    const { fort, order, signal } = page;
+    const name = fortName(view.header.march, fort);
+    if (order !== null) {
+      const { by, value } = order;
+      return {
+        name,
+        note: value,
+        label: m.march_tile_fallen({ who: label(by), value }),
+        look: 'fallen',
+        army: armyOf(by),
+      };
+    }
+    const face = faceOf(view, page, now);
+    const holder = signal?.say === 'mine' ? signal.by : ownerOf(view.header, fort);
+    const speech = signal !== null && now - signal.at < SPEECH_MS ? sayWords(signal.say) : undefined;
+    const whose = holder !== null && holder !== view.seat && m.march_owner({ who: label(holder) });
+    return {
+      ...{ name, speech, note: face.note, icon: face.icon },
+      label: [face.label ?? face.note, whose, speech].filter(Boolean).join(', '),
+      look: face.ready ? 'ready' : 'standing',
+      army: holder === null ? 0 : armyOf(holder),
+    };
+  });
+}
+
+const senderOf = ({ id, from }: Letter, { label }: Cast): string =>
+  isVanguards(id) ? m.march_vanguard() : label(from);
+
+export function letterLine({ header }: MarchView, letter: Letter, cast: Cast): string {
+  const fort = fortName(header.march, fortOfLetter(letter.id) ?? 0);
+  return m.march_letter({ fort, letter: letterLabel(letter), who: senderOf(letter, cast) });
+}
+
+export interface News {
+  readonly at: number;
+  readonly words: string;
+  /** The screen shows it elsewhere, so it is only for screen readers. */
+  readonly spoken?: true;
+  /** It stays for longer, and comes before any advice. */
+  readonly isUrgent?: boolean;
+  readonly cheer?: 'fort' | 'star';
+  readonly army?: number;
+}
+
+/** Oldest first. */
+export function newsOf(view: MarchView, mayVote: boolean, cast: Cast): readonly News[] {
+  const { header, seat, pages, accusation, raidedAt } = view;
+  const { label } = cast;
+  const news: News[] = [];
+  for (const { fort: number, order, signal, view: own } of pages) {
+    const fort = fortName(header.march, number);
+    for (const { letter, firstAt: at } of own.received.values()) {
+      if (at > 0 && letter.kind !== 'announce') news.push({ at, words: letterLine(view, letter, cast), spoken: true });
+    }
+    if (signal !== null) {
+      const about = { who: label(signal.by), fort, say: sayWords(signal.say), need: quorumOf(header.armies) };
+      const words = signal.say === 'unproven' ? m.march_news_unproven : m.march_news_signal;
+      news.push({ at: signal.at, isUrgent: signal.say === 'unproven', words: words(about) });
+    }
+    if (order === null) continue;
+    const { at, by, value } = order;
+    const hasVoted = own.sent.some((one) => one.kind === 'accepted' && one.value === value && !isVanguards(one.id));
+    const heard = hasVoted ? m.march_news_vote : m.march_news_fell;
+    news.push({
+      at,
+      cheer: 'fort',
+      army: armyOf(by),
+      words: by === seat ? m.march_news_own({ fort, value }) : heard({ fort, value, who: label(by) }),
+    });
+  }
+  for (const count of header.march.goals.filter((goal) => goal <= runIn(view))) {
+    const at = Math.max(...pages.slice(0, count).map(({ order }) => order?.at ?? 0));
+    news.push({ at, cheer: 'star', words: m.march_news_star({ count }) });
+  }
+  for (const { at, by, seat: whom, votes, needed } of view.votes.values())
+    news.push({ at, words: m.march_news_suspected({ who: label(by), whom: label(whom), votes, needed }) });
+  if (raidedAt !== null && !view.down)
+    news.push({ at: raidedAt + RAID_MS, words: isAcceptor(seat) ? m.table_recovered() : m.march_news_recovered() });
+  if (mayVote) news.push({ at: ACCUSE_FROM_MS, words: m.march_news_may_accuse() });
+  if (accusation !== null) {
+    const { at, guilty } = accusation;
+    const own = guilty ? m.march_news_guilty() : m.march_news_innocent({ count: ARRESTED });
+    news.push({
+      at,
+      isUrgent: true,
+      words: guilty === null || view.councilAt !== null ? m.march_news_accused({ whom: label(accusation.seat) }) : own,
+    });
+  }
+  return news.sort((a, b) => a.at - b.at);
+}
+
+/** The officer whose number has beaten this player's round. Null if it was the vanguard's, or nobody's. */
+export function rivalAt({ ballot, view: { header, seat } }: Page): Seat | null {
+  const promises = [...(ballot?.replies.values() ?? [])].map((one) => (one.kind === 'reject' ? one.promised : 0));
+  const highest = Math.max(0, ...promises);
+  return proposersOf(header.armies).find((one) => one !== seat && isTonights(one, header, highest)) ?? null;
+}
+
+/** Each officer's first number was the vanguard's. */
+const isTonights = (officer: Seat, header: Page['view']['header'], n: number): boolean =>
+  n > header.armies && isOwnNumber(officer, header, n);
+
+/** What this player has seen an officer do, in forts. A loyal officer may have good reasons for all of it. */
+export function testimonyOn({ header, pages }: MarchView, officer: Seat): Record<'took' | 'left' | 'cutIn', number> {
+  const count = (test: (page: Page) => boolean): number => pages.filter(test).length;
+  const hasAsked = ({ view }: Page): boolean =>
+    [...view.received.values()].some(({ letter }) =>
+      letter.kind === 'reject'
+        ? isTonights(officer, view.header, letter.promised)
+        : letter.kind === 'prepare' && letter.from === officer && !isVanguards(letter.id),
+    );
+  return {
+    took: count(({ order }) => order?.by === officer),
+    left: count(({ fort, order }) => order === null && ownerOf(header, fort) === officer),
+    cutIn: count((page) => ownerOf(header, page.fort) !== officer && hasAsked(page)),
+  };
+}

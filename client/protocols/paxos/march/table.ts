@@ -1,0 +1,18 @@
+/** What a page needs to play the march. */
+import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
+import { countNewLetters } from '../../../../shared/engine/game/view.ts';
+import { envelopesIn, type MarchView } from '../../../../shared/protocols/paxos/march/view.ts';
+import { protocol } from '../../../../shared/compat/march/protocol.ts';
+import { defineTable } from '../../../protocol.ts';
+import howToPlay from './HowToPlay.svelte';
+import desk from './seat/Seat.svelte';
+import words from './words.ts';
+
+function lettersWaiting(night: MarchView): number {
+  const { seat, pages } = night;
+  if (isAcceptor(seat)) return envelopesIn(night).length;
+  const begun = pages.filter(({ ballot, order }) => ballot !== null && order === null);
+  return begun.reduce((sum, { view }) => sum + countNewLetters(view), 0);
+}
+
+export default defineTable(protocol, { desk, howToPlay, lettersWaiting, words });

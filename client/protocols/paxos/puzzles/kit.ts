@@ -1,0 +1,72 @@
+/** How the page shows Paxos's puzzles. */
+import { hintsFor, obstaclesIn, unmatchedVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
+import type { Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
+import { puzzles, type Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
+import { hasPromises } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import type { Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
+import { HEAD_STARTS, type PuzzleId, type RepairId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Kit } from '../../../learning/puzzles/kit.ts';
+import { planSections } from '../words/plan.ts';
+import ChosenTimes from './ChosenTimes.svelte';
+import Comeback from './Comeback.svelte';
+import { highlight, ordersWords, predictionOf } from './film.ts';
+import Overlap from './Overlap.svelte';
+import { sceneOf } from './scene.ts';
+import { failureWords, puzzleWords, taskWords } from './texts.ts';
+import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
+
+const INTERLUDES: Readonly<Partial<Record<RepairId, typeof Overlap>>> = {
+  ask_majority: Overlap,
+  highest_report: Comeback,
+};
+
+/** Without hints, it says what stops the officer who has just moved, or else the next one to start. */
+function remark(challenge: Challenge, position: Position, unaided: boolean): string | null {
+  const { plan, goal } = challenge;
+  const mover = position.last?.chose === undefined ? position.last?.move.officer : undefined;
+  const obstacles = unaided && position.chosen.length > 0 ? obstaclesIn(challenge, position) : [];
+  const obstacle = obstacles.find(({ officer }) => mover === undefined || officer === mover);
+  if (obstacle !== undefined) return obstacleWords(plan, obstacle);
+  // Students deliver their first prepare under the plan that waits for one reply.
+  const isFirstReply =
+    position.last?.proposed !== undefined && position.officers.flatMap(({ heard }) => heard).length === 1;
+  if (plan.wait === 'one' && isFirstReply) return m.puzzle_reply_returns();
+  const unmatched = unmatchedVotes(position);
+  if (unmatched === null || goal.kind === 'choose') return null;
+  return m.puzzle_unmatched(unmatched[0]);
+}
+
+const kit: Kit<Types> = {
+  model: puzzles,
+  newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
+  sceneOf,
+  Status: ChosenTimes,
+  planOf: ({ plan }) => planSections(plan),
+  linesRun: ({ plan }, { last }) => linesRun(plan, last),
+  highlight,
+  predictionOf,
+  ordersWords,
+  hints: (challenge, position, solution) =>
+    hintsFor(challenge, position, solution).map((hint) => ({
+      text: hintWords(challenge.plan, hint),
+      move: hint.kind === 'move' ? hint.move : undefined,
+    })),
+  puzzleWords: (id) => puzzleWords(id as PuzzleId),
+  taskWords: (id, position) => taskWords(id as PuzzleId, position),
+  failureWords: (repair) => failureWords(repair as RepairId),
+  howWords: m.puzzle_how,
+  goalWords: ({ goal }, position) => goalWords(goal, position),
+  powerWords,
+  turnWords,
+  lossWords,
+  headStart: (id) => HEAD_STARTS[id],
+  remark,
+  isAboutProgress: ({ goal }) => goal.kind !== 'split',
+  redefinesChosen: ({ plan }) => plan.chosen !== 'majority',
+  hidesReplay: ({ plan }) => !hasPromises(plan),
+  interludeAfter: (repair) => INTERLUDES[repair as RepairId],
+  hasTried: ({ chosen }) => chosen.length > 0,
+};
+
+export default kit;

@@ -1,0 +1,143 @@
+/** Puts the positions and options of Paxos's questions on the board. */
+import type { Held, MoveSource } from '../../../../shared/class/model/evidence.ts';
+import { fits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
+import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import type { Letter, Reply } from '../../../../shared/protocols/paxos/letters.ts';
+import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
+import type { Option, PosedQuestion, Position, Prompt } from '../../../../shared/protocols/paxos/questions/question.ts';
+import type { Line } from '../../../ui/board/Notebook.svelte';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Entry, OptionFace, Picture } from '../../../learning/questions/presenter.ts';
+import { seatLabel } from '../../../ui/words/seats.ts';
+import { ballotLabel, faceOf, kindWords, pairSign } from '../words/letters.ts';
+
+type Form = Prompt['form'];
+
+/** Beyond this, a question about knowledge leaves out prepares and rejections, which say nothing about times. */
+const MANY_CARDS = 7;
+const ON_KNOWLEDGE: ReadonlySet<Form> = new Set(['is-chosen', 'is-open', 'has-accepted']);
+
+/** These use the word "chosen" without testing its definition, so the definition gives nothing away. */
+const definesChosen = (form: Form): boolean => form.startsWith('is-') || form.startsWith('duel-');
+
+export function pictureOf({ prompt, position }: PosedQuestion): Picture | null {
+  if (prompt.form === 'two-generals') return null;
+  const picture = pictureOfPosition(position, prompt.form);
+  const wish = prompt.form === 'allowed-times' ? [m.question_wish(prompt)] : [];
+  const definition = definesChosen(prompt.form) ? [m.question_chosen_means()] : [];
+  return { ...picture, setting: [...picture.setting, ...wish, ...definition] };
+}
+
+/** Shows as much of a position as a question of this form needs. */
+export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Position, form: Form): Picture {
+  const whole = storyOf(seat, letters, form);
+  const isLong = ON_KNOWLEDGE.has(form) && whole.length > MANY_CARDS;
+  const telling = letters.filter(({ kind }) => kind !== 'prepare' && kind !== 'reject');
+  const isAnswering = form === 'report' || (notebook !== null && !ON_KNOWLEDGE.has(form));
+  return {
+    seat,
+    far: isAcceptor(seat) ? proposersOf(armies) : acceptorsOf(armies),
+    setting: [m.question_you({ who: seatLabel(seat), armies })],
+    story: isLong ? storyOf(seat, telling, form) : whole,
+    partial: isLong || isAnswering,
+    aside: (isAcceptor(seat) ? [] : (votes ?? [])).map((vote) => ({
+      caption: m.question_own_vote(),
+      title: kindWords('accepted'),
+      detail: pairSign(vote),
+    })),
+    open: isAnswering ? slipOf(letters.at(-1)) : null,
+    notebook: notebook === null ? null : notebookLines(notebook),
+  };
+}
+
+export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: Held): Picture {
+  const answered = letter as Letter | undefined;
+  const letters = [...(held.letters as readonly Letter[]), ...(answered ? [answered] : [])];
+  const notebook = isAcceptor(seat) ? (held.notebook as Notebook) : null;
+  const sent = letterIn(command as PlayerCommand, answered);
+  return {
+    ...pictureOfPosition({ armies: held.armies, seat, letters, votes: null, notebook }, 'must-reject'),
+    setting: [m.marks_before()],
+    partial: true,
+    aside: sent === null ? [] : [{ ...faceOf(sent), caption: stopped ? m.marks_card_stopped() : m.marks_card_sent() }],
+    open: slipOf(answered),
+  };
+}
+
+/** Enough of the letter that a move sends to show its face. */
+function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | null {
+  if (move.type === 'answer')
+    return answered && move.reply && fits(move.reply, answered) ? toReply(move.reply, answered, '') : null;
+  return 'to' in move ? ({ ...move, kind: move.type } as unknown as Letter) : null;
+}
+
+/** The same letter sent to several seats is one entry. */
+function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly Entry[] {
+  const story: Entry[] = [];
+  for (const letter of letters) {
+    const { title, detail } = faceOf(letter);
+    // When the question asks for a report, earlier promises must not show it.
+    const face = form === 'report' && letter.kind === 'promise' ? { title } : { title, detail };
+    const last = story.at(-1);
+    if (letter.from !== seat) story.push({ ...face, from: letter.from });
+    else if ('re' in letter || !last?.to || last.title !== title || last.detail !== detail) {
+      story.push({ ...face, to: [letter.to] });
+    } else story.splice(-1, 1, { ...face, to: [...new Set([...last.to, letter.to])] });
+  }
+  return story;
+}
+
+function slipOf(letter: Letter | undefined): Picture['open'] {
+  if (letter === undefined) return null;
+  const { title, detail = '' } = faceOf(letter);
+  const words = letter.kind === 'prepare' ? m.letter_prepare_means() : m.letter_accept_means();
+  return { from: letter.from, kind: `${title} ${detail}`, words };
+}
+
+function notebookLines({ promised, accepted }: Notebook): readonly Line[] {
+  return [
+    { label: m.notebook_promised(), entry: promised === 0 ? '' : ballotLabel(promised) },
+    { label: m.notebook_accepted(), entry: accepted === null ? '' : pairSign(accepted) },
+  ];
+}
+
+const stampWords = ({ kind }: Reply): string =>
+  ({ promise: m.stamp_promise, accepted: m.stamp_accept, reject: m.stamp_refuse })[kind]();
+
+export function optionFace({ prompt }: PosedQuestion, option: Option): OptionFace {
+  switch (option.kind) {
+    case 'verdict':
+      return { title: { yes: m.question_yes, no: m.question_no, unknown: m.question_unknown }[option.verdict]() };
+    case 'count':
+      return { title: String(option.count) };
+    case 'request': {
+      const { n, value } = option;
+      if (value === null) return { title: `${kindWords('prepare')} ${ballotLabel(n)}` };
+      return { title: `${kindWords('accept')} ${pairSign({ n, value })}` };
+    }
+    case 'move':
+      return { title: stampWords(option.reply), notebook: notebookLines(option.notebook) };
+    case 'notebook':
+      return { title: '', notebook: notebookLines(option.notebook) };
+    case 'report':
+      return {
+        title: option.accepted === null ? m.face_no_report() : m.face_report({ pair: pairSign(option.accepted) }),
+      };
+    case 'time':
+      return { title: prompt.form === 'allowed-times' ? m.question_only_time(option) : option.value };
+    case 'any-time':
+      return { title: m.question_any_time() };
+    case 'no-time':
+      return { title: prompt.form === 'allowed-times' ? m.question_no_time_yet() : m.question_no_time() };
+    case 'certainty': {
+      const words = {
+        now: m.question_certain_now,
+        'one-more': m.question_certain_one_more,
+        many: m.question_certain_many,
+        never: m.question_certain_never,
+      };
+      return { title: words[option.after]() };
+    }
+  }
+}

@@ -1,0 +1,34 @@
+/** What a player does by sending a letter, for the list of moves. */
+import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
+import { isPage } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { pairSign } from '../words/letters.ts';
+
+interface Parties {
+  readonly who: string;
+  readonly to: string;
+}
+
+export function moveWords(letter: Letter, parties: Parties): string {
+  const move = sendingWords(letter, parties);
+  return isPage(letter) ? m.fort_long_page({ move }) : move;
+}
+
+function sendingWords(letter: Letter, { who, to }: Parties): string {
+  switch (letter.kind) {
+    case 'prepare':
+      return m.move_prepare({ who, to, n: letter.n });
+    case 'promise':
+      return letter.accepted === null
+        ? m.move_promise({ who, n: letter.n })
+        : m.move_report({ who, n: letter.n, pair: pairSign(letter.accepted) });
+    case 'accept':
+      return m.move_accept({ who, to, pair: pairSign(letter) });
+    case 'accepted':
+      return m.move_accepted({ who, pair: pairSign(letter) });
+    case 'reject':
+      return m.move_reject({ who, n: letter.n, promised: letter.promised });
+    case 'announce':
+      return m.move_announce({ who, to, value: letter.value });
+  }
+}

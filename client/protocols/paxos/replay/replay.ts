@@ -1,0 +1,57 @@
+/** Paxos in the replay. */
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import { accountOf, type Account } from '../../../../shared/protocols/paxos/account/account.ts';
+import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
+import { newView, viewEvent } from '../../../../shared/protocols/paxos/play/view.ts';
+import { mistakesIn, type PlayerLog } from '../../../../shared/protocols/paxos/replay/retry.ts';
+import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import { takeawaysOf } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { ReplayPanels } from '../../../replay/viewer/replay-panels.ts';
+import type * as Replay from '../../../replay/viewer/replay-part.ts';
+import Facts from './Facts.svelte';
+import TryAgain from './retry/TryAgain.svelte';
+import { standingOf } from '../boards/standing.ts';
+import { storyOf } from '../judge/story.ts';
+import { planStops } from './plan-stops.ts';
+import BesideParent from './retry/BesideParent.svelte';
+import { stopsOf, takeawayWords } from './stop-words.ts';
+import { fortIn } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import { noteName } from '../words/forts.ts';
+import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
+import { chainsOf } from '../../../../shared/protocols/paxos/replay/causes.ts';
+import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
+import { moveWords } from './move-words.ts';
+import PlayOn from './retry/PlayOn.svelte';
+
+export default {
+  index: sessionIndexOf,
+  stops: stopsOf,
+  planStops,
+  // The takeaways are about Paxos, which a game of announcements doesn't use.
+  takeaways: (index: SessionIndex, account: Account) =>
+    index.header.letters === 'announcements' ? [] : takeawaysOf(index, account).map(takeawayWords),
+  standings: (index: SessionIndex) => (seat: Seat, seq: number) => standingOf(index, seat, seq),
+  account: accountOf,
+  story: storyOf,
+  fortName(header: object) {
+    const fort = fortIn(header);
+    return fort && noteName(fort);
+  },
+  learned: ({ header, seat, events }: PlayerLog) => events.reduce(viewEvent, newView(header, seat)).knowledge.known,
+  ownWords: (event: PlayerEvent) => (event.type === 'voted' ? m.replay_event_voted(event.vote) : null),
+  ownMistakes: (log: PlayerLog) =>
+    mistakesIn(log).flatMap(({ count, remarks }) =>
+      remarks.slice(0, 1).map(({ rule, severity }) => ({ rule, severity, root: true, by: log.seat, seq: count + 1 })),
+    ),
+  moveWords,
+  consequences(index: SessionIndex, { chosen, blame }: Verdict, seq: number) {
+    const own = blame.filter((one) => one.seq === seq);
+    return own.length === 0 ? [] : chainsOf(index, { chosen, blame: own }).flatMap(({ acts }) => [...acts].reverse());
+  },
+  correct: repairedGame,
+  Facts,
+  TryAgain,
+  PlayOn,
+  BesideParent,
+} satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault'>, unknown>;

@@ -1,0 +1,111 @@
+/** The replay's stops and takeaways, in the reader's language. */
+import { quorumOf } from '../../../../shared/engine/game/seats.ts';
+import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
+import type { Point } from '../../../../shared/protocols/paxos/account/points.ts';
+import { samePair } from '../../../../shared/protocols/paxos/letters.ts';
+import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import type { Takeaway } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
+import type { Move } from '../../../../shared/engine/replay/account.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Stop } from '../../../replay/viewer/replay-part.ts';
+import { ruleWords } from '../../../ui/words/by-id.ts';
+import type { Cast } from '../../../ui/words/protocol-words.ts';
+import { beatOf, tellingOf } from '../judge/point-words.ts';
+
+/** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
+export function stopsOf({ header: { armies, letters } }: SessionIndex, account: Account): readonly Stop[] {
+  const isPlain = letters === 'announcements';
+  const stops = account.points.map((point): Stop => ({
+    seq: point.seq,
+    icon: iconOf(point),
+    moves: movesBehind(point),
+    words: (cast) => beatOf(point, tellingOf(account, { cast })).words,
+    reason: (cast) => (isPlain ? plainReason(point, cast) : reasonOf(point, account, cast)),
+  }));
+  if (isPlain) return stops;
+  const start: Stop = { seq: 0, words: () => m.tour_start({ armies, quorum: quorumOf(armies) }) };
+  const { vanguard: seq = 0 } = account;
+  const handover =
+    seq === 0 ? [] : [{ seq, words: () => m.fort_tour_vanguard(), reason: () => m.fort_tour_vanguard_why() }];
+  return [start, ...stops, ...handover].sort((a, b) => a.seq - b.seq);
+}
+
+function movesBehind(point: Point): readonly Move[] {
+  if ('votes' in point) return point.votes;
+  if ('mistake' in point) return [point.mistake.reuse?.first ?? point.mistake.ignored ?? []].flat();
+  if ('outbid' in point)
+    return [point.outbid.ballot, point.outbid.rival].map(({ officer, seq }) => ({ seat: officer, seq }));
+  const trail =
+    'trail' in point ? point.trail : 'stall' in point ? point.stall : 'ballot' in point && point.ballot.report;
+  return trail && 'sent' in trail
+    ? [
+        { seat: trail.letter.from, seq: trail.sent },
+        { seat: trail.letter.to, seq: 'seq' in trail ? trail.seq : point.seq },
+      ]
+    : [];
+}
+
+function iconOf(point: Point): Stop['icon'] {
+  if (point.type === 'chosen') return point.before === null ? 'diamond' : 'warn';
+  return point.type === 'mistake' ? 'warn' : point.type === 'proved' ? 'eye' : undefined;
+}
+
+function plainReason({ type, letters: [letter] }: Point, { label }: Cast): string | null {
+  const say = type === 'arrived' ? m.tour_letter_arrived_why : m.tour_letter_lost_why;
+  return letter === undefined ? null : say({ from: label(letter.from) });
+}
+
+function reasonOf(point: Point, { tainted, armies }: Account, { label }: Cast): string | null {
+  switch (point.type) {
+    case 'proposed': {
+      const { report, promises } = point.ballot;
+      const origin = tainted.find(({ pair }) => samePair(pair, report?.letter.accepted ?? null))?.mistake;
+      if (origin !== undefined) return m.tour_bound_tainted_why({ who: label(origin.by) });
+      if (report !== null) return m.tour_bound_why();
+      const empty = promises.filter(({ letter }) => letter.accepted === null);
+      return empty.length >= quorumOf(armies.length) ? m.tour_free_why() : null;
+    }
+    case 'outbid':
+      return m.tour_overtaken_why();
+    case 'minority':
+      return m.tour_minority_why();
+    case 'chosen':
+      return point.before === null ? m.tour_chosen_why() : m.tour_broken_why();
+    case 'proved':
+      return m.tour_knows_why();
+    case 'mistake':
+      return ruleWords(point.mistake.rule, 'why');
+    case 'rain':
+      return m.tour_rain_why();
+    case 'forgot':
+      return m.tour_forgot_why();
+    case 'raid':
+      return m.tour_raid_why();
+    case 'stall':
+      if (point.stall.type === 'captured') return m.tour_captured_why();
+      return point.stall.type === 'raided' || point.stall.type === 'cut-off' ? m.tour_raid_why() : null;
+    default:
+      return null;
+  }
+}
+
+const LINES: Readonly<Record<Takeaway, () => string>> = {
+  storage: m.take_storage,
+  'one-slip': m.take_one_slip,
+  'several-slips': m.take_several_slips,
+  luck: m.take_luck,
+  duel: m.take_duel,
+  undecided: m.take_undecided,
+  unknowing: m.take_unknowing,
+  'chosen-before-known': m.take_chosen_before_known,
+  'carried-on': m.take_carried_on,
+  minority: m.take_minority,
+  'lost-letters': m.take_lost_letters,
+  overtaken: m.take_overtaken,
+  'quorums-meet': m.take_quorums_meet,
+  safety: m.take_safety,
+};
+
+export function takeawayWords(line: Takeaway): string {
+  return LINES[line]();
+}

@@ -1,0 +1,33 @@
+/** How Paxos and its seats are named. */
+import { proposersOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
+import { outline } from '../../../../shared/protocols/paxos/outline.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { defineCast } from '../../../ui/words/protocol-words.ts';
+import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
+
+export const cast = defineCast({
+  outline,
+  title: m.protocol_paxos,
+  key({ letters }, textbook) {
+    if (letters === 'announcements') return textbook ? [] : [m.terms_key_announcements()];
+    return [...(textbook ? [] : [m.terms_key()]), m.terms_key_phases()];
+  },
+  secret(header) {
+    const { wish } = header as PlayerHeader;
+    return wish === null ? '' : m.officer_wish({ time: wish });
+  },
+  isPlain: (header) => (header as PlayerHeader).letters === 'announcements',
+  offstage(setting) {
+    // Players get only the scene's `officers`. A record from elsewhere may hold anything under either name.
+    const { scene, officers = scene?.officers } = setting as { scene?: { officers?: unknown }; officers?: unknown };
+    return Array.isArray(officers) ? proposersOf(setting.armies).filter((seat) => !officers.includes(seat)) : [];
+  },
+  nights: {
+    rivals: [m.night_rivals, m.night_rivals_words],
+    'lost-proposal': [m.night_lost, m.night_lost_words],
+    stragglers: [m.night_stragglers, m.night_stragglers_words],
+    raid: [m.night_raid, m.night_raid_words],
+    'red-army': [m.night_red, m.night_red_words],
+  },
+  redTip: (armies) => m.red_night_tip({ count: armies - quorumOf(armies) + 1 }),
+});

@@ -1,0 +1,79 @@
+/** Which lines of Paxos a move or an event carries out, and which of them it breaks. */
+import { binarySearch } from '../../../../shared/engine/diagram/binary-search.ts';
+import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
+import { isRain } from '../../../../shared/engine/game/events.ts';
+import type { LetterKind } from '../../../../shared/protocols/paxos/letters.ts';
+import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
+import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import { isSameAct } from '../../../../shared/engine/replay/steps.ts';
+import type { LineId } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+
+/** A move that a player starts, or the handling of a letter of some kind. */
+export type Step = 'prepare' | 'accept' | 'claim' | 'announce' | 'order' | 'write' | `on-${LetterKind}`;
+
+const LINES: Readonly<Record<Step, readonly [LineId, ...LineId[]]>> = {
+  prepare: ['number', 'prepare'],
+  accept: ['pick', 'propose'],
+  claim: ['chosen'],
+  announce: ['chosen'],
+  order: ['chosen'],
+  write: ['store'],
+  'on-prepare': ['promise', 'store'],
+  'on-accept': ['accept', 'store'],
+  'on-promise': ['wait'],
+  'on-accepted': ['chosen'],
+  'on-reject': ['retry'],
+  'on-announce': ['chosen'],
+};
+
+/** Any other rule is about the first line of the step that breaks it. */
+const LINE_OF_RULE: Readonly<Partial<Record<RuleId, LineId>>> = {
+  G2: 'store',
+  G8: 'store',
+  G10: 'store',
+  D1: 'store',
+  O1: 'wait',
+  O2: 'wait',
+  O5: 'propose',
+};
+
+export interface Lines {
+  readonly active: readonly LineId[];
+  /** Those of the active lines that the step breaks. */
+  readonly faulty: readonly LineId[];
+}
+
+export function linesOf(step: Step | null, broken: readonly RuleId[] = []): Lines {
+  if (step === null) return { active: [], faulty: [] };
+  const lines = LINES[step];
+  const faulty = [...new Set(broken.map((rule) => LINE_OF_RULE[rule] ?? lines[0]))];
+  return { active: [...new Set([...lines, ...faulty])], faulty };
+}
+
+/** The lines at an event of a record. The letters of one move share a verdict, which the referee gives at the first. */
+export function linesAt({ seen, drawing }: SessionIndex, seq: number): Lines {
+  const at = binarySearch(seen, ({ event }) => event.seq >= seq);
+  const judged = seen[at];
+  if (judged?.event.seq !== seq) return linesOf(null);
+  const { event } = judged;
+  const broken = [...judged.broken];
+  for (let i = at - 1; event.type === 'sent' && i >= 0; i -= 1) {
+    const earlier = seen[i];
+    if (earlier === undefined || earlier.event.type === 'departed' || earlier.event.type === 'delivered') continue;
+    if (!isSameAct(earlier.event, event)) break;
+    broken.push(...earlier.broken);
+  }
+  const step = stepOf(event, (id) => drawing.posted.get(id)?.letter.kind);
+  return linesOf(step, broken);
+}
+
+/** Null if the event is the network's or the world's doing. `kindOf` looks up a letter by its id. */
+function stepOf(event: GameEvent, kindOf: (id: string) => LetterKind | undefined): Step | null {
+  if (event.type === 'sent') return event.letter.kind;
+  if (event.type === 'claimed') return 'claim';
+  if (event.type === 'wrote') return isRain(event) ? null : 'write';
+  if (event.type === 'ordered') return event.value === null ? null : 'order';
+  if (event.type !== 'delivered' && event.type !== 'answered') return null;
+  const kind = kindOf(event.type === 'delivered' ? event.letter : event.re);
+  return kind === undefined ? null : `on-${kind}`;
+}

@@ -1,0 +1,166 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { SANDBOX_CHOICES, type Line } from '../../../../shared/protocols/paxos/puzzles/design.ts';
+  import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
+  import {
+    challengeOf,
+    GENERALS,
+    OFFICERS,
+    queryOf,
+    readQuery,
+    type Sandbox,
+  } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
+  import { BASE } from '../../../platform/browser/base.ts';
+  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import { searchOf, showInSandbox } from '../../../platform/browser/navigation.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import { progress } from '../../../learning/lessons/progress.svelte.ts';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import AttackScreen from '../../../learning/puzzles/AttackScreen.svelte';
+  import { Attempt } from '../../../learning/puzzles/attempt.svelte.ts';
+  import Note from '../../../learning/puzzles/Note.svelte';
+  import PuzzleFrame from '../../../learning/puzzles/PuzzleFrame.svelte';
+  import ReplayLink from '../../../learning/puzzles/ReplayLink.svelte';
+  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import Battle from '../../../learning/workshop/Battle.svelte';
+  import DesignEditor from '../../../learning/workshop/DesignEditor.svelte';
+  import { faultWords } from '../../../learning/workshop/kit.ts';
+  import { kit } from './kit.ts';
+
+  const linked = readQuery(searchOf);
+  let sandbox = $state.raw(linked.sandbox);
+  let attempt = $state.raw(new Attempt(kit.board, challengeOf(linked.sandbox), linked.moves));
+  let stage = $state<'rules' | 'attack'>(linked.moves.length > 0 && linked.isWhole ? 'attack' : 'rules');
+  let isSearching = $state(false);
+  let isSharing = $state(false);
+  let field = $state<HTMLInputElement>();
+  const copying = new Copying();
+
+  const query = $derived(queryOf(sandbox, attempt.moves));
+  const link = $derived(`${location.origin}${BASE}/sandbox?${String(new URLSearchParams(query))}`);
+
+  $effect(() => {
+    const shown = query;
+    void untrack(() => showInSandbox(shown));
+  });
+  $effect(() => {
+    if (attempt.isWon || isSearching) progress.finish('sandbox');
+  });
+
+  function change(changes: Partial<Sandbox>): void {
+    sandbox = { ...sandbox, ...changes };
+    attempt = new Attempt(kit.board, challengeOf(sandbox));
+  }
+
+  function rewrite(line: string, choice: string): void {
+    if (sandbox.design[line as Line] !== choice) change({ design: { ...sandbox.design, [line]: choice } });
+  }
+
+  function share(): void {
+    copying.done = null;
+    isSharing = true;
+  }
+
+  function keep(shown: Attempt<Types>): void {
+    [attempt, stage, isSearching] = [shown, 'attack', false];
+  }
+</script>
+
+{#snippet rulesButton()}<button class="button" onclick={() => (stage = 'rules')}>{m.sandbox_rules()}</button>{/snippet}
+{#snippet backButton()}<button class="button primary" onclick={() => (isSearching = false)}>
+    {m.sandbox_back()}
+  </button>{/snippet}
+{#snippet shareButton()}
+  <button class="button square" aria-label={m.sandbox_share()} onclick={share}><Icon name="share" /></button>
+{/snippet}
+
+<PuzzleFrame
+  id="sandbox"
+  title={m.sandbox_title()}
+  score={stage === 'attack' && !isSearching ? m.puzzle_moves({ count: attempt.moves.length }) : ''}
+>
+  {#if isSearching}
+    <Battle
+      {kit}
+      design={sandbox.design}
+      attack={attempt.challenge}
+      played={stage === 'attack' ? attempt.moves : []}
+      down={1}
+      won={backButton}
+      onleave={() => (isSearching = false)}
+    >
+      {#snippet lost(_, split)}
+        {#if split !== null}<button class="button" onclick={() => keep(split)}>{m.sandbox_keep()}</button>{/if}
+        {@render backButton()}
+      {/snippet}
+    </Battle>
+  {:else if stage === 'rules'}
+    <Screen heading={m.sandbox_heading()} isWide>
+      {#if !linked.isWhole && sandbox === linked.sandbox}<Note tone="bad">{m.sandbox_link_damaged()}</Note>{/if}
+      <p>{m.sandbox_words()}</p>
+      <DesignEditor {kit} design={sandbox.design} choices={SANDBOX_CHOICES} seed="sandbox" onpick={rewrite} />
+      <div class="wrap-2-4">
+        <Choice
+          legend={m.sandbox_generals()}
+          options={GENERALS.map((n) => [n, String(n)])}
+          value={sandbox.generals}
+          onchange={(generals: number) => change({ generals })}
+        />
+        <Choice
+          legend={m.sandbox_officers()}
+          options={OFFICERS.map((n) => [n, String(n)])}
+          value={sandbox.officers}
+          onchange={(officers: number) => change({ officers })}
+        />
+      </div>
+      {#if progress.isDone('sandbox')}<NextInCourse after="sandbox" primary={false} />{/if}
+      {#snippet actions()}
+        {@render shareButton()}
+        <button class="button" onclick={() => (stage = 'attack')}>{m.sandbox_by_hand()}</button>
+        <button class="button primary" onclick={() => (isSearching = true)}>{m.workshop_face()}</button>
+      {/snippet}
+    </Screen>
+  {:else}
+    <AttackScreen
+      {attempt}
+      intro={m.puzzle_how()}
+      won={{
+        heading: m.puzzle_won({ count: attempt.moves.length }),
+        words: attempt.isWon
+          ? faultWords(kit, sandbox.design, {
+              line: kit.lineAtFault(sandbox.design, attempt.challenge, attempt.moves),
+              goal: 'split',
+            })
+          : '',
+      }}
+    >
+      {#snippet unaided()}
+        {@render rulesButton()}
+        <button class="button" onclick={() => (isSearching = true)}>{m.sandbox_search()}</button>
+        {@render shareButton()}
+      {/snippet}
+      {#snippet onward()}
+        <button class="button" onclick={() => attempt.undo()}>{m.puzzle_undo()}</button>
+        <ReplayLink {attempt} id="sandbox" title={m.sandbox_title()} />
+        {@render rulesButton()}{@render shareButton()}
+      {/snippet}
+    </AttackScreen>
+  {/if}
+
+  {#if isSharing}
+    <Dialog title={m.sandbox_share()} onclose={() => (isSharing = false)} low>
+      <label class="stack-1">
+        {m.sandbox_share_words()}<input class="link-text" readonly value={link} bind:this={field} />
+      </label>
+      <button class="button primary" onclick={() => void copying.copy(link, () => field)}>
+        <Icon name="copy" />{m.room_copy()}
+      </button>
+      <p class="no-gap" role="status">
+        {#if copying.done === 'yes'}{m.share_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
+      </p>
+    </Dialog>
+  {/if}
+</PuzzleFrame>

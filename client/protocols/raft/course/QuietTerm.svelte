@@ -1,0 +1,63 @@
+<script lang="ts">
+  import type { Seat } from '../../../../shared/engine/game/seats.ts';
+  import { RAFT } from '../../../../shared/protocols/raft/design.ts';
+  import { game } from '../../../../shared/protocols/raft/moves.ts';
+  import { moveId, type Challenge } from '../../../../shared/protocols/raft/position.ts';
+  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import { progress } from '../../../learning/lessons/progress.svelte.ts';
+  import type { Camp } from '../../../learning/puzzles/scene.ts';
+  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import { sceneOf } from '../puzzles/scene.ts';
+
+  /** Raft when nothing goes wrong: A is elected and commits one order. Each caption introduces one of Raft's words. */
+  const CHALLENGE: Challenge = { plan: RAFT, start: [], terms: 1, orders: 1 };
+  /** The moves to suggest. Letters may be delivered in any order, but nobody stands against A. */
+  const SUGGESTED = ['tA', 'vAB1', 'oA', 'aAB1-1', 'mAB1-1', 'aAC1-1', 'mAC1-1'];
+  const CAPTIONS = {
+    start: { heading: m.raft_quiet_start_heading, words: m.raft_quiet_start },
+    term: { heading: m.raft_quiet_term_heading, words: m.raft_quiet_term },
+    leader: { heading: m.raft_quiet_leader_heading, words: m.raft_quiet_leader },
+    log: { heading: m.raft_quiet_log_heading, words: m.raft_quiet_log },
+    commit: { heading: m.raft_quiet_commit_heading, words: m.raft_quiet_commit },
+    behind: { heading: m.raft_quiet_behind_heading, words: m.raft_quiet_behind },
+    end: { heading: m.raft_quiet_end_heading, words: m.raft_quiet_end },
+  };
+
+  let moves = $state.raw<readonly string[]>([]);
+  const positions = $derived(game.positionsOf(CHALLENGE, game.movesNamed(CHALLENGE, moves)));
+  const position = $derived(positions.at(-1) ?? game.opening(CHALLENGE));
+  const scene = $derived(sceneOf(CHALLENGE, positions));
+  const step = $derived.by((): keyof typeof CAPTIONS => {
+    const [{ role, log }] = position.generals;
+    if (role !== 'leader') return role === 'follower' ? 'start' : 'term';
+    const marched = position.generals.filter(({ route }) => route.length > 0).length;
+    return log.length === 0 ? 'leader' : ((['log', 'commit', 'behind'] as const)[marched] ?? 'end');
+  });
+  const useful = $derived(
+    game.legalMoves(CHALLENGE, position).filter((move) => !game.play(CHALLENGE, position, move).isIdle),
+  );
+  const hinted = $derived(SUGGESTED.find((id) => useful.map(moveId).includes(id)));
+  keepPlace('quiet-term', {
+    read: () => ({ moves }),
+    restore: (place) => ({ moves } = place),
+    isAtEnd: () => step === 'end',
+  });
+
+  function campOf(seat: Seat): Camp {
+    const camp = scene.campOf(seat);
+    return { ...camp, powers: (camp.powers ?? []).filter(({ id }) => SUGGESTED.includes(id)) };
+  }
+
+  function play(move: string): void {
+    moves = [...moves, move];
+    if (step === 'end') progress.finish('quiet-term');
+  }
+</script>
+
+<h1 class="hidden">{m.course_item_quiet_term()}</h1>
+<Screen heading={CAPTIONS[step].heading()} board={{ scene: { ...scene, campOf }, hinted, onmove: play }}>
+  <p role="status">{CAPTIONS[step].words()}</p>
+  {#snippet actions()}{#if step === 'end'}<NextInCourse after="quiet-term" />{/if}{/snippet}
+</Screen>

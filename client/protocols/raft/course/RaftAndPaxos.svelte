@@ -1,0 +1,90 @@
+<script lang="ts">
+  import { RAFT } from '../../../../shared/protocols/raft/design.ts';
+  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import { progress } from '../../../learning/lessons/progress.svelte.ts';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import PlanCard from '../../../ui/parts/PlanCard.svelte';
+  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import { planOf } from '../puzzles/plan.ts';
+  import Figure8 from './Figure8.svelte';
+
+  /** The end of Raft's track: the paper's Figure 8, what the puzzles left out, and Paxos for a newcomer to it. */
+  const ROWS = [
+    [m.raft_beside_stale, m.raft_beside_stale_raft, m.raft_beside_stale_paxos],
+    [m.raft_beside_leader, m.raft_beside_leader_raft, m.raft_beside_leader_paxos],
+    [m.raft_beside_old, m.raft_beside_old_raft, m.raft_beside_old_paxos],
+    [m.raft_beside_gaps, m.raft_beside_gaps_raft, m.raft_beside_gaps_paxos],
+  ] as const;
+
+  let panel = $state(0);
+  let isComparing = $state(false);
+  keepPlace('raft-and-paxos', {
+    read: () => ({ panel, isComparing }),
+    restore: (place) => ({ panel, isComparing } = place),
+    isAtEnd: () => isComparing,
+  });
+
+  function compare(): void {
+    isComparing = true;
+    progress.finish('raft-and-paxos');
+  }
+</script>
+
+<h1 class="hidden">{m.course_item_raft_and_paxos()}</h1>
+{#if isComparing}
+  <Screen heading={m.raft_daily_heading()}>
+    <p>{m.raft_daily_heartbeats()}</p>
+    <p>{m.raft_daily_timeouts()}</p>
+    <p>{m.raft_daily_backing_up()}</p>
+    <Fold heading={m.raft_daily_rules()}>
+      <PlanCard plan={planOf({ plan: RAFT, start: [], terms: Infinity, raids: true })} />
+    </Fold>
+    <h2 class="heading-4">{m.raft_beside_heading()}</h2>
+    <p>{m.raft_beside_intro()}</p>
+    <table>
+      <thead><tr><th scope="col">{m.term_raft()}</th><th scope="col">{m.protocol_paxos()}</th></tr></thead>
+      {#each ROWS as [question, raft, paxos] (question)}
+        <tbody>
+          <tr><th scope="rowgroup" colspan="2">{question()}</th></tr>
+          <tr><td>{raft()}</td><td>{paxos()}</td></tr>
+        </tbody>
+      {/each}
+    </table>
+    <p>{m.raft_beside_names()}</p>
+    <p class="wrap-2">
+      <a class="button" href="/practice?track=raft">{m.practice_link()}</a>
+      <a class="button" href="/lessons#forgotten-vote">{m.raft_beside_extras()}</a>
+    </p>
+    {#snippet actions()}<NextInCourse after="raft-and-paxos" />{/snippet}
+  </Screen>
+{:else}
+  <Figure8 bind:shown={panel} onend={compare} />
+{/if}
+
+<style>
+  h2 {
+    margin-top: var(--s-4);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: 0.9375em;
+    table-layout: fixed;
+  }
+  th,
+  td {
+    padding: var(--s-1) var(--s-2);
+    line-height: 1.35;
+    text-align: start;
+    vertical-align: top;
+  }
+  thead th {
+    font: 700 var(--text-4) var(--font-display);
+  }
+  tbody th {
+    border-top: 1px solid var(--line);
+    background: var(--raised);
+  }
+</style>

@@ -1,0 +1,112 @@
+/** How the page shows Raft's puzzles. */
+import {
+  GENERALS,
+  moveId,
+  NAMES,
+  partingOf,
+  type Challenge,
+  type Move,
+  type Position,
+} from '../../../../shared/protocols/raft/position.ts';
+import { puzzles, type Types } from '../../../../shared/protocols/raft/puzzles.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Hint, Kit, Prediction } from '../../../learning/puzzles/kit.ts';
+import { messageFor } from '../../../ui/words/by-id.ts';
+import { listed } from '../../../ui/words/text.ts';
+import Limits from './Limits.svelte';
+import { faultyLine, linesRun, planOf } from './plan.ts';
+import { sceneOf } from './scene.ts';
+import { highlight, lastTurn, milestone, moveWords, placeName, turnWords } from './words.ts';
+
+const textOf = (id: string, part: string): string => messageFor(`raft_puzzle_${id}_${part}`) ?? '';
+
+/** Asks about a move that runs the repaired line. */
+function predictionOf(challenge: Challenge, positions: readonly Position[]): Prediction | null {
+  const [turn, line] = [lastTurn(challenge, positions), faultyLine(challenge)];
+  if (turn === null || !linesRun(challenge, turn.after).some((id) => id === line)) return null;
+  const { before, after, move } = turn;
+  const isAboutSender = line === 'quorum' || line === 'commit' || line === 'count';
+  const id = 'at' in move ? move.at : move[isAboutSender ? 'from' : 'to'];
+  const [was, now] = [before.generals[id], after.generals[id]];
+  const ask = (about: string, isSo: boolean): Prediction => ({
+    move: moveId(move),
+    question: m.raft_predict({ move: moveWords(before, move), who: NAMES[id], about }),
+    options: [m.raft_predict_yes(), m.raft_predict_no()],
+    answer: isSo ? m.raft_predict_yes() : m.raft_predict_no(),
+    outcome: highlight(challenge, positions) ?? turnWords(challenge, positions),
+  });
+  const keepsLog = was.log.every(({ place }, index) => now.log[index]?.place === place);
+  if (line === 'count') return ask('leads', now.role === 'leader');
+  if (isAboutSender) return ask('commits', now.route.length > was.route.length);
+  if (line === 'write') return ask('keeps', keepsLog);
+  if (line === 'store' || line === 'clear') return ask('remembers', keepsLog && now.votedFor === was.votedFor);
+  return ask('refuses', after.refusal !== null);
+}
+
+/** Where the armies should end up, then the next thing to bring about, and then the move itself. */
+function hints(challenge: Challenge, position: Position, solution: readonly Move[]): readonly Hint<Types>[] {
+  const positions = puzzles.positionsOf(challenge, solution, position);
+  const end = positions.at(-1) ?? position;
+  const step = partingOf(end) ?? 0;
+  const armies = GENERALS.flatMap((id) =>
+    end.generals[id].route
+      .slice(step - 1, step)
+      .map((entry) => m.raft_hint_army({ who: NAMES[id], place: placeName(entry) })),
+  );
+  const next = positions.flatMap((_, index) => milestone(challenge, positions.slice(0, index + 1)) ?? []);
+  return [
+    {
+      text: m.puzzle_hint_ending({ count: solution.length, ending: step === 0 ? m.raft_goal_stall() : listed(armies) }),
+    },
+    ...next.slice(0, 1).map((event) => ({ text: m.raft_hint_next({ event }) })),
+    ...solution.slice(0, 1).map((move) => ({ text: m.puzzle_hint_move({ move: moveWords(position, move) }), move })),
+  ];
+}
+
+function lossWords(challenge: Challenge, positions: readonly Position[]): string {
+  const turn = lastTurn(challenge, positions);
+  if (turn === null) return '';
+  const { before, after, move } = turn;
+  // Under any other flaw, such an entry can still be lost.
+  if (faultyLine(challenge) === 'commit' && move.kind === 'append') {
+    const entry = after.generals[move.from].route[move.step - 1];
+    if (entry?.term === move.term) return m.raft_hint_protected({ place: placeName(entry) });
+  }
+  return m.raft_hint_lost({ move: moveWords(before, move) });
+}
+
+const kit: Kit<Types> = {
+  model: puzzles,
+  newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
+  sceneOf,
+  Status: Limits,
+  planOf,
+  linesRun,
+  highlight,
+  predictionOf,
+  hints,
+  puzzleWords: (id) => ({
+    brief: textOf(id, 'brief'),
+    hint: textOf(id, 'hint'),
+    why: textOf(id, 'why'),
+    question: textOf(id, 'question'),
+    earned: textOf(id, 'earned'),
+    takeaway: textOf(id, 'takeaway'),
+  }),
+  taskWords: (id) => textOf(id, 'task'),
+  failureWords: (repair) => messageFor(`raft_fix_${repair}_verdict`) ?? '',
+  howWords: m.raft_board_how,
+  goalWords: ({ isAboutProgress = false }) => (isAboutProgress ? m.raft_goal_stall() : m.raft_goal_part()),
+  powerWords: ({ isAboutProgress = false }) => (isAboutProgress ? m.raft_board_stall() : m.raft_board_powers()),
+  turnWords,
+  lossWords,
+  remark: (_, { isIdle }) => (isIdle ? m.raft_board_dark() : null),
+  outcomeOf(challenge, positions) {
+    const end = positions.at(-1) ?? puzzles.opening(challenge);
+    const step = partingOf(end);
+    if (!puzzles.isWon(challenge, end)) return { won: true, words: m.raft_outcome_together() };
+    return { won: false, words: step === null ? m.raft_outcome_stuck() : m.raft_outcome_parted({ step }) };
+  },
+};
+
+export default kit;

@@ -1,0 +1,217 @@
+/** What happens in a game of Raft and why, in the reader's language. */
+import { holdersOf, ofTerm } from '../../../../shared/protocols/raft/moves.ts';
+import {
+  lastTermOf,
+  NAMES,
+  termAt,
+  type Challenge,
+  type Delivery,
+  type Entry,
+  type Id,
+  type Log,
+  type Move,
+  type Position,
+} from '../../../../shared/protocols/raft/position.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { listed } from '../../../ui/words/text.ts';
+
+export function placeName({ place }: Pick<Entry, 'place'>): string {
+  const names = m.raft_board_places().split(' ');
+  return `${names[place % names.length]}${place < names.length ? '' : Math.floor(place / names.length) + 1}`;
+}
+
+const placesIn = (log: Log): string => listed(log.map(placeName));
+
+export const sentences = (all: readonly string[]): string =>
+  all
+    .filter(Boolean)
+    .reduce((first, second) => m.puzzle_sentences({ first, second }), '')
+    .trim();
+
+/** The log that a leader's letter was copied from. */
+const logBehind = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
+  kind === 'request' ? [] : ofTerm(generals[from].reigns, term).log;
+
+type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
+  Readonly<Record<'from' | 'to' | 'place', string>> & {
+    /** The term of the entry that the letter is about. */
+    readonly entry: number;
+  };
+
+export function factsOf(position: Position, letter: Delivery): Facts {
+  const { from, to, step } = letter;
+  const log = logBehind(position, letter);
+  return {
+    ...letter,
+    from: NAMES[from],
+    to: NAMES[to],
+    place: placesIn(log.slice(step - 1, step)),
+    entry: termAt(log, step),
+  };
+}
+
+/** A move as an instruction, without a capital letter. */
+export function moveWords(position: Position, move: Move): string {
+  return 'at' in move
+    ? m.raft_move_power({ kind: move.kind, who: NAMES[move.at] })
+    : m.raft_move_letter(factsOf(position, move));
+}
+
+interface Turn {
+  readonly challenge: Challenge;
+  readonly before: Position;
+  readonly after: Position;
+  readonly move: Move;
+}
+
+export function lastTurn(challenge: Challenge, positions: readonly Position[]): Turn | null {
+  const [before, after] = positions.slice(-2);
+  return before === undefined || !after?.last ? null : { challenge, before, after, move: after.last };
+}
+
+/** What a general has lost, and what it has achieved. */
+function changesTo({ challenge, before, after, move }: Turn, id: Id): readonly string[] {
+  const [was, now, who] = [before.generals[id], after.generals[id], NAMES[id]];
+  const erased = was.log.filter(({ place }, index) => now.log[index]?.place !== place);
+  const committed = after.generals.flatMap(({ route }) => route.map(({ place }) => place));
+  const isHarmless =
+    move.kind === 'append' && erased.every(({ term, place }) => term < move.term && !committed.includes(place));
+  const places = placesIn(now.route.slice(was.route.length));
+  const marches =
+    now.role === 'leader'
+      ? m.raft_turn_commits({ who, places, count: holdersOf(now, now.route.length) })
+      : m.raft_turn_marches({ who, places });
+  return [
+    erased.length > 0 ? (isHarmless ? m.raft_turn_drops : m.raft_turn_erases)({ who, places: placesIn(erased) }) : '',
+    was.votedFor !== null && now.votedFor === null && was.term === now.term ? m.raft_turn_forgets({ who }) : '',
+    was.role !== 'leader' && now.role === 'leader'
+      ? m.raft_turn_leads({ who, term: now.term, count: Number(challenge.plan.need) })
+      : '',
+    now.route.length > was.route.length ? marches : '',
+  ];
+}
+
+/** Why a leader hasn't committed a step. */
+function waitWords({ challenge, after }: Turn, id: Id, step: number): string {
+  const [leader, who] = [after.generals[id], NAMES[id]];
+  if (leader.route.length >= step) return '';
+  const count = Number(challenge.plan.quorum) - holdersOf(leader, step);
+  return count > 0
+    ? m.raft_turn_waits({ who, count })
+    : m.raft_turn_old_entry({ who, old: termAt(leader.log, step), term: leader.term });
+}
+
+function voteWords({ challenge, before, after }: Turn, letter: Delivery): string {
+  const facts = factsOf(before, letter);
+  const { votedFor, term, log } = before.generals[letter.to];
+  const rival = term === letter.term && votedFor !== null && votedFor !== letter.from ? NAMES[votedFor] : null;
+  if (after.refusal === 'voted')
+    return rival === null || challenge.plan.votes === 'newer'
+      ? m.raft_turn_not_newer(facts)
+      : m.raft_turn_voted({ ...facts, rival });
+  const { length, lastTerm } = ofTerm(before.generals[letter.from].requests, letter.term);
+  const ownTerm = lastTermOf(log);
+  const logs = { ...facts, length, lastTerm, ownTerm, ownLength: log.length };
+  const byTerm = length > 0 && lastTerm < ownTerm;
+  if (after.refusal === 'behind') {
+    const isByTerm = byTerm && challenge.plan.whom !== 'longest';
+    return m.raft_turn_behind({ ...facts, reason: (isByTerm ? m.raft_turn_older : m.raft_turn_shorter)(logs) });
+  }
+  if (rival !== null) return m.raft_turn_votes_again({ ...facts, rival });
+  if (ownTerm > 0 && lastTerm > ownTerm) return m.raft_turn_votes_later(logs);
+  if (!byTerm && length >= log.length) return m.raft_turn_votes(facts);
+  return m.raft_turn_votes_although({ ...facts, reason: (byTerm ? m.raft_turn_older : m.raft_turn_shorter)(logs) });
+}
+
+/** What the receiver does with a letter. */
+function answerWords(turn: Turn, letter: Delivery): string {
+  const { before, after } = turn;
+  const facts = factsOf(before, letter);
+  const { term: own, log } = before.generals[letter.to];
+  if (after.refusal === 'stale') return m.raft_turn_stale({ ...facts, own });
+  if (letter.kind === 'request') return voteWords(turn, letter);
+  const sent = logBehind(before, letter);
+  const checked = letter.kind === 'march' ? letter.step : letter.step - 1;
+  const check = { ...facts, checked, held: termAt(log, checked), stated: termAt(sent, checked) };
+  const differs = check.held !== check.stated;
+  if (after.refusal !== null) return differs ? m.raft_turn_mismatch(check) : m.raft_turn_too_long(check);
+  const unchecked = differs ? m.raft_turn_unchecked(check) : '';
+  if (letter.kind === 'march') return sentences([m.raft_turn_told(facts), unchecked]);
+  const held = after.generals[letter.to].log.slice(checked, letter.step);
+  const isKept = held[0]?.place === log[checked]?.place;
+  return sentences([
+    isKept
+      ? m.raft_turn_holds({ ...facts, place: placesIn(held) })
+      : m.raft_turn_writes({ ...facts, term: lastTermOf(held) }),
+    unchecked,
+  ]);
+}
+
+/** What the letter's term does to its receiver. */
+function termWords({ before, after }: Turn, letter: Delivery): string {
+  const [was, now] = [before.generals[letter.to], after.generals[letter.to]];
+  const facts = { ...factsOf(before, letter), own: was.term, role: was.role };
+  if (now.term > was.term) return m.raft_turn_adopts(facts);
+  if (letter.term < was.term && after.refusal === null) return m.raft_turn_obeys(facts);
+  return was.role === now.role ? '' : m.raft_turn_steps_down(facts);
+}
+
+/** Why a reply hasn't got its sender any further. */
+function replyWords(turn: Turn, { kind, from, term, step }: Delivery): string {
+  const [was, now, who] = [turn.before.generals[from], turn.after.generals[from], NAMES[from]];
+  if (turn.after.refusal !== null || kind === 'march') return '';
+  if (kind === 'append')
+    return now.role === 'leader' && now.term === term
+      ? waitWords(turn, from, step)
+      : m.raft_turn_deposed({ who, term });
+  if (now.term > term)
+    return (was === now ? m.raft_turn_late_ignored : m.raft_turn_late_counted)({ who, term, own: now.term });
+  return now.role === 'candidate' ? m.raft_turn_needs_votes({ who }) : '';
+}
+
+function powerWords({ after }: Turn, { kind, at }: Exclude<Move, Delivery>): string {
+  const [{ term, log }, who] = [after.generals[at], NAMES[at]];
+  if (kind === 'order') return m.raft_turn_order({ who, place: placesIn(log.slice(-1)), step: log.length });
+  return kind === 'timeout' ? m.raft_turn_timeout({ who, term }) : m.raft_turn_raid({ who });
+}
+
+export function turnWords(challenge: Challenge, positions: readonly Position[]): string {
+  const turn = lastTurn(challenge, positions);
+  if (turn === null) return '';
+  const { move, before, after } = turn;
+  if ('at' in move) {
+    const changes = sentences(changesTo(turn, move.at));
+    const otherwise = {
+      timeout: '',
+      raid: m.raft_turn_intact(),
+      order: waitWords(turn, move.at, after.generals[move.at].log.length),
+    };
+    return sentences([powerWords(turn, move), changes || otherwise[move.kind]]);
+  }
+  const { role, log } = after.generals[move.from];
+  const isElected = role === 'leader' && before.generals[move.from].role !== role;
+  return sentences([
+    termWords(turn, move),
+    answerWords(turn, move),
+    ...changesTo(turn, move.to),
+    ...changesTo(turn, move.from),
+    isElected && log.length > 0 ? m.raft_turn_resends() : '',
+    after.isIdle && after.refusal === null ? m.raft_turn_idle() : replyWords(turn, move),
+  ]);
+}
+
+/** An election, a march or a loss, if the last move brought one. */
+export function milestone(challenge: Challenge, positions: readonly Position[]): string | null {
+  const turn = lastTurn(challenge, positions);
+  if (turn === null) return null;
+  const { move } = turn;
+  return sentences(('at' in move ? [move.at] : [move.to, move.from]).flatMap((id) => changesTo(turn, id))) || null;
+}
+
+/** The gist of the last move, unless it is routine. */
+export function highlight(challenge: Challenge, positions: readonly Position[]): string | null {
+  const turn = lastTurn(challenge, positions);
+  if (turn === null || 'at' in turn.move) return milestone(challenge, positions);
+  if (turn.after.refusal !== null) return answerWords(turn, turn.move);
+  return milestone(challenge, positions) ?? (replyWords(turn, turn.move) || null);
+}

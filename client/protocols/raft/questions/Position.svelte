@@ -1,0 +1,29 @@
+<script lang="ts">
+  import { NAMES, termAt, type Delivery } from '../../../../shared/protocols/raft/position.ts';
+  import { positionAfter, type PosedQuestion } from '../../../../shared/protocols/raft/questions/question.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Logs from '../puzzles/Logs.svelte';
+  import { sentences } from '../puzzles/words.ts';
+
+  /** The three logs, and the letter that a question is about. The routes would give away what is committed. */
+  let { question }: { question: PosedQuestion } = $props();
+
+  const { prompt, position } = $derived(question);
+  const { generals } = $derived(positionAfter(position.moves));
+
+  function letterWords({ kind, from, to, term, step }: Delivery): string {
+    const facts = { from: NAMES[from], to: NAMES[to], term };
+    const [{ log }, { votedFor, term: own }] = [generals[from], generals[to]];
+    if (kind === 'append') {
+      const carries = m.raft_ask_carries({ step, entry: termAt(log, step), previous: termAt(log, step - 1) });
+      return sentences([m.raft_ask_append_arrives(facts), carries]);
+    }
+    const vote = votedFor === null ? [] : [m.raft_ask_has_voted({ ...facts, term: own, who: NAMES[votedFor] })];
+    return sentences([...vote, m.raft_ask_request_arrives(facts)]);
+  }
+</script>
+
+<div class="stack-2">
+  <Logs generals={generals.map(({ log, term, role }) => ({ log, term, role }))} />
+  {#if 'letter' in prompt}<p>{letterWords(prompt.letter)}</p>{/if}
+</div>

@@ -1,0 +1,74 @@
+/** How the page shows Raft's workshop. */
+import { writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
+import { BOUND } from '../../../../shared/protocols/raft/attacks.ts';
+import { CHOICES, type Design } from '../../../../shared/protocols/raft/design.ts';
+import type { Challenge } from '../../../../shared/protocols/raft/position.ts';
+import type { Types } from '../../../../shared/protocols/raft/puzzles.ts';
+import { DEMANDS, workshop } from '../../../../shared/protocols/raft/workshop.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { withGap, type PlanLine, type PlanSection } from '../../../ui/parts/plan-sections.ts';
+import { messageFor } from '../../../ui/words/by-id.ts';
+import type { Task, WorkshopKit } from '../../../learning/workshop/kit.ts';
+import board from '../puzzles/kit.ts';
+import { SECTIONS } from '../puzzles/plan.ts';
+
+export const task: Task = {
+  ...DEMANDS['raft-workshop'],
+  answers: [
+    {},
+    { votes: 'newer' },
+    { votes: 'newer', store: 'lose-vote' },
+    { commit: 'or-all' },
+    { commit: 'or-all', votes: 'newer' },
+    { commit: 'or-all', votes: 'newer', store: 'lose-vote' },
+  ],
+  par: 5,
+  goal: m.raft_workshop_goal,
+  brief: m.raft_workshop_brief,
+  takeaway: (design) => (writeDesign(workshop, design) === '' ? m.raft_workshop_textbook() : m.raft_workshop_variant()),
+};
+
+/** A design's lines don't repeat the puzzles' sentences, so that only their meaning tells the choices apart. */
+function planOf(challenge: Challenge): readonly PlanSection[] {
+  function reworded(line: PlanLine): PlanLine {
+    if (!(line.id in CHOICES)) return line;
+    const words = messageFor(`raft_design_${line.id}_${challenge.plan[line.id as keyof Design]}`) ?? '';
+    return { ...line, ...withGap((gap) => messageFor(`raft_design_${line.id}`, gap) ?? '', words) };
+  }
+  return board.planOf(challenge).map((section) => ({ ...section, lines: section.lines.map(reworded) }));
+}
+
+export const kit: WorkshopKit<Types, Design> = {
+  ...workshop,
+  board: { ...board, planOf },
+  lineIds: Object.fromEntries(SECTIONS.flatMap(([, ids]) => ids.map((id) => [id, id]))),
+  reasons: {
+    split: {
+      votes: { many: m.raft_flaw_votes_many },
+      whom: {
+        longest: m.raft_flaw_whom_longest,
+        'last-term': m.raft_flaw_whom_last_term,
+        anyone: m.raft_flaw_whom_anyone,
+      },
+      need: { 1: m.raft_flaw_need_1 },
+      quorum: { 1: m.raft_flaw_quorum_1 },
+      commit: { any: m.raft_flaw_commit_any },
+      stale: { obey: m.raft_flaw_stale_obey },
+      check: { length: m.raft_flaw_check_length },
+      write: { cut: m.raft_flaw_write_cut },
+      follow: { blind: m.raft_flaw_follow_blind },
+      store: { 'lose-vote': m.raft_flaw_store_lose_vote, 'lose-log': m.raft_flaw_store_lose_log },
+    },
+    outage: { need: { 3: m.raft_flaw_need_3 }, quorum: { 3: m.raft_flaw_quorum_3 } },
+  },
+  words: {
+    searched: () => m.raft_workshop_searched(BOUND),
+    split: m.raft_workshop_split,
+    unbroken: m.raft_workshop_unbroken,
+    undecided: m.raft_workshop_undecided,
+    safe: m.raft_workshop_safe,
+    outage: m.raft_workshop_outage,
+    stuck: m.raft_workshop_stuck,
+    survives: () => m.raft_workshop_survives(),
+  },
+};

@@ -1,0 +1,39 @@
+/** The protocols that the page offers. Only the page's entry points import this: everything else is handed what it needs. */
+import { outline as paxos } from '../../shared/protocols/paxos/outline.ts';
+import { outline as raft } from '../../shared/protocols/raft/outline.ts';
+import { outline as twoPhaseCommit } from '../../shared/protocols/two-phase-commit/outline.ts';
+import { Lazy } from '../platform/browser/lazy.svelte.ts';
+import { cast as paxosCast } from './paxos/words/cast.ts';
+import type { Offered, Playable } from '../protocol.ts';
+import { cast as twoPhaseCommitCast } from './two-phase-commit/cast.ts';
+import { cast as marchCast } from './paxos/march/cast.ts';
+import { defineCast } from '../ui/words/protocol-words.ts';
+
+export const OFFERED: readonly (Offered | Playable)[] = [
+  {
+    outline: paxos,
+    cast: paxosCast,
+    table: new Lazy(() => import('./paxos/table.ts')),
+    puzzleParts: new Lazy(() => import('./paxos/puzzles.ts')),
+    viewer: new Lazy(() => import('./paxos/viewer.ts')),
+    full: new Lazy(() => import('./paxos/index.ts')),
+  },
+  {
+    outline: twoPhaseCommit,
+    cast: twoPhaseCommitCast,
+    table: new Lazy(() => import('./two-phase-commit/table.ts')),
+    full: new Lazy(() => import('./two-phase-commit/index.ts')),
+  },
+  {
+    outline: marchCast.outline,
+    cast: marchCast,
+    table: new Lazy(() => import('./paxos/march/table.ts')),
+    viewer: new Lazy(() => import('./paxos/march/viewer.ts')),
+    full: new Lazy(() => import('./paxos/march/index.ts')),
+  },
+  {
+    outline: raft,
+    cast: defineCast({ outline: raft, title: () => 'Raft' }),
+    full: new Lazy(() => import('./raft/index.ts')),
+  },
+];

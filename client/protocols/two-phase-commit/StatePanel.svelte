@@ -1,0 +1,14 @@
+<script lang="ts">
+  import { outcomeOf, type Referee } from '../../../shared/protocols/two-phase-commit/referee.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { StateProps } from '../../game/room/protocol-parts.ts';
+  import { outcomeWords } from './words.ts';
+
+  let { referee }: StateProps<Referee> = $props();
+
+  const outcome = $derived(outcomeOf(referee()));
+</script>
+
+<p class="card pad-4 bold" class:fault-text={outcome === 'broken'}>
+  {m.tpc_so_far({ outcome: outcomeWords(outcome) })}
+</p>

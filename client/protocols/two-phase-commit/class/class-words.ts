@@ -1,0 +1,23 @@
+/** What a student's phone says about two-phase commit in a class. */
+import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
+import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
+import type { ClassWords } from '../../../class/model/protocol-parts.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { cast } from '../cast.ts';
+import { stateWords } from '../words.ts';
+
+const classWords: ClassWords = {
+  task: m.tpc_wall_task,
+  role: (seat) => (seat === OFFICER ? m.tpc_class_waiting_officer() : m.tpc_class_waiting_general()),
+  job: (seat) => (seat === OFFICER ? m.tpc_class_now_officer() : m.tpc_class_now_general()),
+  move({ seat, command, letter }) {
+    const move = command as PlayerCommand;
+    const who = cast.label(seat);
+    if (move.type === 'send') return m.marks_move_sent({ who, letter: move.kind });
+    const entry = move.entry.state === undefined ? m.marks_entry_none() : stateWords(move.entry.state);
+    if (move.type === 'write' || move.reply === null || letter === undefined) return m.tpc_marks_wrote({ who, entry });
+    return m.marks_move_answered({ who, letter: letter.kind, reply: move.reply.kind, entry });
+  },
+};
+
+export default classWords;

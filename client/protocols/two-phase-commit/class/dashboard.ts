@@ -1,0 +1,56 @@
+/** Two-phase commit on the instructor's dashboard. */
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import type { DashboardPart } from '../../../class/model/protocol-parts.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { listed } from '../../../ui/words/text.ts';
+import { newReader, type Reading, type Todo } from './room-reader.ts';
+import { cast } from '../cast.ts';
+
+const OUTCOMES: Readonly<Record<Reading['result'], () => string>> = {
+  broken: m.tpc_board_broken,
+  committed: m.tpc_board_committed,
+  aborted: m.tpc_board_aborted,
+  blocked: m.tpc_board_blocked,
+  undecided: m.board_undecided,
+};
+
+const UNDONE: Readonly<Record<Todo, readonly [() => string, () => string]>> = {
+  letter: [m.people_short_letter, m.people_stuck_letter],
+  question: [m.people_short_question, m.people_stuck_question],
+  first: [m.people_short_first, m.people_stuck_first],
+  write: [m.people_short_write, m.people_stuck_write],
+  decide: [m.tpc_people_short_decide, m.tpc_people_stuck_decide],
+  tell: [m.tpc_people_short_tell, m.tpc_people_stuck_tell],
+  ask: [m.tpc_people_short_ask, m.tpc_people_stuck_ask],
+};
+
+const dashboard: DashboardPart<Reading> = {
+  outcomes: OUTCOMES,
+  rooms: {
+    newReader,
+    outcomeWords: ({ result, inDoubt }) =>
+      result === 'undecided' && inDoubt.length > 0
+        ? m.tpc_board_in_doubt({ count: inDoubt.length })
+        : OUTCOMES[result](),
+    lineWords,
+    undone: UNDONE,
+    tally: (rooms) =>
+      m.tpc_wall_tally({
+        doubt: rooms.reduce((sum, { inDoubt }) => sum + inDoubt.length, 0),
+        blocked: rooms.filter(({ result }) => result === 'blocked').length,
+      }),
+  },
+};
+
+export default dashboard;
+
+function lineWords({ result, inDoubt, down, votes }: Reading, armies: number): string {
+  const who = (seats: readonly Seat[]) => ({ who: listed(seats.map(cast.label)) });
+  const facts = [
+    ...(down.length === 0 ? [] : [m.tpc_board_line_down(who(down))]),
+    ...(inDoubt.length === 0 ? [] : [m.tpc_board_line_doubt(who(inDoubt))]),
+  ];
+  if (facts.length > 0) return facts.join(' · ');
+  if (result !== 'undecided') return m.tpc_board_line_settled();
+  return votes === null ? m.board_line_no_letter() : m.tpc_board_line_votes({ count: votes, all: armies });
+}

@@ -1,0 +1,75 @@
+/** What the desk says to a player. Each call reads the current language, so callers redraw. */
+import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
+import type { Letter, NotebookState, SentKind } from '../../../../shared/protocols/two-phase-commit/letters.ts';
+import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Cast } from '../../../ui/words/protocol-words.ts';
+import { listed } from '../../../ui/words/text.ts';
+import { silent, type Task } from './turn.ts';
+
+export function answerPrompt({ header, duty }: PlayerView, { kind }: Letter): string {
+  if (kind === 'ask') return m.tpc_prompt_asked();
+  if (kind !== 'prepare') return m.tpc_prompt_obey();
+  if (duty.promised || duty.decision !== null) return m.tpc_prompt_vote_again();
+  return header.ready === false ? m.tpc_prompt_vote_unready() : m.tpc_prompt_vote_ready();
+}
+
+export function movePrompt(view: PlayerView, task: Task): string {
+  switch (task) {
+    case 'prepare':
+      return m.tpc_prompt_prepare();
+    case 'decide':
+      return m.tpc_prompt_decide();
+    case 'tell':
+      return view.duty.decision === null ? m.tpc_prompt_decide() : m.tpc_prompt_tell();
+    case 'obey':
+      return m.tpc_prompt_obey();
+    case 'time-out':
+      return m.tpc_prompt_time_out();
+    case 'wait':
+      return m.tpc_prompt_wait();
+  }
+}
+
+export function waitPrompt({ seat, duty, sent }: PlayerView): string {
+  if (!isAcceptor(seat)) {
+    if (duty.decision !== null) return m.tpc_waiting_told();
+    return sent.length === 0 ? m.tpc_waiting() : m.tpc_waiting_votes();
+  }
+  if (duty.decision !== null) return duty.decision === 'commit' ? m.tpc_waiting_attacks() : m.tpc_waiting_home();
+  return duty.promised ? m.tpc_waiting_doubt() : m.tpc_waiting_prepare();
+}
+
+/** What a waiting player knows, and what they can't know. */
+export function knowledgeWords(
+  view: PlayerView,
+  { label }: Cast,
+): { readonly known: string; readonly unknown: string } {
+  const { seat, duty, sent } = view;
+  if (isAcceptor(seat)) {
+    const isInDoubt = duty.promised && duty.decision === null;
+    return isInDoubt
+      ? { known: m.tpc_known_promised(), unknown: m.tpc_unknown_decision() }
+      : { known: '', unknown: '' };
+  }
+  if (duty.decision !== null) return { known: '', unknown: m.tpc_unknown_told() };
+  const unheard = sent.length === 0 ? [] : silent(view);
+  return { known: '', unknown: unheard.length === 0 ? '' : m.tpc_unknown_votes({ who: listed(unheard.map(label)) }) };
+}
+
+/** What an entry means to the player who writes it. */
+export function entryWords({ seat, notebook }: PlayerView, state: NotebookState): string {
+  if (state === 'prepared') return notebook.state === state ? m.tpc_option_wait() : '';
+  if (!isAcceptor(seat)) return '';
+  return state === 'committed' ? m.tpc_hint_commit() : m.tpc_hint_abort();
+}
+
+/** What sending a letter does. */
+export function sendWords(kind: SentKind): string {
+  return {
+    ask: m.tpc_option_ask,
+    prepare: m.tpc_option_prepare,
+    commit: m.tpc_option_tell_commit,
+    abort: m.tpc_option_tell_abort,
+  }[kind]();
+}

@@ -1,0 +1,16 @@
+import type { Misconception } from '../../../../shared/protocols/two-phase-commit/concepts.ts';
+import type { Question, PosedQuestion } from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
+import type { Presenter } from '../../../learning/questions/presenter.ts';
+import { optionFace, pictureOf, pictureOfMove } from './picture.ts';
+import WitnessGames from './WitnessGames.svelte';
+import { explanationWords, misconceptionWords, questionWords } from './words.ts';
+
+export default {
+  pictureOf,
+  pictureOfMove,
+  optionFace,
+  WitnessGames,
+  questionWords,
+  explanationWords,
+  misconceptionWords,
+} satisfies Presenter<PosedQuestion, Question, Misconception>;

@@ -1,0 +1,37 @@
+/** Two-phase commit in the replay. */
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import { CheckpointedFold } from '../../../../shared/engine/replay/checkpointed-fold.ts';
+import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
+import { countUpTo } from '../../../../shared/engine/replay/value-timeline.ts';
+import type { ProtocolEvent } from '../../../../shared/protocols/two-phase-commit/events.ts';
+import { accountOf, type Account } from '../../../../shared/protocols/two-phase-commit/account.ts';
+import { isProtocolEvent } from '../../../../shared/protocols/two-phase-commit/record.ts';
+import { advance, newReferee, type Referee } from '../../../../shared/protocols/two-phase-commit/referee.ts';
+import { faultWords } from '../../../learning/puzzles/fault-words.ts';
+import type { ReplayPart, Standing } from '../../../replay/viewer/replay-part.ts';
+import kit from '../puzzles/kit.ts';
+import { storyOf } from '../verdict/story.ts';
+import { standingOf } from '../standing.ts';
+import { stops, takeaways } from './stops.ts';
+import { repairedGame } from '../../../../shared/protocols/two-phase-commit/blame.ts';
+
+function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null {
+  const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];
+  const seqs = events.map((event) => event.seq);
+  const fold = new CheckpointedFold<Referee, ProtocolEvent>(events, {
+    start: () => newReferee(index.header),
+    step: advance,
+    copy: (referee) => structuredClone(referee),
+  });
+  return (seat, seq) => standingOf(fold.after(countUpTo(seqs, seq)), seat);
+}
+
+export default {
+  stops,
+  puzzleFault: (id) => faultWords(kit, id),
+  takeaways,
+  standings,
+  account: accountOf,
+  story: storyOf,
+  correct: (record, seqs, account: Account) => repairedGame(record, seqs, account),
+} satisfies Partial<ReplayPart>;

@@ -1,0 +1,19 @@
+<script lang="ts">
+  import type { Reached } from '../../../../shared/learning/lessons/goals.ts';
+  import type { Verdict } from '../../../../shared/protocols/two-phase-commit/judge.ts';
+  import Debrief from '../../../learning/course/Debrief.svelte';
+  import type { EndingProps } from '../../../game/room/protocol-parts.ts';
+  import { goalsHeadline } from '../../../ui/words/lesson-result.ts';
+  import type { Headline } from '../../../ui/words/protocol-words.ts';
+
+  let { model, view, lesson, session, verdict, story, layout, next }: EndingProps<Verdict> = $props();
+
+  const seat = $derived(model.play?.seat ?? null);
+  /** A split matters more than which goal was missed. */
+  const split = $derived(story.upset === 'broken' ? story.outcome : undefined);
+
+  const headlineOf = (goals: readonly Reached[], acted: boolean): Headline =>
+    seat === null ? story.headline : goalsHeadline({ lesson, goals, acted }, story.outcome, split);
+</script>
+
+<Debrief {model} {view} {lesson} {verdict} {session} role={seat} {headlineOf} {next} ending={layout} />

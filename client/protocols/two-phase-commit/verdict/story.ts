@@ -1,0 +1,176 @@
+/** Puts the account of a game of two-phase commit into words. Each call reads the current language, so callers redraw. */
+import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
+import { seatingAt, type Move } from '../../../../shared/engine/replay/account.ts';
+import type { Account, Deed, Point } from '../../../../shared/protocols/two-phase-commit/account.ts';
+import type { Decision, Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
+import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
+import type { Battle } from '../../../ui/board/battle.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Beat, Reader, Story } from '../../../replay/viewer/story.ts';
+import { voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
+
+const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];
+
+/** The generals who decided so, each with that move. Those who never decided stand at the end of the game. */
+const generalsWho = (account: Account, decision: Decision | undefined): readonly Move[] =>
+  seatsIn(account)
+    .filter((seat) => isAcceptor(seat) && account.decided[seat]?.value === decision)
+    .map((seat) => ({ seat, seq: account.decided[seat]?.seq ?? Infinity }));
+
+const HEADLINES = {
+  committed: m.tpc_headline_committed,
+  aborted: m.tpc_headline_aborted,
+  blocked: m.tpc_headline_blocked,
+  undecided: m.tpc_headline_undecided,
+  broken: m.tpc_headline_broken,
+} as const;
+
+const DEEDS: Readonly<Record<Deed['type'], () => string>> = {
+  yes: m.tpc_dawn_credit_yes,
+  veto: m.tpc_dawn_credit_veto,
+  commit: m.tpc_dawn_credit_commit,
+  abort: m.tpc_dawn_credit_abort,
+  relayed: m.tpc_dawn_credit_relayed,
+};
+
+/** The armies succeed whenever they all decide alike, even to go home. */
+export function storyOf(account: Account, reader: Reader): Story {
+  const { outcome, won, decided } = account;
+  const voice = voiceOf<Letter>(account, reader, ({ kind }) => kind);
+  const isPartial = won && !account.stars.together;
+  const words = isPartial ? m.tpc_dawn_head_most() : HEADLINES[outcome]();
+  const waiting = generalsWho(account, undefined);
+  const lines = seatsIn(account).map((seat) => {
+    const own = decided[seat];
+    return { who: seat, words: standingOf(account, seat), ...(own && { seq: own.seq }) };
+  });
+  return {
+    ...voice.common({
+      agreed: [m.tpc_dawn_star_agreed(), outcome === 'broken' ? m.tpc_dawn_miss_split() : m.tpc_dawn_miss_undecided()],
+      together: waiting.length === 0 ? m.dawn_miss_no_plan() : m.tpc_dawn_miss_waiting({ who: voice.all(waiting) }),
+    }),
+    headline: { words, won },
+    won,
+    outcome: words,
+    cause: causeWords(account, voice),
+    beats: account.points.map((point) => ({ ...point, ...beatOf(point, voice) })),
+    charge: chargeWords(account, voice),
+    battle: battleOf(account),
+    credits: voice.credits(account.deeds, ({ type }) => DEEDS[type]()),
+    facts: [{ label: m.tpc_decisions(), lines }],
+    insight: reader.seat ? insightWords(account, reader.seat) : null,
+    upset: outcome === 'broken' ? 'broken' : null,
+  };
+}
+
+function chargeWords(account: Account, { all }: Voice<Letter>): string {
+  const attack = generalsWho(account, 'commit');
+  if (account.outcome === 'committed') return m.tpc_dawn_all_attack();
+  if (account.outcome === 'aborted') return m.tpc_dawn_all_home();
+  return attack.length === 0 ? m.dawn_no_charge() : m.tpc_dawn_some_attack({ who: all(attack) });
+}
+
+/** The attack needs every army. */
+function battleOf(account: Account): Battle {
+  const won = account.outcome === 'committed';
+  const orders = seatsIn(account)
+    .filter(isAcceptor)
+    .map((seat): Battle['orders'][number] => {
+      const decision = account.decided[seat]?.value;
+      if (decision === 'commit') return { seat, words: m.tpc_dawn_attacks(), fate: won ? 'attacks' : 'repelled' };
+      const undecided = account.inDoubt.includes(seat) ? m.tpc_in_doubt() : m.tpc_stands_unvoted();
+      return { seat, words: decision === 'abort' ? m.tpc_dawn_home() : undecided, fate: 'stays' };
+    });
+  return { won, orders };
+}
+
+function causeWords(account: Account, voice: Voice<Letter>): readonly string[] {
+  const { who, all } = voice;
+  const { outcome, decided, inDoubt, broken, veto } = account;
+  const [hitch] = account.hitches;
+  const hitches = hitch === undefined ? [] : [voice.hitch(hitch)];
+  switch (outcome) {
+    case 'committed':
+      return [m.tpc_story_committed()];
+    case 'aborted': {
+      const seqOf = (seat: Seat): number => decided[seat]?.seq ?? Infinity;
+      const [first = OFFICER] = seatsIn(account).toSorted((a, b) => seqOf(a) - seqOf(b));
+      const isCutOff = hitch?.type === 'raided' && hitch.letter.to === OFFICER;
+      const missing = isCutOff ? [m.tpc_dawn_votes_lost({ who: who(OFFICER, hitch.seq) })] : hitches;
+      const why = veto ? [m.tpc_dawn_veto({ who: all([veto]) })] : missing;
+      const [reason = m.tpc_story_first_abort({ who: who(first, seqOf(first)) })] = why;
+      return [reason, m.tpc_story_aborted()];
+    }
+    case 'blocked':
+      return [m.tpc_story_blocked(), m.tpc_story_blocked_why()];
+    case 'undecided': {
+      const waiting = generalsWho(account, undefined);
+      const doubting = waiting.filter(({ seat }) => inDoubt.includes(seat));
+      const idle = waiting.filter((one) => !doubting.includes(one));
+      const left = [
+        ...(doubting.length === 0 ? [] : [m.tpc_story_doubt({ who: all(doubting) })]),
+        ...(idle.length === 0 ? [] : [m.tpc_story_unvoted({ who: all(idle) })]),
+      ];
+      return [decided[OFFICER] ? m.tpc_story_untold() : m.tpc_story_no_decision(), ...(hitch ? hitches : left)];
+    }
+    case 'broken': {
+      const [attack, home] = [generalsWho(account, 'commit'), generalsWho(account, 'abort')];
+      const split =
+        attack.length > 0 && home.length > 0
+          ? m.tpc_story_split({ attack: all(attack), home: all(home) })
+          : m.tpc_story_both_ways();
+      const blame = voice.blame((fatal) => [m.tpc_dawn_fatal(voice.charged(fatal))]);
+      return [broken.atomicity === null ? m.tpc_story_invalid() : split, ...blame];
+    }
+  }
+}
+
+export function beatOf(point: Point, voice: Voice<Letter>): Pick<Beat, 'words' | 'seats' | 'tone'> {
+  const who = (seat: Seat): string => voice.who(seat, point.seq);
+  switch (point.type) {
+    case 'asked':
+      return { words: m.tpc_dawn_asked({ who: who(OFFICER) }), seats: [OFFICER] };
+    case 'yes': {
+      const votes = point.votes.toSorted((a, b) => a.seat.localeCompare(b.seat));
+      return { words: m.tpc_dawn_yes({ who: voice.all(votes) }), seats: votes.map(({ seat }) => seat) };
+    }
+    case 'veto':
+      return { words: m.tpc_dawn_veto({ who: who(point.seat) }), seats: [point.seat] };
+    case 'raid':
+      return { words: voice.raided(point.seat, point.seq), seats: [point.seat], tone: 'warning' };
+    case 'decided': {
+      const say = point.value === 'commit' ? m.tpc_dawn_commit : m.tpc_dawn_abort;
+      return { words: say({ who: who(OFFICER) }), seats: [OFFICER], tone: 'chosen' };
+    }
+    case 'relayed': {
+      const { from, to } = point.letter;
+      return { words: m.tpc_dawn_relayed({ from: who(from), to: who(to) }), seats: [from, to], tone: 'known' };
+    }
+    case 'fault': {
+      const { fault } = point;
+      const words = fault.world === true ? voice.rained(fault.by) : voice.broke(fault);
+      return { words, seats: [fault.by], tone: 'warning' };
+    }
+    case 'hitch':
+      return voice.hitchBeat(point.hitch);
+  }
+}
+
+/** What a seat decided first. */
+function standingOf({ decided, inDoubt }: Account, seat: Seat): string {
+  const value = decided[seat]?.value;
+  if (!isAcceptor(seat)) {
+    if (value === undefined) return m.tpc_stands_undecided();
+    return value === 'commit' ? m.tpc_stands_decided_commit() : m.tpc_stands_decided_abort();
+  }
+  if (value === undefined) return inDoubt.includes(seat) ? m.tpc_stands_doubt() : m.tpc_stands_unvoted();
+  return value === 'commit' ? m.tpc_stands_attacked() : m.tpc_stands_home();
+}
+
+/** Null if a bot decided for the reader. */
+function insightWords(account: Account, seat: Seat): string | null {
+  const own = account.decided[seat] ?? null;
+  if (own === null) return account.inDoubt.includes(seat) ? m.tpc_you_doubted() : m.tpc_you_undecided();
+  if (seatingAt(account, { seat, seq: own.seq })?.player === null) return null;
+  return own.value === 'commit' ? m.tpc_you_committed() : m.tpc_you_aborted();
+}

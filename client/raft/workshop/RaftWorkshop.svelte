@@ -1,9 +1,0 @@
-<script lang="ts">
-  import type { WorkshopProps } from '../../protocol.ts';
-  import Workshop from '../../workshop/Workshop.svelte';
-  import { kit, task } from './kit.ts';
-
-  let { id, homework }: WorkshopProps = $props();
-</script>
-
-<Workshop {kit} {task} {id} {homework} />

@@ -1,0 +1,144 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import type { JudgedFile } from './judged-files.svelte.ts';
+
+  interface Words {
+    /** Texts for the drop zone during a drag, the button under pasted text, and the privacy note. */
+    readonly now: string;
+    readonly act: string;
+    readonly privacy: string;
+    /** Optional texts for files that are not records. */
+    readonly label?: string;
+    readonly invite?: string;
+    readonly hint?: string;
+    readonly paste?: string;
+    readonly text?: string;
+    readonly empty?: string;
+  }
+  interface Props {
+    onrecords: (submissions: readonly JudgedFile[]) => void;
+    words?: Words;
+  }
+  let { onrecords, words }: Props = $props();
+
+  let over = $state(false);
+  let text = $state('');
+  let empty = $state(false);
+
+  const asSubmissions = (files: Iterable<File>): JudgedFile[] =>
+    [...files].map((file) => ({ name: file.name, content: file }));
+
+  function choose(event: Event & { currentTarget: HTMLInputElement }): void {
+    const input = event.currentTarget;
+    onrecords(asSubmissions(input.files ?? []));
+    // The same file may be chosen again after it was changed.
+    input.value = '';
+  }
+
+  // Accept a drop anywhere on the page. A file that misses the zone must not make the browser navigate away.
+  function drop(event: DragEvent): void {
+    event.preventDefault();
+    over = false;
+    onrecords(asSubmissions(event.dataTransfer?.files ?? []));
+  }
+
+  function judgeText(event: SubmitEvent): void {
+    event.preventDefault();
+    empty = text.trim() === '';
+    if (empty) return;
+    onrecords([{ name: m.pasted_name(), content: text }]);
+    text = '';
+  }
+</script>
+
+<svelte:window
+  ondragover={(event: DragEvent) => {
+    event.preventDefault();
+    over = true;
+  }}
+  ondragleave={(event: DragEvent) => {
+    if (event.relatedTarget === null) over = false;
+  }}
+  ondrop={drop}
+/>
+
+<div class="slip stack-2">
+  <label class="zone" class:over>
+    <input class="hidden" type="file" multiple aria-label={words?.label ?? m.drop_label()} onchange={choose} />
+    <Icon name="slip" />
+    <strong>{over ? (words?.now ?? m.drop_now()) : (words?.invite ?? m.drop_invite())}</strong>
+    <span class="muted">{words?.hint ?? m.drop_hint()}</span>
+  </label>
+  <details>
+    <summary class="tap-line">{words?.paste ?? m.paste_open()}</summary>
+    <form class="stack-2" onsubmit={judgeText}>
+      <textarea
+        bind:value={text}
+        rows="5"
+        spellcheck="false"
+        aria-label={words?.text ?? m.paste_label()}
+        aria-invalid={empty}
+        aria-describedby={empty ? 'paste-empty' : null}></textarea>
+      {#if empty}<p id="paste-empty" class="small" role="alert">{words?.empty ?? m.paste_empty()}</p>{/if}
+      <button class="button primary">{words?.act ?? m.paste_judge()}</button>
+    </form>
+  </details>
+  <p class="small quiet">{words?.privacy ?? m.privacy()}</p>
+</div>
+
+<style>
+  .slip {
+    padding: 1rem 1.1rem;
+  }
+  .zone {
+    display: grid;
+    justify-items: center;
+    gap: 0.15rem;
+    padding: 1.4rem 1rem 1.25rem;
+    border: 2px dashed var(--line);
+    border-radius: var(--r-control);
+    text-align: center;
+    cursor: pointer;
+    transition: background var(--t-tap) var(--ease);
+  }
+  .zone:hover,
+  .zone.over {
+    background: var(--sunk);
+  }
+  .zone.over {
+    border-style: solid;
+    border-color: var(--action);
+  }
+  .zone:focus-within {
+    outline: 3px solid var(--focus);
+    outline-offset: 2px;
+  }
+  .zone :global(.icon) {
+    width: 2.25rem;
+    height: 2.25rem;
+    color: var(--ink-2);
+  }
+  strong {
+    font: 700 var(--text-4) / 1.3 var(--font-display);
+  }
+  summary {
+    font-weight: 600;
+    text-decoration: underline;
+    text-decoration-thickness: 1px;
+    text-underline-offset: 4px;
+    cursor: pointer;
+  }
+  textarea {
+    width: 100%;
+    padding: var(--s-2);
+    border: 1px solid var(--line);
+    border-radius: var(--r-control);
+    background: var(--sunk);
+    font: 1rem / 1.4 var(--font-mono);
+    resize: vertical;
+  }
+  [role='alert'] {
+    color: var(--violation);
+  }
+</style>

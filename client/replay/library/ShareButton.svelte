@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { isAlone } from '../../platform/net/alone-room-code.ts';
+  import { recallPlace, type Credential } from '../../platform/net/credentials.ts';
+  import { recallOwnClass } from '../../platform/net/instructor-credentials.ts';
+  import { classCredentials } from '../../platform/net/student-credentials.ts';
+  import { sessionOf } from './session-summary.ts';
+  import type { SessionSummary } from './stored-session.ts';
+  import { titleOf } from './words.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { offeredProtocols } from '../../protocol.ts';
+  import Later from '../../ui/parts/Later.svelte';
+  import { instanceId } from '../../../shared/engine/judge/instances.ts';
+
+  /** Shown if this browser has a credential for the game's room or class. Set `named` in a list of such buttons. */
+  let { card, fort = null, named = false }: { card: SessionSummary; fort?: number | null; named?: boolean } = $props();
+
+  const protocols = offeredProtocols();
+  const place = $derived(credentialFor(card.about?.codes ?? []));
+
+  let asked = $state(false);
+
+  /**
+   * Null for a game that ran only in this browser, because no server has it. `codes`: the room's code, then the class's.
+   * A student may have moved to another room, but is still in the class.
+   */
+  function credentialFor(codes: readonly string[]): Credential | null {
+    for (const code of [...codes].reverse()) {
+      if (isAlone(code)) continue;
+      const place = recallOwnClass(code) ?? classCredentials.recall(code) ?? recallPlace(code);
+      if (place !== null) return place;
+    }
+    return null;
+  }
+</script>
+
+{#if place !== null}
+  <button
+    class="button"
+    aria-label={named ? m.keep_named({ what: m.share_open(), game: titleOf(protocols, card) }) : undefined}
+    onclick={() => (asked = true)}
+  >
+    <Icon name="share" />{m.share_open()}
+  </button>
+  {#if asked}
+    <Later part={() => import('./share/ShareDialog.svelte')}>
+      {#snippet children(ShareDialog)}<ShareDialog
+          asking={{ ...place, session: instanceId(sessionOf(card), fort) }}
+          onclose={() => (asked = false)}
+        />{/snippet}
+    </Later>
+  {/if}
+{/if}

@@ -1,0 +1,65 @@
+/** Fetches records that the library lacks. A room decides who may have its records, here as everywhere. */
+import { exampleUrl } from '../judge/examples.ts';
+import { judgeInWorker } from '../judge/judge-in-worker.ts';
+import type { Connection } from '../../platform/net/connection.svelte.ts';
+import { roomCredentials } from '../../platform/net/credentials.ts';
+import { lookAt, once } from '../../platform/net/join-requests.ts';
+import { openSocket } from '../../platform/net/open-socket.ts';
+import { classCredentials } from '../../platform/net/student-credentials.ts';
+import { awaitedGames, stopAwaiting, type AwaitedGame } from './awaited-games.ts';
+import { library } from './library.ts';
+import { RoomGames, TEMPORARY, type RoomProtocols } from './room-games.ts';
+import { keepRecord } from './store-session.ts';
+
+/** Why a game's whole record can't be had. */
+export type Lack = 'withheld' | 'unreachable' | 'gone';
+
+type Fetched = { readonly id: string } | { readonly lack: Lack };
+
+const judge = judgeInWorker();
+
+/** Stores a built-in example, and returns its id. Null if there is none of this name. */
+export async function fetchExample(name: string): Promise<string | null> {
+  const url = exampleUrl(name);
+  if (url === undefined) return null;
+  const text = await (await fetch(url)).text();
+  const judged = await judge(text);
+  if (!judged.ok) throw new Error(`The example ${name} didn't load`);
+  return keepRecord(library, text, judged, { origin: 'example', name, codes: [] });
+}
+
+/** Asks the game's room, with each credential that this browser has for it, and stores the record. */
+export async function fetchFromRoom(protocols: RoomProtocols, { session, ...from }: AwaitedGame): Promise<Fetched> {
+  const [code = from.name, ofClass] = from.codes;
+  const student = ofClass === undefined ? null : classCredentials.recall(ofClass);
+  const places = [...(student === null ? [] : [student]), ...roomCredentials.all(code)];
+
+  async function ask(connection: Connection, token: string) {
+    const entered = await connection.request('enter', { code, token, session: null, have: 0 });
+    if (!entered.ok) return entered;
+    const games = new RoomGames(protocols, library, () => connection.request('record', { session }));
+    const night = entered.room.campaign?.nights.find((one) => one.session === session);
+    return night ? games.keepNight(entered.room, night) : games.keepGame(session, () => from);
+  }
+
+  let lack: Lack = 'gone';
+  for (const { token } of places) {
+    const saved = await once((connection) => ask(connection, token), openSocket(code, true));
+    if (saved.ok) return saved;
+    if (TEMPORARY.has(saved.code)) return { lack: 'unreachable' };
+    if (saved.code === 'record-closed' && ofClass !== undefined) lack = 'withheld';
+  }
+  return { lack };
+}
+
+/** Fetches the games that this browser's players left before the end. */
+export async function fetchAwaited(protocols: RoomProtocols): Promise<void> {
+  for (const { isOver = false, ...game } of awaitedGames()) {
+    const looked = await lookAt(game.name);
+    if (!looked.ok && TEMPORARY.has(looked.code)) return;
+    // Entering during a game would show the player as back in their seat.
+    if (!isOver && looked.ok && 'room' in looked && looked.room.phase === 'playing') continue;
+    const fetched = await fetchFromRoom(protocols, game);
+    if ('id' in fetched || fetched.lack === 'gone') stopAwaiting(game.session);
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * Stores this browser's sessions in IndexedDB. Nothing goes to a server. If storage is full or forbidden, sessions stay
+ * in memory until the page closes.
+ */
+import { createStore, del, entries, get, set, type UseStore } from 'idb-keyval';
+import { saveFile } from '../../platform/browser/save-file.ts';
+import { unsaved } from '../../platform/browser/unsaved.svelte.ts';
+import { localized } from '../../ui/words/lesson-texts.ts';
+import type { StoredBody, SessionSummary, StoredSession } from './stored-session.ts';
+
+/** The reason why a session is held only in memory. */
+export type Trouble = 'full' | 'closed';
+
+export interface Library {
+  /** Newest first. */
+  list(): Promise<readonly SessionSummary[]>;
+  /** Null where there is none. */
+  find(id: string): Promise<StoredSession | null>;
+  /** Replaces a session with the same id. */
+  keep(kept: StoredSession): Promise<void>;
+  /** Resolves to false if the session is still stored. */
+  remove(id: string): Promise<boolean>;
+  /** Null while all sessions are stored durably. */
+  trouble(): Trouble | null;
+}
+
+/** Separate stores, so that listing hundreds of sessions reads no record. */
+interface Shelves {
+  readonly cards: UseStore;
+  readonly bodies: UseStore;
+}
+
+export function browserLibrary(): Library {
+  const shelves: Shelves = {
+    cards: createStore('three-armies-cards', 'cards'),
+    bodies: createStore('three-armies-bodies', 'bodies'),
+  };
+  const spare = new Map<string, StoredSession>();
+  let closed = false;
+  /** Returns `otherwise` if storage is unavailable. Then only the sessions in memory are used. */
+  const orElse = async <T>(ask: () => Promise<T>, otherwise: T): Promise<T> => {
+    try {
+      return await ask();
+    } catch {
+      closed = true;
+      return otherwise;
+    }
+  };
+  return {
+    list: async () => {
+      const stored = await orElse(() => entries<string, SessionSummary>(shelves.cards), []);
+      const cards = new Map(stored);
+      for (const [id, { card }] of spare) cards.set(id, card);
+      return newestFirst([...cards.values()]);
+    },
+    find: async (id) => {
+      const held = spare.get(id);
+      if (held !== undefined) return held;
+      return orElse(async () => {
+        const card = await get<SessionSummary>(id, shelves.cards);
+        const body = await get<StoredBody>(id, shelves.bodies);
+        return card === undefined || body === undefined ? null : { card, body };
+      }, null);
+    },
+    keep: async ({ card, body }) => {
+      try {
+        await set(card.id, body, shelves.bodies);
+        await set(card.id, card, shelves.cards);
+        spare.delete(card.id);
+      } catch (error) {
+        closed = !isFull(error);
+        spare.set(card.id, { card, body });
+      }
+      const download = (): void => downloadSession({ card, body });
+      unsaved.report(idOf(card.id), !spare.has(card.id), { kind: 'game', download });
+    },
+    remove: async (id) => {
+      const wasSpare = spare.delete(id);
+      unsaved.report(idOf(id), true);
+      return orElse(async () => {
+        await del(id, shelves.cards);
+        await del(id, shelves.bodies);
+        return true;
+      }, wasSpare);
+    },
+    trouble: () => (closed ? 'closed' : spare.size > 0 ? 'full' : null),
+  };
+}
+
+const idOf = (session: string): string => `library/${session}`;
+
+/** True if this session exists only in this page. */
+export const isUnsaved = (id: string): boolean => unsaved.has(idOf(id));
+
+export function downloadSession(
+  { card: { name, lesson, seat, night }, body }: StoredSession,
+  fort: number | null = null,
+): void {
+  const game = night
+    ? `${name}-${night.round}-${night.id}`
+    : fileNameOf(name.replace(/\.(jsonl|json|txt)$/i, ''), lesson);
+  const stem = fort === null ? game : `${game}-fort-${fort}`;
+  if (body.kind === 'record') saveFile(`${stem}.jsonl`, body.text, 'application/jsonl');
+  else saveFile(`${stem}.${seat ?? ''}.json`, `${JSON.stringify(body)}\n`, 'application/json');
+}
+
+/** A saved file's name starts with the lesson's title, if the game had one. */
+export function fileNameOf(name: string, lesson: SessionSummary['lesson']): string {
+  return lesson ? `${localized(lesson)}-${name}` : name;
+}
+
+function isFull(error: unknown): boolean {
+  return error instanceof DOMException && error.name === 'QuotaExceededError';
+}
+
+function newestFirst(cards: readonly SessionSummary[]): readonly SessionSummary[] {
+  return [...cards].sort((a, b) => b.savedAt - a.savedAt);
+}
+
+/** This browser's library. */
+export const library = browserLibrary();

@@ -1,0 +1,107 @@
+/** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
+import type { Extent } from '../../../shared/engine/judge/judge.ts';
+import type { Verdict } from '../../../shared/engine/game/verdict.ts';
+import { armyOf } from '../../../shared/engine/game/seats.ts';
+import type { Named } from '../../../shared/engine/game/protocol-id.ts';
+import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
+import type { VerdictFrame } from '../../../shared/wire/wire.ts';
+import type { Company, SessionSummary, StoredSession, Origin } from './stored-session.ts';
+
+/** The judge's result for a record. The server and this browser's judge use the same shape. */
+export interface Judgement {
+  readonly verdict: Verdict;
+  readonly extent: Extent;
+}
+
+/** Where a session comes from, and when. */
+export interface Source extends Company, Pick<SessionSummary, 'lesson' | 'unopened'> {
+  readonly origin: Origin;
+  readonly name: string;
+  readonly codes: readonly string[];
+  readonly savedAt: number;
+}
+
+export function keptRecord(id: string, text: string, { verdict, extent }: Judgement, source: Source): StoredSession {
+  const { codes, ...from } = source;
+  const about = {
+    codes,
+    times: timesIn(text),
+    rules: distinct(verdict.violations.map(({ rule }) => rule)),
+    size: text.length,
+  };
+  const { outcome, quadrant } = verdict;
+  return {
+    card: { id, ...from, ...protocolIn(verdict), seat: null, ...extent, outcome, quadrant, about },
+    body: { kind: 'record', text },
+  };
+}
+
+/** `mistakes`: the rules that the log itself shows the player to have broken. */
+export function keptOwn(
+  log: PlayerLog,
+  verdict: VerdictFrame | null,
+  mistakes: readonly string[],
+  source: Source,
+): StoredSession {
+  const { codes, ...from } = source;
+  const { header, seat, events } = log;
+  const text = JSON.stringify(events);
+  const own = (verdict?.verdict.violations ?? []).filter(
+    ({ by, world }) => world !== true && (by === seat || by === `army ${armyOf(seat)}`),
+  );
+  return {
+    card: {
+      id: ownId(log),
+      ...from,
+      ...protocolIn(header),
+      seat,
+      armies: header.armies,
+      events: events.length,
+      ended: events.at(-1)?.type === 'ended',
+      outcome: verdict?.verdict.outcome ?? null,
+      quadrant: verdict?.verdict.quadrant ?? null,
+      about: {
+        codes,
+        times: timesIn(text),
+        rules: distinct([...mistakes, ...own.map(({ rule }) => rule)]),
+        size: text.length,
+      },
+    },
+    body: { kind: 'own', log, verdict },
+  };
+}
+
+export function ownId({ header, seat }: Pick<PlayerLog, 'header' | 'seat'>): string {
+  return `${nameFor(header.id)}.${seat}`;
+}
+
+/** A record's id can be any text. Returns a name that is safe in a URL and differs from any seat view's id. */
+export function nameFor(id: string): string {
+  const name = id.replaceAll(/[^A-Za-z0-9_-]+/g, '_').slice(0, 64) || '_';
+  // The name "shared" is reserved for the URL of shared replays.
+  return /^shared$/i.test(name) ? `_${name}` : name;
+}
+
+/** The server's id for a game that the server stores too. */
+export function sessionOf({ id, seat }: Pick<SessionSummary, 'id' | 'seat'>): string {
+  const name = seat === null ? id : id.slice(0, -`.${seat}`.length);
+  return name.replace(/~\d+$/, '');
+}
+
+const distinct = (rules: readonly string[]): readonly string[] => [...new Set(rules)];
+
+const protocolIn = ({ protocol }: Named): Named => (protocol === undefined ? {} : { protocol });
+
+const VALUE = /"value":\s*"((?:[^"\\]|\\.){1,40})"/g;
+const LOOKED_AT = 1 << 20;
+const TIMES = 12;
+
+/** The distinct times that a text of events mentions. A rare time late in a very long game may be missed. */
+export function timesIn(text: string): readonly string[] {
+  const times = new Set<string>();
+  for (const [, time = ''] of text.slice(0, LOOKED_AT).matchAll(VALUE)) {
+    times.add(time);
+    if (times.size === TIMES) break;
+  }
+  return [...times];
+}

@@ -1,0 +1,113 @@
+/** Stores judged sessions and returns their ids. Different sessions with the same name are all kept. */
+import { readText } from '../../platform/browser/read-file.ts';
+import type { JudgedFile } from '../judge/judged-files.svelte.ts';
+import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
+import type { VerdictFrame } from '../../../shared/wire/wire.ts';
+import { keptOwn, keptRecord, nameFor, ownId, type Judgement, type Source } from './session-summary.ts';
+import type { Company, SessionSummary, StoredSession } from './stored-session.ts';
+import type { Library } from './library.ts';
+
+/** Above this many own logs, or unopened records, the oldest are deleted. No other record is evicted. */
+export const OWN_LIMIT = 200;
+
+/** The characters that unopened records may take together. */
+const UNOPENED_SIZE = 20 << 20;
+
+/** A record that is fetched later has the date of its game. */
+export type From = Omit<Source, 'savedAt'> & { readonly savedAt?: number };
+
+/** Stores a judged record. The same text is the same session. A different record with the same name gets a new id. */
+export async function keepRecord(library: Library, text: string, judged: Judgement, from: From): Promise<string> {
+  const name = nameFor(judged.verdict.record);
+  const id = await freeId(library, name, (kept) => isSame(kept, text, from));
+  const before = await library.find(id);
+  // A game that was played here keeps its names and its date, even if it is downloaded and imported again.
+  if (before?.card.players !== undefined && before.card.ended) await annotate(library, id, from);
+  else await library.keep(keptRecord(id, text, judged, { savedAt: Date.now(), ...from }));
+  if (from.unopened === true) await evictUnopened(library, id);
+  return id;
+}
+
+async function evictUnopened(library: Library, spared: string): Promise<void> {
+  const others = (await library.list()).filter(({ id, unopened }) => unopened === true && id !== spared);
+  let size = 0;
+  for (const [index, { id, about }] of others.entries()) {
+    size += about?.size ?? 0;
+    if (index + 1 >= OWN_LIMIT || size > UNOPENED_SIZE) await library.remove(id);
+  }
+}
+
+/** Finds a game for its replay. From then on it is never deleted to make room. */
+export async function openStored(library: Library, id: string): Promise<StoredSession | null> {
+  const kept = await library.find(id);
+  if (kept?.card.unopened !== true) return kept;
+  const opened = { ...kept, card: { ...kept.card, unopened: false } };
+  await library.keep(opened);
+  return opened;
+}
+
+/** Adds what a room knows about a stored game. */
+export async function annotate(library: Library, id: string, company: Company): Promise<void> {
+  const kept = await library.find(id);
+  if (kept === null) return;
+  const card = { ...kept.card, ...combined(kept.card, company) };
+  if (JSON.stringify(card) !== JSON.stringify(kept.card)) await library.keep({ card, body: kept.body });
+}
+
+/** What is stored comes first, because a room forgets the names of those who have left. */
+function combined(stored: Company, news: Company): Company {
+  const place = stored.place ?? news.place;
+  const night = stored.night?.stars ? stored.night : (news.night ?? stored.night);
+  const added = news.players?.filter((player) => !stored.players?.some((other) => other.place === player.place));
+  const players = stored.players ? [...stored.players, ...(added ?? [])] : added;
+  return { ...(place && { place }), ...(players && { players }), ...(night && { night }) };
+}
+
+/** Keeps files that were judged. */
+export function keeperOf(library: Library, origin: From['origin'] = 'file') {
+  return async ({ name, content }: JudgedFile, judged: Judgement): Promise<string> => {
+    const file = await readText(content, 'record');
+    if (!file.ok) throw new Error(`${name} has changed since it was judged`);
+    return keepRecord(library, file.text, judged, { origin, name, codes: [] });
+  };
+}
+
+/** Stores a game that this browser played. A log that arrives again after a reload is not stored twice. */
+export async function keepOwn(
+  library: Library,
+  log: PlayerLog,
+  verdict: VerdictFrame | null,
+  mistakes: readonly string[],
+  from: From,
+): Promise<string> {
+  const id = ownId(log);
+  const before = await library.find(id);
+  const held = before?.body.kind === 'own' ? before.body : null;
+  const more = held === null || held.log.events.length < log.events.length;
+  if (!more && (verdict === null || held.verdict !== null)) return id;
+  const savedAt = before?.card.savedAt ?? Date.now();
+  const source = { ...from, ...combined(before?.card ?? {}, from), savedAt };
+  await library.keep(keptOwn(log, verdict ?? held?.verdict ?? null, mistakes, source));
+  for (const { id: oldest } of ownOf(await library.list()).slice(OWN_LIMIT)) await library.remove(oldest);
+  return id;
+}
+
+/** Games that this browser played, as one player saw them. */
+export function ownOf(cards: readonly SessionSummary[]): readonly SessionSummary[] {
+  return cards.filter(({ seat }) => seat !== null);
+}
+
+/** The first of `name`, `name~2`, `name~3` … that nothing else has. */
+async function freeId(library: Library, name: string, mayReplace: (kept: StoredSession) => boolean): Promise<string> {
+  for (let count = 1; ; count += 1) {
+    const id = count === 1 ? name : `${name}~${count}`;
+    const there = await library.find(id);
+    if (there === null || mayReplace(there)) return id;
+  }
+}
+
+/** A game's record only grows. So a record that the server sends again replaces the earlier one. */
+function isSame({ card, body }: StoredSession, text: string, { origin }: From): boolean {
+  if (body.kind !== 'record') return false;
+  return body.text === text || (card.origin === origin && (origin === 'room' || origin === 'class'));
+}

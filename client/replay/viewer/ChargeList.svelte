@@ -1,0 +1,125 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { goToOffered } from '../../ui/parts/event-target.ts';
+  import EventLink from '../../ui/parts/EventLink.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import RuleMark from '../../ui/parts/RuleMark.svelte';
+  import type { Charge } from './story.ts';
+  import { ruleWords } from '../../ui/words/by-id.ts';
+  import { eventsWords, SHOWN } from '../../ui/words/events.ts';
+  import { listed } from '../../ui/words/text.ts';
+
+  /** Mistakes, what the rain did, and safe moves that differ from the textbook's. A safe move gets no warning sign. */
+  interface Props {
+    charges: readonly Charge[];
+    /** A player's own verdict has no rule ids or event numbers. */
+    showsId?: boolean;
+  }
+  let { charges, showsId = true }: Props = $props();
+
+  const goTo = goToOffered();
+  const mistakes = $derived(charges.filter(({ kind }) => kind === 'mistake'));
+  const others = $derived(charges.filter(({ kind }) => kind !== 'mistake'));
+  const SEVERITIES = {
+    unsafe: { word: m.severity_unsafe, means: m.severity_unsafe_means },
+    belief: { word: m.severity_belief, means: m.severity_belief_means },
+    slow: { word: m.severity_slow, means: m.severity_slow_means },
+    odd: { word: m.severity_odd, means: m.severity_odd_means },
+  };
+</script>
+
+{#snippet list(some: readonly Charge[])}
+  <ul>
+    {#each some as { kind, words, rule, severity, seqs, sequels, isBlamed, isOwn }, i (i)}
+      <!-- A rule is explained once, and the reader's own verdict has done that already. -->
+      {@const explains = some.findIndex((one) => one.rule === rule) === i && !(showsId && isOwn)}
+      <li class="charge stack-3">
+        {#if kind === 'safe'}<Icon name="check" />{:else}<RuleMark {rule} {severity} />{/if}
+        <div class="stack-1">
+          <p class="line">
+            <b class="breaks">{words}</b>
+            {#if !showsId}
+              {#if seqs.length > 1}<span>{m.verdict_repeated({ count: seqs.length })}</span>{/if}
+            {:else if goTo === null}
+              <span>{eventsWords(seqs)}</span>
+            {:else}
+              {#each seqs.slice(0, SHOWN) as seq (seq)}<EventLink {seq} words={m.at_event({ seq })} />{/each}
+              {#if seqs.length > SHOWN}<span>{m.and_more({ count: seqs.length - SHOWN })}</span>{/if}
+            {/if}
+          </p>
+          <p class="line small">
+            {#if kind === 'rain'}
+              <span>{m.verdict_rain()}</span>
+            {:else}
+              <b class:unsafe={severity === 'unsafe'}>{SEVERITIES[severity].word()}</b>
+              <span>{SEVERITIES[severity].means()}</span>
+            {/if}
+            {#if isBlamed}<b class="unsafe">{m.verdict_blamed()}</b>{/if}
+          </p>
+          {#if explains}<dl>
+              {#if kind !== 'rain'}
+                <dt class="muted">{m.label_done()}</dt>
+                <dd>{ruleWords(rule, 'done')}</dd>
+                <dt class="muted">{kind === 'safe' ? m.label_textbook() : m.label_right()}</dt>
+                <dd>{ruleWords(rule, 'right')}</dd>
+              {/if}
+              <dt class="muted">{m.label_why()}</dt>
+              <dd>{ruleWords(rule, 'why')}</dd>
+              {#if sequels.length > 0}
+                <dt class="muted">{m.label_sequels()}</dt>
+                <dd>{listed(sequels.map((id) => m.dawn_quoted({ letter: ruleWords(id) })))}</dd>
+              {/if}
+            </dl>{/if}
+        </div>
+      </li>
+    {/each}
+  </ul>
+{/snippet}
+
+{#if mistakes.length > 0}{@render list(mistakes)}{/if}
+{#if others.length > 0}
+  <p class="heading-3-tight">{m.verdict_not_mistakes()}</p>
+  {@render list(others)}
+{/if}
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 27rem), 1fr));
+    gap: var(--s-4) var(--s-6);
+    align-items: start;
+  }
+  .charge {
+    grid-template-columns: auto minmax(0, 1fr);
+  }
+  /* Gaps instead of commas: each language has its own punctuation. */
+  .line {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.75rem;
+    align-items: baseline;
+  }
+  .small {
+    color: var(--ink-2);
+  }
+  .unsafe {
+    color: var(--violation);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--s-1) var(--s-3);
+  }
+  dt {
+    font: var(--slanted) var(--text-2) / 1.45 var(--font-display);
+  }
+  @media (max-width: 600px) {
+    dl {
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0;
+    }
+    dd {
+      margin-bottom: var(--s-1);
+    }
+  }
+</style>

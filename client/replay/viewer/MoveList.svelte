@@ -1,0 +1,226 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { ruleWords } from '../../ui/words/by-id.ts';
+  import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
+  import type { Position } from './position.svelte.ts';
+  import type { Stop } from './replay-part.ts';
+
+  /** The game's moves, which follow the playhead. `led`: the list ends at the playhead. */
+  let { position, led }: { position: Position; led: boolean } = $props();
+
+  /** A list of more than `WHOLE` lines shows only those near the playhead, and grows on request. */
+  const [WHOLE, NEAR] = [160, 20];
+
+  const cast = castHere();
+  const { game, head, as, lines } = $derived(position);
+  const isLong = $derived(lines.length > WHOLE);
+
+  // A drag crosses hundreds of a long list's lines in a second, so that list waits for it to end.
+  let rested = 0;
+  const current = $derived.by(() => {
+    if (!isLong || !head.dragged) rested = lineIndexAt(lines, head.seq);
+    return rested;
+  });
+  const page = $derived(Math.floor(current / NEAR));
+  let from = $derived(isLong ? Math.max(0, (page - 1) * NEAR) : 0);
+  let to = $derived(isLong ? (page + 2) * NEAR : lines.length);
+  const end = $derived(led ? current + 1 : lines.length);
+
+  let box = $state<HTMLElement>();
+  let height = $state(0);
+
+  $effect.pre(() => {
+    void [current, lines, height];
+    const hasFocus = untrack(() => box?.contains(document.activeElement)) === true;
+    void tick().then(() => reveal(hasFocus));
+  });
+
+  /** Only the list scrolls, so the page stays where it is. */
+  function reveal(hasFocus: boolean): void {
+    const row = box?.querySelector<HTMLElement>('[aria-current]');
+    if (!box || !row) return;
+    if (hasFocus) row.focus({ preventScroll: true });
+    const [top, room] = [row.offsetTop - box.scrollTop, box.clientHeight - row.offsetHeight];
+    if (top < 0 || top > room * 0.85) box.scrollTop += top - room * 0.4;
+  }
+
+  function press(event: KeyboardEvent): void {
+    const by = { ArrowUp: -1, ArrowDown: 1 }[keyOf(event)];
+    const line = by === undefined ? undefined : lines[current + by];
+    if (line === undefined) return;
+    event.preventDefault();
+    head.go(seqOfLine(line));
+  }
+
+  /** What is written under a move: the rule that it broke, and what it decided. */
+  function notesOn({ fault, events, stops }: MoveLine): readonly Stop[] {
+    const notes = stops.filter(({ icon }) => icon !== undefined || events.length === 0);
+    if (fault !== undefined && fault.world !== true) {
+      const words = () => m.rule_broken({ name: ruleWords(fault.rule) });
+      notes[notes.findIndex(({ icon }) => icon === 'warn')] = { seq: fault.seq, icon: 'warn', words };
+    }
+    return led ? notes.filter(({ seq }) => seq <= head.seq) : notes;
+  }
+</script>
+
+<div class="box" bind:this={box} bind:clientHeight={height}>
+  {#if from > 0}
+    <button class="button plain" onclick={() => (from = Math.max(0, from - WHOLE))}>{m.move_earlier()}</button>
+  {/if}
+  <ol aria-label={m.move_list()}>
+    {#each lines.slice(from, Math.min(to, end)) as line, i (line)}
+      {@const {
+        first,
+        events: [event],
+        stops,
+        change,
+      } = line}
+      {@const seat = moverIn(line)}
+      {@const isCurrent = from + i === current}
+      {@const turns = stops.length > 0 && position.track.log === null}
+      <li>
+        <button
+          class={['bare-button', change, { turns, captured: event?.type === 'captured' }]}
+          aria-current={isCurrent ? 'step' : undefined}
+          tabindex={isCurrent ? 0 : -1}
+          onclick={() => head.go(seqOfLine(line))}
+          onkeydown={press}
+        >
+          <span class="seq" aria-hidden="true">{first || ''}</span>
+          <span class="who">
+            {#if seat !== null}<Badge {seat} />
+            {:else if event !== undefined}<Icon name={event.type === 'captured' ? 'close' : 'slip'} />{/if}
+          </span>
+          <span class="told breaks">
+            {#if first === 0}<span class="move">{m.move_start()}</span>
+            {:else}
+              {#if event !== undefined}<span class="move">{game.words(line, as, cast)}</span>{/if}
+              {#each notesOn(line) as { icon, words }, n (n)}
+                <span class={icon ? ['mark', icon] : 'remark'}>
+                  {#if icon === 'diamond'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+                  {:else if icon}<Icon name={icon} />{/if}
+                  {cast.sentence(words(cast))}
+                </span>
+              {/each}
+            {/if}
+          </span>
+          {#if change}<i>{change === 'changed' ? m.move_changed() : m.move_dropped()}</i>
+          {:else if turns}<span class="dot" title={m.move_turning()}>
+              <span class="hidden">{m.move_turning()}</span>
+            </span>{/if}
+        </button>
+      </li>
+    {/each}
+  </ol>
+  {#if to < end}<button class="button plain" onclick={() => (to += WHOLE)}>{m.move_later()}</button>{/if}
+</div>
+
+<style>
+  .box {
+    position: relative;
+    height: 100%;
+    overflow-y: auto;
+  }
+  button {
+    width: 100%;
+  }
+  li button {
+    display: grid;
+    grid-template-columns: minmax(1.5rem, auto) 1.25rem minmax(0, 1fr) auto;
+    gap: 0.4rem;
+    align-content: center;
+    padding: 3px var(--s-2) 3px 0;
+    border-left: 4px solid transparent;
+    outline-offset: -2px;
+    color: var(--ink-2);
+    font: var(--text-1) / 1.25rem var(--font-body);
+    text-align: left;
+  }
+  li button:hover {
+    background: var(--paper);
+  }
+  li .changed,
+  li .dropped {
+    background: var(--army-3-soft);
+  }
+  li button[aria-current] {
+    border-left-color: var(--action);
+    background: var(--sunk);
+    color: var(--ink);
+  }
+  .seq {
+    color: var(--ink-3);
+    font-variant-numeric: tabular-nums;
+    text-align: right;
+  }
+  .who :global(:is(.badge, .icon)),
+  .mark :global(.icon) {
+    display: block;
+    flex: none;
+    width: 1.25rem;
+    height: 1.25rem;
+  }
+  .told {
+    display: grid;
+    justify-items: start;
+    gap: 2px;
+  }
+  .turns .move {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .captured .who,
+  .captured .move {
+    color: var(--captured);
+  }
+  .remark {
+    font: var(--slanted) var(--text-2) / 1.2 var(--font-display);
+  }
+  .dropped .move {
+    text-decoration: line-through;
+  }
+  .mark {
+    display: flex;
+    gap: var(--s-1);
+    padding: 2px 0.4rem 2px 3px;
+    border-radius: var(--r-paper);
+    color: var(--ink);
+  }
+  .warn {
+    background: var(--violation-soft);
+    color: var(--violation);
+  }
+  .diamond {
+    background: var(--chosen-soft);
+  }
+  .eye {
+    background: var(--known-soft);
+    color: var(--known);
+  }
+  .dot {
+    height: 0;
+    margin-top: 7px;
+    border: 3px solid var(--line);
+    border-radius: 50%;
+  }
+  i {
+    color: var(--army-3);
+  }
+  /* The rest of the replay changes in every frame of a drag, and the list needn't be painted with it. */
+  @media screen {
+    .box {
+      contain: strict;
+      will-change: transform;
+    }
+  }
+  @media (pointer: coarse) {
+    li button {
+      min-height: var(--touch);
+    }
+  }
+</style>

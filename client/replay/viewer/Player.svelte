@@ -1,0 +1,90 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import Controls from './Controls.svelte';
+  import type { ReplayedGame } from './game.svelte.ts';
+  import type { Playhead } from './playhead.svelte.ts';
+  import type { Viewpoint } from './track.ts';
+  import Caption from './Caption.svelte';
+  import { Position } from './position.svelte.ts';
+  import PositionBoard from './PositionBoard.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+
+  /** Shows one moment of a finished game on the board, with a caption and controls. It fills its container. */
+  interface Props {
+    game: ReplayedGame;
+    head: Playhead;
+    as?: Viewpoint;
+    /** Somebody else leads, so nothing hints at what is to come. */
+    led?: boolean;
+    /** False on a screen that is only watched. */
+    controls?: boolean;
+
+    /** Shown in place of the board. */
+    picture?: Snippet | undefined;
+  }
+  let { game, head, as = 'all', led = false, controls = true, picture }: Props = $props();
+
+  const cast = castHere();
+
+  const position = new Position(() => ({ game, head, as, cast }));
+</script>
+
+<div class="player" role="group" aria-label={m.replay_stage()}>
+  <div class="picture">
+    {#if picture}{@render picture()}
+    {:else}<PositionBoard {position} />{/if}
+  </div>
+  <div class="helm">
+    <div class="told"><Caption {position} {led} /></div>
+    {#if controls}<Controls {position} {led} />{/if}
+  </div>
+</div>
+
+<style>
+  .player {
+    display: grid;
+    grid-template: 'picture' minmax(0, 1fr) 'helm' auto / minmax(0, 1fr);
+    height: 100%;
+    background: var(--raised);
+  }
+
+  .picture {
+    position: relative;
+    grid-area: picture;
+    overflow: auto;
+  }
+  /* It stays in view below a picture that is taller than the screen. */
+  .helm {
+    position: sticky;
+    bottom: var(--foot, 0);
+    display: grid;
+    grid-area: helm;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    border-top: 1px solid var(--edge);
+    background: var(--raised);
+  }
+  /* Most captions fit this height, so the board seldom changes its size. */
+  .told {
+    min-height: 8.2em;
+    padding: 0.3em 0.8em 0;
+    font-size: var(--caption, var(--text-2));
+  }
+  /* On a phone held sideways, the caption goes beside the board. */
+  @media (max-height: 500px) and (min-width: 38rem) {
+    .player {
+      grid-template: 'picture helm' minmax(0, 1fr) / minmax(0, 1fr) 19rem;
+    }
+    .helm {
+      border-top: 0;
+    }
+  }
+  @media print {
+    .player {
+      grid-template-rows: 24rem auto;
+    }
+    .helm {
+      position: static;
+    }
+  }
+</style>

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Page from '../../ui/parts/Page.svelte';
+
+  /** Shown when there is no replay, or none yet. */
+  let { title, children }: { title: string; children: Snippet } = $props();
+</script>
+
+<Page {title}>
+  <div class="page stack-4">
+    <h1 class="heading-6">{title}</h1>
+    {@render children()}
+  </div>
+</Page>
+
+<style>
+  .page {
+    max-width: 60rem;
+    margin: 0 auto;
+    padding: var(--s-5);
+  }
+</style>

@@ -1,0 +1,65 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Standing } from './replay-part.ts';
+
+  /** What stands under a name on a board without fog. At dawn, the army's `order` replaces the note. */
+  let { standing, order }: { standing: Standing | null | undefined; order?: string | undefined } = $props();
+
+  const { title = '', detail = '', look, note } = $derived<Partial<Standing>>(standing ?? {});
+</script>
+
+{#if title !== '' || detail !== ''}
+  <p class={['page', look]}>
+    <span>{title}</span>
+    {#if detail !== ''}<b>{detail}</b>{/if}
+    {#if look === 'chosen' || look === 'conflict'}<span class="hidden">{m.replay_chosen()}</span>{/if}
+  </p>
+{/if}
+<p class={['note', order === undefined ? note?.look : 'bold']}>{order ?? note?.words}</p>
+
+<style>
+  p {
+    font-size: var(--text-1);
+    line-height: 1.2;
+    text-align: center;
+  }
+  .page {
+    display: grid;
+    place-content: center;
+    gap: 2px;
+    min-height: 2.5rem;
+    border: 1px solid var(--edge);
+    border-radius: var(--r-paper);
+    background: var(--notebook);
+  }
+  .page b {
+    justify-self: center;
+    padding: 0 2px;
+    border-radius: var(--r-paper);
+  }
+  .blank {
+    border-style: dashed;
+    background: none;
+    color: var(--ink-2);
+  }
+  .chosen b {
+    background: var(--chosen-soft);
+    box-shadow: 0 0 0 2px var(--chosen);
+  }
+  .conflict b {
+    background: var(--violation-soft);
+    outline: 2px dashed var(--violation);
+  }
+  /* The line is kept free, so that the valley doesn't change its height from step to step. */
+  .note {
+    min-height: 1.2em;
+  }
+  .known {
+    color: var(--known);
+    font-weight: 700;
+  }
+  .fault {
+    color: var(--violation);
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { CheckpointedFold } from '../../../shared/engine/replay/checkpointed-fold.ts';
+  import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
+  import type { Perspective } from '../../../shared/engine/replay/perspective.ts';
+  import { turnPage, type PlayerGame } from '../../ui/board/player-game.ts';
+  import { tableProtocol } from '../../protocol.ts';
+
+  /** A read-only view of a player's table at a past moment, with only that player's letters and notebook. */
+  interface Props {
+    log: Perspective;
+    seq: number;
+  }
+  let { log, seq }: Props = $props();
+
+  const protocol = tableProtocol();
+  const count = $derived(countUpTo(log.seqs, seq));
+  // svelte-ignore state_referenced_locally (another player creates a new component)
+  const { header, seat, events } = log;
+  const fold = new CheckpointedFold(events, {
+    start: () => ({ view: protocol.newView(header, seat), notebooks: [] as object[] }),
+    step: ({ view, notebooks }, event) => {
+      protocol.viewEvent(view, event);
+      turnPage(notebooks, event);
+    },
+    copy: (state) => structuredClone(state),
+  });
+  /** The game as the player's browser held it after `count` events. */
+  const play: PlayerGame = {
+    header,
+    seat,
+    get view() {
+      return fold.after(count).view;
+    },
+    get notebooks() {
+      return fold.after(count).notebooks;
+    },
+  };
+
+  /** The letter that has just come, or was just answered. */
+  const letter = $derived.by(() => {
+    const event = events[count - 1];
+    if (event?.type === 'delivered') return event.letter.id;
+    return event?.type === 'answered' ? event.re : null;
+  });
+  const past = $derived({ letter });
+</script>
+
+<protocol.desk {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />

@@ -1,0 +1,142 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import { dateWords } from '../../ui/words/dates.ts';
+  import { listed } from '../../ui/words/text.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { playableProtocols } from '../../protocol.ts';
+  import { countMistakes, type Story } from './story.ts';
+  import ShareButton from '../library/ShareButton.svelte';
+  import { hasMistakes, ownLogOf, type Game } from '../library/games.ts';
+  import { storyOfGame } from './story-of-game.ts';
+  import { friendsWords, ORIGIN_WORDS, placeWords, titleOf } from '../library/words.ts';
+
+  interface Props {
+    card: Game;
+    onsave: () => void;
+    ondelete: () => void;
+  }
+  let { card, onsave, ondelete }: Props = $props();
+
+  const protocols = playableProtocols();
+  const title = $derived(titleOf(protocols, card));
+  const friends = $derived(friendsWords([card]));
+  const own = $derived(ownLogOf(card));
+  const saved = $derived(dateWords(card.savedAt));
+  const named = (what: string): string => m.keep_named({ what, game: title });
+
+  /** Null until the game has been read. The list hands over a new card each time that it loads, even for the same game. */
+  let tell = $state.raw<(() => Story) | null>(null);
+  const version = $derived([card.id, card.events, card.outcome].join());
+  $effect(() => {
+    void version;
+    let isWanted = true;
+    void untrack(() => storyOfGame(protocols, card))
+      .catch(() => null)
+      .then((told) => isWanted && (tell = told));
+    return () => (isWanted = false);
+  });
+  const story = $derived(tell?.());
+  const count = $derived(countMistakes(story?.charges ?? []));
+  const owned = $derived(countMistakes(story?.charges.filter(({ isOwn }) => isOwn) ?? []));
+  const mistakes = $derived.by(() => {
+    if (owned === count) return m.library_mistakes_all_own({ count });
+    const others = story?.charges.filter(({ kind, isOwn }) => kind === 'mistake' && !isOwn) ?? [];
+    const who = listed([...new Set(others.map((charge) => charge.who))]);
+    return owned === 0 ? m.library_mistakes_by({ count, who }) : m.library_mistakes_own({ count, own: owned, who });
+  });
+  const result = $derived.by(() => {
+    if (card.quadrant === null) return null;
+    if (story !== undefined) return story.headline.words;
+    // The stored quadrant is by the full rules, which a puzzle's plan doesn't follow.
+    return card.origin === 'puzzle' ? null : protocolIn(protocols, card).cast.quadrant(card.quadrant);
+  });
+  const canRetry = $derived(
+    protocolIn(protocols, card).outline.canRetry && hasMistakes(protocols, card) && (story === undefined || owned > 0),
+  );
+</script>
+
+<li class="card stack-2" class:fatal={card.quadrant === 'fatal'}>
+  <h3>
+    <a href="/replay/{encodeURIComponent(card.id)}">
+      {#if result !== null}<b>{result}</b>{/if} <span>{title}</span>
+    </a>
+  </h3>
+  {#if friends !== null}<p class="breaks">{friends}</p>{/if}
+  <p class="chips line-1-2">
+    {#if card.protocol !== undefined}<span class="chip">{protocolIn(protocols, card).cast.title()}</span>{/if}
+    {#if card.origin !== 'room'}<span class="chip">{ORIGIN_WORDS[card.origin]()}</span>{/if}
+    {#if card.lesson && card.origin === 'class'}<span class="chip">
+        {m.room_title({ code: formatCode(card.name) })}
+      </span>{/if}
+    {#if !card.ended}<span class="chip"><Icon name="wait" />{m.library_unended()}</span>{/if}
+  </p>
+  <p class="small quiet">
+    {saved}{#if card.seat === null && card.place !== undefined}&ensp;·&ensp;{placeWords(protocols, card)}{/if}
+  </p>
+  {#if count > 0}
+    <p class="small rules line-1-2">
+      <Icon name="warn" /><span class="breaks">{mistakes}</span>
+    </p>
+  {/if}
+  <div class="acts line-1-2">
+    <a class="button primary" href="/replay/{encodeURIComponent(card.id)}" aria-label={named(m.library_replay())}>
+      <Icon name="play" />{m.library_replay()}
+    </a>
+    {#if own !== undefined && canRetry}
+      <a class="button" href="/replay/{encodeURIComponent(own.id)}/retry" aria-label={named(m.retry_title())}>
+        {m.retry_title()}
+      </a>
+    {/if}
+    <button class="button" aria-label={named(m.library_save())} onclick={onsave}>
+      <Icon name="save" />{m.library_save()}
+    </button>
+    <ShareButton {card} named />
+    <SureButton sure={m.keep_delete_sure()} label={named(m.keep_delete())} onsure={ondelete}>
+      {m.keep_delete()}
+    </SureButton>
+  </div>
+</li>
+
+<style>
+  li {
+    align-content: start;
+    padding: var(--s-3) var(--s-4) var(--s-4);
+    border-left: 4px solid transparent;
+  }
+  .fatal {
+    border-left-color: var(--violation);
+  }
+  h3 {
+    font: 700 var(--text-4) / 1.25 var(--font-display);
+    overflow-wrap: anywhere;
+  }
+  h3 a {
+    color: inherit;
+    text-decoration: none;
+  }
+  h3 a:hover {
+    text-decoration: underline;
+  }
+  h3 b + span {
+    display: block;
+    margin-top: var(--s-1);
+    color: var(--ink-2);
+    font: 600 1rem / 1.3 var(--font-body);
+  }
+  .chips:not(:has(*)) {
+    display: none;
+  }
+  .acts {
+    margin-top: auto;
+  }
+  .rules {
+    flex-wrap: nowrap;
+  }
+  .rules :global(.icon) {
+    color: var(--violation);
+  }
+</style>

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import { judge } from '../../../shared/engine/judge/judge.ts';
+  import { goToReplay } from '../../platform/browser/navigation.ts';
+  import RecordDiagram from '../../ui/diagram/RecordDiagram.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { library } from '../library/library.ts';
+  import { keepRecord } from '../library/store-session.ts';
+  import { provideCast } from '../../ui/parts/cast.ts';
+  import { ReplayedGame } from './game.svelte.ts';
+  import type { FullSession } from './open-session.ts';
+  import Player from './Player.svelte';
+  import { Playhead } from './playhead.svelte.ts';
+
+  /** The player, with a short game's diagram for its picture. It starts at the end, so that the whole game shows. */
+  let { session, name }: { session: FullSession; name: string } = $props();
+
+  // svelte-ignore state_referenced_locally (another session makes another component)
+  const { protocol, index, record, text } = session;
+  const judged = judge([protocol], { ok: true, record });
+  // svelte-ignore state_referenced_locally
+  const game = new ReplayedGame(session, judged.ok ? judged.verdict : undefined);
+  const head = new Playhead(index.events);
+  head.seek(head.last);
+  provideCast(() => record.header);
+
+  let failed = $state(false);
+
+  /** The full replay opens games from the library, so the game is stored there first. */
+  async function open(): Promise<void> {
+    if (judged.ok) await goToReplay(await keepRecord(library, text, judged, { origin: 'example', name, codes: [] }));
+  }
+</script>
+
+<Player {game} {head}>
+  {#snippet picture()}<RecordDiagram {index} seq={head.seq} />{/snippet}
+</Player>
+<p class="screen-only">
+  <button class="button" onclick={() => void open().catch(() => (failed = true))}>
+    {m.replay_open_full()}<span class="hidden">: {name}</span>
+  </button>
+</p>
+{#if failed}<p class="fault-text" role="alert">{m.replay_failed()}</p>{/if}

@@ -1,0 +1,85 @@
+/** Keyboard shortcuts for the replay, like those of video players. */
+import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
+import { keyOf } from '../../platform/browser/keyboard.ts';
+import type { Position } from './position.svelte.ts';
+
+type Shortcut =
+  | { readonly type: 'toggle' | 'first' | 'last' | 'rejoin' | 'keys' }
+  | { readonly type: 'step' | 'other-step' | 'ten' | 'moment' | 'speed'; readonly by: 1 | -1 }
+  | { readonly type: 'tenth'; readonly tenth: number };
+
+const SHORTCUTS: Readonly<Record<string, Shortcut>> = {
+  ' ': { type: 'toggle' },
+  k: { type: 'toggle' },
+  ArrowLeft: { type: 'step', by: -1 },
+  ArrowRight: { type: 'step', by: 1 },
+  ArrowDown: { type: 'step', by: -1 },
+  ArrowUp: { type: 'step', by: 1 },
+  j: { type: 'ten', by: -1 },
+  l: { type: 'ten', by: 1 },
+  PageDown: { type: 'ten', by: -1 },
+  PageUp: { type: 'ten', by: 1 },
+  Home: { type: 'first' },
+  End: { type: 'last' },
+  '<': { type: 'speed', by: -1 },
+  '>': { type: 'speed', by: 1 },
+  n: { type: 'moment', by: 1 },
+  p: { type: 'moment', by: -1 },
+  b: { type: 'rejoin' },
+  '?': { type: 'keys' },
+};
+
+/** These keys work only on the slider. Elsewhere they scroll the page. */
+const SLIDER = new Set(['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown']);
+/** Keys that buttons, radio buttons and ranges handle themselves. */
+const OF_BUTTONS = new Set([' ']);
+const OF_INPUTS = new Set([' ', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
+
+/** The shortcut for a key press. Null if the key is meant for something else. */
+export function shortcutOf(event: KeyboardEvent): Shortcut | null {
+  const { target } = event;
+  const key = keyOf(event);
+  if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return null;
+  const element = target instanceof Element ? target : null;
+  if (isElsewhere(element, key)) return null;
+  if (/^\d$/.test(key)) return { type: 'tenth', tenth: Number(key) };
+  const shortcut = SHORTCUTS[key.length === 1 ? key.toLowerCase() : key] ?? null;
+  return shortcut?.type === 'step' && event.shiftKey ? { ...shortcut, type: 'other-step' } : shortcut;
+}
+
+/** Carries out the shortcuts that move the playhead. */
+export function runShortcut(shortcut: Shortcut, { head, track, halts }: Position): void {
+  const { seqs, steps } = track;
+  switch (shortcut.type) {
+    case 'toggle':
+      return head.toggle(halts);
+    case 'first':
+      return head.go(0);
+    case 'last':
+      return head.go(head.last);
+    case 'step':
+      return head.step(head.byEvent ? steps.letters : steps.acts, shortcut.by);
+    case 'other-step':
+      return head.step(head.byEvent ? steps.acts : steps.letters, shortcut.by);
+    case 'ten':
+      return head.go(seqs[countUpTo(seqs, head.seq) - 1 + 10 * shortcut.by] ?? (shortcut.by < 0 ? 0 : head.last));
+    case 'moment':
+      return head.step(halts, shortcut.by);
+    case 'tenth':
+      return head.go(seqs[Math.ceil((seqs.length * shortcut.tenth) / 10) - 1] ?? 0);
+    case 'speed':
+      return head.changeSpeed(shortcut.by);
+    default:
+      return undefined;
+  }
+}
+
+function isElsewhere(element: Element | null, key: string): boolean {
+  if (element?.matches('.controls input') === true) return false;
+  if (SLIDER.has(key)) return true;
+  if (element === null) return false;
+  if (element.closest('textarea, select, dialog, [contenteditable]') !== null) return true;
+  const input = element.closest('input');
+  if (input !== null) return !['range', 'radio', 'checkbox'].includes(input.type) || OF_INPUTS.has(key);
+  return OF_BUTTONS.has(key) && element.closest('button, a, summary') !== null;
+}

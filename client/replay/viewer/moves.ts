@@ -1,0 +1,106 @@
+/** The lines of a replay's list of moves. Their words are made only when they are shown, because a game may be long. */
+import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
+import { letterSentBy, type GameEvent } from '../../../shared/engine/game/events.ts';
+import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+import type { Violation } from '../../../shared/engine/game/verdict.ts';
+import type { Mistake } from '../../../shared/engine/replay/account.ts';
+import { isAct, isSameAct } from '../../../shared/engine/replay/steps.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { NamedCast } from '../../ui/words/named-cast.ts';
+import { listed } from '../../ui/words/text.ts';
+import { settingOf, type Session } from './open-session.ts';
+import { mistakeStop, type Stop } from './replay-part.ts';
+import type { Track } from './track.ts';
+
+export interface MoveLine {
+  /** The seqs of its first and last events. */
+  readonly first: number;
+  last: number;
+  /** Letters that are sent together are one move. A turning point between moves has no events. */
+  readonly events: GameEvent[];
+  readonly stops: Stop[];
+  /** The move is a mistake, or rain that erased a notebook. */
+  fault?: Violation;
+  /** How a corrected game differs here. A dropped line has the events of the game as played. */
+  change?: 'changed' | 'dropped';
+}
+
+export function linesOf(
+  track: Track,
+  stops: readonly Stop[],
+  faults: readonly (Violation & Partial<Mistake>)[],
+): MoveLine[] {
+  const bySeq = new Map<number, MoveLine>();
+  const lineFor = (seq: number): MoveLine => {
+    const line = bySeq.get(seq) ?? { first: seq, last: seq, events: [], stops: [] };
+    bySeq.set(seq, line);
+    return line;
+  };
+  let line = lineFor(0);
+  for (const event of track.events) {
+    if (!isListed(event, track)) continue;
+    const goesOn = line.events.length > 0 && line.events.every((one) => isSameAct(one, event));
+    if (goesOn) bySeq.set(event.seq, line);
+    else line = lineFor(event.seq);
+    line.events.push(event);
+    line.last = event.seq;
+  }
+  for (const stop of stops) lineFor(stop.seq).stops.push(stop);
+  for (const fault of faults) {
+    const wrong = lineFor(fault.seq);
+    wrong.fault ??= fault;
+    if (!fault.world && !wrong.stops.some(({ icon }) => icon === 'warn')) wrong.stops.unshift(mistakeStop(fault));
+  }
+  for (const sequel of faults.flatMap(({ sequels = [] }) => sequels)) {
+    const later = bySeq.get(sequel.seq);
+    if (later === undefined || later.fault !== undefined || later.stops.length > 0) continue;
+    later.stops.push({ ...mistakeStop(sequel), icon: undefined, reason: () => m.why_sequel() });
+  }
+  return [...new Set(bySeq.values())].sort((a, b) => a.first - b.first);
+}
+
+/** An arrival is news only from one seat's viewpoint. */
+function isListed(event: GameEvent, { log }: Track): boolean {
+  if (event.type === 'delivered') return log !== null;
+  if (event.type === 'departed') return event.copy > 1;
+  return isAct(event) || event.type === 'captured' || event.type === 'recovered';
+}
+
+/** Marks the lines of a corrected game that differ, and adds the moves that no longer happen. */
+export function withChanges(lines: readonly MoveLine[], played: readonly MoveLine[]): MoveLine[] {
+  const eventsIn = (some: readonly MoveLine[]) => some.flatMap(({ events }) => events);
+  const before = new Set(eventsIn(played).map((event) => JSON.stringify(event)));
+  const kept = new Set(eventsIn(lines).map(({ seq }) => seq));
+  const dropped = played.filter(({ events }) => events.length > 0 && !events.some(({ seq }) => kept.has(seq)));
+  return [
+    ...lines.map((line): MoveLine =>
+      line.events.every((event) => before.has(JSON.stringify(event))) ? line : { ...line, change: 'changed' },
+    ),
+    ...dropped.map(({ first, last, events }): MoveLine => ({ first, last, events, stops: [], change: 'dropped' })),
+  ].sort((a, b) => a.first - b.first);
+}
+
+/** The index of the last line that has begun by this event. */
+export const lineIndexAt = (lines: readonly MoveLine[], seq: number): number =>
+  binarySearch(lines, ({ first }) => first > seq) - 1;
+
+/** Where the playhead goes to show a line. */
+export const seqOfLine = ({ stops, last }: MoveLine): number => stops.at(-1)?.seq ?? last;
+
+export function moverIn({ events: [event] }: MoveLine): Seat | null {
+  if (event === undefined || !isAct(event)) return null;
+  if (event.type === 'crashed') return event.seat;
+  return event.type === 'sent' ? event.letter.from : 'by' in event ? event.by : null;
+}
+
+export function moveWords({ first, events }: MoveLine, session: Session, track: Track, cast: NamedCast): string {
+  const { words, replay } = session.protocol;
+  const [event] = events;
+  const letter = event && letterSentBy(event);
+  if (!letter || (event.type === 'answered' && words.retell?.(event, cast, track.find)))
+    return track.words(first, cast);
+  const seats = events.flatMap((one) => letterSentBy(one)?.to ?? []);
+  const isToAll = seats.length === settingOf(session).armies && seats.every(isAcceptor);
+  const parties = { who: cast.label(letter.from), to: isToAll ? m.move_all_generals() : listed(seats.map(cast.label)) };
+  return replay?.moveWords?.(letter, parties) ?? m.watch_sent({ ...parties, letter: words.letter(letter) });
+}

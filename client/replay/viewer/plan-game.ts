@@ -1,0 +1,57 @@
+/**
+ * A game from a puzzle, the workshop or the sandbox. Everyone in it follows a plan, so nobody makes a mistake, whatever
+ * the referee finds by the protocol's full rules. Only the plan can be at fault.
+ */
+import { itemWith } from '../../../shared/learning/course/course.ts';
+import type { Header } from '../../../shared/engine/game/header.ts';
+import type { Outline } from '../../../shared/engine/game/outline.ts';
+import { replayOf, type ReplayPart, type ReplayProtocol } from './replay-part.ts';
+
+type Named = Pick<Header, 'id'>;
+
+export const puzzleOf = ({ puzzles }: Outline, { id }: Named): string | undefined =>
+  puzzles?.find((one) => id === `puzzle-${one}`);
+
+export const followsPlan = (outline: Outline, header: Named): boolean =>
+  puzzleOf(outline, header) !== undefined || header.id === 'sandbox' || itemWith(header.id)?.kind === 'workshop';
+
+/** The protocol's part for this game. For a plan's game, it tells what happened and judges nobody. */
+export function replayFor(protocol: ReplayProtocol, header: Named): ReplayPart {
+  const part = replayOf(protocol);
+  if (!followsPlan(protocol.outline, header)) return part;
+  const puzzle = puzzleOf(protocol.outline, header);
+  return {
+    ...part,
+    index(record) {
+      const index = part.index(record);
+      const drawing = { ...index.drawing, marks: index.drawing.marks.filter(({ type }) => type !== 'violation') };
+      return { ...index, drawing, seen: index.seen.map((judged) => ({ ...judged, broken: [] })) };
+    },
+    account: (verdict, index) => ({
+      ...part.account(verdict, index),
+      mistakes: [],
+      safeMoves: [],
+      blame: [],
+      alsoBlamed: [],
+    }),
+    story(account, reader) {
+      const story = part.story(account, reader);
+      const cause = puzzle === undefined ? [] : (part.puzzleFault?.(puzzle) ?? []);
+      return { ...story, headline: { ...story.headline, words: story.outcome }, cause };
+    },
+    stops: (index, account) =>
+      (part.planStops?.(index, account) ?? part.stops(index, account)).map(({ seq, icon, words }) => ({
+        seq,
+        icon,
+        words,
+      })),
+    takeaways: () => [],
+    standings(index) {
+      const standings = part.standings(index);
+      return (seat, seq) => {
+        const standing = standings(seat, seq);
+        return standing?.note?.look === 'fault' ? { ...standing, note: undefined } : standing;
+      };
+    },
+  };
+}

@@ -1,0 +1,141 @@
+/** A replay's position: an event of the session, and a game time between that event and the next. */
+import { prefersReducedMotion } from 'svelte/motion';
+import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
+import { stepFrom } from '../../../shared/engine/replay/steps.ts';
+
+/** Playback speeds, as multiples of the original speed. */
+export const SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
+
+/** The longest wait for the next event, in milliseconds of game time. The diagram folds time in the same way. */
+const LONGEST_WAIT = 8000;
+
+/** Between turning points, in milliseconds: the longest walk to the next one, and the time to read a caption. */
+const [WALK, READ] = [1800, 3200];
+
+interface Stamped {
+  readonly seq: number;
+  readonly at: number;
+}
+
+export class Playhead {
+  /** The last event that has happened; 0 before the first. */
+  seq = $state(0);
+  /** Game time, in milliseconds. */
+  moment = $state(0);
+  playing = $state(false);
+  speed = $state<number>(1);
+  /** The replay goes event by event and in game time, instead of from one turning point to the next. */
+  byEvent = $state(false);
+  /** The slider is being dragged. */
+  dragged = $state(false);
+  #halts: readonly number[] = [];
+  /** The event at which playback pauses next, the game time that passes in a millisecond until then, and the pause. */
+  #leg = { to: 0, pace: 1, wait: 0 };
+  readonly #seqs: readonly number[];
+  readonly #times: readonly number[];
+  #frame = 0;
+  #lastFrameAt = 0;
+  /** Game time during playback. It equals `moment`, unless `moment` waits for the next event. */
+  #clock = 0;
+
+  constructor(events: readonly Stamped[]) {
+    this.#seqs = events.map(({ seq }) => seq);
+    this.#times = events.map(({ at }) => at);
+  }
+
+  get last(): number {
+    return this.#seqs.at(-1) ?? 0;
+  }
+
+  get ends(): number {
+    return this.#times.at(-1) ?? 0;
+  }
+
+  /** Seeks to right after an event. */
+  seek(seq: number): void {
+    this.#goTo(countUpTo(this.#seqs, seq));
+  }
+
+  /** Pauses right after an event. */
+  go(seq: number): void {
+    this.pause();
+    this.seek(seq);
+  }
+
+  /** Follows the slider. A pointer can move many times in one frame, and only its last position is worth drawing. */
+  slide(seq: number): void {
+    this.pause();
+    if (this.dragged) this.#frame = requestAnimationFrame(() => this.seek(seq));
+    else this.seek(seq);
+  }
+
+  /** Seeks to a time between an event and the next one. */
+  seekBetween(seq: number, moment: number): void {
+    this.#goTo(countUpTo(this.#seqs, seq), moment);
+  }
+
+  /** Seeks to the next or previous event in `steps`, an ascending list of seqs. */
+  step(steps: readonly number[], by: 1 | -1): void {
+    this.go(stepFrom(steps, this.seq, by));
+  }
+
+  toggle(halts: readonly number[]): void {
+    if (this.playing) this.pause();
+    else this.play(halts);
+  }
+
+  /** Pauses for a while at each of `halts`. At the end, playback restarts from the beginning. */
+  play(halts: readonly number[]): void {
+    if (this.playing) return;
+    if (this.seq >= this.last) this.seek(0);
+    this.playing = true;
+    this.#halts = halts;
+    this.#startLeg(0);
+    this.#lastFrameAt = performance.now();
+    this.#frame = requestAnimationFrame(this.#tick);
+  }
+
+  pause(): void {
+    this.playing = false;
+    cancelAnimationFrame(this.#frame);
+  }
+
+  /** Selects the next faster or slower speed. */
+  changeSpeed(by: 1 | -1): void {
+    const at = SPEEDS.findIndex((speed) => speed >= this.speed);
+    this.speed = SPEEDS[at + by] ?? this.speed;
+  }
+
+  #goTo(count: number, moment?: number): void {
+    this.seq = this.#seqs[count - 1] ?? 0;
+    this.moment = moment ?? this.#times[count - 1] ?? 0;
+    this.#clock = this.moment;
+  }
+
+  #startLeg(wait: number): void {
+    const to = this.#halts.find((seq) => seq > this.seq) ?? this.last;
+    const time = (this.#times[countUpTo(this.#seqs, to) - 1] ?? 0) - this.moment;
+    this.#leg = { to, pace: Math.max(1, time / WALK), wait };
+  }
+
+  readonly #tick = (now: number): void => {
+    const passed = Math.max(0, now - this.#lastFrameAt) * this.speed;
+    this.#lastFrameAt = now;
+    const { to, pace, wait } = this.byEvent ? { to: this.last, pace: 1, wait: 0 } : this.#leg;
+    if (wait > 0) this.#leg.wait -= passed;
+    else this.#advance(passed * pace, countUpTo(this.#seqs, to));
+    if (this.seq >= this.last) return this.pause();
+    if (this.seq >= this.#leg.to) this.#startLeg(READ);
+    this.#frame = requestAnimationFrame(this.#tick);
+  };
+
+  /** Lets game time pass, until `most` events have happened. */
+  #advance(time: number, most: number): void {
+    const next = this.#times[countUpTo(this.#seqs, this.seq)] ?? this.ends;
+    const clock = Math.min(Math.max(this.#clock + time, next - LONGEST_WAIT), this.#times[most - 1] ?? 0);
+    const count = Math.min(most, countUpTo(this.#times, clock));
+    // With reduced motion, the replay jumps from event to event and does not animate messengers.
+    this.#goTo(count, prefersReducedMotion.current ? undefined : clock);
+    this.#clock = clock;
+  }
+}

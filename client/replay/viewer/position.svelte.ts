@@ -1,0 +1,68 @@
+/** What holds at the playhead, from one viewpoint. The board, the caption, the list and the controls all read it. */
+import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { NamedCast } from '../../ui/words/named-cast.ts';
+import type { ReplayedGame } from './game.svelte.ts';
+import { lineIndexAt } from './moves.ts';
+import type { Playhead } from './playhead.svelte.ts';
+import type { Viewpoint } from './track.ts';
+
+interface Source {
+  readonly game: ReplayedGame;
+  readonly head: Playhead;
+  readonly as: Viewpoint;
+  readonly cast: NamedCast;
+}
+
+export class Position {
+  readonly #read: () => Source;
+
+  constructor(read: () => Source) {
+    this.#read = read;
+  }
+
+  readonly #source = $derived.by(() => this.#read());
+  readonly game = $derived(this.#source.game);
+  readonly head = $derived(this.#source.head);
+  readonly as = $derived(this.#source.as);
+
+  readonly story = $derived(this.game.story(this.#source.cast));
+  readonly track = $derived(this.game.track(this.as));
+  readonly stops = $derived(this.game.stops(this.as));
+  readonly lines = $derived(this.game.lines(this.as, this.stops));
+  /** The seqs of the turning points. */
+  readonly halts = $derived(this.stops.map(({ seq }) => seq).filter((seq, i, all) => seq !== all[i - 1]));
+
+  /** The track's last event so far. A player doesn't know of the others. */
+  readonly seq = $derived(this.track.seqs[countUpTo(this.track.seqs, this.head.seq) - 1] ?? 0);
+  readonly last = $derived(this.track.seqs.at(-1) ?? 0);
+  /** The vanguard still has the seats. */
+  readonly isYesterday = $derived(this.track.vanguard > 0 && this.seq <= this.track.vanguard);
+
+  /** The event that the caption tells. It stays on the last turning point while the game runs on to the next. */
+  readonly #told = $derived.by(() => {
+    const { head, halts, seq, lines } = this;
+    if (head.playing && !head.byEvent) return halts[countUpTo(halts, seq) - 1] ?? seq;
+    const line = lines[lineIndexAt(lines, head.seq)];
+    return line?.change === 'dropped' && head.seq <= line.last ? head.seq : seq;
+  });
+
+  /** The line that the caption tells. Null between two lines. */
+  readonly line = $derived.by(() => {
+    const line = this.lines[lineIndexAt(this.lines, this.#told)];
+    return line !== undefined && this.#told <= line.last ? line : null;
+  });
+
+  /** The turning points that the caption tells. */
+  readonly here = $derived(this.line?.stops.filter(({ seq }) => seq <= this.#told) ?? []);
+
+  readonly caption = $derived.by(() => {
+    const [{ game, head, as, cast }, { here, line }] = [this.#source, this];
+    if (here.length > 0) return here.map((stop) => cast.sentence(stop.words(cast))).join(' ');
+    if (line?.change === 'dropped') return m.why_change_gone();
+    if (this.#told === 0) return m.replay_before();
+    return line === null || head.byEvent
+      ? cast.sentence(this.track.words(this.#told, cast))
+      : game.words(line, as, cast);
+  });
+}

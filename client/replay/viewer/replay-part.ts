@@ -1,0 +1,102 @@
+/** What a protocol supplies to the replay. Each call that returns words reads the current language. */
+import type { Protocol } from '../../../shared/engine/game/protocol.ts';
+import type { SessionRecord } from '../../../shared/engine/game/record.ts';
+import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Verdict, Violation } from '../../../shared/engine/game/verdict.ts';
+import { plainAccount, type Account, type Move } from '../../../shared/engine/replay/account.ts';
+import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
+import { indexRecord, type SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+import type { Reader, Story } from './story.ts';
+import { plainStory } from './voice.ts';
+import type { NamedCast } from '../../ui/words/named-cast.ts';
+import type { Face } from '../../ui/words/protocol-words.ts';
+import { diagramOf, type DiagramProtocol } from '../../ui/diagram/diagram-part.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { ruleWords } from '../../ui/words/by-id.ts';
+import type { RoadPart } from './road-part.ts';
+import type { Setting } from '../../../shared/engine/game/header.ts';
+import type { Letter } from '../../../shared/engine/game/message-log.ts';
+
+/** A turning point of a game. It reveals no later event. */
+export interface Stop {
+  readonly seq: number;
+  /** Marks the points that decided the game. */
+  readonly icon?: 'diamond' | 'eye' | 'warn' | undefined;
+  readonly words: (cast: NamedCast) => string;
+  /** Earlier moves that the words mention. Their seats may have changed hands since. */
+  readonly moves?: readonly Move[];
+  /** Why it matters. */
+  readonly reason?: (cast: NamedCast) => string | null;
+}
+
+/** What the board shows under a seat's name: its notebook, or how far its round has come. */
+export interface Standing extends Face {
+  /** `chosen`: the detail is one number's majority. `conflict`: so is another value. `blank`: nothing is written. */
+  readonly look?: 'chosen' | 'conflict' | 'blank' | undefined;
+  /** `known`: the seat has proof. `fault`: the notebook isn't what the seat's letters bind it to. */
+  readonly note?: { readonly words: string; readonly look?: 'known' | 'fault' } | undefined;
+}
+
+export interface ReplayPart {
+  /** The protocol's other members get the index that this returns. */
+  index(record: SessionRecord): SessionIndex;
+
+  /** The one account of a game. `index` is null for a viewer who may not have the record. */
+  account(verdict: Verdict, index: SessionIndex | null): Account;
+  /** The account in words. */
+  story(account: Account, reader: Reader): Story;
+  /** The captions that lead through the replay, in order. The story's own ending follows them. */
+  stops(index: SessionIndex, account: Account): readonly Stop[];
+  /** Replaces `stops` in a game that follows a plan, if their words assume the protocol's full rules. */
+  planStops?(index: SessionIndex, account: Account): readonly Stop[];
+  /** What is wrong with a puzzle's plan, in the puzzle's own words. */
+  puzzleFault?(id: string): readonly string[];
+  takeaways(index: SessionIndex, account: Account): readonly string[];
+  /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
+  standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
+
+  /** What a player does by sending a letter, in plain words. */
+  moveWords?(letter: Letter, parties: { readonly who: string; readonly to: string }): string;
+  /** The moves through which a blamed one broke safety, in order. */
+  consequences?(index: SessionIndex, verdict: Verdict, seq: number): readonly number[];
+  /** The game as it would have gone with these moves corrected. Events keep their seqs. */
+  correct?(record: SessionRecord, seqs: ReadonlySet<number>, account: Account): SessionRecord;
+
+  /** The name of the fort at which the game was played, if it was. */
+  fortName?(header: Setting): string | null;
+  /** What a player has learned, each with the number of events in its log by then. */
+  learned?(log: PlayerLog): Iterable<readonly [value: string, count: number]>;
+  /** The mistakes that a player's own log shows, numbered by their places in it. */
+  ownMistakes?(log: PlayerLog): readonly Violation[];
+  /** Describes an event that occurs only in a player's log. Null for any other event. */
+  ownWords?(event: PlayerEvent): string | null;
+}
+
+/** What the replay needs of a protocol. It may leave out any member of its part. */
+export interface ReplayProtocol extends Protocol, DiagramProtocol {
+  readonly replay?: Partial<ReplayPart>;
+  readonly road?: RoadPart;
+}
+
+/** A protocol's part, with plain defaults for whatever it leaves out. */
+export function replayOf(protocol: ReplayProtocol): ReplayPart {
+  return {
+    index: (record) => indexRecord(protocol, record, diagramOf(protocol).notation),
+    account: (verdict, index) => plainAccount(verdict, protocol.stars(verdict), index),
+    story: (account, reader) => plainStory(account, reader, protocol.words),
+    stops: (_, { mistakes }) => mistakes.map(mistakeStop),
+    takeaways: () => [],
+    standings: () => () => null,
+    ...protocol.replay,
+  };
+}
+
+export function mistakeStop({ seq, by, rule }: Violation): Stop {
+  return {
+    seq,
+    icon: 'warn',
+    words: (cast) => m.tour_violation({ who: cast.label(by), name: ruleWords(rule) }),
+    reason: () => ruleWords(rule, 'why'),
+  };
+}

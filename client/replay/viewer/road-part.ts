@@ -1,0 +1,52 @@
+/**
+ * What a game of many instances supplies to the pages that replay or watch it. They show its road, and each fort as an
+ * ordinary game of the protocol that the fort's header names. Forts are numbered from 1.
+ */
+import type { Component, Snippet } from 'svelte';
+import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
+import type { SessionRecord } from '../../../shared/engine/game/record.ts';
+import type { Referee } from '../../../shared/engine/game/state.ts';
+import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
+import type { Story } from './story.ts';
+import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+
+export interface RoadPart {
+  /** In the reader's language. */
+  names(night: Setting): readonly string[];
+  /** A player's or a watcher's header for one fort. */
+  headerOf(night: PlayerHeader, fort: number): PlayerHeader;
+  /** For an event of the record or of a player's log. `all` if every fort's game has it, and null if none has. */
+  fortOf(event: { readonly type: string }): number | 'all' | null;
+  /** The fort that the army is waiting for, or the last one once all have fallen. */
+  frontOf(referee: Referee): number;
+  /** Dawn's film and result. They are given the story that the protocol's `replay` tells. */
+  readonly Film: Component<{ story: Story; since: number; onend: () => void; children: Snippet }>;
+  readonly Ending: Component<{
+    story: Story;
+    onopen?: ((fort: number) => void) | undefined;
+    isLast?: boolean;
+    children?: Snippet;
+  }>;
+  /** How a night ended. */
+  readonly Result: Component<{
+    night: { readonly record: SessionRecord; readonly index: SessionIndex };
+    onopen?: ((fort: number) => void) | undefined;
+  }>;
+  /** The same, as far as one player knew. */
+  readonly Known: Component<{ log: PlayerLog; onopen: (fort: number) => void }>;
+  /** The referee changes in place, so it is read through a reactive function. */
+  readonly Live: Component<{
+    header: PlayerHeader;
+    referee: () => Referee;
+    selected: number;
+    onselect: (fort: number) => void;
+  }>;
+}
+
+export function eventsAt<Event extends { readonly type: string }>(
+  road: RoadPart,
+  events: readonly Event[],
+  fort: number,
+): readonly Event[] {
+  return events.filter((event) => [fort, 'all'].includes(road.fortOf(event) ?? 0));
+}

@@ -1,0 +1,127 @@
+/** The account of a game in the reader's words. Every page that tells how a game went shows a part of it. */
+import type { Letter } from '../../../shared/engine/game/message-log.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { RuleId, Severity, Stars, Violation } from '../../../shared/engine/game/verdict.ts';
+import type { Battle } from '../../ui/board/battle.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { NamedCast } from '../../ui/words/named-cast.ts';
+import type { Headline } from '../../ui/words/protocol-words.ts';
+import { listed } from '../../ui/words/text.ts';
+
+/** A turning point. The board shows the game as it stood after the event `seq`. */
+export interface Beat {
+  readonly seq: number;
+  readonly words: string;
+  /** Whom it is about. */
+  readonly seats: readonly Seat[];
+  readonly letters: readonly Letter[];
+  /** `captured`: its letters never arrive. */
+  readonly tone?: 'chosen' | 'known' | 'warning' | 'captured';
+}
+
+export interface Credit {
+  readonly seat: Seat;
+  readonly who: string;
+  readonly isOwn: boolean;
+  /** A phrase that follows the name. */
+  readonly words: string;
+}
+
+/** One of the verdict's facts, such as what was chosen. */
+export interface Fact {
+  readonly label: string;
+  readonly lines: readonly {
+    readonly who?: Violation['by'];
+    readonly chosen?: string;
+    readonly words: string;
+    /** The event that made it so. */
+    readonly seq?: number;
+  }[];
+}
+
+/** The moves with which one player departed from one rule in the same way. */
+export interface Charge {
+  readonly kind: 'mistake' | 'safe' | 'rain';
+  readonly words: string;
+  /** Who made these moves. */
+  readonly who: string;
+  readonly isOwn: boolean;
+  readonly rule: RuleId;
+  readonly severity: Severity;
+  /** One for each move. */
+  readonly seqs: readonly number[];
+  /** The other rules that these moves led to breaking. */
+  readonly sequels: readonly RuleId[];
+  /** Correcting one of these moves is needed to repair the game. */
+  readonly isBlamed: boolean;
+}
+
+export interface Star {
+  readonly earned: boolean;
+  readonly label: string;
+  /** Why it would be missed. */
+  readonly miss: string;
+}
+
+export interface Story {
+  /** In Paxos, whether consensus was reached. The cause goes on to say what the armies did. */
+  readonly headline: Headline;
+  /** The armies succeeded, and so the red army lost. They can reach consensus and still lose. */
+  readonly won: boolean;
+  /** The outcome in the terms of a puzzle's goal. */
+  readonly outcome: string;
+  readonly cause: readonly string[];
+  readonly beats: readonly Beat[];
+  /** What the armies do at dawn, as a caption and on the board. Both are null if the game stopped before that. */
+  readonly charge: string | null;
+  readonly battle: Battle | null;
+  readonly stars: Readonly<Record<keyof Stars, Star>>;
+  readonly credits: readonly Credit[];
+  readonly facts: readonly Fact[];
+  readonly charges: readonly Charge[];
+  /** What the reader could know. */
+  readonly insight: string | null;
+  /** `broken`: safety failed. `lucky`: the armies attacked together, but not at a time that was chosen. */
+  readonly upset: 'broken' | 'lucky' | null;
+  /** The letters that the red army's commander caught. */
+  readonly catches: readonly string[];
+}
+
+export interface Reader {
+  readonly cast: NamedCast;
+  readonly seat?: Seat | null;
+  /** What to call the person who commanded the red army. */
+  readonly red?: string | null;
+  /** People's names by pseudonym, for a seat that changed hands. */
+  readonly people?: ReadonlyMap<string, string>;
+  /** The game had only announcements, so the reader may not know the protocol's terms yet. */
+  readonly plain?: boolean;
+}
+
+export const countMistakes = (charges: readonly Charge[]): number =>
+  charges.reduce((count, { kind, seqs }) => count + (kind === 'mistake' ? seqs.length : 0), 0);
+
+/** The red army's commander wins whenever the armies don't. */
+export function asRed(story: Story): Story {
+  const { headline, cause, upset, catches } = story;
+  const theirs = m.dawn_sentence({ words: headline.words });
+  const own = catches.length === 0 ? [] : [catchWords(catches)];
+  if (story.won) {
+    return { ...story, headline: { words: m.dawn_red_lost(), won: false }, cause: [theirs, ...own, ...cause] };
+  }
+  if (upset === 'broken') {
+    const why = [theirs, ...cause, m.dawn_red_not_catches()];
+    return { ...story, headline: { words: m.dawn_red_won_broken(), won: true }, cause: why };
+  }
+  return {
+    ...story,
+    headline: { words: upset === null && own.length > 0 ? m.dawn_red_won() : m.dawn_red_won_unaided(), won: true },
+    cause: [theirs, ...own, ...cause],
+  };
+}
+
+function catchWords(catches: Story['catches']): string {
+  const kinds = [...new Set(catches)];
+  const say = catches.length > Math.min(3, kinds.length) ? m.dawn_red_caught_many : m.dawn_red_caught;
+  return say({ count: catches.length, letters: listed(kinds.slice(0, 3)) });
+}

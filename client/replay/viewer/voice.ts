@@ -1,0 +1,195 @@
+/** The phrases that every protocol's story shares. Each call reads the current language, so callers redraw. */
+import type { Letter } from '../../../shared/engine/game/message-log.ts';
+import { armyOf, type Seat } from '../../../shared/engine/game/seats.ts';
+import type { Violation } from '../../../shared/engine/game/verdict.ts';
+import { causesIn, seatingAt, type Account, type Mistake, type Move } from '../../../shared/engine/replay/account.ts';
+import type { Hitch } from '../../../shared/engine/replay/letter-trails.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { ruleWords } from '../../ui/words/by-id.ts';
+import type { Words } from '../../ui/words/protocol-words.ts';
+import { listed } from '../../ui/words/text.ts';
+import type { Beat, Charge, Credit, Reader, Story } from './story.ts';
+
+/** A star's reason names this many kinds of mistake. The verdict has them all. */
+const NAMED_MISTAKES = 3;
+
+/**
+ * Names the player who had a seat at an event. A bot that covered for a person isn't given that person's name. `isOwn`:
+ * it was the reader.
+ */
+export function moverOf(
+  account: Pick<Account, 'seatings' | 'vanguard'>,
+  { cast, seat: own, people }: Reader,
+  by: Violation['by'],
+  seq: number,
+): { readonly name: string; readonly isOwn: boolean } {
+  if (account.vanguard && seq <= account.vanguard)
+    return { name: m.fort_vanguards({ seat: cast.seat(by) }), isOwn: false };
+  const seat = by as Seat;
+  const { player } = seatingAt(account, { seat, seq }) ?? {};
+  // An army's order counts for both of its players, unless the record says who gave it.
+  if (player === undefined)
+    return { name: cast.label(by), isOwn: by === own || (!!own && by === `army ${armyOf(own)}`) };
+  const last = account.seatings.findLast((one) => one.seat === seat && one.player !== null)?.player;
+  if (player === null) {
+    const isMistakable = by === own || cast.player(seat) !== null || (!!last && people?.has(last) === true);
+    return { name: isMistakable ? m.dawn_bot({ seat: cast.seat(by) }) : cast.seat(by), isOwn: false };
+  }
+  const name = people?.get(player) ?? (player === last ? cast.label(by) : cast.seat(by));
+  return { name, isOwn: by === own && player === last };
+}
+
+/** Sentences are in the past tense, so that "you" fits wherever a name does. */
+export function voiceOf<L extends Letter>(account: Account, reader: Reader, label: (letter: L) => string) {
+  const { cast, seat, red = null } = reader;
+  function who(by: Violation['by'], seq: number): string {
+    const { name, isOwn } = moverOf(account, reader, by, seq);
+    return isOwn && by === seat && name === cast.seat(by) ? m.valley_you() : name;
+  }
+  // A person who commands the red army gets no credit for what the valley did.
+  const isCommanded = red !== null || account.isCommanded;
+  const captor = red ?? m.dawn_red_army();
+  const raided = (one: Seat, seq: number): string =>
+    (isCommanded ? m.dawn_raid_hit : m.dawn_raided)({ who: who(one, seq) });
+  const charged = ({ by, seq, rule }: Violation) => ({ who: who(by, seq), name: ruleWords(rule) });
+  const broke = (mistake: Violation): string => m.reason_broke(charged(mistake));
+  const rained = (by: Violation['by']): string => m.dawn_rain({ who: cast.label(by) });
+
+  /** `isShort`: the board shows what a lost letter said. */
+  function hitch({ type, letter, sent, seq, caught }: Hitch<L>, isShort = false): string {
+    const about = { from: who(letter.from, sent), to: who(letter.to, seq), letter: label(letter), red: captor };
+    switch (type) {
+      case 'captured':
+        if (isCommanded && !caught) return (isShort ? m.dawn_astray_short : m.dawn_astray)(about);
+        return (isShort ? m.dawn_captured_short : m.dawn_captured)(about);
+      case 'raided':
+        return raided(letter.to, seq);
+      case 'unanswered':
+        return m.dawn_unanswered(about);
+      case 'late':
+        return m.dawn_late(about);
+    }
+  }
+
+  function hitchBeat(one: Hitch<L>): Pick<Beat, 'words' | 'seats' | 'tone'> {
+    const { type, letter } = one;
+    return {
+      words: hitch(one, true),
+      seats: type === 'raided' || type === 'unanswered' ? [letter.to] : [letter.from, letter.to],
+      ...(type === 'captured' ? { tone: 'captured' } : type === 'raided' ? { tone: 'warning' } : {}),
+    };
+  }
+
+  /** Moves that are told in the same words become one charge. */
+  function chargesOf<V extends Violation & Partial<Mistake>>(
+    kind: Charge['kind'],
+    violations: readonly V[],
+    say: (violation: V) => string,
+  ): readonly Charge[] {
+    const blamed = new Set(causesIn(account).map(({ seq }) => seq));
+    const groups = new Map<string, { readonly words: string; readonly first: V; readonly all: V[] }>();
+    for (const first of violations) {
+      const words = cast.sentence(say(first));
+      const key = `${first.by} ${first.rule} ${words} ${blamed.has(first.seq)}`;
+      const group = groups.get(key) ?? { words, first, all: [] };
+      group.all.push(first);
+      groups.set(key, group);
+    }
+    return [...groups.values()].map(({ words, first: { by, seq, rule, severity }, all }) => ({
+      ...{ kind, words, rule, severity },
+      who: moverOf(account, reader, by, seq).name,
+      isOwn: kind !== 'rain' && moverOf(account, reader, by, seq).isOwn,
+      seqs: all.map((one) => one.seq),
+      sequels: [...new Set(all.flatMap(({ sequels = [] }) => sequels.map((one) => one.rule)))].filter(
+        (id) => id !== rule,
+      ),
+      isBlamed: blamed.has(seq),
+    }));
+  }
+
+  /**
+   * The parts of a story that every protocol tells alike. `agreed` is the first star's label and why it would be missed.
+   * `say` tells a mistake as what happened.
+   */
+  function common<M extends Mistake>(
+    misses: { readonly agreed: readonly [label: string, miss: string]; readonly together: string },
+    say: (mistake: M) => string = broke,
+  ): Pick<Story, 'stars' | 'charges' | 'catches'> {
+    const { stars, mistakes, safeMoves, rain, won, catches } = account;
+    const wrong = chargesOf('mistake', mistakes as readonly M[], say);
+    const named = [...new Set(wrong.map(({ words }) => words))];
+    const isLucky = won && mistakes.some(({ severity }) => severity === 'unsafe');
+    const unclean = [
+      m.dawn_sentence({ words: m.verdict_mistakes({ count: mistakes.length }) }),
+      ...named.slice(0, NAMED_MISTAKES),
+      ...(isLucky ? [m.dawn_slip_lucky()] : []),
+    ];
+    return {
+      stars: {
+        agreed: { earned: stars.agreed, label: misses.agreed[0], miss: misses.agreed[1] },
+        together: { earned: stars.together, label: m.dawn_star_together(), miss: misses.together },
+        clean: { earned: stars.clean, label: m.dawn_star_clean(), miss: unclean.join(' ') },
+      },
+      charges: [
+        ...wrong,
+        ...chargesOf('rain', rain, ({ root, by }) => (root ? rained(by) : m.verdict_forgot({ who: cast.label(by) }))),
+        ...chargesOf('safe', safeMoves, ({ by, seq }) => m.verdict_safe_move({ who: who(by, seq) })),
+      ],
+      catches: (catches as readonly L[]).map((letter) => m.dawn_quoted({ letter: label(letter) })),
+    };
+  }
+
+  /** One line for each player: the reader first, and people before bots. */
+  function credits<D extends Move>(deeds: readonly D[], say: (deed: D) => string): readonly Credit[] {
+    const made = deeds.map((deed) => ({ deed, ...moverOf(account, reader, deed.seat, deed.seq) }));
+    const rank = ({ deed, name, isOwn }: (typeof made)[number]): number =>
+      isOwn ? 0 : seatingAt(account, deed)?.player === null || name === cast.seat(deed.seat) ? 2 : 1;
+    const players = new Map(made.map((one) => [`${one.deed.seat} ${one.name}`, one]));
+    return [...players.values()]
+      .sort((a, b) => rank(a) - rank(b))
+      .map(({ deed: { seat: place }, name, isOwn }) => ({
+        seat: place,
+        who: name,
+        isOwn,
+        words: listed(made.flatMap((one) => (one.deed.seat === place && one.name === name ? [say(one.deed)] : []))),
+      }));
+  }
+
+  /** Says which moves broke safety. `one` tells a single blamed mistake. */
+  function blame(one: (mistake: Violation) => readonly string[]): readonly string[] {
+    const excuse = ({ by }: Violation): string =>
+      by === seat ? m.reason_rain_own() : m.reason_rain({ who: cast.label(by) });
+    const [first, ...more] = account.blame;
+    if (first === undefined) return [];
+    if (more.length === 0) return first.world === true ? [excuse(first)] : one(first);
+    const each = account.blame.map((fault) => (fault.world === true ? rained(fault.by) : broke(fault)));
+    return [...new Set(each), m.dawn_blame_many({ count: account.blame.length })];
+  }
+
+  const all = (moves: readonly Move[]): string => listed(moves.map((move) => who(move.seat, move.seq)));
+  return { who, all, charged, broke, rained, captor, raided, hitch, hitchBeat, common, credits, blame };
+}
+
+export type Voice<L extends Letter> = ReturnType<typeof voiceOf<L>>;
+
+/** The story of a protocol that tells none of its own: the outcome, and who broke which rule. */
+export function plainStory(account: Account, reader: Reader, words: Words): Story {
+  const voice = voiceOf(account, reader, words.kind);
+  const { won, outcome } = account;
+  const result = won ? m.outcome_decided() : outcome === 'broken' ? m.quadrant_fatal() : m.outcome_undecided();
+  const miss = m.dawn_sentence({ words: result });
+  return {
+    ...voice.common({ agreed: [m.outcome_decided(), miss], together: miss }),
+    headline: { words: result, won },
+    won,
+    outcome: result,
+    cause: [],
+    beats: [],
+    charge: null,
+    battle: null,
+    credits: [],
+    facts: [],
+    insight: null,
+    upset: outcome === 'broken' ? 'broken' : null,
+  };
+}

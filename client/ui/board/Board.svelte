@@ -1,0 +1,372 @@
+<script lang="ts" generics="F extends Flight">
+  import type { Snippet } from 'svelte';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../parts/Badge.svelte';
+  import { castHere } from '../parts/cast.ts';
+  import Icon from '../parts/Icon.svelte';
+  import Term from '../parts/Term.svelte';
+  import { absenceHere } from './absence.ts';
+  import Landscape from './Landscape.svelte';
+  import { keepApart, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
+
+  /**
+   * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what
+   * it is given. It fills its container, whose height is set by the caller.
+   */
+  interface Props {
+    far: readonly Seat[];
+    near: readonly Seat[];
+    /** The viewer is the one seat on the near edge, and their desk stands in for its name. Roads fade into the fog. */
+    fog?: boolean;
+    /** For seats that the cast doesn't name. */
+    nameOf?: (seat: Seat) => string | undefined;
+    /** Seats that have been raided or cut off. */
+    down?: readonly Seat[];
+    letters?: readonly F[];
+    /** The size of a letter, in pixels. With it, letters give way to each other. */
+    apart?: Pick<Layout, 'width' | 'height'>;
+    /** Draws a letter, centred on its place on the road. */
+    letter?: Snippet<[F]>;
+    /** What is pinned under a seat's name. */
+    camp?: Snippet<[Seat]>;
+    /** What lies in the valley just outside a seat's camp. */
+    gate?: Snippet<[Seat]>;
+    /** In the fog: what waits at the near end of a far seat's road. */
+    queue?: Snippet<[Seat]> | undefined;
+    /** SVG on the valley's floor. */
+    ground?: Snippet<[Layout]>;
+    /** Where the red camp stands, as a fraction of the valley's width. */
+    redAt?: number;
+    /** Left out at night. The sun rises once the red camp has been taken. */
+    sky?: 'sunrise' | 'overcast' | undefined;
+    /** For a low screen: what is pinned stands beside each badge, and only players' names are shown. */
+    compact?: boolean;
+    /** The valley's height in pixels, for a caller that spaces its letters. The least is `--valley-height`. */
+    height?: number;
+    /** Notes that lie over the valley. */
+    children?: Snippet;
+  }
+  let {
+    far,
+    near,
+    fog = false,
+    nameOf,
+    down = [],
+    letters = [],
+    apart,
+    letter,
+    camp,
+    gate,
+    queue,
+    ground,
+    redAt = 0.5,
+    sky,
+    compact = false,
+    height = $bindable(0),
+    children,
+  }: Props = $props();
+
+  /** The widths of a camp below which it loses the textbook's term, its name shrinks, and the name goes under the badge. */
+  const WIDE = 240;
+  const NARROW = 170;
+  const CROWDED = 110;
+
+  const uid = $props.id();
+  const cast = castHere();
+  const absenceOf = absenceHere();
+
+  let width = $state(0);
+  const layout = $derived({ far, near, width: width || 390, height: height || 240 });
+  /** The width that each camp has to itself. */
+  const room = $derived(layout.width / Math.max(far.length, near.length));
+  const margin = $derived((apart?.width ?? 0) / 2);
+</script>
+
+{#snippet camps(seats: readonly Seat[])}
+  {@const many = layout.width / seats.length < CROWDED}
+  <ul class="row camps" class:many class:named={seats.some((seat) => cast.player(seat) !== null)}>
+    {#each seats as seat (seat)}
+      {@const name = cast.player(seat)}
+      {@const absence = name === null ? null : absenceOf(seat)}
+      <li class:down={down.includes(seat)} data-seat={seat}>
+        <p class="name" data-cuts>
+          <Badge {seat} />
+          <span class:hidden={(many || compact) && name === null}>
+            <b class:capital={name === null}>
+              {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{nameOf?.(seat) ??
+                cast.label(seat)}
+            </b>
+            {#if absence !== null}
+              <small class="absence" class:hidden={many}>
+                {absence === 'bot' ? m.lobby_bot_keeps() : m.lobby_away()}
+              </small>
+            {:else if name !== null}<small>{cast.seat(seat)}</small>{/if}
+          </span>
+          {#if name === null && !compact && room >= WIDE && nameOf?.(seat) === undefined}<Term
+              of={cast.term(seat)}
+            />{/if}
+          {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}
+        </p>
+        {@render camp?.(seat)}
+      </li>
+    {/each}
+  </ul>
+{/snippet}
+
+{#snippet gates(seats: readonly Seat[])}
+  <div class="row gates">
+    {#each seats as seat (seat)}<div>{@render gate?.(seat)}</div>{/each}
+  </div>
+{/snippet}
+
+<div
+  class={[
+    'board',
+    sky,
+    { fog, compact, wide: room >= WIDE, narrow: compact || room < NARROW, crowded: room < CROWDED },
+  ]}
+  style:--camps={Math.max(far.length, near.length)}
+  style:--ridge="{ridgeOf(layout)}px"
+>
+  {@render camps(far)}
+  <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
+    <Landscape {layout} {redAt} fallen={sky === 'sunrise'}>
+      <linearGradient id="{uid}-fog" gradientUnits="userSpaceOnUse" x2="0" y1={layout.height} y2="0">
+        <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
+      </linearGradient>
+      <g class="roads" stroke={fog ? `url(#${uid}-fog)` : 'currentColor'}>
+        {#each near as from (from)}
+          {#each far as to (to)}<path d={roadOf(layout, from, to)} />{/each}
+        {/each}
+      </g>
+      {@render ground?.(layout)}
+    </Landscape>
+    {#each apart === undefined ? letters : keepApart(layout, letters, apart) as flight (flight.key)}
+      {@const { x, y } = pointOn(layout, flight.from, flight.to, flight.progress)}
+      {@const start = pointOn(layout, flight.from, flight.to, 0)}
+      <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
+      <div
+        class="letter"
+        style:left="clamp({margin}px, {x}px, 100% - {margin}px)"
+        style:top="{y}px"
+        style:--from-x="{start.x - x}px"
+        style:--from-y="{start.y - y}px"
+      >
+        {@render letter?.(flight)}
+      </div>
+    {/each}
+    <div class="over" class:queued={queue}>
+      {@render gates(far)}
+      <div class="notes">{@render children?.()}</div>
+      {#if !fog && near.length > 0}{@render gates(near)}{/if}
+      {#if queue}<div class="row gates queues">
+          {#each far as seat (seat)}<div>{@render queue(seat)}</div>{/each}
+        </div>{/if}
+    </div>
+  </div>
+  {#if !fog && near.length > 0}{@render camps(near)}{/if}
+</div>
+
+<style>
+  .board {
+    position: relative;
+    display: grid;
+    grid-template: auto minmax(var(--valley-height, 4.5rem), 1fr) auto / minmax(calc(var(--camps) * 4.25rem), 1fr);
+    height: 100%;
+    min-width: 0;
+    /* More than five armies don't fit side by side on a phone. */
+    overflow-x: auto;
+    background: var(--paper);
+  }
+  .row {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+  }
+  .row > * {
+    display: grid;
+    grid-template-columns: minmax(0, 12rem);
+    place-content: start center;
+    gap: var(--s-1);
+    padding: var(--s-1) 3px;
+  }
+  .camps > li {
+    position: relative;
+  }
+  /* A reply takes four lines here, and the valley shouldn't jump when it comes. */
+  .fog.crowded .camps :global(button.face) {
+    min-height: 4.5rem;
+  }
+  .compact .camps > * {
+    grid-auto-columns: minmax(0, 9rem);
+    grid-auto-flow: column;
+    grid-template-columns: auto;
+    column-gap: 2px;
+  }
+  .name {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: var(--s-1);
+    line-height: 1.15;
+  }
+  /* A player's name takes two lines, and a bot's beside it lines up with it. */
+  .named .name {
+    min-height: 2.5em;
+  }
+  .name > span {
+    min-width: 0;
+  }
+  /* A name with its term may run past the cards, which have room beside them. */
+  .wide .name {
+    margin-inline: -1.5rem;
+    white-space: nowrap;
+  }
+  .wide .camps {
+    overflow-x: clip;
+  }
+  .name :is(b, small) {
+    display: block;
+    overflow: hidden;
+    line-height: 1.15;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  small {
+    color: var(--ink-2);
+    font-size: var(--text-1);
+  }
+  .absence,
+  b :global(.icon) {
+    color: var(--away);
+    font-weight: 700;
+  }
+  b :global(.icon) {
+    display: inline-block;
+    width: 1em;
+    height: 1em;
+    margin-right: 0.15em;
+    vertical-align: top;
+  }
+  .down b {
+    color: var(--violation);
+    text-decoration: line-through;
+  }
+  /* A crowded camp may show nothing but its badge. */
+  .down :global(.badge) {
+    border-radius: 50%;
+    outline: 2px dashed var(--violation);
+    opacity: 0.6;
+  }
+  .narrow .name {
+    font-size: var(--text-1);
+  }
+  .narrow .name > :global(.badge) {
+    width: 1.5rem;
+    height: 1.5rem;
+  }
+  .many .name {
+    flex-direction: column;
+    gap: 0;
+  }
+  .many .name > span {
+    max-width: 100%;
+  }
+  .many small:not(.absence) {
+    display: none;
+  }
+  /* In a container without a height of its own, the valley grows with what lies over it. */
+  .valley {
+    position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    overflow: hidden;
+    /* Unlike `hidden`, this can't be scrolled by the focus. Safari has it from version 16. */
+    overflow: clip;
+    background: radial-gradient(var(--valley) 35%, var(--valley-deep));
+    forced-color-adjust: none;
+  }
+  /* The sky at dawn: the paper colour, mixed with some of the night and sun colours. */
+  @supports (color: color-mix(in srgb, red, red)) {
+    .sunrise {
+      --valley: color-mix(in srgb, var(--lantern) 36%, var(--day));
+      --valley-deep: var(--day);
+      --red-on-valley: var(--captured);
+      --day: color-mix(in srgb, var(--valley-line) 22%, var(--paper));
+    }
+    /* Without a victory, the valley only turns grey. */
+    .overcast {
+      --valley: color-mix(in srgb, var(--valley-deep) 55%, gray);
+    }
+  }
+  .fog .valley {
+    background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) var(--valley);
+  }
+  .roads {
+    color: var(--on-valley-2);
+    fill: none;
+    stroke-width: 1.6;
+    stroke-dasharray: 0.5 6;
+    stroke-linecap: round;
+    opacity: 0.7;
+  }
+  :is(.sunrise, .overcast) .roads {
+    opacity: 0.25;
+  }
+  stop {
+    stop-color: var(--on-valley);
+  }
+  .letter {
+    position: absolute;
+    width: max-content;
+    transform: translate(-50%, -50%);
+  }
+  .over {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    pointer-events: none;
+  }
+  /* Leaves the far flags in view. */
+  .gates:first-child {
+    margin-top: var(--gate-inset, calc(var(--ridge) - var(--s-2)));
+  }
+  /* The queues stay at the gate, however little room is left above them. */
+  .over.queued {
+    justify-content: flex-end;
+  }
+  .queued > .gates:first-child {
+    flex: 0 1000 auto;
+    min-height: 0;
+    margin-top: 0;
+  }
+  .queued > .notes {
+    flex: 1 1 auto;
+    padding-bottom: 2px;
+  }
+  .queues > div {
+    align-content: end;
+    padding: 0 1px var(--s-1);
+  }
+  .gates,
+  .letter {
+    --focus: var(--on-valley);
+  }
+  .over :global(:is(button, dialog, .note)) {
+    pointer-events: auto;
+  }
+  .over,
+  .letter {
+    forced-color-adjust: auto;
+  }
+  .notes {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    align-items: center;
+    justify-content: end;
+    min-height: 0;
+    padding: 0 var(--s-2) var(--s-2);
+  }
+</style>

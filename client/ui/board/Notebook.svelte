@@ -1,0 +1,96 @@
+<script lang="ts" module>
+  export interface Line {
+    readonly label: string;
+    /** The entry that stands; empty if nothing is written. */
+    readonly entry: string;
+    /** The entry that it replaced. */
+    readonly struck?: string | undefined;
+  }
+</script>
+
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Term from '../parts/Term.svelte';
+
+  /** A notebook on a desk. A changed entry is struck out, never removed. */
+  let { lines, heading, children }: { lines: readonly Line[]; heading?: string | undefined; children?: Snippet } =
+    $props();
+</script>
+
+<section aria-label={m.general_notebook()}>
+  <p class="eyebrow" aria-hidden="true">
+    {heading ? m.notebook_page({ page: heading }) : m.general_notebook()}<Term of={m.terms_storage()} />
+  </p>
+  <dl hidden={lines.length === 0}>
+    {#each lines as { label, entry, struck = '' } (label)}
+      <div>
+        <dt class="small muted">{label}</dt>
+        <dd class="hand">
+          {#if struck !== ''}
+            <s class="struck small">
+              <span class="hidden">{m.general_struck({ entry: struck })}</span><span aria-hidden="true">{struck}</span>
+            </s>
+          {/if}
+          {#key entry}
+            <span class="entry">
+              {#if entry === ''}<span class="hidden">{m.general_empty()}</span><span aria-hidden="true">
+                  –
+                </span>{:else}{entry}{/if}
+            </span>
+          {/key}
+        </dd>
+      </div>
+    {/each}
+  </dl>
+  {@render children?.()}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s-1);
+    min-width: 0;
+    padding: var(--s-1) var(--s-2) var(--s-2);
+    border-left: 4px double var(--ruling);
+    border-radius: var(--r-paper);
+    background: var(--notebook);
+    box-shadow: var(--lift-1);
+  }
+  /* Beside a letter on a phone, the title has no room for the textbook's term. */
+  @media (max-width: 36rem), (max-height: 500px) {
+    .eyebrow > :global(.term) {
+      display: none;
+    }
+  }
+  dl {
+    flex: 1;
+  }
+  dl > div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    column-gap: var(--s-1);
+    padding-top: 2px;
+    border-bottom: 1px solid var(--ruling);
+  }
+  dd {
+    margin-left: auto;
+    font-size: var(--text-3);
+    line-height: 1.4;
+    white-space: nowrap;
+  }
+  .entry {
+    display: inline-block;
+    animation: write var(--t-seal) linear;
+  }
+  @keyframes write {
+    from {
+      clip-path: inset(0 100% 0 0);
+    }
+    to {
+      clip-path: inset(0);
+    }
+  }
+</style>

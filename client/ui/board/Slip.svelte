@@ -1,0 +1,84 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../parts/Badge.svelte';
+  import { castHere } from '../parts/cast.ts';
+  import Term from '../parts/Term.svelte';
+
+  /** The letter that lies open on a desk. `kind` names it as the protocol does, and `words` say what it asks. */
+  interface Props {
+    from: Seat;
+    kind: string;
+    words: string;
+    /** The textbook's name for the letter. */
+    term?: string;
+    /** The writer, if it isn't the seat's player. */
+    sender?: string | undefined;
+    children?: Snippet;
+  }
+  let { from, kind, words, term, sender, children }: Props = $props();
+
+  const cast = castHere();
+</script>
+
+<article
+  class="slip a{sender === undefined ? cast.army(from) : 0}"
+  aria-label={m.board_letter_from({ who: sender ?? cast.label(from), letter: kind })}
+>
+  <p class="sender" data-cuts>
+    {#if sender === undefined}<Badge seat={from} />{/if}<b class:capital={cast.player(from) === null}>
+      {sender ?? cast.label(from)}
+    </b>
+    {#if term !== undefined}<span class="phase"><Term of={term} below always /></span>{/if}
+  </p>
+  <p class="words"><b>{kind}:</b> {words}</p>
+  {@render children?.()}
+</article>
+
+<style>
+  article {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s-1);
+    min-width: 0;
+    padding: var(--s-1) var(--s-2) var(--s-2);
+    border-top: 3px solid;
+    animation: arrive var(--t-move) var(--ease);
+  }
+  article > :global(*) {
+    color: var(--ink);
+  }
+  .sender {
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+    font-size: var(--text-1);
+  }
+  .sender > :global(.badge) {
+    width: 1.5rem;
+    height: 1.5rem;
+  }
+  .phase {
+    flex: none;
+    margin-left: auto;
+  }
+  .sender b {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .words {
+    flex: 1;
+    line-height: 1.25;
+  }
+  .words b {
+    font-family: var(--font-display);
+  }
+  @keyframes arrive {
+    from {
+      opacity: 0;
+      transform: translateY(-2rem) rotate(-3deg);
+    }
+  }
+</style>

@@ -1,0 +1,18 @@
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+
+/** What one army did at dawn. */
+export interface Order {
+  readonly seat: Seat;
+  /** The player who gave the order, if that is known. */
+  readonly by?: Seat | undefined;
+  readonly words: string;
+  /** When it attacked. Left out by an army that stays, and in a protocol that chooses no time. */
+  readonly hour?: string;
+  readonly fate: 'stays' | 'attacks' | 'repelled';
+}
+
+/** What the armies did at dawn. */
+export interface Battle {
+  readonly won: boolean;
+  readonly orders: readonly Order[];
+}

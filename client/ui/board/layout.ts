@@ -1,0 +1,100 @@
+/** The geometry of the valley, in pixels. One row of camps is along its top edge, and the other along its bottom. */
+import type { Outline } from '../../../shared/engine/game/outline.ts';
+import { isAcceptor, isProposer, type Seat } from '../../../shared/engine/game/seats.ts';
+import type { Point } from './hill.ts';
+
+/** A letter in the valley. */
+export interface Flight {
+  readonly key: string;
+  readonly from: Seat;
+  readonly to: Seat;
+  /** From 0 to 1. */
+  readonly progress: number;
+}
+
+export interface Layout {
+  readonly far: readonly Seat[];
+  readonly near: readonly Seat[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The two edges for someone without a seat: the generals far, and the officers near. */
+export function sidesOf(outline: Outline, armies: number, without: readonly Seat[] = []): Pick<Layout, 'far' | 'near'> {
+  const seats = outline.seats(armies).filter((seat) => !without.includes(seat));
+  return { far: seats.filter(isAcceptor), near: seats.filter(isProposer) };
+}
+
+/** The most that a lane lies to the side of its camp. */
+const LANE = 44;
+/** The room that a letter needs across its lane. */
+const LETTER = 78;
+
+/** The fraction of a road after which it has left the fan and runs in its lane. A low valley needs longer lanes. */
+export function fanOf({ near, height }: Pick<Layout, 'near' | 'height'>): number {
+  return near.length > 1 && height < 270 ? 0.2 : 0.3;
+}
+
+/** How far a camp's hill reaches into the picture. It changes in steps, because hills are slow to draw. */
+export function ridgeOf({ height }: Pick<Layout, 'height'>): number {
+  return height < 110 ? 14 : height < 270 ? 26 : height < 380 ? 38 : 54;
+}
+
+/** Where a seat's messengers leave and arrive. */
+export function gateOf(layout: Layout, seat: Seat): Point {
+  const { far, near, width, height } = layout;
+  const [row, y] = far.includes(seat) ? [far, ridgeOf(layout)] : [near, height - ridgeOf(layout)];
+  return { x: (width * (row.indexOf(seat) + 0.5)) / row.length, y };
+}
+
+/**
+ * The point at fraction `t` of the road between two seats. Roads fan out from a near camp, and then run side by side in
+ * lanes up to a far camp, so a letter's lane shows both ends of its way. A road along one edge dips into the valley.
+ */
+export function pointOn(layout: Layout, from: Seat, to: Seat, t: number): Point {
+  const { far, near, width, height } = layout;
+  const [a, b] = [gateOf(layout, from), gateOf(layout, to)];
+  if (a.y === b.y) return { x: mix(a.x, b.x, t), y: mix(a.y, height / 2, 2.4 * t * (1 - t)) };
+  if (far.includes(from)) return pointOn(layout, to, from, 1 - t);
+  const side = near.length === 1 ? 0 : (2 * near.indexOf(from)) / (near.length - 1) - 1;
+  const room = width / far.length;
+  const lane = b.x + side * Math.max(0, Math.min(LANE, room / 7, (room - LETTER) / 2));
+  const fan = fanOf(layout);
+  const x = t < fan ? mix(a.x, lane, ease(t / fan)) : mix(lane, b.x, ease(Math.max(0, t - 0.8) / 0.2));
+  return { x, y: mix(a.y, b.y, t) };
+}
+
+/** The fractions of its road by which a letter may give way, in the order in which they are tried. */
+const NUDGES = Array.from({ length: 41 }, (_, i) => (i % 2 === 0 ? -1 : 1) * 0.05 * Math.ceil(i / 2));
+
+/** Moves letters of this size along their roads, until each is inside the valley and covers no earlier one. */
+export function keepApart<F extends { readonly from: Seat; readonly to: Seat; readonly progress: number }>(
+  layout: Layout,
+  letters: readonly F[],
+  { width, height }: Pick<Layout, 'width' | 'height'>,
+): readonly F[] {
+  const taken: Point[] = [];
+  const end = Math.min(0.5, Math.max(0.06, (height / 2 + 2 - ridgeOf(layout)) / (layout.height - 2 * ridgeOf(layout))));
+  return letters.map((letter) => {
+    const at = (t: number) => pointOn(layout, letter.from, letter.to, t);
+    const covered = (t: number, { x, y } = at(t)) =>
+      taken.reduce(
+        (sum, one) => sum + Math.max(0, width - Math.abs(one.x - x)) * Math.max(0, height - Math.abs(one.y - y)),
+        0,
+      );
+    const progress = NUDGES.map((by) => Math.min(1 - end, Math.max(end, letter.progress + by))).reduce((best, t) =>
+      covered(t) < covered(best) ? t : best,
+    );
+    taken.push(at(progress));
+    return { ...letter, progress };
+  });
+}
+
+/** The road between two seats, as an SVG path. */
+export function roadOf(layout: Layout, from: Seat, to: Seat): string {
+  const points = Array.from({ length: 31 }, (_, i) => pointOn(layout, from, to, i / 30));
+  return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
+}
+
+const mix = (a: number, b: number, t: number): number => a + (b - a) * t;
+const ease = (t: number): number => t * t * (3 - 2 * t);

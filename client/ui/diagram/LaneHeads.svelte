@@ -1,0 +1,60 @@
+<script lang="ts">
+  import { widthOf } from '../../../shared/engine/diagram/labels.ts';
+  import type { Picture } from '../../../shared/engine/diagram/picture.ts';
+  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+  import type { NamedCast } from '../words/named-cast.ts';
+  import type { Cast } from '../words/protocol-words.ts';
+
+  /** The badge and name of each lane: on its left, or above it when time runs down. */
+  let { cast, picture }: { cast: Cast & Partial<Pick<NamedCast, 'player'>>; picture: Picture } = $props();
+
+  /** The room for a label in pixels, and its size relative to the font that `widthOf` measures. */
+  const ROOM = { role: [46, 0.7], near: [67, 0.85], projected: [82, 1] } as const;
+  /** A label can be narrowed by this much and still be read. */
+  const SQUEEZE = 1.25;
+
+  const player = (seat: Seat): string | null => cast.player?.(seat) ?? null;
+
+  /** The textbook's longer words are narrowed, and a long name is cut short. */
+  function fitted(label: string, [pixels, size]: readonly [number, number], isName: boolean) {
+    const signs = [...label];
+    while (isName && signs.length > 2 && widthOf(signs.join('')) * size > pixels * SQUEEZE) signs.splice(-2, 2, '…');
+    const text = signs.join('');
+    return { text, fit: widthOf(text) * size > pixels ? { textLength: pixels, lengthAdjust: 'spacingAndGlyphs' } : {} };
+  }
+
+  const gapTo = (lane: number): number =>
+    Math.min(...picture.lanes.map(({ at }) => (at === lane ? Infinity : Math.abs(at - lane))));
+
+  /** Where lanes of one role are too close for a word each, only the first has it. */
+  function hasRole({ seat, at }: Picture['lanes'][number]): boolean {
+    const isJustBefore = (other: number): boolean => other < at && at - other < ROOM.role[0];
+    return !picture.lanes.some((lane) => isAcceptor(lane.seat) === isAcceptor(seat) && isJustBefore(lane.at));
+  }
+</script>
+
+{#snippet badge(seat: Seat, army: number, x: number, y: number)}
+  <use href="#{isAcceptor(seat) ? 'shield' : 'seal'}" x={x - 12} y={y - 12} width="24" height="24" />
+  {#if army > 0}<text class="badge-number" {x} y={y + 4.5}>{army}</text>{/if}
+{/snippet}
+
+{#each picture.lanes as lane (lane.seat)}
+  {@const { seat, army, at } = lane}
+  {@const name = player(seat)}
+  <g class="a{army}">
+    {#if name !== null}<title>{cast.titled(seat, name)}</title>{/if}
+    {#if picture.turned}
+      {@const role = fitted(cast.role(seat), ROOM.role, false)}
+      {@render badge(seat, army, at, 15)}
+      {#if hasRole(lane)}<text class="role" x={at} y="42" {...role.fit}>{role.text}</text>{/if}
+      {#if name !== null}
+        {@const { text, fit } = fitted(name, [Math.min(ROOM.role[0], gapTo(at) - 3), ROOM.role[1]], true)}
+        <text class="role" x={at} y="57" {...fit}>{text}</text>
+      {/if}
+    {:else}
+      {@const { text, fit } = fitted(cast.label(seat), picture.projected ? ROOM.projected : ROOM.near, name !== null)}
+      {@render badge(seat, army, 16, at)}
+      <text class="seat" class:near={!picture.projected} x="33" y={at + 5} {...fit}>{text}</text>
+    {/if}
+  </g>
+{/each}

@@ -1,0 +1,178 @@
+<script lang="ts">
+  import { PROJECTOR_LABEL_SCALE } from '../../../shared/engine/diagram/projector.ts';
+  import { chain, cross, disc, lineTo, type Point } from '../../../shared/engine/diagram/geometry.ts';
+  import { LINE_HEIGHT, widthOf } from '../../../shared/engine/diagram/labels.ts';
+  import type { Picture, PictureLetter } from '../../../shared/engine/diagram/picture.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Soon from '../parts/Soon.svelte';
+  import { formatGameTime } from '../words/events.ts';
+  import './diagram.css';
+  import type { DiagramWithWords } from './diagram-part.ts';
+  import LaneHeads from './LaneHeads.svelte';
+  import Lanes from './Lanes.svelte';
+  import MarkShape from './MarkShape.svelte';
+  import { letterTitle, markTitle } from './picture-words.ts';
+  import SmallShapes from './SmallShapes.svelte';
+
+  /** The cursor's event, and its position along the time axis. */
+  interface Cursor {
+    readonly seq: number;
+    readonly place: number;
+  }
+  interface Props {
+    part: DiagramWithWords;
+    picture: Picture;
+    /** Everything after the cursor is pale. Moving it changes only classes and one veil, and redraws nothing. */
+    cursor?: Cursor | null;
+    /** False where the names of the lanes are drawn apart. */
+    heads?: boolean;
+    /** Draws marks and labels after the letters, in a separate frame. */
+    gradual?: boolean;
+  }
+  let { part, picture, cursor = null, heads = true, gradual = false }: Props = $props();
+
+  const turned = $derived(picture.turned);
+  const clip = $derived({
+    x: turned ? 0 : picture.edge,
+    y: turned ? picture.edge : 0,
+    width: turned ? picture.width : picture.width - picture.edge,
+    height: turned ? picture.height - picture.edge : picture.height,
+  });
+  /** Covers everything after the cursor. A mask would repaint the whole picture on each move. */
+  const veil = $derived.by(() => {
+    if (cursor === null) return null;
+    const { x, y, width, height } = clip;
+    const gone = Math.max(0, cursor.place - (turned ? y : x));
+    return turned
+      ? { x, y: y + gone, width, height: Math.max(0, height - gone) }
+      : { x: x + gone, y, width: Math.max(0, width - gone), height };
+  });
+  /** Letters that are under way at the cursor. */
+  const walking = $derived(
+    cursor === null || picture.detail === 'least'
+      ? []
+      : picture.letters.flatMap((letter) => {
+          const point = reached(letter, cursor);
+          return point === null ? [] : [{ letter, point }];
+        }),
+  );
+
+  const lineHeight = $derived(picture.projected ? LINE_HEIGHT * PROJECTOR_LABEL_SCALE : LINE_HEIGHT);
+  const later = (seq: number): boolean => cursor !== null && seq > cursor.seq;
+
+  /** Where a letter crosses the cursor's line. */
+  function reached({ sent, ended, start, end, pale }: PictureLetter, { seq, place }: Cursor): Point | null {
+    if (pale || sent > seq || ended === null || ended <= seq) return null;
+    const [from, to] = turned ? [start.y, end.y] : [start.x, end.x];
+    const part = Math.min(1, Math.max(0, (place - from) / (to - from || 1)));
+    return { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part };
+  }
+
+  /** A line across all lanes. */
+  function across(place: number, [from, to]: readonly [number, number]): string {
+    return turned ? `M${from} ${place}H${to}` : `M${place} ${from}V${to}`;
+  }
+</script>
+
+{#snippet veiled()}
+  {#if veil !== null}<rect class="veil" {...veil} />{/if}
+{/snippet}
+
+{#snippet slip({ x, y }: Point)}
+  <rect class="slip" x={x - 9} y={y - 6.5} width="18" height="13" rx="1" />
+  <circle class="wax" cx={x} cy={y + 1} r="4" />
+{/snippet}
+
+<g class="space-time {picture.detail}" class:projected={picture.projected}>
+  {#if heads}<LaneHeads cast={part.words.cast} {picture} />{/if}
+  <!-- Clips earlier content at the edge where the time axis starts. -->
+  <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
+    {#if picture.vanguard !== undefined && picture.vanguard > picture.edge}
+      {@const [width, height] = turned ? [picture.width, picture.vanguard] : [picture.vanguard, picture.height]}
+      <rect class="vanguard" {width} {height} />
+      <text class="skipped" x={width - 4} y={turned ? picture.edge + 14 : height - 8} text-anchor="end">
+        {m.march_vanguard()}
+      </text>
+    {/if}
+    <Lanes {picture} until={cursor?.place} />
+    {#each picture.folds as { place, skipped, room } (place)}
+      {@const words = m.diagram_skipped({ time: formatGameTime(skipped) })}
+      <path class="fold" d={across(place, picture.across)} />
+      {#if !turned && room > widthOf(words)}
+        <text class="skipped" x={place + 4} y={picture.height - 8}>{words}</text>
+      {/if}
+    {/each}
+    {#each picture.threads as { seq, points, rule, pale } (seq)}
+      <g class:pale class:later={later(seq)}>
+        <path class="rule" d={across(rule, [picture.across[0] - 48, picture.across[1]])} />
+        {#if points.length > 0}<path class="thread" d={chain(points)} />{/if}
+      </g>
+    {/each}
+    {#if picture.detail === 'least'}
+      {#each picture.small as shapes (shapes.pale)}
+        <g class="in-small" class:pale={shapes.pale}><SmallShapes {shapes} /></g>
+      {/each}
+      {@render veiled()}
+    {:else}
+      {#each picture.waits as { key, army, d, pale } (key)}<path class="waiting a{army}" class:pale {d} />{/each}
+      {#each picture.letters as letter (letter.key)}
+        <g
+          class="letter {letter.style} a{letter.army}"
+          class:pale={letter.pale}
+          role="img"
+          data-key="letter {letter.key}"
+          data-seq={letter.sent}
+        >
+          <title>{letterTitle(part, letter)}</title>
+          <path class="shaft" d={letter.shaft} />
+          {#if letter.fate === 'arrived'}
+            <path class="head" d={letter.head} />
+          {:else if letter.fate === 'captured'}
+            <path class="cross" d={cross(letter.end, picture.detail === 'full' ? 7 : 5)} />
+          {:else}
+            {@render slip(letter.end)}
+          {/if}
+        </g>
+      {/each}
+      {@render veiled()}
+      {#each walking as { letter, point } (letter.key)}<g class="a{letter.army}">{@render slip(point)}</g>{/each}
+    {/if}
+    <Soon now={!gradual}>
+      {#each picture.labels as { key, seq, leader } (key)}
+        {#if leader}<path class="leader" class:later={later(seq)} d={lineTo(leader) + disc(leader.end, 2)} />{/if}
+      {/each}
+      {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
+        {@const { seq } = placed.mark}
+        <g
+          class="mark"
+          class:pale={placed.pale}
+          class:later={later(seq)}
+          role="img"
+          data-key={placed.key}
+          data-seq={seq}
+        >
+          <title>{markTitle(part, placed.mark)}</title>
+          <MarkShape
+            {part}
+            {placed}
+            less={picture.detail === 'less'}
+            golden={placed.mark.shape === 'stamp' &&
+              typeof placed.mark.golden === 'number' &&
+              !later(placed.mark.golden)}
+          />
+        </g>
+      {/each}
+      {#each picture.labels as { key, lines, at, anchor, kind, army, seq } (key)}
+        <text class="label {kind}" class:end={anchor === 'end'} class:later={later(seq)}>
+          {#each lines as line, i (i)}<tspan
+              class={army === null ? '' : `army a${army}`}
+              x={at.x}
+              y={at.y + i * lineHeight}
+            >
+              {line}
+            </tspan>{/each}
+        </text>
+      {/each}
+    </Soon>
+  </svg>
+</g>

@@ -1,0 +1,54 @@
+/** The items that can be picked in a picture, in time order. Keys step through them; a click picks the nearest. */
+import type { Point } from '../../../shared/engine/diagram/geometry.ts';
+import type { Picture } from '../../../shared/engine/diagram/picture.ts';
+import type { DiagramWithWords } from './diagram-part.ts';
+import { letterTitle, markTitle } from './picture-words.ts';
+
+export interface Item {
+  readonly key: string;
+  /** The event that it stands for. */
+  readonly seq: number;
+  /** A letter is a line. For a mark, `start` and `end` are the same point. */
+  readonly start: Point;
+  readonly end: Point;
+  readonly words: () => string;
+}
+
+/** The items that pass the filter and begin within the picture. */
+export function itemsOf(part: DiagramWithWords, { letters, marks, edge, turned }: Picture): readonly Item[] {
+  const inside = (point: Point) => (turned ? point.y : point.x) >= edge;
+  const items = [
+    ...letters
+      .filter(({ pale, start }) => !pale && inside(start))
+      .map((each): Item => {
+        const { key, sent: seq, start, end } = each;
+        return { key: `letter ${key}`, seq, start, end, words: () => letterTitle(part, each) };
+      }),
+    ...marks
+      .filter(({ pale, point }) => !pale && inside(point))
+      .map(({ key, mark, centre }): Item => {
+        return { key, seq: mark.seq, start: centre, end: centre, words: () => markTitle(part, mark) };
+      }),
+  ];
+  return items.sort((a, b) => a.seq - b.seq);
+}
+
+/** The nearest item within `reach`. */
+export function itemNear(items: readonly Item[], point: Point, reach: number): Item | null {
+  let best: Item | null = null;
+  let least = reach;
+  for (const item of items) {
+    const far = distance(point, item);
+    if (far >= least) continue;
+    least = far;
+    best = item;
+  }
+  return best;
+}
+
+function distance({ x, y }: Point, { start, end }: Item): number {
+  const [dx, dy] = [end.x - start.x, end.y - start.y];
+  const part = ((x - start.x) * dx + (y - start.y) * dy) / (dx * dx + dy * dy || 1);
+  const on = Math.min(1, Math.max(0, part));
+  return Math.hypot(x - start.x - on * dx, y - start.y - on * dy);
+}

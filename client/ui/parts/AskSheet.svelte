@@ -1,0 +1,132 @@
+<script lang="ts">
+  import { onMount, tick, type Snippet } from 'svelte';
+  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from './Icon.svelte';
+
+  /** A sheet with a question and its position. It lies over the live board and dims it, and can be folded away. */
+  interface Props {
+    heading: string;
+    /** A line above the heading that says what the question is about. */
+    eyebrow?: string;
+    children: Snippet;
+  }
+  let { heading, eyebrow, children }: Props = $props();
+
+  const uid = $props.id();
+
+  let sheet = $state<HTMLElement>();
+  let folded = $state(false);
+
+  onMount(() => {
+    /** The element that had the focus before the sheet opened. */
+    const back = document.activeElement;
+    sheet?.focus({ preventScroll: true });
+    return () => {
+      void tick().then(() => {
+        const lost = document.activeElement === document.body;
+        if (lost && back instanceof HTMLElement && back.isConnected) back.focus({ preventScroll: true });
+      });
+    };
+  });
+</script>
+
+<div
+  class="sheet"
+  class:folded
+  role="dialog"
+  aria-labelledby="{uid}-heading"
+  aria-describedby={eyebrow === undefined ? undefined : `${uid}-about`}
+  tabindex="-1"
+  bind:this={sheet}
+  onkeydown={(event) => {
+    if (keyOf(event) === 'Escape') folded = true;
+  }}
+>
+  {#if eyebrow !== undefined}<p class="about" id="{uid}-about">{eyebrow}</p>{/if}
+  <h2>
+    <button aria-expanded={!folded} aria-controls="{uid}-body" onclick={() => (folded = !folded)}>
+      <span class="heading-3-tight" id="{uid}-heading">{heading}</span>
+      <span class="fold">
+        {folded ? m.class_ask_unfold() : m.class_ask_fold()}<Icon name={folded ? 'up' : 'down'} />
+      </span>
+    </button>
+  </h2>
+  <!-- The folded sheet keeps its answers. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, and may hold nothing that takes the focus) -->
+  <div class="body stack-3" id="{uid}-body" hidden={folded} tabindex="0" role="region" aria-labelledby="{uid}-heading">
+    {@render children()}
+  </div>
+</div>
+
+<style>
+  .sheet {
+    position: fixed;
+    inset: auto 0 0;
+    z-index: 3;
+    display: flex;
+    flex-direction: column;
+    width: min(46rem, 100%);
+    max-height: 100dvh;
+    margin: 0 auto;
+    border: 1px solid var(--line);
+    border-bottom: 0;
+    border-radius: var(--r-control) var(--r-control) 0 0;
+    background: var(--raised);
+    color: var(--ink);
+    box-shadow: var(--lift-2);
+  }
+  .sheet:not(.folded) {
+    box-shadow: 0 0 0 100vmax color-mix(in srgb, var(--valley) 85%, transparent);
+  }
+  .about {
+    padding: var(--s-1) var(--s-3);
+    border-radius: var(--r-control) var(--r-control) 0 0;
+    background: var(--sunk);
+    font-weight: 700;
+  }
+  /* The whole heading folds and unfolds the sheet. */
+  h2 button {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    width: 100%;
+    min-height: var(--touch);
+    padding: var(--s-1) var(--s-3);
+    border: 0;
+    background: none;
+    color: inherit;
+    text-align: start;
+    cursor: pointer;
+  }
+  h2 button:hover {
+    background: var(--sunk);
+  }
+  .fold {
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+    margin-inline-start: auto;
+    font: 600 var(--text-2) / 1.2 var(--font-body);
+    white-space: nowrap;
+  }
+  .body {
+    min-height: 0;
+    padding: 0 var(--s-3) var(--s-2);
+    overflow: auto;
+    /* Keeps the send button from covering the focused element. */
+    scroll-padding-bottom: 5rem;
+  }
+  .body[hidden] {
+    display: none;
+  }
+  @media (max-height: 500px) {
+    /* The heading scrolls away with the rest, so that the answers get all the height. */
+    .sheet {
+      overflow: auto;
+    }
+    .sheet > * {
+      flex: none;
+    }
+  }
+</style>

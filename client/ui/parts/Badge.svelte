@@ -1,0 +1,26 @@
+<script lang="ts">
+  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+  import { castHere } from './cast.ts';
+
+  /** A general's shield or an officer's round seal, in the army's colour and with its emblem. A lone officer has a pen. */
+  let { seat }: { seat: Seat } = $props();
+
+  const cast = castHere();
+  const army = $derived(cast.army(seat));
+</script>
+
+<svg class="badge a{army}" aria-hidden="true" style:--emblem-ink="var(--army-{army}, var(--ink-2))">
+  <use href="#{isAcceptor(seat) ? 'shield' : 'seal'}" />
+  <use class="face" href={army > 0 ? `#emblem-${army}` : '#i-write'} x="16%" y="13%" width="68%" height="68%" />
+</svg>
+
+<style>
+  .badge {
+    width: 1.875rem;
+    height: 1.875rem;
+    flex: none;
+  }
+  .face {
+    color: var(--on-army);
+  }
+</style>

@@ -1,0 +1,57 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Status } from '../../platform/net/connection.svelte.ts';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import Icon from './Icon.svelte';
+
+  /** Shows the code and the connection status in the header bar. `crowded`: hides the code on a narrow screen. */
+  let { code, status, crowded = false }: { code: string; status: Status; crowded?: boolean } = $props();
+
+  const online = $derived(status.state === 'online');
+  const words = $derived(
+    online ? m.room_online() : status.state === 'connecting' ? m.room_connecting() : m.room_offline(),
+  );
+</script>
+
+<b class="code" class:crowded translate="no">{formatCode(code)}</b>
+<span class="state small" class:online>
+  <Icon name={online ? 'online' : 'offline'} /><span class="words">{words}</span>
+</span>
+
+<style>
+  .code {
+    font: 700 var(--text-4) / 1 var(--font-display);
+    letter-spacing: 0.04em;
+    white-space: nowrap;
+  }
+  .state {
+    display: inline-flex;
+    align-items: center;
+    gap: 0.35rem;
+    color: var(--away);
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  .online {
+    color: var(--army-3);
+  }
+  @media (max-width: 700px) {
+    .words {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+  @media (max-width: 420px) {
+    .code {
+      font-size: var(--text-3);
+      letter-spacing: 0;
+    }
+    /* The content below also shows the code. */
+    .crowded {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { onMount, type Snippet } from 'svelte';
+  import { rememberPlace } from '../../platform/browser/keep-focus.ts';
+  import { stayOpenWhileComposing } from '../../platform/browser/keyboard.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from './Icon.svelte';
+
+  interface Props {
+    title: string;
+    /** The label of the close button. */
+    close?: string;
+    onclose: () => void;
+    /** Asked on Escape and by the close button. The dialog stays open if it returns false. */
+    mayClose?: () => boolean;
+    /** On a phone, the dialog is a bottom sheet. */
+    low?: boolean;
+    /** For a long form with a sticky foot. The dialog's top stays in place while its content changes. */
+    roomy?: boolean;
+    children: Snippet;
+  }
+  /** A modal dialog. It opens when it is mounted. */
+  let {
+    title,
+    close = m.dialog_close(),
+    onclose,
+    mayClose = () => true,
+    low = false,
+    roomy = false,
+    children,
+  }: Props = $props();
+
+  const uid = $props.id();
+  let dialog = $state<HTMLDialogElement>();
+
+  onMount(() => {
+    // The browser returns the focus only after `close()`, and only if the button that opened the dialog is still there.
+    const restoreFocus = rememberPlace(document.activeElement);
+    dialog?.showModal();
+    return restoreFocus;
+  });
+</script>
+
+<dialog
+  class="floating"
+  class:low
+  class:roomy
+  bind:this={dialog}
+  aria-labelledby="{uid}-title"
+  {onclose}
+  oncancel={(event) => mayClose() || event.preventDefault()}
+  onkeydown={stayOpenWhileComposing}
+>
+  <header class="row-2">
+    <h2 id="{uid}-title">{title}</h2>
+    <button class="button plain square" aria-label={close} onclick={() => mayClose() && dialog?.close()}>
+      <Icon name="close" />
+    </button>
+  </header>
+  {@render children()}
+</dialog>
+
+<style>
+  dialog {
+    width: min(32rem, calc(100vw - 1.5rem));
+    max-height: calc(100dvh - 2rem);
+    padding: var(--s-4);
+    overflow: auto;
+  }
+  dialog[open] {
+    display: grid;
+    gap: var(--s-3);
+  }
+  .roomy {
+    align-content: start;
+    width: min(58rem, calc(100vw - 1.5rem));
+    margin-top: 1rem;
+    scroll-padding-bottom: 7rem;
+  }
+  @media (max-width: 760px) {
+    .low {
+      width: 100%;
+      max-width: none;
+      margin: auto 0 0;
+      border-width: 0;
+      border-radius: var(--r-sheet) var(--r-sheet) 0 0;
+      box-shadow: var(--lift-sheet);
+      animation: rise var(--t-move) var(--ease);
+    }
+  }
+  @keyframes rise {
+    from {
+      transform: translateY(30%);
+    }
+  }
+  header {
+    justify-content: space-between;
+  }
+  h2 {
+    min-width: 0;
+    font: 700 var(--text-5) / 1.2 var(--font-display);
+    text-wrap: balance;
+  }
+</style>

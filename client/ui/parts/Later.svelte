@@ -1,0 +1,34 @@
+<script lang="ts" generics="Part">
+  import { tick, untrack, type Snippet } from 'svelte';
+  import { reloadIfUpgraded } from '../../platform/browser/update.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+
+  /** Loads a component when it is first shown. Most visitors of a page never see it. */
+  interface Props {
+    part: () => Promise<{ readonly default: Part }>;
+    /** Called once the component is shown. */
+    onshown?: () => void;
+    children?: Snippet<[Part]>;
+  }
+  let { part, onshown, children }: Props = $props();
+
+  let asked = $state.raw(untrack(() => part()));
+
+  $effect(() => {
+    // If loading fails, the markup below reports it. After an upgrade, the file is gone for good.
+    Promise.resolve(asked)
+      .then(tick)
+      .then(onshown, () => reloadIfUpgraded());
+  });
+</script>
+
+{#await asked}
+  <p class="muted waiting-note" role="status">{m.part_coming()}</p>
+{:then { default: here }}
+  {@render children?.(here)}
+{:catch}
+  <div class="waiting-note stack-3" role="alert">
+    <p>{m.part_lost()}</p>
+    <p><button class="button" onclick={() => (asked = part())}>{m.keep_again()}</button></p>
+  </div>
+{/await}

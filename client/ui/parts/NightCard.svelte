@@ -1,0 +1,52 @@
+<script lang="ts">
+  import { nightOf } from '../../../shared/engine/room/campaign.ts';
+  import { nightBriefing, nightTitle } from '../words/nights.ts';
+  import type { Cast } from '../words/protocol-words.ts';
+
+  /** Introduces a night: its title, its picture if the campaign has pictures, and its briefing. */
+  interface Props {
+    cast: Cast;
+    mission: number;
+    /** The night has the first edition's rules, which the pictures don't show. */
+    firstEdition?: boolean | undefined;
+    /** Replaces the briefing. */
+    words?: string | undefined;
+  }
+  let { cast, mission, firstEdition = false, words }: Props = $props();
+
+  const load = $derived(firstEdition ? undefined : cast.nightPicture);
+</script>
+
+<div class="night-card">
+  <h2>{nightTitle(cast, mission, firstEdition)}</h2>
+  {#if load}
+    <div class="frame">
+      <!-- If the picture fails to load, the briefing says the same. -->
+      {#await load().catch(() => null) then picture}
+        {#if picture}<picture.default night={nightOf(cast.outline, mission).id} />{/if}
+      {/await}
+    </div>
+  {/if}
+  <p>{words ?? nightBriefing(cast, mission, firstEdition)}</p>
+</div>
+
+<style>
+  .night-card {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.35em;
+  }
+  h2 {
+    font: 700 1.3em / 1.2 var(--font-display);
+  }
+  .frame {
+    aspect-ratio: 9 / 4;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--r-control);
+    background: var(--valley);
+  }
+  p {
+    line-height: 1.35;
+  }
+</style>

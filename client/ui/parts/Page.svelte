@@ -1,0 +1,37 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import HeaderBar from './HeaderBar.svelte';
+
+  interface Props {
+    /** The page's title, without the name of the game. */
+    title: string;
+    /** The header bar's content between the game's name and the settings. */
+    bar?: Snippet;
+    /** Shows the player's seat at the table on this page. */
+    seat?: Snippet | undefined;
+    /** False during play, because the table needs the full height. */
+    footer?: boolean;
+    children: Snippet;
+  }
+  let { title, bar, seat, footer = true, children }: Props = $props();
+</script>
+
+<svelte:head>
+  <title>{m.page_title({ page: title })}</title>
+</svelte:head>
+
+<HeaderBar {bar} {seat} />
+<main class="no-outline" id="content" tabindex="-1">{@render children()}</main>
+{#if footer}
+  <footer class="page-body small quiet screen-only">
+    {m.footer()}
+    <a href="/licenses.txt" target="_blank">{m.footer_licenses()}</a>
+  </footer>
+{/if}
+
+<style>
+  footer a {
+    color: inherit;
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { keepFocusNear } from '../../platform/browser/keep-focus.ts';
+
+  /** A button for irreversible actions. The first press asks for confirmation. The second press runs the action. */
+  interface Props {
+    /** The label for screen readers, if the visible text is not enough. */
+    label?: string;
+    /** The text shown while the button waits for confirmation. */
+    sure: string;
+    /** The label for screen readers during confirmation, if `sure` is not enough. */
+    sureLabel?: string;
+    /** The button shows only an icon before the first press. */
+    icon?: boolean;
+    disabled?: boolean;
+    describedby?: string;
+    onsure: () => void;
+    children: Snippet;
+  }
+  let { label, sure, sureLabel, icon, disabled = false, describedby, onsure, children }: Props = $props();
+
+  let asked = $state(false);
+</script>
+
+<button
+  type="button"
+  class="button"
+  class:plain={icon && !asked}
+  class:square={icon && !asked}
+  class:asked
+  aria-label={asked ? sureLabel : label}
+  aria-describedby={describedby}
+  aria-disabled={disabled}
+  onclick={({ detail, currentTarget }) => {
+    // A double click counts as one press.
+    if (detail > 1 || disabled) return;
+    keepFocusNear(currentTarget);
+    if (asked) onsure();
+    asked = !asked;
+  }}
+  onblur={() => (asked = false)}
+>
+  {#if asked}{sure}{:else}{@render children()}{/if}
+</button>
+
+<style>
+  .asked {
+    border-color: var(--violation);
+    color: var(--violation);
+  }
+  @media (forced-colors: active) {
+    .asked {
+      border: 3px dashed;
+    }
+  }
+</style>

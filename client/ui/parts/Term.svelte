@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { terms } from '../../platform/i18n/terms.svelte.ts';
+
+  /** The textbook's word, to follow the story's in a label: "General 2 · acceptor". */
+  interface Props {
+    of: string;
+    /** Gives it a line of its own. */
+    below?: boolean;
+    /** Shows it even when the label already uses the textbook's words. */
+    always?: boolean;
+  }
+  let { of, below = false, always = false }: Props = $props();
+</script>
+
+{#if always || !terms.textbook}<span class="term" class:below>{below ? ' ' : ' ·\u00a0'}{of}</span>{/if}
+
+<style>
+  .term {
+    font: var(--slanted) 400 min(1em, var(--text-1)) / 1.2 var(--font-display);
+    letter-spacing: 0;
+    text-transform: none;
+    word-break: keep-all;
+  }
+  .below {
+    display: block;
+  }
+</style>

@@ -1,0 +1,21 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+  import { hasTable, offeredProtocols, type BasePage } from '../../protocol.ts';
+  import Later from './Later.svelte';
+  import WithProtocol from './WithProtocol.svelte';
+
+  /** `WithProtocol` for puzzles, questions and meetings, whose protocol may have no game to hand down. */
+  let { of, children }: { of: Named; children: Snippet<[BasePage]> } = $props();
+
+  const protocols = offeredProtocols();
+  const offered = $derived(protocolIn(protocols, of));
+</script>
+
+{#if hasTable(offered)}
+  <WithProtocol {of} full {children} />
+{:else if offered.full.value === undefined}
+  {#key offered}<Later part={async () => ({ default: await offered.full.load() })} />{/key}
+{:else}
+  {@render children(offered.full.value)}
+{/if}

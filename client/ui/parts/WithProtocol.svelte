@@ -1,0 +1,31 @@
+<script lang="ts" generics="Full extends boolean = false">
+  import type { Snippet } from 'svelte';
+  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+  import { playableProtocols, type PageProtocol, type TableProtocol } from '../../protocol.ts';
+  import Later from './Later.svelte';
+  import ProtocolScope from './ProtocolScope.svelte';
+
+  /** Loads the protocol that `of` names, and hands it to everything inside. */
+  interface Props {
+    of: Named;
+    /** Without it, only what a game needs is loaded. */
+    full?: Full;
+    children: Snippet<[Full extends true ? PageProtocol : TableProtocol]>;
+  }
+  let { of, full, children }: Props = $props();
+
+  const protocols = playableProtocols();
+  const offered = $derived(protocolIn(protocols, of));
+  const lazy = $derived(full === true ? offered.full : offered.table);
+</script>
+
+{#key lazy}
+  {#if lazy.value === undefined}
+    <Later part={async () => ({ default: await lazy.load() })} />
+  {:else}
+    <ProtocolScope table={lazy.value} full={full === true ? offered.full.value : undefined}>
+      <!-- eslint-disable-next-line @typescript-eslint/no-unnecessary-type-assertion -- The compiler needs it: `full` chose the bundle. -->
+      {@render children(lazy.value as never)}
+    </ProtocolScope>
+  {/if}
+{/key}

@@ -1,0 +1,23 @@
+/** Lets components name seats as the game on screen does, without each being told its protocol and its players. */
+import { getContext, setContext } from 'svelte';
+import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+import { offeredProtocols } from '../../protocol.ts';
+import { namedCast, type NamedCast, type Names } from '../words/named-cast.ts';
+
+const CAST = Symbol('cast');
+
+function castGetter(named: () => Named, names?: () => Names): () => NamedCast {
+  const protocols = offeredProtocols();
+  return () => namedCast(protocolIn(protocols, named()).cast, names?.());
+}
+
+/** Without `names`, seats are nameless again below this component, as they must be in a position from another game. */
+export function provideCast(named: () => Named, names?: () => Names): void {
+  setContext(CAST, castGetter(named, names));
+}
+
+/** Call it during component initialisation. It follows a change of protocol or of players, and defaults to Paxos. */
+export function castHere(): NamedCast {
+  const current = getContext<(() => NamedCast) | undefined>(CAST) ?? castGetter(() => ({}));
+  return new Proxy({} as NamedCast, { get: (_, key: keyof NamedCast) => current()[key] });
+}

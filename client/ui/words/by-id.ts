@@ -1,0 +1,54 @@
+/** Messages whose keys contain an id, such as a rule's. test/tools/messages.test.ts checks that none is missing. */
+import type { RuleId } from '../../../shared/engine/game/verdict.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { listed } from './text.ts';
+
+type Params = Readonly<Record<string, string | number>>;
+
+/** A key has underscores where its id has hyphens. Undefined if there is no such message. */
+export function messageFor(name: string, params: Params = {}): string | undefined {
+  const key = name.replaceAll('-', '_');
+  return key in m ? m[key as 'title'](params) : undefined;
+}
+
+/** A setting's label, or a message whose key begins with it. The build finds these keys in the tables of settings. */
+export function labelWords(label: string, ...suffixes: readonly string[]): string | undefined {
+  return messageFor([label, ...suffixes].join('_'));
+}
+
+/** `done`: what the player did. `right`: what to do instead. `why`: the reason for the rule. */
+export function ruleWords(rule: RuleId, aspect: 'name' | 'done' | 'right' | 'why' = 'name'): string {
+  return messageFor(`rule_${rule}_${aspect}`) ?? rule;
+}
+
+/** Each of these rules once, by its code and its name. A code alone tells a reader nothing. */
+export function namedRules(rules: readonly RuleId[]): string {
+  return listed([...new Set(rules)].map((id) => m.rule_named({ id, name: ruleWords(id) })));
+}
+
+export const conceptWords = (concept: string): string => messageFor(`concept_${concept}`) ?? concept;
+
+export const puzzleTitle = (id: string): string => messageFor(`puzzle_${id}_title`) ?? id;
+
+export const stepName = (kind: string): string => messageFor(`plan_${kind}`) ?? kind;
+
+export function hintWords({ sentence, facts }: { readonly sentence: string; readonly facts: Params }): string {
+  return messageFor(`remark_${sentence}`, facts) ?? sentence;
+}
+
+interface Fault {
+  readonly code: string;
+  readonly params: Params;
+}
+
+/** A bad field's `want` is itself an id. */
+function factsOf({ code, params }: Fault): Params {
+  const want = code === 'bad-field' ? messageFor(`want_${params['want']}`) : undefined;
+  return want === undefined ? params : { ...params, want };
+}
+
+export const recordErrorWords = (error: Fault): string =>
+  messageFor(`flaw_${error.code}`, factsOf(error)) ?? error.code;
+
+export const lessonFaultWords = (fault: Fault): string =>
+  messageFor(`lesson_fault_${fault.code}`, factsOf(fault)) ?? fault.code;

@@ -1,0 +1,54 @@
+/** The text of a class discussion. */
+import { isOwn, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
+import type { DiscussionStage, Origin } from '../../../shared/class/model/discussion.ts';
+import type { DiscussionView } from '../../../shared/class/questions/discussion-views.ts';
+import type { DeskView, Student } from '../../../shared/wire/class-view.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { ruleWords } from './by-id.ts';
+
+/** Options have letters, so that students can name them when they talk. */
+export function optionLetter({ options }: PosedClassQuestion, option: string): string {
+  return 'ABCDEF'.charAt(options.findIndex(({ id }) => id === option));
+}
+
+/** Where the question comes from. */
+export function sourceWords({ question, played }: Pick<DiscussionView, 'question' | 'played'>): string {
+  if (isOwn(question)) return m.own_question_source();
+  return played ? m.discuss_played() : m.discuss_generated();
+}
+
+/** What students should do at this stage. */
+export function stageWords(stage: DiscussionStage): string {
+  return {
+    'first-vote': m.discuss_stage_first,
+    talk: m.discuss_stage_talk,
+    'second-vote': m.discuss_stage_second,
+    revealed: m.discuss_stage_revealed,
+  }[stage]();
+}
+
+/** How many of the students who are present have voted in the latest round. */
+export function votedWords(discussion: DeskView['discussion'], students: DeskView['students']): string {
+  const count = (discussion?.stage === 'second-vote' ? discussion.voted.second : discussion?.voted.first) ?? 0;
+  return m.discuss_voted({ count, all: Math.max(count, students.filter(({ is }) => is === 'here').length) });
+}
+
+export function namesWords(students: readonly Student[], view: DeskView): string {
+  const nameOf = (student: Student) => view.students.find((one) => one.student === student)?.name ?? m.room_nameless();
+  return students.map(nameOf).join(m.list_comma());
+}
+
+/** Whose move it was. This is for the dashboard only. */
+export function moverWords({ students }: Origin, view: DeskView): string {
+  return students.length === 0 ? '' : m.discuss_whose({ names: namesWords(students, view) });
+}
+
+/** What happened in the game. It gives the answer away. */
+export function originWords({ what, rule, similar }: Pick<Origin, 'what' | 'rule' | 'similar'>): string {
+  if (what === 'alone' && !similar) return m.discuss_what_alone();
+  if (rule === null) return m.discuss_what_correct();
+  const facts = { rule: ruleWords(rule) };
+  if (similar) return m.discuss_what_similar(facts);
+  if (what === 'stopped') return m.discuss_what_stopped(facts);
+  return what === 'staged' ? m.discuss_what_staged(facts) : m.discuss_what_broken(facts);
+}

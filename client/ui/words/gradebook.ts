@@ -1,0 +1,78 @@
+/** Names the gradebook's columns and the states of its cells. */
+import type { Cell, GradebookColumn } from '../../../shared/class/marks/gradebook.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { dayWords } from './dates.ts';
+import { homeworkTitle } from './homework.ts';
+import type { Sitting } from '../../../shared/class/model/sections.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+
+/** `detail`: a meeting's day, a homework's title or an upload's weight. `missing` and `pending` name its empty cells. */
+function wordsOf(column: GradebookColumn): Readonly<Record<'name' | 'detail' | 'missing' | 'pending', () => string>> {
+  switch (column.kind) {
+    case 'meeting':
+      return {
+        name: () => (column.part === 'continued' ? m.book_continued : m.term_meeting)(column),
+        detail: () => (column.began === null ? '' : dayWords(column.began)),
+        missing: m.grades_absent,
+        pending: m.book_pending,
+      };
+    case 'homework':
+      return {
+        name: () => m.term_homework({ number: column.assignment }),
+        detail: () => homeworkTitle({ ...column, ...column.what }),
+        missing: m.book_missing,
+        pending: m.book_pending,
+      };
+    case 'upload':
+      return {
+        name: () => column.title,
+        detail: () => (column.weight === 1 ? '' : m.upload_weighs(column)),
+        missing: m.book_missing,
+        pending: m.upload_no_mark,
+      };
+  }
+}
+
+export const columnWords = (column: GradebookColumn): string => wordsOf(column).name();
+export const columnDetail = (column: GradebookColumn): string => wordsOf(column).detail();
+
+/** Adds the mark so far to the reason why it doesn't count. */
+export function cellWordsInFull(cell: Cell, column: GradebookColumn): string {
+  const words = cellWords(cell, column);
+  return cell.state === 'pending' && cell.computed !== null && !column.sealed
+    ? m.book_so_far({ words, mark: cell.computed })
+    : words;
+}
+
+/** The mark, or else the reason why there is none. */
+export function cellWords({ state, grade, computed, adjustment }: Cell, column: GradebookColumn): string {
+  switch (state) {
+    case 'marked':
+    case 'overridden':
+      return String(grade);
+    case 'missing':
+      return wordsOf(column).missing();
+    case 'pending':
+      if (column.sealed && computed !== null) return m.book_withheld({ mark: computed });
+      if (adjustment.until !== undefined) return m.book_extended();
+      return computed === null ? wordsOf(column).pending() : m.book_started();
+    case 'excused':
+      return m.book_excused();
+    case 'damaged':
+      return m.book_damaged();
+    case 'incomplete':
+      return m.book_incomplete();
+    case 'unassigned':
+      return m.book_unassigned();
+    case 'ungraded':
+      return m.book_ungraded();
+  }
+}
+
+export function sittingWords({ meeting, section }: Sitting): string {
+  return [m.term_meeting({ meeting }), section].filter(Boolean).join(' · ');
+}
+
+export function currentSittingWords({ sittings, meeting }: Pick<DeskView, 'sittings' | 'meeting'>): string {
+  return sittingWords(sittings?.at(-1) ?? { meeting, section: null });
+}

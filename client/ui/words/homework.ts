@@ -1,0 +1,33 @@
+/** Names an assignment. */
+import type { Task } from '../../../shared/class/model/homework.ts';
+import { CHAPTERS } from '../../../shared/learning/course/course.ts';
+import type { OpenHomework } from '../../../shared/wire/class-view.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { chapterTitle } from './course.ts';
+import { localized } from './lesson-texts.ts';
+
+export function taskWords(task: Task): string {
+  if (task.kind === 'puzzles') return m.homework_puzzles({ count: task.puzzles.length });
+  if (task.kind !== 'course') return m.homework_questions({ count: task.count });
+  const chapters = CHAPTERS.filter(({ items }) => items.some(({ id }) => task.items.includes(id)));
+  if (chapters.length > 1) return m.homework_chapters({ count: chapters.length });
+  return chapters[0] === undefined ? m.course_item_exam() : chapterTitle(chapters[0]);
+}
+
+/** How it is done and marked, for a student who is about to begin. */
+export function taskRules(task: Task): string {
+  if (task.kind === 'own')
+    return task.sealed ? `${m.quiz_first_counts()} ${m.homework_sealed()}` : m.homework_own_how();
+  return { questions: m.homework_questions_how, puzzles: m.homework_puzzles_how, course: m.homework_course_how }[
+    task.kind
+  ]();
+}
+
+/** What is assigned, regardless of the instructor's title. */
+export function homeworkWords(homework: OpenHomework): string {
+  return 'task' in homework ? taskWords(homework.task) : localized(homework.lesson.title);
+}
+
+export function homeworkTitle(homework: OpenHomework): string {
+  return homework.title ?? homeworkWords(homework);
+}

@@ -1,0 +1,60 @@
+/** Tells students apart on the dashboard, by their identifiers on the roster. */
+import type { RecordView } from '../../../shared/class/students/records.ts';
+import { grouped } from '../../../shared/class/collections.ts';
+import { identifiersOf, keysOf, type Identifiers, type RosterEntry } from '../../../shared/class/students/roster.ts';
+import { plainKey } from '../../../shared/engine/room/names.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+
+/** Adds the first identifier, if there is one: "Wang Wei · 0012". */
+export function withIdentifier(name: string, entry: Identifiers | undefined): string {
+  return [name, ...(entry === undefined ? [] : identifiersOf(entry).slice(0, 1))].join(' · ');
+}
+
+export function recordLabel(record: RecordView): string {
+  return withIdentifier(record.name ?? m.room_nameless(), record);
+}
+
+/** The roster by the keys with which the server says who is who. */
+export function rosterByKey(roster: readonly RosterEntry[]): ReadonlyMap<string | undefined, RosterEntry> {
+  const keys = keysOf(roster);
+  return new Map(roster.map((entry, i) => [keys[i], entry]));
+}
+
+interface RollEntry {
+  readonly entry: RosterEntry;
+  /** The name, with an identifier if the roster has a namesake. */
+  readonly label: string;
+  /** Empty if they have not come to this meeting. A merged record may have come twice. */
+  readonly students: DeskView['students'];
+}
+
+/** The roster, with the students who have come for each entry. */
+export function rollOf({ roster, students }: Pick<DeskView, 'roster' | 'students'>): readonly RollEntry[] {
+  const come = grouped(students, ({ key }) => [key]);
+  const called = grouped(roster, ({ name }) => [plainKey(name)]);
+  return [...rosterByKey(roster)].map(([key, entry]) => {
+    const isAlone = called.get(plainKey(entry.name))?.length === 1;
+    return { entry, label: isAlone ? entry.name : withIdentifier(entry.name, entry), students: come.get(key) ?? [] };
+  });
+}
+
+/** Everyone who is expected, and how many of them have the class open. Without a roster, earlier students are expected. */
+export function attendanceOf(view: Pick<DeskView, 'roster' | 'students' | 'absent' | 'sittings'>): {
+  here: number;
+  all: number;
+} {
+  const { roster, students } = view;
+  const count = (some: DeskView['absent']): number => new Set(some.map(({ record }) => record)).size;
+  return {
+    here: count(students.filter(({ is }) => is === 'here')),
+    all:
+      (view.sittings?.at(-1)?.expected ?? roster.length) +
+      count(roster.length === 0 ? allStudents(view) : students.filter(({ listed }) => !listed)),
+  };
+}
+
+/** Everyone who has joined the class, including those who are absent from this meeting. */
+export function allStudents({ students, absent }: Pick<DeskView, 'students' | 'absent'>): DeskView['absent'] {
+  return [...students, ...absent];
+}

@@ -1,0 +1,73 @@
+/** A player's result in a lesson: the ending's headline, and a sentence for each goal. */
+import type { Reached } from '../../../shared/learning/lessons/goals.ts';
+import type { Goal, Lesson } from '../../../shared/learning/lessons/lesson.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { saidIn } from './lesson-texts.ts';
+import { goalWords } from './lessons.ts';
+import type { Headline } from './protocol-words.ts';
+import { capitalised } from './text.ts';
+import { ruleWords } from './by-id.ts';
+
+interface Played {
+  readonly lesson: Pick<Lesson, 'headline'>;
+  readonly goals: readonly Reached[];
+  /** The player made at least one move. */
+  readonly acted: boolean;
+}
+
+/**
+ * Reports the goals, not the battle: some lessons are meant to be lost, and a bot can win one for the player. A protocol
+ * may have its own words for a success, and for a failure.
+ */
+export function goalsHeadline({ lesson, goals, acted }: Played, success: string, failure?: string): Headline {
+  const missed = goals.filter(({ reached }) => reached === false).map(({ goal }) => goal.kind);
+  if (missed.length > 0)
+    return { words: acted ? (failure ?? failureWords(missed) ?? success) : m.headline_idle(), won: false };
+  if (goals.some(({ reached }) => reached === null)) return { words: m.lesson_over(), won: null };
+  return { ...(lesson.headline === undefined ? { words: success } : saidIn(lesson.headline)), won: true };
+}
+
+/** Null if only a closing question was missed, which says nothing about the game. */
+function failureWords(missed: readonly Goal['kind'][]): string | null {
+  if (missed.includes('clean')) return m.headline_unsafe();
+  if (missed.some((kind) => kind !== 'decide' && kind !== 'answer')) return m.headline_missed();
+  return missed.includes('decide') ? m.headline_decision() : null;
+}
+
+/** Says what came of a goal. It only names the goal while that isn't known, or if the player made no move to judge. */
+export function reachedWords({ goal, reached }: Reached, acted: boolean): string {
+  if (reached === null || !acted) return capitalised(goalWords(goal));
+  switch (goal.kind) {
+    case 'chosen':
+      return (reached ? m.goal_chosen_met : m.goal_chosen_missed)({ value: goal.value });
+    case 'break':
+      return (reached ? m.goal_break_met : m.goal_break_missed)({ name: ruleWords(goal.rule) });
+    case 'delay': {
+      const [seconds, budget] = [Math.round(goal.for / 1000), goal.budget];
+      if (budget === undefined) return (reached ? m.goal_delay_met : m.goal_delay_missed)({ seconds });
+      return (reached ? m.goal_budget_met : m.goal_budget_missed)({ seconds, budget });
+    }
+    case 'consensus':
+      return reached ? m.goal_consensus_met() : m.goal_consensus_missed();
+    case 'committed':
+      return reached ? m.tpc_goal_committed_met() : m.tpc_goal_committed_missed();
+    case 'blocked':
+      return reached ? m.tpc_goal_blocked_met() : m.tpc_goal_blocked_missed();
+    case 'unbroken':
+      return reached ? m.tpc_goal_unbroken_met() : m.tpc_goal_unbroken_missed();
+    case 'undecided':
+      return reached ? m.goal_undecided_met() : m.goal_undecided_missed();
+    case 'broken':
+      return reached ? m.goal_broken_met() : m.goal_broken_missed();
+    case 'victory':
+      return reached ? m.goal_victory_met() : m.goal_victory_missed();
+    case 'clean':
+      return reached ? m.goal_clean_met() : m.goal_clean_missed();
+    case 'decide':
+      return reached ? m.goal_decide_met() : m.goal_decide_missed();
+    case 'answer':
+      return reached ? m.goal_answer_met() : m.goal_answer_missed();
+    case 'know':
+      return reached ? m.goal_know_met() : m.goal_know_missed();
+  }
+}

@@ -1,0 +1,12 @@
+/** Why a request was not carried out, in the reader's language. */
+import type { RuleId } from '../../../shared/engine/game/verdict.ts';
+import type { Refused } from '../../../shared/wire/refusal.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { Offline } from '../../platform/net/response.ts';
+import { ruleWords, recordErrorWords, messageFor } from './by-id.ts';
+
+/** A code without a message of its own is a flaw that the record's reader would find too. */
+export function refusalWords({ code, params }: Refused | Offline): string {
+  if (code === 'blocked') return m.refusal_blocked({ rule: ruleWords(params['rule'] as RuleId) });
+  return messageFor(`refusal_${code}`, params) ?? recordErrorWords({ code, params });
+}

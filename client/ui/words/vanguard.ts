@@ -1,0 +1,18 @@
+/** Keeps the players' names off what the vanguard did in their seats. */
+import type { Letter } from '../../../shared/engine/game/message-log.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { NamedCast } from './named-cast.ts';
+import type { Words } from './protocol-words.ts';
+
+export function vanguardCast(cast: NamedCast): NamedCast {
+  const label: NamedCast['label'] = (by) => m.fort_vanguards({ seat: cast.seat(by) });
+  return Object.create(cast, { label: { value: label } }) as NamedCast;
+}
+
+/** A request of the vanguard's may reach yesterday's general or tonight's, so it is addressed to the seat. */
+export function partiesTo(letter: Letter, { vanguard }: Words, cast: NamedCast): { from: string; to: string } {
+  const { from, to } = letter;
+  const isOld = vanguard?.wrote(letter) === true;
+  const addressee = vanguard?.isAddressee(letter) ? vanguardCast(cast).label : isOld ? cast.seat : cast.label;
+  return { from: (isOld ? vanguardCast(cast) : cast).label(from), to: addressee(to) };
+}

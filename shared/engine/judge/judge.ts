@@ -1,0 +1,77 @@
+/** Reads and judges a record of any protocol (SPEC.md, "The judge"). */
+import type { FileText } from '../../files/text-file.ts';
+import type { Outlined } from '../game/outline.ts';
+import type { RecordError } from '../game/record-error.ts';
+import { readRecord as readWith, type FormatOf, type ReadResult } from '../game/record.ts';
+import type { Verdict } from '../game/verdict.ts';
+import { protocolIdOf, findProtocol, protocolIn } from '../game/protocol-id.ts';
+import type { Protocol } from '../game/protocol.ts';
+
+/** What was judged: a record that has not ended is judged as far as it goes. */
+export interface Extent {
+  readonly armies: number;
+  readonly events: number;
+  readonly ended: boolean;
+}
+
+export type Judged =
+  | { readonly ok: true; readonly verdict: Verdict; readonly extent: Extent }
+  | { readonly ok: false; readonly flaw: RecordError };
+
+/** The second format is only for protocols other than the default, so a record can be written in just one way. */
+function namedIn<P extends Outlined[number]>(protocols: readonly P[], protocol: string | undefined): P | undefined {
+  return protocol === protocolIdOf({})
+    ? undefined
+    : findProtocol(protocols, protocol === undefined ? {} : { protocol });
+}
+
+/** A record of a protocol that isn't in the list has an unknown format. */
+export function readRecord(protocols: readonly Protocol[], text: string): ReadResult {
+  return readWith(text, formatsOf(protocols));
+}
+
+export function formatsOf(protocols: readonly Protocol[]): FormatOf {
+  return (protocol) => namedIn(protocols, protocol)?.record ?? null;
+}
+
+/** The protocol that a record's header names, for a caller that has to load it before it can read the rest. */
+export function protocolOfRecord<P extends Outlined[number]>(protocols: readonly P[], text: string): P | undefined {
+  let found: P | undefined;
+  // Without a format, the reader stops after the header.
+  readWith(text, (protocol) => {
+    found = namedIn(protocols, protocol);
+    return null;
+  });
+  return found;
+}
+
+/**
+ * A parsed object takes dozens of bytes even if it is written as `{}`, so the size limit alone does not bound memory.
+ * A real record of the largest size has fewer than half as many.
+ */
+const MOST_OBJECTS = 1_000_000;
+
+/** A file that a user supplies may be of any size and shape, unlike the server's own records. */
+export function readRecordFile(protocols: readonly Protocol[], file: FileText): ReadResult {
+  if (!file.ok) return file;
+  if (!hasTooManyObjects(file.text)) return readRecord(protocols, file.text);
+  return { ok: false, flaw: { line: 0, code: 'too-many-objects', params: { limit: MOST_OBJECTS } } };
+}
+
+function hasTooManyObjects(text: string): boolean {
+  const opening = /[[{]/g;
+  let count = 0;
+  while (count <= MOST_OBJECTS && opening.test(text)) count += 1;
+  return count > MOST_OBJECTS;
+}
+
+/** Judges what was read, or passes on why it is not a record. */
+export function judge(protocols: readonly Protocol[], read: ReadResult): Judged {
+  if (!read.ok) return read;
+  const { header, events } = read.record;
+  const extent = { armies: header.armies, events: events.length, ended: events.at(-1)?.type === 'ended' };
+  return { ok: true, verdict: protocolIn(protocols, header).judge(read.record), extent };
+}
+
+export const judgeText = (protocols: readonly Protocol[], text: string): Judged =>
+  judge(protocols, readRecord(protocols, text));

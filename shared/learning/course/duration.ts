@@ -1,0 +1,18 @@
+/** How long an item of the course takes. docs/players/course.md gives the reasons for the rates. */
+
+/** What a student who makes no mistakes presses, reads and watches. */
+export interface Counts {
+  readonly presses: number;
+  readonly words: number;
+  readonly filmSeconds: number;
+}
+
+const WORDS_PER_MINUTE = 200;
+const SECONDS_PER_PRESS = 5;
+/** The allowance for wrong turns. */
+const DETOURS = 1.25;
+
+export function minutesFor({ presses, words, filmSeconds }: Counts): number {
+  const minutes = words / WORDS_PER_MINUTE + (presses * SECONDS_PER_PRESS + filmSeconds) / 60;
+  return Math.max(1, Math.round(minutes * DETOURS));
+}

@@ -1,0 +1,74 @@
+/** The result of a lesson that was played, computed from its record by the judge. */
+import type { SessionRecord } from '../../engine/game/record.ts';
+import type { Verdict, RuleId } from '../../engine/game/verdict.ts';
+import { hasActed, hasDecided, startOfPlay } from './decisions.ts';
+import { clockOf, goalsReached, ownViolations, type Role } from './goals.ts';
+import type { Lesson } from './lesson.ts';
+import type { WithLessons } from './part.ts';
+
+/** Null for a question that was not answered, or not when it was asked. */
+export type Mark = 'right' | 'wrong' | null;
+
+export interface Result {
+  /** Milliseconds since 1970. */
+  readonly ended: number;
+  /** Milliseconds of game time. */
+  readonly lasted: number;
+  readonly outcome: string;
+  /** Which goals of the lesson were reached, in their order. */
+  readonly goals: readonly boolean[];
+  /** The player's violations, in the judge's order. An army's order counts for both its players. */
+  readonly broken: readonly { readonly rule: RuleId; readonly root: boolean }[];
+  /** By question of the lesson. */
+  readonly answers: readonly Mark[];
+  /** The player did anything at all; older results do not say. */
+  readonly acted?: boolean;
+}
+
+/** Fills every field. A field is optional only because older results lack it. */
+export function resultOf(
+  protocol: WithLessons,
+  { goals, decisions = [] }: Pick<Lesson, 'goals' | 'decisions'>,
+  role: Role,
+  judged: Verdict,
+  record: SessionRecord,
+  answers: Result['answers'],
+): Required<Omit<Result, 'ended'>> {
+  const start = startOfPlay(record);
+  const verdict = { ...judged, violations: judged.violations.filter(({ seq }) => seq > start) };
+  const clock = clockOf(record.events);
+  const acted = hasActed(protocol, role, record);
+  const reached = goalsReached(protocol, goals, role, verdict, clock, {
+    acted,
+    decided: hasDecided(protocol, decisions, role, verdict, record),
+    answered:
+      record.header['scene'] === undefined
+        ? answers.findLast((mark) => mark !== null) === 'right'
+        : answers.every((mark) => mark === 'right'),
+  });
+  return {
+    lasted: clock.end,
+    outcome: verdict.outcome,
+    goals: reached.map((one) => one.reached === true),
+    broken: ownViolations(role, verdict).map(({ rule, root }) => ({ rule, root })),
+    answers,
+    acted,
+  };
+}
+
+/** Ranks by most goals, fewest mistakes, then most right answers. */
+export function isBetter(one: Result, other: Result): boolean {
+  const [a, b] = [weightsOf(one), weightsOf(other)];
+  const i = a.findIndex((weight, at) => weight !== b[at]);
+  return i !== -1 && (a[i] ?? 0) > (b[i] ?? 0);
+}
+
+function weightsOf({ acted, goals, broken, answers }: Result): readonly number[] {
+  return [
+    // In older results, an attempt without a move can have reached goals.
+    acted === false && goals.includes(true) ? 0 : 1,
+    goals.filter(Boolean).length,
+    -broken.filter(({ root }) => root).length,
+    answers.filter((mark) => mark === 'right').length,
+  ];
+}

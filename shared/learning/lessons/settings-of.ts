@@ -1,0 +1,37 @@
+/** Converts a lesson to the settings of a room that plays it. */
+import type { RoomSettings } from '../../engine/room/settings.ts';
+import { forPlayers } from './for-players.ts';
+import type { Lesson } from './lesson.ts';
+import type { WithLessons } from './part.ts';
+
+/** Every field that is not listed here is a setting. So a new setting cannot get lost. */
+const NO_SETTINGS: ReadonlySet<string> = new Set([
+  'format',
+  'id',
+  'title',
+  'idea',
+  'minutes',
+  'before',
+  'after',
+  'headline',
+  'seats',
+  'night',
+  'routine',
+  'saboteur',
+  'questions',
+  'decisions',
+  'goals',
+  'cards',
+  'expect',
+]);
+
+/** `own`: the lesson does not come with the game, so the room gets its texts, too. */
+export function settingsOf({ lessons }: WithLessons, lesson: Lesson, own: boolean): RoomSettings {
+  const settings = Object.entries(lesson).filter(([name]) => !NO_SETTINGS.has(name));
+  return {
+    ...(Object.fromEntries(settings) as unknown as RoomSettings),
+    ...(lesson.night === null ? {} : { night: lesson.night }),
+    ...lessons?.impliedSettings?.(lesson),
+    lesson: own ? { ...forPlayers(lesson) } : { id: lesson.id },
+  };
+}

@@ -1,0 +1,53 @@
+/** Finds, checks and solves puzzles by their ids. No two protocols share one. */
+import type { Outline, Outlined } from '../../engine/game/outline.ts';
+import { startIn, type Model } from './part.ts';
+import { search, finish } from './search.ts';
+
+export type PuzzleId = string;
+
+/** Protocols, for code that only checks or solves puzzles. */
+export type PuzzleSources = readonly { readonly outline: Outline; readonly puzzles?: Model }[];
+
+export const allPuzzles = (protocols: Outlined): readonly PuzzleId[] =>
+  protocols.flatMap(({ outline }) => outline.puzzles ?? []);
+
+/** The puzzles that a class can set. */
+export const classPuzzlesOf = (outline: Outline): readonly PuzzleId[] => outline.classPuzzles ?? [];
+
+export const allClassPuzzles = (protocols: Outlined): readonly PuzzleId[] =>
+  protocols.flatMap(({ outline }) => classPuzzlesOf(outline));
+
+export function protocolOfPuzzle<P extends Outlined[number]>(protocols: readonly P[], id: PuzzleId): P {
+  const owner = protocols.find(({ outline }) => outline.puzzles?.includes(id));
+  if (owner === undefined) throw new RangeError(`unknown puzzle: ${id}`);
+  return owner;
+}
+
+export function modelOf(protocols: PuzzleSources, id: PuzzleId): Model {
+  const { outline, puzzles } = protocolOfPuzzle(protocols, id);
+  if (puzzles === undefined) throw new RangeError(`${outline.id} lists puzzles but has no model of them`);
+  return puzzles;
+}
+
+/** Whether there are any moves, and all of them are legal. */
+export function isAttempt(protocols: PuzzleSources, id: PuzzleId, ids: readonly string[]): boolean {
+  const model = modelOf(protocols, id);
+  const puzzle = model.puzzle(id);
+  return ids.length > 0 && model.movesNamed(puzzle, ids, startIn(model, puzzle)).length === ids.length;
+}
+
+/** Whether the moves with these ids are all legal, and win the puzzle. */
+export function solves(protocols: PuzzleSources, id: PuzzleId, ids: readonly string[]): boolean {
+  const model = modelOf(protocols, id);
+  const puzzle = model.puzzle(id);
+  const start = startIn(model, puzzle);
+  const moves = model.movesNamed(puzzle, ids, start);
+  return moves.length === ids.length && model.isWon(puzzle, model.positionsOf(puzzle, moves, start).at(-1) ?? start);
+}
+
+/** The ids of the moves of a shortest solution. */
+export function shortestSolution(protocols: PuzzleSources, id: PuzzleId): readonly string[] {
+  const model = modelOf(protocols, id);
+  const found = finish(search(model, model.puzzle(id)));
+  return found.kind === 'win' ? found.moves.map(model.moveId) : [];
+}

@@ -1,0 +1,71 @@
+/** Turns the candidate answers that a form has drafted into a question's options and key. */
+import type { Dice } from '../../engine/game/dice.ts';
+
+export interface Candidate<Choice, Misconception> {
+  readonly choice: Choice;
+  readonly right: boolean;
+  /** What picking this option would show, if it is wrong. A wrong candidate without one is left out. */
+  readonly misconception: Misconception | null;
+}
+
+interface Offer<Choice, Misconception> {
+  readonly options: readonly (Choice & { readonly id: string })[];
+  readonly key: string;
+  readonly misconceptions: Readonly<Record<string, Misconception>>;
+}
+
+export type Verdict = 'yes' | 'no' | 'unknown';
+
+const MAX_WRONG = 3;
+
+/** Has `isRight` judge each choice. A form never says which of its choices is the key. */
+export function judged<const Choice, const Misconception>(
+  choices: readonly (readonly [Choice, Misconception | null])[],
+  isRight: (choice: Choice) => boolean,
+): readonly Candidate<Choice, Misconception>[] {
+  return choices.map(([choice, misconception]) => ({ choice, misconception, right: isRight(choice) }));
+}
+
+/** The candidates yes, no and "I can't tell". */
+export function verdicts<Misconception>(
+  key: Verdict,
+  misconceptions: Readonly<Record<Verdict, Misconception>>,
+): readonly Candidate<{ readonly kind: 'verdict'; readonly verdict: Verdict }, Misconception>[] {
+  return judged(
+    (['yes', 'no', 'unknown'] as const).map((verdict) => [{ kind: 'verdict', verdict }, misconceptions[verdict]]),
+    ({ verdict }) => verdict === key,
+  );
+}
+
+/** Of several candidates that say the same, the first is used. */
+export function usable<Choice, Misconception>(
+  candidates: readonly Candidate<Choice, Misconception>[],
+  idOf: (choice: Choice) => string,
+): readonly (Candidate<Choice, Misconception> & { readonly id: string })[] {
+  return candidates
+    .filter(({ right, misconception }) => right || misconception !== null)
+    .map((candidate) => ({ ...candidate, id: idOf(candidate.choice) }))
+    .filter(({ id }, index, all) => all.findIndex((other) => other.id === id) === index);
+}
+
+/** The candidates are in order of preference. Verdicts keep their order, and other options are shuffled. */
+export function offerOf<Choice extends { readonly kind: string }, Misconception>(
+  candidates: readonly Candidate<Choice, Misconception>[],
+  idOf: (choice: Choice) => string,
+  dice: Dice,
+): Offer<Choice, Misconception> {
+  const all = usable(candidates, idOf);
+  const [key, ...alsoRight] = all.filter(({ right }) => right);
+  if (key === undefined || alsoRight.length > 0) {
+    throw new Error(`exactly one of these options must be right: ${all.map(({ id }) => id).join(', ')}`);
+  }
+  const wrong = all.filter(({ right }) => !right).slice(0, MAX_WRONG);
+  const offered = key.choice.kind === 'verdict' ? all : dice.shuffled([key, ...wrong]);
+  return {
+    options: offered.map(({ id, choice }) => ({ id, ...choice })),
+    key: key.id,
+    misconceptions: Object.fromEntries(
+      wrong.flatMap(({ id, misconception }) => (misconception === null ? [] : [[id, misconception]])),
+    ),
+  };
+}

@@ -1,0 +1,62 @@
+/**
+ * The state of an acceptor: what a general owes for its promises and votes, whatever its notebook says. SPEC.md calls
+ * it the general's duty. The fold that owns it changes it in place; others only read it.
+ */
+import type { Pair } from './letters.ts';
+import type { Notebook } from './notebook.ts';
+import type { Proposer } from '../../engine/game/seats.ts';
+
+export interface AcceptorState {
+  /** The highest n of any promise sent or vote cast; 0 if none (`maxBal` in Paxos.tla). */
+  promised: number;
+  /** The highest-numbered vote; of two votes at one number (G7) the first (`maxVBal`, `maxVal`). */
+  accepted: Pair | null;
+  /** The officer whose letter numbered `promised` was granted first; null while nothing is promised. */
+  boundTo: Proposer | null;
+  /** Every vote ever cast, by number: one value each unless G7 was broken. */
+  readonly votes: Map<number, Set<string>>;
+}
+
+export function newAcceptorState(): AcceptorState {
+  return { promised: 0, accepted: null, boundTo: null, votes: new Map() };
+}
+
+export function hasVoted(acceptor: AcceptorState, n: number, value: string): boolean {
+  return acceptor.votes.get(n)?.has(value) ?? false;
+}
+
+export function hasVotedOther(acceptor: AcceptorState, n: number, value: string): boolean {
+  const votes = acceptor.votes.get(n);
+  return votes !== undefined && votes.size > (votes.has(value) ? 1 : 0);
+}
+
+/** Sending a promise, or voting, at n: nothing below n may be granted from now on. */
+export function grant(acceptor: AcceptorState, n: number, officer: Proposer): void {
+  if (n <= acceptor.promised) return;
+  acceptor.promised = n;
+  acceptor.boundTo = officer;
+}
+
+/** Casting a vote; returns false when it had been cast before. */
+export function castVote(acceptor: AcceptorState, vote: Pair, officer: Proposer): boolean {
+  grant(acceptor, vote.n, officer);
+  const votes = acceptor.votes.get(vote.n);
+  if (votes?.has(vote.value)) return false;
+  if (votes) votes.add(vote.value);
+  else acceptor.votes.set(vote.n, new Set([vote.value]));
+  if (acceptor.accepted === null || vote.n > acceptor.accepted.n) acceptor.accepted = { n: vote.n, value: vote.value };
+  return true;
+}
+
+/**
+ * The state of an acceptor with exactly the past that its notebook shows. It tells root violations from consequences.
+ */
+export function dutyByNotebook(acceptor: AcceptorState, notebook: Notebook): AcceptorState {
+  const { promised, accepted } = notebook;
+  return {
+    promised,
+    accepted,
+    boundTo: promised === acceptor.promised ? acceptor.boundTo : null,
+    votes: new Map(accepted === null ? [] : [[accepted.n, new Set([accepted.value])]]),
+  };
+}

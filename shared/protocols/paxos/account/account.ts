@@ -1,0 +1,167 @@
+/** The account of a game of Paxos. What was chosen, who knew it and what the armies did are three separate facts. */
+import type { RecordEvent } from '../../../engine/game/record.ts';
+import { armyOf, quorumOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
+import { partiesIn, type Account as AnyAccount, type Move } from '../../../engine/replay/account.ts';
+import type { Violation } from '../finding.ts';
+import { starsOf } from '../judge/judge.ts';
+import { asPlayed, repair } from '../judge/repair.ts';
+import { isProtocolEvent } from '../play/record.ts';
+import { agreementHolds } from '../referee.ts';
+import type { ChosenPair, Since, Verdict } from '../judge/verdict.ts';
+import type { Pair } from '../letters.ts';
+import type { SessionIndex } from '../replay/session-index.ts';
+import type { RuleId } from '../rules.ts';
+import { gameOf, type Game } from './ballots.ts';
+import { taintedIn, unawareArmies, whatIf, type WhatIf } from './cause.ts';
+import { deedsIn, type Deed } from './credits.ts';
+import { insightOf, type Insight } from './insight.ts';
+import { faultsOf, type Mistake } from './mistakes.ts';
+import { momentsIn, type Point } from './points.ts';
+import type { FortNote } from '../march/fort-game.ts';
+
+/**
+ * How the game ended. All but the first three have exactly one chosen time.
+ *
+ *  broken     different times were chosen
+ *  undecided  no time was chosen
+ *  guessed    no time was chosen, yet a majority of the armies attacked together
+ *  chosen     the game stopped at the choice or its proof, before any battle, as the story's scenes do
+ *  proved     somebody had proof, and nothing followed. Only the record, which is missing, could say if a battle was due
+ *  astray     a majority attacked at another time
+ *  unknown    too few attacked, and nobody had proof
+ *  unheard    too few attacked, because too few had heard of the time
+ *  unused     too few attacked, although enough had heard
+ *  most       a majority attacked at the chosen time, but not every army
+ *  unproven   every army attacked at the chosen time, but some were guessing
+ *  together   every army attacked at the chosen time, having proof or an announcement
+ */
+export type Ending =
+  | ('broken' | 'undecided' | 'guessed')
+  | ('chosen' | 'proved' | 'astray' | 'unknown' | 'unheard' | 'unused' | 'most' | 'unproven' | 'together');
+
+export interface Army {
+  readonly army: number;
+  /** When it attacked. Null if it held. */
+  readonly value: string | null;
+  /** The player who gave its last order. Undefined if nobody did, or without the record. */
+  readonly by: Seat | undefined;
+  /** `informed`: it had proof or an announcement. `unheard`: it held because it never heard of a time. */
+  readonly basis: 'informed' | 'guess' | 'unheard';
+}
+
+export interface Account extends AnyAccount<RuleId> {
+  readonly outcome: Verdict['outcome'];
+  readonly ending: Ending;
+  /** Null unless the record is a fort's. */
+  readonly fort: FortNote | null;
+  readonly chosen: readonly ChosenPair[];
+  /** Who had proof, the first one first. */
+  readonly known: readonly (Since & Move)[];
+  /** Who received an announcement, which is not proof. */
+  readonly told: readonly (Since & Move)[];
+  readonly armies: readonly Army[];
+  /** The time at which a majority of the armies attacked. */
+  readonly attacked: string | null;
+  readonly mistakes: readonly Mistake[];
+  readonly alsoBlamed: readonly Mistake[];
+  /** The proposals that rest on an unsafe move, each with that move. */
+  readonly tainted: readonly { readonly pair: Pair; readonly mistake: Violation }[];
+  /** What correcting the one blamed move would have changed. */
+  readonly whatIf: WhatIf | null;
+  /** Unless agreement broke, why the armies fell short, or how they succeeded. */
+  readonly cause: readonly Point[];
+  readonly points: readonly Point[];
+  readonly deeds: readonly Deed[];
+  readonly insights: Readonly<Record<Seat, Insight | null>>;
+  /** The move that sent the last letter. */
+  readonly lastLetter: Move | null;
+}
+
+/** `index` is null for a reader who may not have the record. The account then has only what the verdict shows. */
+export function accountOf(verdict: Verdict, index: SessionIndex | null): Account {
+  const { outcome, chosen, knows, told, blame, battle } = verdict;
+  const game = index && gameOf(index, verdict);
+  const ending = endingOf(verdict, game);
+  const stars = starsOf(verdict);
+  const won = stars.agreed || ending === 'chosen';
+  const faults = faultsOf(verdict, game);
+  const unaware = unawareArmies(verdict);
+  const [blamed, ...others] = blame;
+  const orders = index?.events.filter((event) => event.type === 'ordered') ?? [];
+  const last = game?.trails.at(-1);
+  return {
+    ...{ outcome, ending, won, stars, chosen, blame },
+    fort: game?.fort ?? null,
+    vanguard: game?.vanguard ?? 0,
+    known: inOrder(knows),
+    told: inOrder(told),
+    armies: battle.armies.map(({ army, value, justified }) => ({
+      army,
+      value,
+      by: orders.findLast((order) => order.army === army && !order.standing)?.by,
+      basis: justified ? (unaware.includes(army) ? 'unheard' : 'informed') : 'guess',
+    })),
+    attacked: battle.value,
+    ...faults,
+    alsoBlamed: index === null ? [] : alsoBlamed(index, blame, faults.mistakes),
+    tainted: game === null || stars.clean ? [] : taintedIn(game),
+    whatIf: game && blamed && blamed.world !== true && others.length === 0 ? whatIf(game, blamed) : null,
+    ...(game ? momentsIn(game, faults.mistakes, { won, isFought: ending !== 'chosen' }) : { cause: [], points: [] }),
+    deeds: game && won ? deedsIn(game) : [],
+    insights: Object.fromEntries(seatsOf(battle.armies.length).map((seat) => [seat, insightOf(index, verdict, seat)])),
+    lastLetter: last ? { seat: last.letter.from, seq: last.sent } : null,
+    ...partiesIn(index, game?.trails ?? []),
+  };
+}
+
+/** Each one takes a replay of the game. */
+const MOST_SUSPECTS = 5;
+
+/** Of several moves that each made the difference, the verdict blames only the earliest. */
+function alsoBlamed(
+  { header, events }: SessionIndex,
+  [blamed, ...others]: Verdict['blame'],
+  mistakes: readonly Mistake[],
+): readonly Mistake[] {
+  if (blamed === undefined || blamed.world === true || others.length > 0) return [];
+  const suspects = mistakes
+    .filter(({ seq, severity }) => severity === 'unsafe' && seq > blamed.seq)
+    .slice(0, MOST_SUSPECTS);
+  if (suspects.length === 0) return [];
+  const protocol = (events as readonly RecordEvent[]).filter(isProtocolEvent);
+  const played = asPlayed(header, protocol);
+  return suspects.filter(({ seq }) => agreementHolds(repair(header, protocol, played, new Set([seq])).referee));
+}
+
+function endingOf(verdict: Verdict, game: Game | null): Ending {
+  const { outcome, chosen, battle, knows, told } = verdict;
+  if (outcome === 'broken') return 'broken';
+  if (outcome === 'undecided') return battle.value === null ? 'undecided' : 'guessed';
+  if (game !== null && endsBeforeBattle(game)) return 'chosen';
+  if (battle.value === chosen[0]?.value) {
+    if (battle.armies.some(({ value }) => value !== battle.value)) return 'most';
+    return battle.earned ? 'together' : 'unproven';
+  }
+  if (battle.value !== null) return 'astray';
+  if (inOrder(knows).length === 0) return 'unknown';
+  if (game === null && inOrder(told).length === 0 && battle.outcome === 'stalemate') return 'proved';
+  const armies = battle.armies.length;
+  return armies - unawareArmies(verdict).length < quorumOf(armies) ? 'unheard' : 'unused';
+}
+
+/**
+ * No order was given, and dawn never came. A scene may stop anywhere after the choice, and any other game at the proof.
+ * A fort and a campaign's night are always played for their battle.
+ */
+function endsBeforeBattle({ index: { header, events }, verdict, trails, fort }: Game): boolean {
+  if (events.some(({ type }) => type === 'ordered' || type === 'dawn')) return false;
+  if (header['scene'] !== undefined) return true;
+  if (fort !== null || header['campaign'] !== undefined) return false;
+  return inOrder(verdict.knows).length > 0 && trails.every(({ letter }) => letter.kind !== 'announce');
+}
+
+function inOrder(seats: Verdict['knows']): readonly (Since & Move)[] {
+  return Object.entries(seats)
+    .flatMap(([seat, since]) => (since === null ? [] : [{ ...since, seat: seat as Seat }]))
+    .sort((a, b) => a.seq - b.seq || armyOf(a.seat) - armyOf(b.seat));
+}

@@ -1,0 +1,132 @@
+/** A finished game, round by round: who asked, whose promises were relied on, what was proposed, and who accepted. */
+import { quorumOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
+import { arrivedBy, trailsOf, type Trail } from '../../../engine/replay/letter-trails.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import { isRequest, samePair, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
+import type { GameHeader } from '../play/header.ts';
+import type { SessionIndex } from '../replay/session-index.ts';
+import { acceptedIn } from './insight.ts';
+import { fortIn, vanguardEnd, type FortNote } from '../march/fort-game.ts';
+
+export interface Ballot {
+  readonly officer: Proposer;
+  readonly n: number;
+  /** The seq of its first letter. */
+  readonly seq: number;
+  /** Every letter to or from the officer under this number. */
+  readonly trails: readonly Trail<Letter>[];
+  /** The first majority of promises to arrive before the proposal, or all of them if they are fewer. */
+  readonly promises: readonly Trail<PromiseLetter>[];
+  readonly proposal: { readonly value: string; readonly seq: number } | null;
+  /** The promise that brought the proposed time. */
+  readonly report: Trail<PromiseLetter> | null;
+  /** The time that the officer wanted, and gave up for the reported one. */
+  readonly gaveUp: string | null;
+}
+
+export interface Game {
+  readonly index: SessionIndex;
+  readonly verdict: Verdict;
+  readonly quorum: number;
+  readonly trails: readonly Trail<Letter>[];
+  /** In the order in which they began. */
+  readonly ballots: readonly Ballot[];
+  readonly fort: FortNote | null;
+  /** The seq of the vanguard's last event, or 0. */
+  readonly vanguard: number;
+  /** The ballots that aren't the vanguard's. */
+  readonly tonight: readonly Ballot[];
+}
+
+export function gameOf(index: SessionIndex, verdict: Verdict): Game {
+  const trails = trailsOf<Letter>(index);
+  const groups = new Map<string, Trail<Letter>[]>();
+  for (const trail of trails) {
+    const { letter } = trail;
+    if (letter.kind === 'announce') continue;
+    const key = `${isRequest(letter) ? letter.from : letter.to} ${letter.n}`;
+    if (isRequest(letter) && !groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(trail);
+  }
+  const vanguard = vanguardEnd(index.events);
+  const ballots = [...groups.values()].flatMap((group) => ballotOf(index, group, vanguard));
+  const tonight = ballots.filter(({ seq, proposal }) => (proposal?.seq ?? seq) > vanguard);
+  return {
+    index,
+    verdict,
+    quorum: quorumOf(index.header.armies),
+    trails,
+    ballots,
+    fort: fortIn(index.header),
+    vanguard,
+    tonight,
+  };
+}
+
+function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[], vanguard: number): readonly Ballot[] {
+  const [first] = trails;
+  if (first === undefined || !isRequest(first.letter)) return [];
+  const { from: officer, n } = first.letter;
+  const [proposal = null] = trails.flatMap(({ letter, sent }) =>
+    letter.kind === 'accept' ? [{ value: letter.value, seq: sent }] : [],
+  );
+  const held = trails
+    .filter((trail) => arrivedBy(trail, proposal?.seq ?? Infinity))
+    .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0))
+    .filter((trail): trail is Trail<PromiseLetter> => trail.letter.kind === 'promise')
+    .filter(({ letter }, i, all) => all.findIndex((one) => one.letter.from === letter.from) === i);
+  const [report = null] = held
+    .filter(({ letter: { accepted } }) => accepted !== null && accepted.value === proposal?.value)
+    .sort((a, b) => (b.letter.accepted?.n ?? 0) - (a.letter.accepted?.n ?? 0));
+  const relied = report === null ? held : [report, ...held.filter((one) => one !== report)];
+  // A record from another program has no wishes, and the vanguard didn't have tonight's.
+  const wish: unknown = first.sent > vanguard && (header as Partial<GameHeader>).wishes?.[officer];
+  const gaveUp = report !== null && typeof wish === 'string' && wish !== proposal?.value ? wish : null;
+  const promises = relied.slice(0, quorumOf(header.armies));
+  return [{ officer, n, seq: first.sent, trails, promises, proposal, report, gaveUp }];
+}
+
+export function ballotFor({ ballots }: Game, pair: Pair): Ballot | undefined {
+  return ballots.find(({ trails }) => trails.some(({ letter }) => letter.kind === 'accept' && samePair(letter, pair)));
+}
+
+/** The generals who accepted a pair, in order, up to the one who made it chosen. */
+export function votesFor(
+  { index, quorum }: Pick<Game, 'index' | 'quorum'>,
+  pair: Pair,
+): readonly { by: Acceptor; seq: number }[] {
+  return index.seen
+    .flatMap(({ event, vote }) => (event.type === 'answered' && samePair(vote, pair) ? [event] : []))
+    .filter(({ by }, i, all) => all.findIndex((one) => one.by === by) === i)
+    .slice(0, quorum);
+}
+
+/** A seat that could prove the choice, and the letters that made up its proof. */
+export interface Proof {
+  readonly officer: Proposer;
+  readonly seq: number;
+  readonly pair: Pair;
+  readonly letters: readonly Letter[];
+}
+
+export const firstProof = (game: Game): Proof | null => nthProof(game, 0);
+
+/** The officers are counted from 0, in the order in which they came to know. */
+export function nthProof({ verdict, trails }: Game, nth: number): Proof | null {
+  const known = Object.entries(verdict.knows)
+    .flatMap(([seat, since]) => (since === null ? [] : [{ officer: seat as Proposer, ...since }]))
+    .sort((a, b) => a.seq - b.seq)[nth];
+  if (known === undefined) return null;
+  const { officer, seq, value } = known;
+  const held = trails.filter((trail) => trail.letter.to === officer && arrivedBy(trail, seq));
+  const last = held.find(({ arrived }) => arrived === seq);
+  // In a shared tent, a vote that the officer sees can complete the proof.
+  const pair =
+    (last && acceptedIn(last.letter)) ?? verdict.chosen.findLast((one) => one.value === value && one.seq <= seq);
+  if (pair === undefined) return null;
+  const letters = held
+    .map(({ letter }) => letter)
+    .filter((letter) => samePair(acceptedIn(letter), pair))
+    .filter(({ from }, i, all) => all.findIndex((one) => one.from === from) === i);
+  return { officer, seq, pair: { n: pair.n, value: pair.value }, letters };
+}

@@ -1,0 +1,281 @@
+/** Why a game of Paxos fell short: the move that broke agreement, or what stalled it. */
+import type { RecordEvent } from '../../../engine/game/record.ts';
+import { armyOf, seatsOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import {
+  hitchInExchange,
+  hitchOnRoad,
+  mostTelling,
+  type Hitch,
+  type Trail,
+} from '../../../engine/replay/letter-trails.ts';
+import type { ProtocolEvent } from '../events.ts';
+import type { Violation } from '../finding.ts';
+import { asPlayed, repair } from '../judge/repair.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import { samePair, type Letter, type Pair } from '../letters.ts';
+import { isProtocolEvent } from '../play/record.ts';
+import type { RuleId } from '../rules.ts';
+import { ballotFor, firstProof, votesFor, type Ballot, type Game } from './ballots.ts';
+
+/** The right move in place of the blamed one. */
+export type Instead =
+  | { readonly type: 'enclose'; readonly pair: Pair }
+  | { readonly type: 'write-vote'; readonly pair: Pair }
+  | { readonly type: 'write-promise'; readonly n: number }
+  | { readonly type: 'reject'; readonly n: number }
+  | { readonly type: 'propose'; readonly value: string }
+  | { readonly type: 'wait' }
+  | { readonly type: 'keep-rule' };
+
+export interface WhatIf {
+  readonly instead: Instead;
+  /** Another officer who would then have proposed a different time. */
+  readonly effect: { readonly officer: Proposer; readonly value: string; readonly seq: number } | null;
+}
+
+/** Replays the game with the blamed move repaired, as the judge did to find it. */
+export function whatIf({ index: { header, events } }: Game, blamed: Violation): WhatIf {
+  const played = (events as readonly RecordEvent[]).filter(isProtocolEvent);
+  const repaired = repair(header, played, asPlayed(header, played), new Set([blamed.seq])).events;
+  const now = new Map(repaired.map((event) => [event.seq, event]));
+  const [effect = null] = played.flatMap((was) => {
+    const [before, after] = [proposalIn(was), proposalIn(now.get(was.seq))];
+    const differs = before !== null && after !== null && before.value !== after.value && after.from !== blamed.by;
+    return differs ? [{ officer: after.from, value: after.value, seq: was.seq }] : [];
+  });
+  const was = played.find(({ seq }) => seq === blamed.seq);
+  return { instead: insteadOf(blamed, was, now.get(blamed.seq)), effect };
+}
+
+const proposalIn = (event: ProtocolEvent | undefined) =>
+  event?.type === 'sent' && event.letter.kind === 'accept' ? event.letter : null;
+
+function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: ProtocolEvent | undefined): Instead {
+  const proposal = proposalIn(now);
+  if (proposal !== null) return { type: 'propose', value: proposal.value };
+  if (rule === 'O1' || rule === 'O2') return { type: 'wait' };
+  if (was?.type !== 'answered' || now?.type !== 'answered') return { type: 'keep-rule' };
+  const { reply, notebook } = now;
+  if (reply?.kind === 'reject' && was.reply?.kind !== 'reject') return { type: 'reject', n: reply.n };
+  if (reply?.kind === 'promise' && was.reply?.kind === 'promise' && !samePair(reply.accepted, was.reply.accepted)) {
+    return reply.accepted === null ? { type: 'keep-rule' } : { type: 'enclose', pair: reply.accepted };
+  }
+  if (notebook.accepted !== null && !samePair(notebook.accepted, was.notebook.accepted)) {
+    return { type: 'write-vote', pair: notebook.accepted };
+  }
+  return notebook.promised > was.notebook.promised
+    ? { type: 'write-promise', n: notebook.promised }
+    : { type: 'keep-rule' };
+}
+
+/** The last unsafe move that a pair's round relied on. If that round was fair, the one behind the time that it adopted. */
+export function lastSlipBehind(game: Game, pair: Pair): Violation | undefined {
+  const ballot = ballotFor(game, pair);
+  if (ballot === undefined) return undefined;
+  const { promises, proposal } = ballot;
+  const moves = [...promises.map(({ sent }) => sent), proposal?.seq, ...votesFor(game, pair).map(({ seq }) => seq)];
+  const slip = game.verdict.violations.findLast(
+    ({ seq, severity, world }) => severity === 'unsafe' && world !== true && moves.includes(seq),
+  );
+  return slip ?? taintedIn(game).find((one) => samePair(one.pair, pair))?.mistake;
+}
+
+/** The proposals that rest on an unsafe move: the proposal itself, a promise that it relied on, or an earlier such proposal. */
+export function taintedIn({ ballots, verdict }: Game): readonly { readonly pair: Pair; readonly mistake: Violation }[] {
+  const unsafe = verdict.violations.filter(({ severity, world }) => severity === 'unsafe' && world !== true);
+  const bySeq = new Map(unsafe.map((one) => [one.seq, one]));
+  const tainted: { readonly pair: Pair; readonly mistake: Violation }[] = [];
+  for (const { n, proposal, promises, report } of ballots) {
+    if (proposal === null) continue;
+    // A promise shaped the proposal only if it reported wrongly.
+    const [misreport] = promises
+      .flatMap(({ sent }) => bySeq.get(sent) ?? [])
+      .filter(({ rule }) => MISREPORTS.includes(rule));
+    const inherited = tainted.find(({ pair }) => samePair(pair, report?.letter.accepted ?? null))?.mistake;
+    const mistake = bySeq.get(proposal.seq) ?? misreport ?? inherited;
+    if (mistake !== undefined) tainted.push({ pair: { n, value: proposal.value }, mistake });
+  }
+  return tainted;
+}
+
+const MISREPORTS: readonly RuleId[] = ['G4', 'G5', 'G6'];
+
+export type Stall =
+  | Hitch<Letter>
+  | ({ readonly seq: number } & (
+      | { readonly type: 'unasked' }
+      /** `rounds` of these officers were each turned down for a rival's higher number. */
+      | { readonly type: 'duel'; readonly officers: readonly Proposer[]; readonly rounds: number }
+      | { readonly type: 'refused'; readonly letter: Letter }
+      /** The officer wrote to fewer generals than a majority. */
+      | { readonly type: 'too-few'; readonly officer: Proposer }
+      | { readonly type: 'unproposed'; readonly officer: Proposer; readonly n: number }
+      | { readonly type: 'unannounced'; readonly officer: Proposer; readonly value: string }
+      /** The letter that called for this seat's next move came just before the end. */
+      | { readonly type: 'out-of-time'; readonly seat: Seat }
+      /** A raid took the officer down, with the next move in hand. */
+      | { readonly type: 'cut-off'; readonly officer: Proposer }
+    ));
+
+export interface Outbid {
+  readonly ballot: Ballot;
+  readonly rival: Ballot;
+  readonly rejection: Letter;
+  readonly seq: number;
+}
+
+/** The rounds that chose nothing, and that a general rejected because of another officer's higher number. */
+export function outbidIn({ ballots, tonight, verdict }: Game): readonly Outbid[] {
+  return tonight
+    .filter(({ n }) => !verdict.chosen.some((pair) => pair.n === n))
+    .flatMap((ballot) =>
+      ballot.trails
+        .flatMap(({ letter, sent }) => {
+          if (letter.kind !== 'reject' || letter.promised <= ballot.n) return [];
+          const rival = ballots.find(({ n, officer }) => n === letter.promised && officer !== ballot.officer);
+          return rival === undefined ? [] : [{ ballot, rival, rejection: letter, seq: sent }];
+        })
+        .slice(0, 1),
+    );
+}
+
+/** Why no time was chosen. Only the highest number could still have succeeded, so its fate is what counts. */
+export function whyUndecided(game: Game): readonly Stall[] {
+  const [highest] = game.tonight.toSorted((a, b) => b.n - a.n);
+  if (highest === undefined) return [{ type: 'unasked', seq: 0 }];
+  const outbid = outbidIn(game).filter(({ rival }) => game.tonight.includes(rival));
+  const officers = [...new Set(outbid.flatMap(({ ballot, rival }) => [ballot.officer, rival.officer]))];
+  const duel = { type: 'duel', seq: outbid.at(-1)?.seq ?? 0, officers, rounds: outbid.length } as const;
+  return [...(outbid.length > 1 ? [duel] : []), ...stallsOf(game, highest)].slice(0, 2);
+}
+
+function stallsOf(game: Game, ballot: Ballot): readonly Stall[] {
+  const { officer, n, proposal, promises, trails } = ballot;
+  if (proposal === null && promises.length >= game.quorum) {
+    const seq = Math.max(...promises.map(({ arrived = 0 }) => arrived));
+    return excused(game, ballot.seq, { type: 'unproposed', seq, officer, n });
+  }
+  const done: readonly Seat[] =
+    proposal === null
+      ? promises.map(({ letter }) => letter.from)
+      : votesFor(game, { n, ...proposal }).map(({ by }) => by);
+  const requests = lastRequests(ballot, proposal === null ? 'prepare' : 'accept');
+  if (requests.length < game.quorum) return [{ type: 'too-few', seq: proposal?.seq ?? ballot.seq, officer }];
+  const missing = requests.filter(({ letter }) => !done.includes(letter.to));
+  const refusals = trails.flatMap(({ letter, sent }) =>
+    letter.kind === 'reject' && missing.some((one) => one.letter.id === letter.re)
+      ? [{ type: 'refused', seq: sent, letter } as const]
+      : [],
+  );
+  const open = missing.filter(({ letter }) => !refusals.some((one) => one.letter.from === letter.to));
+  return [...refusals.slice(0, 1), ...hitchesIn(game, open)];
+}
+
+/** A player has other letters to deal with, so nobody is blamed for leaving one for less than this. */
+const TIME_TO_ACT_MS = 15_000;
+
+/** Whether the night ended soon after this event. An ordinary game has a deadline only once dawn is called. */
+export function isLastMinute({ index: { events }, fort }: Game, seq: number): boolean {
+  if (fort === null && !events.some((event) => event.type === 'dawn' && event.seq < seq)) return false;
+  // On the march, the time after the call of dawn is only for heralds and votes.
+  const end = (fort && events.find(({ type }) => type === 'dawn')) ?? events.at(-1);
+  return (end?.at ?? 0) - (events.find((event) => event.seq === seq)?.at ?? 0) < TIME_TO_ACT_MS;
+}
+
+/** Tonight's letters between these seats that were captured, or burnt before they were answered. */
+function lossesBetween({ tonight }: Game, officer: Seat, general?: Seat): readonly Hitch<Letter>[] {
+  return tonight
+    .filter((ballot) => ballot.officer === officer)
+    .flatMap(({ trails }) =>
+      trails
+        .filter(({ letter }) => letter.from === officer && letter.to === (general ?? letter.to))
+        .flatMap((request) => hitchInExchange(trails, request) ?? []),
+    )
+    .filter(({ type }) => type === 'captured' || type === 'raided')
+    .reverse();
+}
+
+/** An officer's omission, unless a raid or the clock explains it. */
+function excused(game: Game, since: number, omission: Stall & { readonly officer: Proposer }): readonly Stall[] {
+  const { officer, seq } = omission;
+  const raid = raidOn(game, officer, since);
+  if (raid !== undefined) return [raid];
+  const hasActed = game.index.events.some((one) => one.type === 'claimed' && one.by === officer && one.seq > seq);
+  if (hasActed || !isLastMinute(game, seq)) return [omission];
+  return [...lossesBetween(game, officer).slice(0, 1), { type: 'out-of-time', seq, seat: officer }];
+}
+
+/** Why these requests brought no reply. A general is named only for one that was worth answering, and had time to be. */
+function hitchesIn(game: Game, requests: readonly Trail<Letter>[]): readonly Stall[] {
+  const hurried: Stall[] = [];
+  const isMoot = game.fort !== null && game.verdict.battle.outcome !== 'stalemate';
+  const hitches = requests.flatMap((request): readonly (Hitch<Letter> | null)[] => {
+    const hitch = hitchInExchange(game.trails, request);
+    if (hitch?.type !== 'unanswered' && hitch?.type !== 'late') return [hitch];
+    const { from, to } = request.letter;
+    const losses = lossesBetween(game, from, to);
+    if (hitch.type === 'late') return [...losses, hitch];
+    if (isMoot || game.trails.some((copy) => isAnsweredCopy(game, copy, request))) return losses;
+    if (request.answered !== undefined || !isLastMinute(game, hitch.seq)) return [hitch];
+    hurried.push({ type: 'out-of-time', seq: hitch.seq, seat: to });
+    return losses;
+  });
+  return [...mostTelling(hitches), ...hurried.slice(0, 1)];
+}
+
+function isAnsweredCopy({ trails }: Game, { letter: copy }: Trail<Letter>, { letter }: Trail<Letter>): boolean {
+  const isCopy =
+    'n' in copy && 'n' in letter && copy.n === letter.n && copy.kind === letter.kind && copy.to === letter.to;
+  return isCopy && trails.some((reply) => 're' in reply.letter && reply.letter.re === copy.id);
+}
+
+/** For each general, the last request of this kind that arrived, or else the last that was sent. */
+function lastRequests({ trails }: Ballot, kind: 'prepare' | 'accept'): Ballot['trails'] {
+  const requests = trails.filter(({ letter }) => letter.kind === kind);
+  const inOrder = [...requests, ...requests.filter(({ arrived }) => arrived !== undefined)];
+  return [...new Map(inOrder.map((trail) => [trail.letter.to, trail])).values()];
+}
+
+export function raidOn({ index }: Game, officer: Proposer, since: number): Stall | undefined {
+  const raid = index.events.find((event) => event.type === 'crashed' && event.seat === officer && event.seq > since);
+  return raid && { type: 'cut-off', seq: raid.seq, officer };
+}
+
+/** Why some armies never heard of the chosen time. */
+export function whyUnheard(game: Game): readonly Stall[] {
+  const { verdict, trails } = game;
+  const [chosen] = verdict.chosen;
+  const unaware = unawareArmies(verdict);
+  if (chosen === undefined || unaware.length === 0) return [];
+  const proof = firstProof(game);
+  if (proof === null) {
+    const choices = game.vanguard > 0 ? verdict.chosen : [chosen];
+    const ballot = choices.map((pair) => ballotFor(game, pair)).find((one) => one && game.tonight.includes(one));
+    // Only a round of tonight's could have brought the vanguard's choice to light.
+    if (ballot === undefined && game.vanguard > 0) return whyUndecided(game);
+    const requests = ballot === undefined ? [] : lastRequests(ballot, 'accept');
+    return hitchesIn(game, requests).slice(0, 1);
+  }
+  const { officer, seq, pair } = proof;
+  const news = trails.filter(({ letter }) => letter.kind === 'announce' && letter.value === pair.value);
+  if (news.length === 0) return excused(game, seq, { type: 'unannounced', seq, officer, value: pair.value });
+  const lost = news.filter(({ letter }) => unaware.includes(armyOf(letter.to)));
+  return mostTelling(lost.map((trail) => hitchOnRoad(trail))).slice(0, 1);
+}
+
+/** The armies in which nobody knew a time or was told one. */
+export function unawareArmies({ battle: { armies }, knows, told }: Verdict): readonly number[] {
+  const aware = seatsOf(armies.length).flatMap((seat) => ((knows[seat] ?? told[seat]) ? [armyOf(seat)] : []));
+  return armies.map(({ army }) => army).filter((army) => !aware.includes(army));
+}
+
+/** An announcement without proof of a time that was never chosen, which an army believed. */
+export function falseNews({ verdict, trails }: Game): Violation | null {
+  const { violations, chosen, battle } = verdict;
+  for (const slip of violations.filter(({ rule }) => rule === 'O8')) {
+    const letter = trails.find(({ sent }) => sent === slip.seq)?.letter;
+    if (letter?.kind !== 'announce' || chosen.some(({ value }) => value === letter.value)) continue;
+    if (battle.armies.some(({ value, justified }) => value === letter.value && justified)) return slip;
+  }
+  return null;
+}

@@ -1,0 +1,261 @@
+/** The moments of a game of Paxos that explain it: its cause, and the turning points that dawn and the replay show. */
+import { armyOf, type Seat } from '../../../engine/game/seats.ts';
+import { MOST_POINTS, turningPoints, type Move } from '../../../engine/replay/account.ts';
+import { hitchOnRoad, lastCatch, raidsIn, type Trail } from '../../../engine/replay/letter-trails.ts';
+import type { Violation } from '../finding.ts';
+import type { ChosenPair } from '../judge/verdict.ts';
+import { samePair, type Letter, type Pair } from '../letters.ts';
+import { firstOfEachValue } from '../replay/causes.ts';
+import { ballotFor, firstProof, nthProof, votesFor, type Ballot, type Game, type Proof } from './ballots.ts';
+import { falseNews, lastSlipBehind, outbidIn, whyUndecided, whyUnheard, type Outbid, type Stall } from './cause.ts';
+import type { Mistake } from './mistakes.ts';
+import { isToVanguard } from '../march/fort-game.ts';
+
+/** `letters` are those that the moment is about. */
+export type Point = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
+  | { readonly type: 'asked'; readonly ballot: Ballot }
+  | { readonly type: 'proposed'; readonly ballot: Ballot; readonly value: string }
+  | { readonly type: 'outbid'; readonly outbid: Outbid }
+  /** Only these generals, too few, ever accepted the pair. */
+  | { readonly type: 'minority'; readonly pair: Pair; readonly votes: readonly Move[] }
+  /** `before`: another time, which was chosen already. */
+  | { readonly type: 'chosen'; readonly pair: Pair; readonly votes: readonly Move[]; readonly before: string | null }
+  /** `announced`: the seq of the officer's first announcement after it. */
+  | { readonly type: 'proved'; readonly proof: Proof; readonly announced: number | null }
+  | { readonly type: 'mistake'; readonly mistake: Mistake }
+  /** `forgot`: the first wrong answer from a notebook that the rain erased. */
+  | { readonly type: 'rain' | 'forgot' | 'raid'; readonly seat: Seat }
+  | { readonly type: 'stall'; readonly stall: Stall }
+  /** `arrived` is for a game of announcements. */
+  | { readonly type: 'copied' | 'arrived'; readonly trail: Trail<Letter> }
+);
+
+interface Moments {
+  readonly cause: readonly Point[];
+  readonly points: readonly Point[];
+}
+
+export function momentsIn(
+  game: Game,
+  mistakes: readonly Mistake[],
+  { won, isFought }: { readonly won: boolean; readonly isFought: boolean },
+): Moments {
+  const { verdict, tonight: ballots, index } = game;
+  if (index.header.letters === 'announcements') {
+    return { cause: [], points: turningPoints([], crossings(game).toReversed()) };
+  }
+  const pointOf = ({ seq, by, world }: Violation): readonly Point[] =>
+    world === true
+      ? [{ type: 'rain', seq, letters: [], seat: by as Seat }]
+      : mistakes.filter((one) => one.seq === seq || one.sequels.some((later) => later.seq === seq)).map(erred);
+  // A wrong move is told as one, whatever else made it a turning point.
+  const blamed = (point: Point): Point => {
+    const mistake =
+      point.type === 'proposed' || point.type === 'asked' ? mistakes.find(({ seq }) => seq === point.seq) : undefined;
+    return mistake === undefined ? point : erred(mistake);
+  };
+  const choices = firstOfEachValue(verdict.chosen).slice(0, 2);
+  const chosen = choices.map((pair) => choice(game, pair));
+  const proposals = choices.flatMap((pair) => proposal(ballotFor(game, pair)));
+  const raids = raidsThatCount(game).map((raid): Point => ({ type: 'raid', letters: [], ...raid }));
+  const catches = lastCatch(game.trails).map(stalled);
+  const outbid = outbidIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
+  // A rivalry takes longer to tell.
+  const wanted = new Set(ballots.map(({ officer }) => officer)).size > 1 ? MOST_POINTS : undefined;
+  const setUp = [...rainIn(game), ...mistakes.slice(0, MOST_POINTS).flatMap((one) => firstValue(game, one))];
+  if (verdict.outcome === 'broken') {
+    const behind = choices.slice(1).flatMap((pair) => lastSlipBehind(game, pair) ?? []);
+    const decisive = [...chosen, ...[...verdict.blame, ...behind].flatMap(pointOf), ...raids];
+    const others = [
+      ...setUp,
+      ...proposals.toReversed(),
+      ...catches,
+      ...minority(game),
+      ...outbid.slice(-1).map(outbidden),
+    ];
+    return { cause: [], points: turningPoints(decisive, others, wanted).map(blamed) };
+  }
+
+  const lie = falseNews(game);
+  const stalls = (verdict.outcome === 'undecided' ? whyUndecided(game) : isFought ? whyUnheard(game) : [])
+    .map(stalled)
+    // That a letter is late shows only after the last event.
+    .map((one): Point => (one.stall.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0, result: true } : one));
+  const troubles = [...(lie === null ? [] : pointOf(lie)), ...stalls];
+  const proof = firstProof(game);
+  const settled = won ? settlement(game) : [];
+  const decisive = [
+    ...chosen,
+    // A duel is shown by its refusals, and silence has no moment.
+    ...troubles.filter((one) => one.type !== 'stall' || (one.stall.type !== 'duel' && one.stall.type !== 'unasked')),
+    ...(['unsafe', 'belief'] as const)
+      .flatMap((kind) => mistakes.find(({ severity }) => severity === kind) ?? [])
+      .map(erred),
+    ...raids,
+    ...lostLetters(game, (kind) => kind === 'accept').slice(0, 1),
+    ...catches,
+    ...settled,
+  ];
+  // An officer who takes over a reported time is the heart of Paxos, even in a round after the choice.
+  const carried = ballots.filter(({ report, seq }) => report !== null && seq < (proof?.seq ?? Infinity));
+  const points = turningPoints(
+    decisive,
+    [
+      ...proved(game, proof),
+      ...setUp,
+      ...proposal(carried[0]),
+      ...firstCopy(game),
+      ...minority(game),
+      ...outbid.slice(-1).map(outbidden),
+      ...proposals,
+      ...lostLetters(game, (kind) => kind !== 'accept').slice(-1),
+      ...outbid.slice(0, 1).map(outbidden),
+      ...ballots.slice(0, 1).map(asked),
+      ...proposal(ballots.at(-1)),
+      ...proved(game, nthProof(game, 1)),
+      ...ballots.slice(-1).map(asked),
+    ],
+    wanted,
+  ).map(blamed);
+  // A failure begins with its weightiest reason, and a success is told in order.
+  if (!won) return { cause: troubles.length > 0 ? troubles : chosen, points };
+  return { cause: [...settled, ...chosen, ...troubles].slice(-2).sort((a, b) => a.seq - b.seq), points };
+}
+
+/** Every fort's record has all the night's raids. A raid counts there only if it cost a letter before the attack. */
+function raidsThatCount({ index, fort, trails, vanguard }: Game): readonly Move[] {
+  if (fort === null) return raidsIn(index);
+  const attack = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;
+  const costly = new Set(
+    trails.flatMap(({ letter, sent, raided }) =>
+      sent > vanguard && !isToVanguard(letter) && sent < attack ? (raided ?? []) : [],
+    ),
+  );
+  return raidsIn({ events: index.events.filter(({ seq }) => seq < attack && costly.has(seq)) });
+}
+
+/** How a rivalry was settled, if there was one. */
+function settlement(game: Game): readonly Point[] {
+  const [first] = game.verdict.chosen;
+  const deciding = first && ballotFor(game, first);
+  // Without the officers' wishes, an earlier proposal shows what one of them wanted.
+  const hasYielded = ({ gaveUp, report, officer, seq }: Ballot): boolean =>
+    gaveUp !== null ||
+    (report !== null &&
+      game.tonight.some(
+        (one) =>
+          one.officer === officer && one.seq < seq && one.proposal !== null && one.proposal.value !== first?.value,
+      ));
+  const carried = [deciding, ...game.ballots].find(
+    (one) => one && one.proposal?.value === first?.value && hasYielded(one),
+  );
+  if (carried !== undefined) return proposal(carried);
+  return outbidIn(game)
+    .filter(({ rival }) => rival === deciding)
+    .slice(0, 1)
+    .map(outbidden);
+}
+
+const lettersOf = ({ trails }: Ballot, kind: Letter['kind']): readonly Letter[] =>
+  trails
+    .map(({ letter }) => letter)
+    .filter((letter, i, all) => all.findIndex((one) => one.kind === kind && one.to === letter.to) === i);
+
+function asked(ballot: Ballot): Point {
+  const [opening] = ballot.trails[0]?.letter.kind === 'accept' ? proposal(ballot) : [];
+  return opening ?? { type: 'asked', seq: ballot.seq, letters: lettersOf(ballot, 'prepare'), ballot };
+}
+
+function proposal(ballot: Ballot | undefined): readonly Point[] {
+  if (!ballot?.proposal) return [];
+  const letters =
+    ballot.gaveUp !== null && ballot.report !== null ? [ballot.report.letter] : lettersOf(ballot, 'accept');
+  return [{ type: 'proposed', ...ballot.proposal, letters, ballot }];
+}
+
+const outbidden = (outbid: Outbid): Point => ({ type: 'outbid', seq: outbid.seq, letters: [outbid.rejection], outbid });
+
+function acceptances(game: Game, pair: Pair): Pick<Extract<Point, { type: 'chosen' }>, 'pair' | 'votes' | 'letters'> {
+  const votes = votesFor(game, pair)
+    .map(({ by, seq }) => ({ seat: by, seq }))
+    .sort((a, b) => armyOf(a.seat) - armyOf(b.seat));
+  const letters = game.trails.filter(({ sent }) => votes.some(({ seq }) => seq === sent)).map(({ letter }) => letter);
+  return { pair, votes, letters };
+}
+
+/** The first proposal that some generals accepted before the choice, but never a majority. */
+function minority(game: Game): readonly Point[] {
+  const { index, verdict, vanguard } = game;
+  const pair = index.seen.find(
+    ({ event: { seq }, vote }) =>
+      vote !== null &&
+      seq > vanguard &&
+      seq < (verdict.chosen[0]?.seq ?? Infinity) &&
+      !verdict.chosen.some((one) => samePair(one, vote)),
+  )?.vote;
+  if (!pair) return [];
+  const accepted = acceptances(game, pair);
+  return [{ type: 'minority', seq: Math.max(...accepted.votes.map(({ seq }) => seq)), ...accepted }];
+}
+
+/** The proposal that an officer later contradicted under the same number. */
+function firstValue(game: Game, { switched }: Mistake): readonly Point[] {
+  return switched === undefined ? [] : proposal(ballotFor(game, { n: switched.n, value: switched.before }));
+}
+
+function rainIn({ verdict }: Game): readonly Point[] {
+  return [true, false].flatMap((isRoot): Point[] => {
+    const first = verdict.violations.find(({ world, root }) => world === true && root === isRoot);
+    return first ? [{ type: isRoot ? 'rain' : 'forgot', seq: first.seq, letters: [], seat: first.by as Seat }] : [];
+  });
+}
+
+function choice(game: Game, pair: ChosenPair): Point {
+  const first = game.verdict.chosen[0]?.value ?? null;
+  const before = first === pair.value ? null : first;
+  return { type: 'chosen', seq: pair.seq, result: true, ...acceptances(game, pair), before };
+}
+
+function proved({ trails }: Game, proof: Proof | null): readonly Point[] {
+  if (proof === null) return [];
+  const news = trails
+    .filter(({ letter, sent }) => letter.kind === 'announce' && letter.from === proof.officer && sent > proof.seq)
+    .filter(({ letter }, i, all) => all.findIndex((one) => armyOf(one.letter.to) === armyOf(letter.to)) === i);
+  const letters = news.length > 0 ? news.map(({ letter }) => letter) : proof.letters;
+  return [{ type: 'proved', seq: proof.seq, letters, proof, announced: news[0]?.sent ?? null }];
+}
+
+function erred(mistake: Mistake): Point {
+  return { type: 'mistake', seq: mistake.seq, letters: mistake.letter ? [mistake.letter] : [], mistake };
+}
+
+function stalled(stall: Stall): Extract<Point, { type: 'stall' }> {
+  const letters = 'letter' in stall && stall.type !== 'raided' ? [stall.letter] : [];
+  return { type: 'stall', seq: stall.seq, letters, stall };
+}
+
+/** The letters of these kinds that were captured and never arrived. */
+function lostLetters({ trails }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
+  return trails
+    .flatMap((trail) => (isWanted(trail.letter.kind) ? (hitchOnRoad(trail) ?? []) : []))
+    .filter(({ type, letter }) => type === 'captured' && !isToVanguard(letter))
+    .map(stalled);
+}
+
+function firstCopy({ trails }: Game): readonly Point[] {
+  return trails
+    .flatMap((trail): Point[] =>
+      trail.again ? [{ type: 'copied', seq: trail.again, letters: [trail.letter], trail }] : [],
+    )
+    .slice(0, 1);
+}
+
+function crossings({ trails }: Game): readonly Point[] {
+  return trails
+    .filter(({ letter }) => armyOf(letter.from) !== armyOf(letter.to))
+    .flatMap((trail): readonly Point[] => {
+      if (trail.arrived !== undefined) return [{ type: 'arrived', seq: trail.arrived, letters: [trail.letter], trail }];
+      const hitch = hitchOnRoad(trail);
+      return hitch?.type === 'captured' ? [stalled(hitch)] : [];
+    });
+}

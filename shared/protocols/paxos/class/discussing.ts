@@ -1,0 +1,112 @@
+/** The decisions in a game of Paxos that a class can discuss. */
+import { isRain } from '../../../engine/game/events.ts';
+import { isMistake } from '../../../engine/game/verdict.ts';
+import type { Finding } from '../finding.ts';
+import type { GameEvent } from '../play/events.ts';
+import type { GameHeader } from '../play/header.ts';
+import { evolve, newGame } from '../play/game.ts';
+import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
+import { battleOf } from '../judge/battle.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import { findings, generalIn, officerIn, type Referee } from '../referee.ts';
+import { causeOf, severityOf, type RuleId } from '../rules.ts';
+import type { Seat } from '../../../engine/game/seats.ts';
+import { questionBefore, type Move, type Turn as Moved } from '../questions/from-game.ts';
+import { sessionIndexOf } from '../replay/session-index.ts';
+import { accountOf } from '../account/account.ts';
+import type { Discussing, Turn, Upset } from '../../../class/part.ts';
+
+export const discussing: Discussing<Move, GameEvent, GameHeader, Verdict> = {
+  turnsIn,
+  upsetIn,
+  pointsIn: (record, verdict) => accountOf(verdict, sessionIndexOf(record as SessionRecord)).points,
+  isMistake: (rule) => isToDiscuss({ rule: rule as RuleId, severity: severityOf(rule as RuleId) }),
+  questionBefore: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed),
+  fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],
+};
+
+function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Turn<Move>[] {
+  const state = newGame(header);
+  const bySeq = new Map<number, Turn<Move>>();
+  const broadcasts = new Set<string>();
+  for (const event of events) {
+    const turn = turnOf(state.referee, event);
+    // A letter to several seats is one decision.
+    const broadcast = event.type === 'sent' ? JSON.stringify(turn) : String(event.seq);
+    if (turn !== null && !broadcasts.has(broadcast)) {
+      broadcasts.add(broadcast);
+      bySeq.set(event.seq, { ...turn, seq: event.seq - 1, interest: interestOf(state.referee, event) });
+    }
+    evolve(state, event);
+  }
+
+  const { armies } = battleOf(state.referee);
+  for (const { army, value, justified } of armies) {
+    const seq = state.referee.orders.get(army)?.seq ?? 0;
+    const order = bySeq.get(seq);
+    const isAlone = value !== null && armies.filter((other) => other.value === value).length === 1;
+    if (order === undefined || (justified && !isAlone)) continue;
+    const interest = isAlone && !justified ? 6 : 2;
+    bySeq.set(seq, { ...order, rule: justified ? null : 'X1', interest, ...(isAlone && { alone: true }) });
+  }
+  return [...bySeq.values()];
+}
+
+function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verdict): Upset | null {
+  const { outcome, blame, armies, mistakes } = accountOf(verdict, sessionIndexOf({ header, events }));
+  if (outcome === 'broken') {
+    const causes = blame.map(({ seq, by, rule, world }) => ({ seq, seat: by as Seat, rule: world ? null : rule }));
+    return { kind: 'split', causes };
+  }
+  const orders = events.filter((event) => event.type === 'ordered');
+  const wasCutShort =
+    new Set(orders.map(({ army }) => army)).size < header.armies &&
+    (events.at(-1)?.at ?? 0) < (header.campaign?.ends ?? Infinity);
+  const causes = armies.flatMap(({ army, value, basis }): Upset['causes'] => {
+    const order = orders.findLast((one) => one.army === army);
+    if (value === null || order === undefined) return [];
+    if (armies.some((other) => other.army !== army && other.value === value)) return [];
+    if (basis === 'guess') return [{ seq: order.seq, seat: order.by, rule: 'X1' }];
+    // An army that trusted an unproven announcement isn't to blame.
+    const news = mistakes.find((one) => one.value === value && [one, ...one.sequels].some(({ rule }) => rule === 'O8'));
+    if (news !== undefined) return [{ seq: news.seq, seat: news.by as Seat, rule: news.rule }];
+    // The first army to give its order is alone only because the others had no time to give theirs.
+    return wasCutShort ? [] : [{ seq: order.seq, seat: order.by, rule: null }];
+  });
+  return causes.length === 0 ? null : { kind: 'alone', causes };
+}
+
+/** A mistake that the player couldn't have known of makes no fair question. */
+function isToDiscuss(finding: Pick<Finding, 'rule' | 'severity'>): boolean {
+  return isMistake(finding) && causeOf(finding.rule) !== 'hidden';
+}
+
+function turnOf(referee: Referee, event: GameEvent): Moved | null {
+  if (!isProtocolEvent(event) || isRain(event)) return null;
+  const by = (seat: Seat, move: Move): Moved => {
+    const mistake = findings(referee, event).find((one) => one.root && isToDiscuss(one));
+    return { seat, move, rule: mistake?.rule ?? null };
+  };
+  if (event.type === 'answered') return by(event.by, { type: 'answer', re: event.re });
+  if (event.type === 'wrote') return by(event.by, { type: 'write' });
+  if (event.type === 'claimed') return by(event.by, { type: 'claim', n: event.n, value: event.value });
+  if (event.type === 'ordered') return by(event.by, { type: 'order' });
+  if (event.type !== 'sent') return null;
+  const { letter } = event;
+  return by(
+    letter.from,
+    letter.kind === 'accept' ? { type: 'accept', n: letter.n, value: letter.value } : { type: letter.kind },
+  );
+}
+
+/** A decision is interesting if an earlier proposal has a bearing on it. */
+function interestOf(referee: Referee, event: GameEvent): number {
+  if (event.type === 'sent' && event.letter.kind === 'accept') {
+    const reports = officerIn(referee, event.letter.from).proposer.promises.get(event.letter.n)?.values() ?? [];
+    const values = new Set([...reports].flatMap((report) => report?.value ?? []));
+    return values.size === 0 ? 1 : 3 + Math.min(2, values.size);
+  }
+  if (event.type !== 'answered') return event.type === 'claimed' ? 1 : 0;
+  if (event.reply?.kind === 'reject') return 3;
+  return generalIn(referee, event.by).acceptor.accepted === null ? 0 : 3;
+}

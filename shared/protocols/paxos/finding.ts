@@ -1,0 +1,13 @@
+import { isRain } from '../../engine/game/events.ts';
+import type { ProtocolEvent } from './events.ts';
+import type * as Engine from '../../engine/game/verdict.ts';
+import type { RuleId } from './rules.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+
+export type Finding = Engine.Finding<RuleId>;
+export type Violation = Engine.Violation<RuleId>;
+
+/** Nobody is charged with the rain, or with what follows from it. `ruined`: the generals whose notebooks it erased. */
+export function isExcused({ root }: Finding, event: ProtocolEvent, ruined: ReadonlySet<Seat>): boolean {
+  return isRain(event) || (!root && 'by' in event && ruined.has(event.by));
+}

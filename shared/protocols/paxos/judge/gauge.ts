@@ -1,0 +1,104 @@
+/**
+ * Keeps the choosable values up to date, event by event. The result is that of paxos/choosable.ts over all rounds. It
+ * only recomputes rounds that an event can change, and drops settled ones, so long games stay cheap.
+ */
+import { choosableIn, choosableLater, isSettled } from '../choosable.ts';
+import type { AcceptorState } from '../acceptor-state.ts';
+import type { ProtocolEvent } from '../events.ts';
+import { isRequest, type Pair } from '../letters.ts';
+import { roundIn, type Referee } from '../referee.ts';
+import type { Allowed } from '../safe-values.ts';
+import { letterOf } from '../../../engine/game/message-log.ts';
+
+export interface Gauge {
+  /** Numbers of the rounds in which something more may be chosen, ascending. */
+  readonly live: number[];
+  /** What may be chosen in each of them. */
+  readonly shares: Map<number, Allowed>;
+  /** In how many of them each value may be chosen, and in how many any value. */
+  readonly counts: Map<string, number>;
+  openCount: number;
+  /** Each general's state at the last event. */
+  readonly seen: { promised: number; accepted: Pair | null }[];
+  /** Values sorted, "open" last where any value may still be chosen. */
+  reading: readonly string[];
+}
+
+export function newGauge(): Gauge {
+  return { live: [], shares: new Map(), counts: new Map(), openCount: 0, seen: [], reading: ['open'] };
+}
+
+/** Turns the gauge to what holds after an event that the referee has just carried out. */
+export function turnGauge(gauge: Gauge, referee: Referee, event: ProtocolEvent): void {
+  const touched = numberTouched(referee, event);
+  if (touched === null) return;
+  const acceptors = referee.generals.map(({ acceptor }) => acceptor);
+  for (const n of new Set([touched, ...shaken(gauge, referee, acceptors)])) weigh(gauge, referee, acceptors, n);
+  gauge.reading = read(gauge, choosableLater(acceptors, referee.quorum), referee.chosenValues);
+}
+
+/** Only accepts that leave, promises and votes move the gauge; each concerns one number. */
+function numberTouched({ messages }: Referee, event: ProtocolEvent): number | null {
+  if (event.type === 'sent') return event.letter.kind === 'accept' ? event.letter.n : null;
+  if (event.type !== 'answered') return null;
+  const letter = letterOf(messages, event.re);
+  return letter !== null && isRequest(letter) ? letter.n : null;
+}
+
+/** Open rounds whose values may have changed: those below a new promise, and after a vote all without a proposal. */
+function shaken({ live, seen }: Gauge, { proposed }: Referee, acceptors: readonly AcceptorState[]): readonly number[] {
+  const found: number[] = [];
+  acceptors.forEach(({ promised, accepted }, i) => {
+    const before = seen[i] ?? { promised: 0, accepted: null };
+    for (let at = placeOf(live, before.promised); (live[at] ?? promised) < promised; at += 1) found.push(live[at] ?? 0);
+    if (accepted !== before.accepted) found.push(...live.filter((n) => !proposed.has(n)));
+    seen[i] = { promised, accepted };
+  });
+  return found;
+}
+
+/** Takes a round's old share out of the counts, and its new one in. */
+function weigh(gauge: Gauge, referee: Referee, acceptors: readonly AcceptorState[], n: number): void {
+  const { quorum } = referee;
+  count(gauge, gauge.shares.get(n), -1);
+  gauge.shares.delete(n);
+  const place = placeOf(gauge.live, n);
+  const isLive = gauge.live[place] === n;
+  const round = referee.rounds.has(n) ? roundIn(referee, n) : null;
+  if (round === null || isSettled(round, acceptors, quorum)) {
+    if (isLive) gauge.live.splice(place, 1);
+    return;
+  }
+  if (!isLive) gauge.live.splice(place, 0, n);
+  const share = choosableIn(round, acceptors, quorum);
+  gauge.shares.set(n, share);
+  count(gauge, share, 1);
+}
+
+function count(gauge: Gauge, share: Allowed | undefined, by: 1 | -1): void {
+  if (!share) return;
+  if (share.open) gauge.openCount += by;
+  for (const value of share.values) {
+    const times = (gauge.counts.get(value) ?? 0) + by;
+    if (times > 0) gauge.counts.set(value, times);
+    else gauge.counts.delete(value);
+  }
+}
+
+/** What has been chosen may be chosen again for ever. An unchanged reading stays the same array. */
+function read({ counts, openCount, reading }: Gauge, later: Allowed, chosen: ReadonlySet<string>): readonly string[] {
+  const values = [...new Set([...counts.keys(), ...later.values, ...chosen])].sort();
+  const next = openCount > 0 || later.open ? [...values, 'open'] : values;
+  return next.length === reading.length && next.every((value, i) => value === reading[i]) ? reading : next;
+}
+
+/** Where n stands in an ascending list, or would. */
+function placeOf(live: readonly number[], n: number): number {
+  let [low, high] = [0, live.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((live[middle] ?? n) < n) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

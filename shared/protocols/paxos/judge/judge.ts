@@ -1,0 +1,48 @@
+/**
+ * The judge (SPEC.md, "The judge"): one pass over a record, and the whole verdict. Its cost grows linearly with the
+ * record; only blame, which a broken agreement asks for, replays the game.
+ */
+import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
+import { firstKnownAt, type Knowledge } from '../knowledge.ts';
+import { agreementHolds, knowledgeOf, type Referee } from '../referee.ts';
+import { seatsOf, type Seat } from '../../../engine/game/seats.ts';
+import { isClean, quadrantOf, type Stars } from '../../../engine/game/verdict.ts';
+import { battleOf } from './battle.ts';
+import { blameFor } from './blame.ts';
+import { review } from './review.ts';
+import type { Outcome, Since, Verdict } from './verdict.ts';
+
+/** Judges a record that `readRecord` has read, or that a game has kept. */
+export function judgeRecord({ header, events }: SessionRecord): Verdict {
+  const protocol = events.filter(isProtocolEvent);
+  const { referee, violations } = review(header, protocol);
+  const outcome = outcomeOf(referee);
+  return {
+    record: header.id,
+    outcome,
+    quadrant: quadrantOf(outcome === 'consensus' ? 'decided' : outcome, violations),
+    chosen: referee.chosen,
+    knows: bySeat(referee, ({ known }) => firstKnownAt(known)),
+    told: bySeat(referee, ({ told }) => firstKnownAt(told)),
+    violations,
+    blame: outcome === 'broken' ? blameFor(header, protocol, violations) : [],
+    battle: battleOf(referee),
+  };
+}
+
+/** A victory at a time that was never chosen is luck, and earns no star. */
+export function starsOf({ outcome, battle, chosen, violations }: Verdict): Stars {
+  const agreed = outcome === 'consensus' && chosen.some(({ value }) => value === battle.value);
+  const together = agreed && battle.earned && battle.armies.every(({ value }) => value === battle.value);
+  return { agreed, together, clean: isClean(violations) };
+}
+
+function outcomeOf(referee: Referee): Outcome {
+  if (!agreementHolds(referee)) return 'broken';
+  return referee.chosen.length > 0 ? 'consensus' : 'undecided';
+}
+
+function bySeat(referee: Referee, of: (knowledge: Knowledge) => Since | null): Record<Seat, Since | null> {
+  const seats = seatsOf(referee.settings.armies);
+  return Object.fromEntries(seats.map((seat) => [seat, of(knowledgeOf(referee, seat))]));
+}

@@ -1,0 +1,70 @@
+/** `--timeline`: what held right after each event. */
+import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
+import type { ProtocolEvent } from '../events.ts';
+import { firstKnownAt } from '../knowledge.ts';
+import { advance, findings, knowledgeOf, newReferee, type Referee } from '../referee.ts';
+import type { RuleId } from '../rules.ts';
+import { acceptorOf, seatsOf } from '../../../engine/game/seats.ts';
+import { newGauge, turnGauge } from './gauge.ts';
+import type { Moment } from './verdict.ts';
+
+type State = Omit<Moment, 'seq' | 'violations'>;
+
+/**
+ * Yields what holds after each event, one event at a time, because the whole may be far larger than the record. Events
+ * that the judge ignores change nothing.
+ */
+export function* timeline({ header, events }: SessionRecord): Generator<Moment> {
+  const referee = newReferee(header);
+  const gauge = newGauge();
+  const lastOrders = new Map<number, number>();
+  for (const event of events)
+    if (isProtocolEvent(event) && event.type === 'ordered') lastOrders.set(event.army, event.seq);
+
+  let state: State = {
+    duty: dutiesIn(referee),
+    chosen: [],
+    choosable: gauge.reading,
+    knows: knowledgeIn(referee),
+  };
+  for (const event of events) {
+    const violations: RuleId[] = [];
+    if (isProtocolEvent(event)) {
+      for (const { rule } of findings(referee, event)) violations.push(rule);
+      advance(referee, event);
+      turnGauge(gauge, referee, event);
+      state = after(state, referee, event, gauge.reading);
+      if (event.type === 'ordered' && lastOrders.get(event.army) === event.seq && !isJustified(referee, event.army)) {
+        violations.push('X1');
+      }
+    }
+    yield { seq: event.seq, ...state, violations };
+  }
+}
+
+function isJustified({ orders }: Referee, army: number): boolean {
+  return orders.get(army)?.justified ?? true;
+}
+
+/** Only answers change duties, and what is chosen; only letters that arrive, and votes, change what anyone knows. */
+function after(before: State, referee: Referee, { type }: ProtocolEvent, choosable: readonly string[]): State {
+  if (type === 'delivered') return { ...before, knows: knowledgeIn(referee) };
+  if (type !== 'answered') return { ...before, choosable };
+  return {
+    duty: dutiesIn(referee),
+    chosen: [...referee.chosenValues].sort(),
+    choosable,
+    knows: knowledgeIn(referee),
+  };
+}
+
+function dutiesIn({ generals }: Referee): Moment['duty'] {
+  const duties = generals.map(({ acceptor: { promised, accepted } }, i) => [acceptorOf(i + 1), { promised, accepted }]);
+  return Object.fromEntries(duties) as Moment['duty'];
+}
+
+function knowledgeIn(referee: Referee): Moment['knows'] {
+  const seats = seatsOf(referee.settings.armies);
+  const knows = seats.map((seat) => [seat, firstKnownAt(knowledgeOf(referee, seat).known)?.value ?? null]);
+  return Object.fromEntries(knows) as Moment['knows'];
+}

@@ -1,0 +1,61 @@
+/** What the judge says of a whole record (SPEC.md, "The judge"). A public format: one line of JSON for each record. */
+import type { Acceptor, Seat } from '../../../engine/game/seats.ts';
+import type { Quadrant } from '../../../engine/game/verdict.ts';
+import type { Pair } from '../letters.ts';
+import type { RuleId } from '../rules.ts';
+import type { Violation } from '../finding.ts';
+
+/** A value and the seq of the event that made it so. */
+export interface Since {
+  readonly value: string;
+  readonly seq: number;
+}
+
+export interface ChosenPair extends Pair {
+  /** The vote that completed a quorum. */
+  readonly seq: number;
+}
+
+export interface ArmyBattle {
+  readonly army: number;
+  /** The last order: attack at …, or hold (null). */
+  readonly value: string | null;
+  /** True for a hold. True for an attack if one of the army's players knew or had been told the time. */
+  readonly justified: boolean;
+}
+
+export interface Battle {
+  readonly outcome: 'victory' | 'defeat' | 'stalemate';
+  /** The hour of a victory, else null. */
+  readonly value: string | null;
+  /** A victory at a chosen time by armies that knew or had been told; else it was luck. */
+  readonly earned: boolean;
+  readonly armies: readonly ArmyBattle[];
+}
+
+export type Outcome = 'consensus' | 'undecided' | 'broken';
+
+export interface Verdict {
+  readonly record: string;
+  readonly protocol?: never;
+  readonly outcome: Outcome;
+  readonly quadrant: Quadrant;
+  readonly chosen: readonly ChosenPair[];
+  readonly knows: Readonly<Record<Seat, Since | null>>;
+  readonly told: Readonly<Record<Seat, Since | null>>;
+  readonly violations: readonly Violation[];
+  /** Only for `broken`: the smallest set of root unsafe violations whose repair gives agreement. */
+  readonly blame: readonly Violation[];
+  readonly battle: Battle;
+}
+
+/** One event of `--timeline`: what held right after it. */
+export interface Moment {
+  readonly seq: number;
+  readonly duty: Readonly<Record<Acceptor, { readonly promised: number; readonly accepted: Pair | null }>>;
+  readonly chosen: readonly string[];
+  /** Sorted; "open" last where any value may still be chosen. */
+  readonly choosable: readonly string[];
+  readonly knows: Readonly<Record<Seat, string | null>>;
+  readonly violations: readonly RuleId[];
+}

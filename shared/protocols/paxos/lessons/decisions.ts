@@ -1,0 +1,101 @@
+/** The moves of Paxos that a lesson or a class can leave to the player as decisions. */
+import type { RecordEvent } from '../../../engine/game/record.ts';
+import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
+import type { Moved } from '../../../learning/lessons/part.ts';
+import type { ProtocolEvent } from '../events.ts';
+import type { LetterKind } from '../letters.ts';
+import type { PlayerCommand } from '../play/commands.ts';
+import type { Hint } from '../play/hint.ts';
+import type { PlayerView } from '../play/view.ts';
+import type { Decision, DecisionAct } from './lesson.ts';
+
+/** A player's act, in the form that decisions use. Null stands for an act that cannot be a decision. */
+export interface Act {
+  readonly act: DecisionAct;
+  readonly n: number;
+}
+
+export function actIn(command: PlayerCommand, { received }: Pick<PlayerView, 'received'>): Act | null {
+  switch (command.type) {
+    case 'prepare':
+    case 'accept':
+    case 'claim':
+      return { act: command.type, n: command.n };
+    case 'answer': {
+      const letter = received.get(command.re)?.letter;
+      return letter === undefined || letter.kind === 'announce' ? null : answerTo(letter);
+    }
+    case 'announce':
+    case 'order':
+    case 'write':
+      return null;
+  }
+}
+
+/** The decisions in a class game without a lesson: which time to propose, and whether to promise. */
+export function classDecisions(armies: number): readonly Decision[] {
+  return armiesOf(armies).flatMap((army): readonly Decision[] => [
+    { by: proposerOf(army), act: 'accept' },
+    { by: acceptorOf(army), act: 'answer-prepare' },
+  ]);
+}
+
+/** In a mission, every move of the protocol is a decision. */
+export function missionDecisions(armies: number): readonly Decision[] {
+  return armiesOf(armies).flatMap((army): readonly Decision[] => [
+    ...(['prepare', 'accept', 'claim'] as const).map((act) => ({ by: proposerOf(army), act })),
+    ...(['answer-prepare', 'answer-accept'] as const).map((act) => ({ by: acceptorOf(army), act })),
+  ]);
+}
+
+/** Whether the referee has nothing to hold against the move. An odd move, or one that only may be wrong, passes. */
+export function isSound(hints: readonly Pick<Hint, 'severity' | 'certain'>[]): boolean {
+  return hints.every(({ severity, certain }) => severity === 'odd' || !certain);
+}
+
+/** Whether a player did anything at all, by its own view. */
+export function hasPlayed({ sent, received, claims, order, notebook }: PlayerView): boolean {
+  const answered = [...received.values()].some((one) => one.answered);
+  return answered || sent.length + claims.length + notebook.promised > 0 || order !== undefined;
+}
+
+export function movesIn(events: readonly RecordEvent[]): readonly Moved[] {
+  const letters: Requests = new Map();
+  return events.flatMap((event) => {
+    const { by, act } = actOf(event, letters);
+    return by === null ? [] : [{ seq: event.seq, by, act }];
+  });
+}
+
+/** By the id of the letter. */
+type Requests = Map<string, { readonly kind: LetterKind; readonly n: number }>;
+
+/** `letters`: the requests so far, by id; a new one is added. */
+function actOf(event: RecordEvent, letters: Requests): { readonly by: Seat | null; readonly act: Act | null } {
+  const one = event as RecordEvent & ProtocolEvent;
+  switch (one.type) {
+    case 'sent': {
+      const { letter } = one;
+      if (letter.kind === 'announce') return { by: letter.from, act: null };
+      letters.set(letter.id, letter);
+      return { by: letter.from, act: { act: letter.kind, n: letter.n } };
+    }
+    case 'answered': {
+      const letter = letters.get(one.re);
+      return { by: one.by, act: letter === undefined ? null : answerTo(letter) };
+    }
+    case 'claimed':
+      return { by: one.by, act: { act: 'claim', n: one.n } };
+    case 'wrote':
+      return { by: one.world === true ? null : one.by, act: null };
+    case 'ordered':
+      return { by: one.by, act: null };
+    default:
+      return { by: null, act: null };
+  }
+}
+
+function answerTo({ kind, n }: { readonly kind: LetterKind; readonly n: number }): Act | null {
+  if (kind === 'prepare') return { act: 'answer-prepare', n };
+  return kind === 'accept' ? { act: 'answer-accept', n } : null;
+}

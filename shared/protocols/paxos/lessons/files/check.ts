@@ -1,0 +1,73 @@
+/** Validates a lesson and reports all its faults, each once. */
+import { utf8ToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import { faultInJson } from '../../../../files/json-fault.ts';
+import type { LessonFiles } from '../../../../learning/lessons/part.ts';
+import type { LessonFault } from '../../../../learning/lessons/fault.ts';
+import type { Lesson } from '../lesson.ts';
+import { SCENE_LESSON } from './schema.ts';
+import { sceneLessonFaults, senseFaults } from './sense.ts';
+import { shapeFault, unknownFields } from '../../../../learning/lessons/shape-faults.ts';
+import { LESSON_FORMAT } from '../../../../learning/lessons/lesson.ts';
+import { scriptLessonFaults } from '../../../../compat/lessons/faults.ts';
+import { SCRIPT_FORMAT } from '../../../../compat/lessons/format.ts';
+import { isVersion1, SCRIPT_LESSON } from '../../../../compat/lessons/schema.ts';
+
+export type CheckedLesson =
+  | { readonly ok: true; readonly lesson: Lesson }
+  | { readonly ok: false; readonly faults: readonly LessonFault[] };
+
+/** The maximum size of a lesson as JSON without spaces, in bytes. A lesson is sent with its room. */
+export const LARGEST_LESSON = 12 * 1024;
+/** JSON can write a character as a six-byte escape. A text with more than that, besides its spaces, isn't parsed. */
+const LONGEST_TEXT = 6 * LARGEST_LESSON;
+
+const LESSON = v.lazy((file): v.GenericSchema<unknown, Lesson> => (isVersion1(file) ? SCRIPT_LESSON : SCENE_LESSON));
+const FORMATS = { want: LESSON_FORMAT, older: SCRIPT_FORMAT };
+
+export function parseLesson(text: string): CheckedLesson {
+  const dense = text.replaceAll(/[ \t\n\r]+/g, '');
+  if (dense.length > LONGEST_TEXT) return { ok: false, faults: [tooBig(utf8ToBytes(dense).length)] };
+  const wrong = faultInJson(text);
+  if (wrong !== null) return { ok: false, faults: [{ path: '', code: 'not-json', params: { ...wrong } }] };
+  return checkLesson(JSON.parse(text));
+}
+
+export function checkLesson(value: unknown): CheckedLesson {
+  const { output, issues, success } = v.safeParse(LESSON, value);
+  const shape = [
+    ...(issues ?? []).flatMap((issue) => shapeFault(issue, FORMATS) ?? []),
+    ...(typeof value === 'object' ? unknownFields(value, output) : []),
+  ];
+  const faults = [...shape, ...senseFaults(output, shape, isVersion1(value) ? scriptLessonFaults : sceneLessonFaults)];
+  if (faults.length > 0 || !success) return { ok: false, faults: onePerPlace(faults) };
+  return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
+}
+
+export const lessonFiles: LessonFiles = {
+  lessonIn(value) {
+    // Listing every fault of a malformed value would cost more than finding the first.
+    const checked = v.is(LESSON, value) ? checkLesson(value) : null;
+    return checked?.ok === true ? checked.lesson : null;
+  },
+};
+
+/** Takes a whole lesson, or the part that a room stores. */
+export function isTooBig(lesson: object): boolean {
+  return bytesOf(lesson) > LARGEST_LESSON;
+}
+
+function bytesOf(lesson: object): number {
+  return utf8ToBytes(JSON.stringify(lesson)).length;
+}
+
+function tooBig(got: number): LessonFault {
+  return { path: '', code: 'too-big', params: { got, most: LARGEST_LESSON } };
+}
+
+/** Keeps only the first fault for each path. */
+function onePerPlace(faults: readonly LessonFault[]): readonly LessonFault[] {
+  const places = new Map<string, LessonFault>();
+  for (const fault of faults) if (!places.has(fault.path)) places.set(fault.path, fault);
+  return [...places.values()];
+}

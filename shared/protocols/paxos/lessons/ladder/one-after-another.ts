@@ -1,0 +1,96 @@
+/** The story's first scene. The comments give the story's own step numbers. */
+import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
+import type { SceneLesson } from '../lesson.ts';
+import { LESSON_DEFAULTS, accept, announce, ask, claim, prepare, text } from './notation.ts';
+
+export const oneAfterAnother: SceneLesson = {
+  ...LESSON_DEFAULTS,
+  ...outlineOf('one-after-another'),
+  idea: text(
+    'An officer who comes later adopts the time that the promises report.',
+    '后来的参谋，采用承诺报告的进攻时间。',
+  ),
+  before: [
+    text('Officer 1 goes first and proposes a time.', '先由参谋1提议一个时间。'),
+    text(
+      'Then officer 2, who wants 07:00, starts with a higher number.',
+      '然后参谋2用更大的编号开始提议，他想要 07:00。',
+    ),
+    text('How will the generals reply?', '将军们会怎样回信？'),
+  ],
+  after: [
+    text(
+      'The promises to officer 2 reported the time that the generals had already accepted. So officer 2 adopted officer 1’s time instead of proposing a new one.',
+      '给参谋2的承诺还报告了将军们已经接受的（编号 1，进攻时间 1）。参谋2因此不再提议新的进攻时间，接受参谋1提议的时间。',
+    ),
+    text(
+      'In most protocols, a reply says only whether the request succeeded or failed. In Basic Paxos, a general also reports what has already happened. Even a refusal does this: it gives the number that the general has promised.',
+      '常规的通信协议，写操作只返回成功或失败。Basic Paxos 的将军还会把之前已经发生的状态报告给参谋。拒绝时也一样：会报告将军承诺过的编号。',
+    ),
+    text(
+      'A majority reported the same time under the same number, which already proves that it was chosen. Proposing that time again is correct too, and leads to the same result.',
+      '多数将军报告了同样的编号和同样的进攻时间，这已经证明它选定了。再 commit 一次这个时间也没有错，结果是一样的。',
+    ),
+  ],
+  // Officer 1 is missing because its part is the previous lesson.
+  seats: ['P2', 'A2', 'A1', 'A3'],
+  level: 'guided',
+  scene: {
+    officers: ['P1', 'P2'],
+    steps: [
+      // 1, 2
+      prepare('P1'),
+      // 3, 4
+      accept('P1'),
+      // 5
+      claim('P1'),
+      // 6, 7
+      prepare('P2'),
+      // 8
+      {
+        ...claim('P2'),
+        open: true,
+        say: {
+          P2: text(
+            'Read the promises. You can propose a time, or announce one if they already prove that it’s chosen.',
+            '看看这些承诺。你可以提议一个时间；如果它们已经能证明某个时间选定了，也可以直接通告。',
+          ),
+        },
+      },
+      announce('P2'),
+      ask('reporting'),
+    ],
+  },
+  decisions: [
+    { by: 'P2', act: 'claim' },
+    { by: 'P2', act: 'accept' },
+    { by: 'A1', act: 'answer-prepare', n: 2 },
+    { by: 'A2', act: 'answer-prepare', n: 2 },
+    { by: 'A3', act: 'answer-prepare', n: 2 },
+  ],
+  goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
+  cards: [
+    {
+      cites: 'G4',
+      text: text(
+        'Once a general has accepted a time, they report it in every later promise.',
+        '将军接受过进攻时间，以后的每次承诺都必须带上它。',
+      ),
+    },
+    {
+      cites: 'O3',
+      text: text(
+        'If promises from a majority all report the same time, the officer proposes that time instead of their own.',
+        '多数将军的承诺都报告同一个进攻时间时，参谋必须 commit 它，而不是自己想要的。',
+      ),
+    },
+    {
+      cites: 'knows',
+      text: text(
+        'When a majority of the generals report the same time under the same number, that proves it was chosen. Reports in promises count too.',
+        '多数将军报出同样的编号和进攻时间，就是证明。写在承诺里的也算。',
+      ),
+    },
+  ],
+  expect: { outcome: ['consensus'] },
+};

@@ -1,0 +1,103 @@
+/** Paxos's lessons, and what it takes to mark them. */
+import { inCourseOrder } from '../../../learning/course/course.ts';
+import type { Seat } from '../../../engine/game/seats.ts';
+import type { ProtocolGoal } from '../../../learning/lessons/lesson.ts';
+import type { Clock, Lessons } from '../../../learning/lessons/part.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import type { PlayerCommand } from '../play/commands.ts';
+import { hintsOn } from '../play/help.ts';
+import type { PlayerView } from '../play/view.ts';
+import type { Concept } from '../questions/concepts.ts';
+import { actIn, hasPlayed, isSound, movesIn } from './decisions.ts';
+import { crossing } from './ladder/crossing.ts';
+import { duel } from './ladder/duel.ts';
+import { fiveArmies } from './ladder/five-armies.ts';
+import { ghostLetter } from './ladder/ghost-letter.ts';
+import { lostNotebook } from './ladder/lost-notebook.ts';
+import { noGeneralKnows } from './ladder/no-general-knows.ts';
+import { oneAfterAnother } from './ladder/one-after-another.ts';
+import { oneGeneral } from './ladder/one-general.ts';
+import { oneOfficer } from './ladder/one-officer.ts';
+import { overtaken } from './ladder/overtaken.ts';
+import { redArmy } from './ladder/red-army.ts';
+import { retry } from './ladder/retry.ts';
+import { sameRaid } from './ladder/same-raid.ts';
+import { sleepingOfficer } from './ladder/sleeping-officer.ts';
+import { stubbornOfficer } from './ladder/stubborn-officer.ts';
+import { twoArmies } from './ladder/two-armies.ts';
+import { vanished } from './ladder/vanished.ts';
+import { allAtOnce } from './rooms/all-at-once.ts';
+import { saboteur } from './rooms/saboteur.ts';
+import type { DecisionAct, SceneLesson } from './lesson.ts';
+
+/** The last two are for rooms full of people, and repeat ideas from the course. */
+export const PAXOS_LESSONS: readonly SceneLesson[] = inCourseOrder([
+  crossing,
+  duel,
+  fiveArmies,
+  ghostLetter,
+  lostNotebook,
+  noGeneralKnows,
+  oneAfterAnother,
+  oneGeneral,
+  oneOfficer,
+  overtaken,
+  redArmy,
+  retry,
+  sameRaid,
+  sleepingOfficer,
+  stubbornOfficer,
+  twoArmies,
+  vanished,
+  allAtOnce,
+  saboteur,
+]);
+
+const CONCEPT_OF: Readonly<Record<DecisionAct, Concept>> = {
+  prepare: 'progress',
+  accept: 'choosing',
+  claim: 'chosen',
+  'answer-prepare': 'reporting',
+  'answer-accept': 'accepting',
+};
+
+export const lessons: Lessons = {
+  builtIn: PAXOS_LESSONS,
+  concepts: CONCEPT_OF,
+  movesIn,
+  actIn: (move: PlayerCommand, view: PlayerView) => actIn(move, view),
+  isSound: (move: PlayerCommand, view: PlayerView) => isSound(hintsOn(view, move)),
+  hasPlayed,
+  marksOnlyFirst: ({ header }: PlayerView) => header.officers === undefined,
+  reaches,
+  chosenIn: ({ chosen }: Verdict) => chosen.map(({ value }) => value),
+  impliedSettings,
+};
+
+function reaches(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock: Clock | null): boolean | null {
+  switch (goal.kind) {
+    case 'victory':
+      return verdict.battle.outcome === 'victory';
+    case 'know':
+      return role !== 'red' && verdict.knows[role] !== null;
+    case 'chosen':
+      return verdict.chosen.some(({ value }) => value === goal.value);
+    case 'delay':
+      return clock === null ? null : isDelayed(goal, verdict, clock);
+  }
+}
+
+type DelayGoal = Extract<ProtocolGoal, { kind: 'delay' }>;
+
+/** Whether no time was chosen for long enough, within the budget. A game that ended earlier does not count. */
+function isDelayed({ for: least, budget }: DelayGoal, { chosen: [first] }: Verdict, clock: Clock): boolean | null {
+  if ((first === undefined ? clock.end : clock.at(first.seq)) < least) return false;
+  if (budget === undefined) return true;
+  const stopped = clock.stopped(least);
+  return stopped === null ? null : stopped <= budget;
+}
+
+/** A room knows a saboteur as a seat with a secret order. */
+function impliedSettings({ saboteur }: SceneLesson): object {
+  return saboteur === undefined ? {} : { stage: { [saboteur.seat]: { breaks: saboteur.rule } } };
+}

@@ -1,0 +1,162 @@
+/** The account of a night. It composes the ordinary accounts of its forts, and adds only what lies between them. */
+import { seatsOf } from '../../../engine/game/seats.ts';
+import { partiesIn, type Account, type Mistake, type Move } from '../../../engine/replay/account.ts';
+import type { SessionIndex } from '../../../engine/replay/session-index.ts';
+import * as Paxos from '../account/account.ts';
+import { gameOf, type Game } from '../account/ballots.ts';
+import { nearMissAfter, type NearMiss } from '../account/near-miss.ts';
+import { sessionIndexOf } from '../replay/session-index.ts';
+import { deedsAt, type NightDeed } from './deeds.ts';
+import type { MarchEvent } from './events.ts';
+import { atFort, hasLongLetters, ownerOf } from './header.ts';
+import { starsOf, type MarchVerdict } from './judge.ts';
+import { longLettersIn, type LongLetters } from './long-letters.ts';
+import { TIMES } from './nights.ts';
+import { eventsAt, fortRecords, type NightRecord } from './record.ts';
+import type { FortStatus } from './referee.ts';
+import { treasonIn, type Treason } from './treason.ts';
+
+export interface FortAccount {
+  readonly number: number;
+  readonly status: FortStatus;
+  /** It counts the fort's own events. */
+  readonly account: Paxos.Account;
+  /** The night's number for each of the fort's events that broke a rule. */
+  readonly seqs: ReadonlyMap<number, number>;
+  /** The order that took the fort. Null if it stands. */
+  readonly taker: Move | null;
+  /** How an unsafe move that did no harm could have split it. */
+  readonly nearMiss: NearMiss | null;
+}
+
+/** Its moves have the night's numbers, or 0 if only the record would tell. It has deeds even if the armies fell short. */
+export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goals' | 'taken' | 'stopped' | 'edition'> {
+  readonly armies: number;
+  readonly forts: readonly FortAccount[];
+  /** The fort at which the army stopped. Null if it took them all. */
+  readonly gap: number | null;
+  /** The forts that were taken beyond the gap. */
+  readonly wasted: readonly number[];
+  /** The split fort that ended the night early: its orders conflicted, or else the army had reached it. */
+  readonly cutShort: { readonly fort: number; readonly isConflict: boolean } | null;
+  /** The night's rules allow long letters. */
+  readonly isLong: boolean;
+  /** Null unless they do, and without the record. */
+  readonly longLetters: LongLetters | null;
+  /** The order that won the race for the citadel, if the army got that far. */
+  readonly citadel: Move | null;
+  readonly treason: Treason | null;
+  readonly deeds: readonly NightDeed[];
+}
+
+/** `index` is null for a reader who may not have the record. */
+export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): NightAccount {
+  const { outcome, night, goals, taken, stopped, edition } = verdict;
+  const armies = verdict.banners.length;
+  const record = index && ({ header: index.header, events: index.events } as unknown as NightRecord);
+  const events = (record?.events ?? []) as readonly MarchEvent[];
+  const indexes = record ? fortRecords(record).map(sessionIndexOf) : [];
+  const games = indexes.map((own, i) => gameOf(own, atFort(verdict.forts, i + 1).verdict));
+  const isLong = edition !== undefined && hasLongLetters(verdict);
+  const table = { armies, march: { night, forts: verdict.forts.length } };
+  const deeds: NightDeed[] = [];
+  const forts = verdict.forts.map(({ status, order, verdict: own }, i): FortAccount => {
+    const [number, game] = [i + 1, games[i]];
+    const account = Paxos.accountOf(own, game?.index ?? null);
+    const inNight = record ? eventsAt(record, number) : [];
+    const done = game ? deedsAt(game, account, ownerOf(table, number)) : [];
+    deeds.push(...done.map((deed) => ({ ...deed, fort: number, seq: inNight[deed.seq - 1]?.seq ?? 0 })));
+    const taker = order && status === 'taken' ? { seat: order.by, seq: firstSeq(inNight, 'ordered') } : null;
+    const nearMiss = game && status !== 'split' ? nearMissIn(game, account) : null;
+    return { number, status, account, seqs: violationSeqs(verdict, number), taker, nearMiss };
+  });
+  const stars = starsOf(verdict);
+  const treason = treasonIn(verdict, events, games);
+  if (record && treason?.won) deeds.push({ type: 'betrayed', seat: treason.seat, seq: treason.seq, fort: null });
+  for (const { by, of } of treason?.accusation?.isRight ? treason.votes : []) {
+    if (of.seat === treason?.seat) deeds.push({ type: 'unmasked', ...by, fort: null });
+  }
+
+  const gathered = <V extends { readonly seq: number }>(pick: (fort: FortAccount) => readonly V[]): readonly V[] =>
+    forts.flatMap((fort) => renumbered(fort, pick(fort))).sort((a, b) => a.seq - b.seq);
+  const mistakes = gathered((fort) =>
+    fort.account.mistakes.map((one) => ({ ...one, sequels: renumbered(fort, one.sequels) })),
+  );
+  // Nobody in the room made the vanguard's moves.
+  const vanguard = record ? seatsOf(table.armies).map((seat) => ({ seat, seq: 0, player: null })) : [];
+  return {
+    ...{ outcome, night, goals, taken, armies, stopped, stars, forts, deeds, treason, isLong },
+    ...(edition && { edition }),
+    won: stars.agreed,
+    gap: taken < forts.length ? taken + 1 : null,
+    wasted: forts.slice(taken).flatMap(({ number, status }) => (status === 'taken' ? [number] : [])),
+    cutShort: record && edition ? cutShortIn(record, verdict) : null,
+    longLetters: record && isLong ? longLettersIn(games, armies) : null,
+    citadel: forts.slice(0, taken).find(({ number }) => ownerOf(table, number) === null)?.taker ?? null,
+    mistakes: byEnvelope(mistakes, verdict),
+    safeMoves: gathered(({ account }) => account.safeMoves),
+    rain: gathered(({ account }) => account.rain),
+    blame: gathered(({ account }) => account.blame),
+    catches: forts.flatMap(({ account }) => account.catches),
+    seatings: [...vanguard, ...partiesIn(index, []).seatings],
+    isCommanded: true,
+  };
+}
+
+const firstSeq = (events: readonly MarchEvent[], type: MarchEvent['type']): number =>
+  events.find((event) => event.type === type)?.seq ?? 0;
+
+const renumbered = <V extends { readonly seq: number }>({ seqs }: FortAccount, faults: readonly V[]): readonly V[] =>
+  faults.map((one) => ({ ...one, seq: seqs.get(one.seq) ?? 0 }));
+
+/** The verdict lists each violation under both numberings, so this needs no record. */
+function violationSeqs({ forts, violations }: MarchVerdict, fort: number): FortAccount['seqs'] {
+  const own = atFort(forts, fort).verdict.violations.toSorted((a, b) => a.seq - b.seq);
+  return new Map(violations.filter((one) => one.fort === fort).map(({ seq }, i) => [own[i]?.seq ?? 0, seq]));
+}
+
+/** Each one takes a search. */
+const MOST_NEAR_MISSES = 3;
+
+function nearMissIn(game: Game, { mistakes }: Paxos.Account): NearMiss | null {
+  for (const mistake of mistakes.filter(({ severity }) => severity === 'unsafe').slice(0, MOST_NEAR_MISSES)) {
+    const found = nearMissAfter(game, mistake, TIMES);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+/** The same slip on several pages of one long letter or answer is one mistake. */
+function byEnvelope(mistakes: readonly Mistake[], { violations }: MarchVerdict): readonly Mistake[] {
+  const envelopes = new Map(violations.map(({ seq, envelope }) => [seq, envelope]));
+  const isTogether = (a: number, b: number): boolean =>
+    envelopes.get(a) !== undefined && envelopes.get(a) === envelopes.get(b);
+  const taps: [Mistake, ...Mistake[]][] = [];
+  for (const one of mistakes) {
+    const tap = taps.find((pages) =>
+      pages.some(({ by, rule, seq }) => by === one.by && rule === one.rule && isTogether(seq, one.seq)),
+    );
+    if (tap === undefined) taps.push([one]);
+    else tap.push(one);
+  }
+  return taps.map(([first, ...rest]) => ({
+    ...first,
+    sequels: [...first.sequels, ...rest.flatMap((page) => [page, ...page.sequels])],
+  }));
+}
+
+/** Such a dawn comes at the very moment of an order or an answer, and before the clock's. */
+function cutShortIn(record: NightRecord, { forts }: MarchVerdict): NightAccount['cutShort'] {
+  const events = record.events as readonly MarchEvent[];
+  const dawn = events.find(({ type }) => type === 'dawn');
+  if (dawn === undefined || dawn.at >= (record.header.night?.at ?? Infinity)) return null;
+  if (!events.some(({ type, at }) => at === dawn.at && (type === 'ordered' || type === 'answered'))) return null;
+  const orders = events.filter((event) => event.type === 'ordered').filter(({ seq }) => seq < dawn.seq);
+  const timesAt = (fort: number): number =>
+    new Set(orders.flatMap((one) => (one.fort === fort ? [one.value] : []))).size;
+  const halts = forts.flatMap(({ status }, i) => {
+    const [isConflict, isReached] = [timesAt(i + 1) > 1, forts.slice(0, i + 1).every((_, j) => timesAt(j + 1) > 0)];
+    return status === 'split' && (isConflict || isReached) ? [{ fort: i + 1, isConflict }] : [];
+  });
+  return halts[0] ?? null;
+}

@@ -1,0 +1,87 @@
+/** What tonight's players did at a fort that deserves a mention. The vanguard earns nothing. */
+import type { Proposer, Seat } from '../../../engine/game/seats.ts';
+import type { Move } from '../../../engine/replay/account.ts';
+import type { Account } from '../account/account.ts';
+import type { Game } from '../account/ballots.ts';
+import { leadAt } from './long-letters.ts';
+
+/**
+ * In the order in which dawn tells them.
+ *
+ *  betrayed  won the night as the turncoat
+ *  unmasked  voted for the accusation that found the turncoat out
+ *  took      gave the order that took a fort, with proof
+ *  citadel   took the fort that all officers raced for
+ *  rescued   took another officer's fort, for which that officer had no proof
+ *  led       got a time chosen on a long letter's promises
+ *  saved     reported a time that was already chosen, and the round or the proof that took the fort relied on that
+ *  voted     was in a deciding majority
+ *  refused   refused a number below the promise
+ */
+export const DEEDS = [
+  'betrayed',
+  'unmasked',
+  'took',
+  'citadel',
+  'rescued',
+  'led',
+  'saved',
+  'voted',
+  'refused',
+] as const;
+
+interface Deed extends Move {
+  readonly type: (typeof DEEDS)[number];
+}
+
+export interface NightDeed extends Deed {
+  readonly fort: number | null;
+}
+
+/** A fort beyond the gap scores nothing, but those who took it did their part. Nobody is praised where they slipped. */
+export function deedsAt(game: Game, account: Account, owner: Proposer | null): readonly Deed[] {
+  const victory = account.won ? [...conquest(game, owner), ...leadership(game), ...support(game, account)] : [];
+  return [...victory, ...refusals(game)].filter(
+    ({ type, seat }) => type === 'took' || account.mistakes.every(({ by }) => by !== seat),
+  );
+}
+
+function leadership(game: Game): readonly Deed[] {
+  const lead = leadAt(game);
+  const isChosen = game.verdict.chosen.some(({ n }) => n === lead?.n);
+  return lead?.proposal && isChosen ? [{ type: 'led', seat: lead.officer, seq: lead.proposal.seq }] : [];
+}
+
+function conquest(game: Game, owner: Proposer | null): readonly Deed[] {
+  const order = game.index.events.find((event) => event.type === 'ordered');
+  if (order === undefined) return [];
+  const { by: seat, seq } = order;
+  const hadProof = (one: Seat): boolean => (game.verdict.knows[one]?.seq ?? Infinity) < seq;
+  if (!hadProof(seat)) return [];
+  const types: Deed['type'][] = ['took'];
+  if (owner === null) types.push('citadel');
+  else if (owner !== seat && !hadProof(owner)) types.push('rescued');
+  return types.map((type) => ({ type, seat, seq }));
+}
+
+function support({ trails }: Game, { deeds, chosen }: Account): readonly Deed[] {
+  const isPromise = (seq: number): boolean =>
+    trails.some(({ sent, letter }) => sent === seq && letter.kind === 'promise');
+  return deeds
+    .flatMap(({ type, seat, seq }): Deed[] => {
+      if (type === 'accepted') return [{ type: 'voted', seat, seq }];
+      const isReport = type === 'reported' || (type === 'vouched' && isPromise(seq));
+      return isReport && chosen.some((pair) => pair.seq < seq) ? [{ type: 'saved', seat, seq }] : [];
+    })
+    .filter((deed, i, all) => all.findIndex(({ type, seat }) => type === deed.type && seat === deed.seat) === i);
+}
+
+/** Only the first answer to a letter counts, and only if it kept every rule. */
+function refusals({ index, verdict, vanguard }: Game): readonly Deed[] {
+  const all = index.events.filter((event) => event.type === 'answered');
+  return all
+    .filter(({ seq, reply }) => seq > vanguard && reply?.kind === 'reject' && reply.n < reply.promised)
+    .filter(({ seq, re }) => all.find((one) => one.re === re)?.seq === seq)
+    .filter(({ seq }) => !verdict.violations.some((one) => one.seq === seq))
+    .map(({ by, seq }) => ({ type: 'refused', seat: by, seq }));
+}

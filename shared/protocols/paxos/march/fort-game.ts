@@ -1,0 +1,48 @@
+/** What sets a fort's game apart from other games of Paxos, for those who tell it. */
+import { isObject, isPositive } from '../../../engine/game/record-validation.ts';
+import type { Move } from '../../../engine/replay/account.ts';
+import type { GameEvent } from '../play/events.ts';
+import { isVanguards } from './events.ts';
+import { MOST_FORTS, type MarchRules } from './header.ts';
+import { outline } from './outline.ts';
+import type { Letter } from '../letters.ts';
+
+/** In a fort's header, as `fort`. The judge ignores it. */
+export interface FortNote {
+  readonly number: number;
+  readonly of: number;
+  readonly night: MarchRules['night'];
+}
+
+/** Its `seq` counts that fort's events. */
+export interface FortMove extends Move {
+  readonly fort: number;
+}
+
+/** A page of a long letter, or of its answer. */
+export const isPage = (letter: Letter): boolean => 'envelope' in letter;
+
+export const fortNote = ({ forts, night }: MarchRules, number: number): FortNote => ({ number, of: forts, night });
+
+/** Null for any other game. The record's reader hasn't checked the note. */
+export function fortIn(header: object): FortNote | null {
+  if (!('fort' in header) || !isObject(header.fort)) return null;
+  const { number, of, night: named } = header.fort;
+  const night = outline.nights.find((one) => one === named);
+  return night && isPositive(number) && isPositive(of) && number <= of && of <= MOST_FORTS
+    ? { number, of, night }
+    : null;
+}
+
+/** It goes by the letter's id, so it also works in a player's log and in a fork, where nobody sits down at the start. */
+export function isYesterdays(event: GameEvent): boolean {
+  const letter = event.type === 'answered' ? event.reply : 'letter' in event ? event.letter : null;
+  const id: unknown = typeof letter === 'string' ? letter : letter?.id;
+  return event.at === 0 && event.type !== 'diverted' && typeof id === 'string' && isVanguards(id);
+}
+
+/** The vanguard has left, so tonight's replies to its late letters reach nobody. They are no loss to tonight's officers. */
+export const isToVanguard = (letter: Letter): boolean => 're' in letter && isVanguards(letter.re);
+
+/** The seq of the vanguard's last event, or 0 if it was never here. */
+export const vanguardEnd = (events: readonly GameEvent[]): number => events.findLast(isYesterdays)?.seq ?? 0;

@@ -1,0 +1,99 @@
+/** The headers of a night of the march, and the figures that every night shares. Times are milliseconds of game time. */
+import * as Engine from '../../../engine/game/header.ts';
+import { isProposer, proposerOf, quorumOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import type { NightId, Settings } from './outline.ts';
+
+export type Clock = NonNullable<Settings['clock']>;
+
+/** How many times longer everyone is given at each pace, before a bot resends, takes a fort over or covers a seat. */
+export const LEEWAY: Readonly<Record<Clock, number>> = { brisk: 1, relaxed: 2, none: 5 };
+
+export const MOST_FORTS = 12;
+/** A messenger who hasn't come home by then is replaced. */
+export const REPLACED_MS = 15_000;
+export const HORSE_REST_MS = 12_000;
+export const RAID_MS = 8000;
+export const SIGNAL_REST_MS = 3000;
+/** Before then, a vote would be a blind guess. */
+export const ACCUSE_FROM_MS = 75_000;
+/** The time to talk and vote, if the clock runs out with the turncoat still at large. */
+export const COUNCIL_MS = 60_000;
+/** The game outlasts its clock by this much, so that the heralds of a last order arrive. */
+export const HERALDS_MS = 3000;
+
+/** Enough to work on two forts, with one to spare. */
+export const messengersOf = (armies: number): number => 2 * quorumOf(armies) + 1;
+
+/** What everyone may know about the night. */
+export interface MarchRules {
+  readonly night: NightId;
+  readonly forts: number;
+  /** The forts in a row that earn the first star, and the second. */
+  readonly goals: readonly [number, number];
+  readonly clock: Clock;
+  /** Selects the rules. A night without it has those of the first edition, which are in shared/compat/march. */
+  readonly edition?: 2;
+}
+
+export const hasLongLetters = ({ night }: Pick<MarchRules, 'night'>): boolean =>
+  night === 'raids' || night === 'turncoat';
+
+interface Planned {
+  readonly seat: Seat;
+  readonly at: number;
+}
+
+interface Spell extends Planned {
+  readonly until: number;
+}
+
+export interface Plot {
+  /** The seed of the vanguard, the wishes, the floods and the raids. Players learn it at dawn. */
+  readonly road: string;
+  readonly march: MarchRules;
+  /** For each fort, each officer's wish. */
+  readonly wishes: readonly Readonly<Record<Proposer, string>>[];
+  readonly raids: readonly Spell[];
+  /** The storm floods one general's road after another, and no messenger gets through on foot. */
+  readonly floods: readonly Spell[];
+  readonly turncoat: Planned | null;
+}
+
+export interface MarchHeader extends Engine.GameHeader, Plot {}
+
+export interface PlayerHeader extends Engine.PlayerHeader {
+  readonly march: MarchRules;
+  /** An officer's wish for each fort. Empty for everyone else. */
+  readonly wishes: readonly string[];
+}
+
+export function playerHeader(header: MarchHeader, seat: Seat | null): PlayerHeader {
+  const wishes = seat !== null && isProposer(seat) ? header.wishes.flatMap((wish) => wish[seat] ?? []) : [];
+  return Engine.playerHeaderWith(header, { march: header.march, wishes });
+}
+
+export type Table = Pick<PlayerHeader, 'armies' | 'march'>;
+
+/** Forts are numbered from 1. */
+export const fortsOf = ({ forts }: Pick<MarchRules, 'forts'>): readonly number[] =>
+  Array.from({ length: forts }, (_, i) => i + 1);
+
+/** The officer who starts with this fort. Null for the first night's citadel, which they all race for. */
+export function ownerOf(
+  { armies, march }: { readonly armies: number; readonly march: Pick<MarchRules, 'night' | 'forts'> },
+  fort: number,
+): Proposer | null {
+  return march.night === 'first' && fort === march.forts ? null : proposerOf(((fort - 1) % armies) + 1);
+}
+
+export function atFort<T>(byFort: readonly T[], fort: number): T {
+  const found = byFort[fort - 1];
+  if (found === undefined) throw new RangeError(`the road has no fort ${fort}`);
+  return found;
+}
+
+/** What makes a fort an ordinary game of Paxos. Its id is the night's, then a dot and the fort's number. */
+export function fortSetting({ id, armies, level }: Pick<PlayerHeader, 'id' | 'armies' | 'level'>, fort: number) {
+  const format = Engine.RECORD_FORMAT;
+  return { format, id: `${id}.${fort}`, armies, acceptRule: 'textbook', tent: 'separate', level } as const;
+}

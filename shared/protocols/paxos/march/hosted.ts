@@ -1,0 +1,60 @@
+/** What a host needs to run a march. The worker for solo games loads only this much. */
+import * as v from 'valibot';
+import { withFirstEdition } from '../../../compat/march/hosting.ts';
+import { protocol } from '../../../compat/march/protocol.ts';
+import { defineFullProtocol } from '../../../full-protocol.ts';
+import { number, seat } from '../../../engine/game/schemas.ts';
+import { isAcceptor } from '../../../engine/game/seats.ts';
+import { viewAt } from '../../../engine/game/state.ts';
+import type { HostingDefinition } from '../../../engine/room/hosting.ts';
+import { MOVES } from '../room/hosting.ts';
+import { isMoot, nextMove, USUAL } from './bots.ts';
+import { SIGNALS } from './events.ts';
+import { LEEWAY, MOST_FORTS } from './header.ts';
+import { dealNight } from './nights.ts';
+import type { Types } from './protocol.ts';
+import { isTooLate } from './view.ts';
+
+const [prepare, accept, answer, , claim] = MOVES;
+const { re, entry, reply } = answer.entries;
+const fort = number;
+const horse = v.exactOptional(v.literal(true));
+const pages = <Page>(page: v.GenericSchema<unknown, Page>) =>
+  v.pipe(v.array(page), v.minLength(1), v.maxLength(MOST_FORTS));
+
+const hosting: HostingDefinition<Types> = {
+  move: v.variant('type', [
+    v.strictObject({ ...prepare.entries, fort }),
+    v.strictObject({ ...accept.entries, fort }),
+    v.strictObject({ ...answer.entries, fort, horse }),
+    v.strictObject({ ...claim.entries, type: v.literal('attack'), fort }),
+    v.strictObject({ type: v.literal('signal'), fort, say: v.picklist(SIGNALS) }),
+    v.strictObject({ ...prepare.entries, type: v.literal('long-prepare'), forts: pages(fort) }),
+    v.strictObject({
+      type: v.literal('long-answer'),
+      answers: pages(v.strictObject({ fort, re, entry, reply })),
+      horse,
+    }),
+    v.strictObject({ type: v.literal('accuse'), seat }),
+  ]),
+  dealNight,
+  forGame(state) {
+    const { night, clock } = state.header.march;
+    return {
+      newBot: (view, { people }) => ({
+        hasTimeouts: true,
+        next: (now) => nextMove(view, now, { ...USUAL, people: people() }),
+      }),
+      isMoveDue(one, now) {
+        const view = viewAt(state, one);
+        if (isTooLate(view, now)) return false;
+        if (isAcceptor(one)) return view.pending.some((letter) => !isMoot(view, letter));
+        // Stalling is one of the turncoat's moves, and nobody has to take over a friend's fort.
+        return !view.isTurncoat && nextMove(view, now, { ...USUAL, takeOver: Infinity }) !== null;
+      },
+      coverAfter: { idle: (night === 'first' ? 90_000 : 45_000) * LEEWAY[clock], absent: 5000 },
+    };
+  },
+};
+
+export const hosted = defineFullProtocol(protocol, { hosting: withFirstEdition(hosting) });

@@ -1,0 +1,89 @@
+/** Deals the five nights of a march. `bench -- march` measures the effect of these figures. */
+import { Dice } from '../../../engine/game/dice.ts';
+import { CALM_VALLEY, type NetworkSettings } from '../../../engine/game/network.ts';
+import { acceptorsOf, proposersOf, type Seat } from '../../../engine/game/seats.ts';
+import { newRoad, FEWEST_WITH_RED } from '../../../engine/room/campaign.ts';
+import type { DealtNight, NightTable } from '../../../engine/room/hosting.ts';
+import { fortsOf, HERALDS_MS, LEEWAY, MOST_FORTS, RAID_MS, type MarchRules, type Plot } from './header.ts';
+import { outline, type NightId, type Settings } from './outline.ts';
+
+export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00', '10:00'];
+
+/** The figures in which the editions differ. */
+export interface Recipe extends Pick<MarchRules, 'edition'> {
+  readonly nights: Readonly<Record<Exclude<NightId, 'first'>, Pick<MarchRules, 'goals'> & { readonly length: number }>>;
+  readonly storm: Partial<NetworkSettings>;
+  readonly floods: { readonly rounds: number; readonly length: number };
+  readonly raids: (armies: number, dice: Dice, leeway: number) => Plot['raids'];
+  readonly turnsAt: (secret: Dice) => number;
+}
+
+/** The turncoat is told before anybody has had time to move. */
+export const TURNS_AT_MS = 500;
+/** New players have to read as they go. */
+const FIRST_NIGHT_MS = 300_000;
+
+const RECIPE: Recipe = {
+  edition: 2,
+  nights: {
+    road: { goals: [4, 8], length: 180_000 },
+    storm: { goals: [5, 9], length: 180_000 },
+    raids: { goals: [6, 10], length: 120_000 },
+    turncoat: { goals: [4, 8], length: 150_000 },
+  },
+  storm: { capture: 0.02, copy: 0.1, hiding: [6000, 14_000] },
+  floods: { rounds: 8, length: 20_000 },
+  // Each officer is raided once, while they are likely to hold the promises of a long letter.
+  raids: (armies, dice, leeway) =>
+    dice.shuffled(proposersOf(armies)).map((seat, i) => {
+      const at = (35_000 + Math.round((i * 18_000) / armies) + dice.below(4000)) * Math.min(leeway, LEEWAY.relaxed);
+      return { seat, at, until: at + RAID_MS };
+    }),
+  turnsAt: () => TURNS_AT_MS,
+};
+
+/** `secret` decides what a known road must not give away. */
+export function dealNight(table: NightTable, secret: Dice, recipe = RECIPE): DealtNight & Plot {
+  const { armies, previous } = table;
+  const night = table.id as NightId;
+  const settings = table.settings as Settings;
+  const continued = night === 'first' ? undefined : (previous as Partial<Plot> | null)?.road;
+  const { clock = outline.settings.clock.fallback, road = continued ?? newRoad(secret) } = settings;
+  const { length, ...size } =
+    night === 'first'
+      ? ({ forts: armies + 1, goals: [armies, armies + 1], length: FIRST_NIGHT_MS } as const)
+      : { forts: MOST_FORTS, ...recipe.nights[night] };
+  const march = { night, clock, ...size, ...(recipe.edition && { edition: recipe.edition }) };
+  // A game with bots starts before its player has had a chance to choose the pace.
+  const isTimed = clock !== 'none' && (night !== 'first' || table.people.length > 1);
+  const dice = new Dice(`${road} ${night}`);
+  return {
+    road,
+    march,
+    wishes: fortsOf(march).map(() => {
+      const times = dice.shuffled(TIMES);
+      return Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, times[i] as string]));
+    }),
+    raids: night === 'raids' ? recipe.raids(armies, dice, LEEWAY[clock]) : [],
+    floods: night === 'storm' ? floodsOn(armies, dice, recipe.floods) : [],
+    turncoat: night === 'turncoat' ? { seat: secret.pick(suspects(table)), at: recipe.turnsAt(secret) } : null,
+    valley: { ...CALM_VALLEY, ownCampAtOnce: false, walk: [1000, 2000], ...(night === 'storm' && recipe.storm) },
+    pace: [3000, 6000],
+    dawn: HERALDS_MS,
+    ...(isTimed && { night: length * LEEWAY[clock] }),
+  };
+}
+
+function floodsOn(armies: number, dice: Dice, { rounds, length }: Recipe['floods']): Plot['floods'] {
+  const generals = dice.shuffled(acceptorsOf(armies));
+  const seats = Array.from({ length: rounds }, () => generals).flat();
+  return seats.map((seat, i) => ({ seat, at: 10_000 + i * length, until: 10_000 + (i + 1) * length }));
+}
+
+/** A small company stays together, and faces a bot. One person among bots would be no mystery. */
+function suspects({ armies, people }: NightTable): readonly Seat[] {
+  const officers = proposersOf(armies);
+  const isLarge = people.length >= FEWEST_WITH_RED;
+  const fit = officers.filter((officer) => people.includes(officer) === isLarge);
+  return fit.length > (isLarge ? 1 : 0) ? fit : officers;
+}

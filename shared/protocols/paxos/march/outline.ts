@@ -1,0 +1,23 @@
+import type { Outline } from '../../../engine/game/outline.ts';
+import { seatsOf } from '../../../engine/game/seats.ts';
+import type { SettingsOf } from '../../../engine/game/setting-table.ts';
+import { RULES } from '../rules.ts';
+import { CLOCKS } from '../../../engine/room/campaign.ts';
+
+export const outline = {
+  id: 'march',
+  campaignOf: 'paxos',
+  armies: { least: 3, most: 5 },
+  seats: seatsOf,
+  rules: RULES,
+  nights: ['first', 'road', 'storm', 'raids', 'turncoat'],
+  noRedSeat: true,
+  settings: {
+    clock: { is: CLOCKS, fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
+    /** The seed that friends pass on. Left out: a new one for each march. */
+    road: { is: /^[A-Z0-9]{1,12}$/, label: 'lobby_road', inCampaign: true },
+  },
+} as const satisfies Outline;
+
+export type Settings = SettingsOf<typeof outline.settings>;
+export type NightId = (typeof outline.nights)[number];

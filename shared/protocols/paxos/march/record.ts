@@ -1,0 +1,99 @@
+/** Which lines a night's record may have, and how it falls into one ordinary record for each fort. */
+import type { MessageLog } from '../../../engine/game/message-log.ts';
+import { impossible as impossibleAnywhere } from '../../../engine/game/possible.ts';
+import { recordFormat } from '../../../engine/game/record-format.ts';
+import {
+  anySeat,
+  ENVELOPE,
+  expect,
+  isObject,
+  isPositive,
+  nested,
+  positive,
+  shape,
+  text,
+  type Fault,
+} from '../../../engine/game/record-validation.ts';
+import type { SessionRecord } from '../../../engine/game/record.ts';
+import * as Paxos from '../play/record.ts';
+import { ROUTING } from '../possible.ts';
+import { fortOf, fortOfLetter, type MarchEvent } from './events.ts';
+import { fortSetting, fortsOf, MOST_FORTS, type MarchHeader } from './header.ts';
+import { outline } from './outline.ts';
+import { fortNote } from './fort-game.ts';
+
+export type NightRecord = SessionRecord<MarchHeader>;
+
+const routing = { outline, replies: { ...ROUTING.replies, signal: [] }, maySend: () => true };
+
+/** Paxos checks the rest of its own events. An id that named another fort would leave a hole in a fort's record. */
+function impossible(messages: MessageLog, event: MarchEvent): Fault | null {
+  if (event.type === 'sent' && event.letter.kind === 'signal' && fortOf(event) === null) {
+    return impossibleAnywhere(routing, messages, event);
+  }
+  const fault = Paxos.RECORD.faultInEvent(messages, event);
+  if (fault !== null || event.type !== 'answered' || event.reply === null) return fault;
+  const { id } = event.reply;
+  return fortOfLetter(id) === fortOf(event) ? null : { code: 'reply-misaddressed', params: { id, want: event.re } };
+}
+
+/** A move that belongs to no fort of the road would be judged by nobody. Only signals travel without one. */
+function misfit({ march }: MarchHeader, event: MarchEvent | { readonly type: 'wrote' }): Fault | null {
+  const fault = { code: 'unknown-fort', params: { forts: march.forts } } as const;
+  if (event.type === 'wrote') return fault;
+  const isSent = event.type === 'sent';
+  const fort =
+    isSent && event.letter.kind === 'signal'
+      ? event.letter.fort
+      : 'fort' in event && !isSent
+        ? event.fort
+        : fortOf(event);
+  if (fort === 'all' || (fort === null && !isSent && event.type !== 'answered')) return null;
+  return isPositive(fort) && fort <= march.forts ? null : fault;
+}
+
+const AT_FORT = shape({ by: anySeat, fort: positive });
+const VOTE = shape({ by: anySeat, seat: anySeat });
+const MESSENGER = shape({ letter: text });
+
+export const RECORD = recordFormat({
+  ...routing,
+  header: {
+    armies: expect((n) => isPositive(n) && n >= outline.armies.least && n <= outline.armies.most, 'march-armies'),
+    road: text,
+    wishes: expect((wishes) => Array.isArray(wishes) && wishes.every(isObject), 'list'),
+    march: nested(
+      shape({
+        night: expect((night) => outline.nights.some((one) => one === night), 'night'),
+        forts: expect((forts) => isPositive(forts) && forts <= MOST_FORTS, 'forts'),
+        goals: expect((goals) => Array.isArray(goals) && goals.length === 2 && goals.every(isPositive), 'goals'),
+      }),
+      'object',
+    ),
+  },
+  events: {
+    sent: shape({ letter: nested(shape(ENVELOPE), 'letter') }),
+    ...{ answered: [], ended: [], council: [], turned: shape({ seat: anySeat }), suspected: VOTE, accused: VOTE },
+    ...{ departed: MESSENGER, diverted: MESSENGER, delivered: MESSENGER, captured: MESSENGER },
+    ...{ claimed: AT_FORT, ordered: AT_FORT, galloped: AT_FORT, ambushed: AT_FORT },
+  },
+  impossible,
+  misfit,
+});
+
+/** A fort's events, with the night's numbering. */
+export function eventsAt({ events }: NightRecord, fort: number): readonly MarchEvent[] {
+  return (events as readonly MarchEvent[]).filter((event) => [fort, 'all'].includes(fortOf(event) ?? 0));
+}
+
+/** The vanguard's part is everything before the first `seated` event. */
+export function fortRecords(night: NightRecord): readonly Paxos.SessionRecord[] {
+  const { seed, valley, wishes, march } = night.header;
+  return fortsOf(march).map((number) => {
+    const fort = fortNote(march, number);
+    return {
+      header: { ...fortSetting(night.header, number), seed, valley, wishes: wishes[number - 1], fort },
+      events: eventsAt(night, number).map((event, i) => ({ ...event, seq: i + 1 })),
+    };
+  });
+}

@@ -1,0 +1,121 @@
+/** The night's referee is only a list of games of Paxos. It hands each event to the game of its fort. */
+import type { GameEvent } from '../../../engine/game/events.ts';
+import { addToLog, newMessageLog, type MessageLog } from '../../../engine/game/message-log.ts';
+import { CALM_VALLEY } from '../../../engine/game/network.ts';
+import type { Seat } from '../../../engine/game/seats.ts';
+import { isMistake, type JudgedEvent } from '../../../engine/game/verdict.ts';
+import { battleOf } from '../judge/battle.ts';
+import type { Battle } from '../judge/verdict.ts';
+import type { Letter, Pair } from '../letters.ts';
+import type * as Paxos from '../play/events.ts';
+import { evolve, newGame } from '../play/game.ts';
+import { isProtocolEvent } from '../play/record.ts';
+import type { GameState } from '../play/state.ts';
+import { findings } from '../referee.ts';
+import { concerned, type MarchEvent, type SeenEvent, type SignalLetter } from './events.ts';
+import { fortSetting, fortsOf, type MarchHeader } from './header.ts';
+
+export interface MarchReferee {
+  /** The letters of all forts, and the signals. */
+  readonly messages: MessageLog<Letter | SignalLetter>;
+  readonly forts: readonly GameState[];
+  /** The officer who is working for the red army at the moment. */
+  turncoat: Seat | null;
+}
+
+/** A watcher's header will do. It has no seed, which only new letters need. */
+export function newReferee(header: MarchHeader): MarchReferee {
+  const forts = fortsOf(header.march).map((fort) =>
+    newGame({ ...fortSetting(header, fort), seed: `${header.seed} ${fort}`, valley: CALM_VALLEY, wishes: {} }),
+  );
+  return { messages: newMessageLog(header.armies), forts, turncoat: null };
+}
+
+export function advance(referee: MarchReferee, event: MarchEvent): void {
+  addToLog(referee.messages, event);
+  for (const game of concerned(referee.forts, event)) evolve(game, { ...event, seq: game.seq + 1 } as Paxos.GameEvent);
+  if (event.type === 'turned') referee.turncoat = event.seat;
+  if (event.type === 'accused' && event.seat === referee.turncoat) referee.turncoat = null;
+}
+
+export const watcher =
+  (referee: MarchReferee) =>
+  (event: MarchEvent): JudgedEvent => {
+    const found = concerned(referee.forts, event).flatMap((game) =>
+      isProtocolEvent(event) ? findings(game.referee, event) : [],
+    );
+    advance(referee, event);
+    return { event: event as GameEvent, broken: found.filter(isMistake).map(({ rule }) => rule) };
+  };
+
+/**
+ *  taken   a majority of the armies attacked at the one chosen time
+ *  split   different times were chosen
+ *  routed  an army attacked, but too few did or the time wasn't chosen
+ *  chosen  a time was chosen, and nobody gave the order
+ *  open    no time was chosen
+ */
+export type FortStatus = 'taken' | 'split' | 'routed' | 'chosen' | 'open';
+
+export function statusOf({
+  chosen,
+  battle,
+}: {
+  readonly chosen: readonly Pair[];
+  readonly battle: Battle;
+}): FortStatus {
+  const time = chosen[0]?.value;
+  if (chosen.some(({ value }) => value !== time)) return 'split';
+  if (battle.value === time) return 'taken';
+  if (battle.outcome !== 'stalemate') return 'routed';
+  return time === undefined ? 'open' : 'chosen';
+}
+
+/**
+ * How each fort stands during the night. While an order for the chosen time is on its way to the other armies, the fort is
+ * still `chosen`. It is a global fact, so it is never on a player's screen.
+ */
+export const statusesIn = ({ forts }: MarchReferee, isOver = false): readonly FortStatus[] =>
+  forts.map(({ referee }) => {
+    const [{ chosen }, battle] = [referee, battleOf(referee)];
+    const status = statusOf({ chosen, battle });
+    const isGathering = battle.armies.every(({ value }) => value === null || value === chosen[0]?.value);
+    return status === 'routed' && isGathering && !isOver ? 'chosen' : status;
+  });
+
+/** The army stops at the first fort left standing. */
+export function runOf(statuses: readonly FortStatus[]): number {
+  const gap = statuses.findIndex((status) => status !== 'taken');
+  return gap === -1 ? statuses.length : gap;
+}
+
+/** What a seat sees besides its letters: its own moves and treason, the floods, and the votes. */
+export function reveal(event: MarchEvent, seat: Seat): SeenEvent | null {
+  const { at } = event;
+  switch (event.type) {
+    case 'claimed': {
+      const { type, by, fort, n, value, evidence } = event;
+      return by === seat ? { at, type, fort, n, value, evidence } : null;
+    }
+    case 'ordered': {
+      const { type, by, fort, value, standing } = event;
+      return by === seat && !standing ? { at, type, fort, by, value } : null;
+    }
+    case 'galloped':
+      return event.by === seat ? { at, type: event.type, by: seat, fort: event.fort } : null;
+    case 'flooded':
+      return { at, type: 'flooded', seat: event.seat, until: event.until };
+    case 'turned':
+      return event.seat === seat ? { at, type: 'turned', seat } : null;
+    case 'council':
+      return { at, type: 'council' };
+    case 'accused':
+      return { at, type: 'accused', by: event.by, seat: event.seat };
+    case 'suspected': {
+      const { type, by, votes, needed } = event;
+      return { at, type, by, seat: event.seat, votes, needed };
+    }
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,110 @@
+/** The turncoat's night, as the record shows it. It lists what they did, and can't know what they meant by it. */
+import type { Proposer, Seat } from '../../../engine/game/seats.ts';
+import type { Move } from '../../../engine/replay/account.ts';
+import type { Ballot, Game } from '../account/ballots.ts';
+import { isLastMinute, outbidIn, raidOn } from '../account/cause.ts';
+import type { MarchEvent } from './events.ts';
+import type { FortMove } from './fort-game.ts';
+import { ownerOf } from './header.ts';
+import { starsOf, type MarchVerdict } from './judge.ts';
+
+/**
+ *  outbid    a general refused a friend's round for the turncoat's number
+ *  too-few   wrote to fewer generals than a majority
+ *  promises  had a majority of promises, and didn't propose
+ *  proof     had the proof, and gave no order
+ *  idle      never wrote about a fort of their own that the goal needed
+ */
+export const TRICKS = ['outbid', 'too-few', 'promises', 'proof', 'idle'] as const;
+
+export interface Trick {
+  readonly type: (typeof TRICKS)[number];
+  readonly fort: number;
+  readonly victim?: FortMove;
+}
+
+interface Vote {
+  readonly by: Move;
+  readonly of: Move;
+}
+
+export interface Treason extends Move {
+  readonly at: number;
+  /** Only the first edition has ambushes. */
+  readonly catches: number;
+  /** Up to a right accusation, or the council. Null without the record. */
+  readonly tricks: readonly Trick[] | null;
+  /** Each voter's last vote. */
+  readonly votes: readonly Vote[];
+  readonly accusation: (Vote & { readonly isRight: boolean }) | null;
+  readonly won: boolean;
+}
+
+export function treasonIn(
+  verdict: MarchVerdict,
+  events: readonly MarchEvent[],
+  games: readonly Game[],
+): Treason | null {
+  const { turncoat, accusation, edition, night, goals, forts } = verdict;
+  if (turncoat === null) return null;
+  const seqOf = (type: MarchEvent['type']): number => events.find((event) => event.type === type)?.seq ?? 0;
+  const voteOf = ({ by, seat }: { readonly by: Seat; readonly seat: Seat }, seq: number): Vote => ({
+    by: { seat: by, seq },
+    of: { seat, seq },
+  });
+  const isRight = accusation?.seat === turncoat.seat;
+  const cast = events.filter((event) => event.type === 'suspected' || event.type === 'accused');
+  const until = events.find(({ type }) => type === 'council')?.at ?? (isRight ? accusation.at : Infinity);
+  const tricks = games.flatMap((game, i) => {
+    const owner = ownerOf({ armies: game.index.header.armies, march: { night, forts: forts.length } }, i + 1);
+    const found = tricksAt(game, i + 1, turncoat.seat as Proposer, until);
+    const isIdle = owner === turncoat.seat && i < goals[1] && game.tonight.every(({ officer }) => officer !== owner);
+    return isIdle && !verdict.stopped ? [{ type: 'idle', fort: i + 1 } as const] : found;
+  });
+  // The turncoat turns at the very start, which can be before the players are seated.
+  const seated = events.find((event) => event.type === 'seated' && event.seat === turncoat.seat)?.seq ?? 0;
+  return {
+    ...turncoat,
+    seq: Math.max(seqOf('turned'), seated),
+    tricks: games.length === 0 ? null : tricks,
+    votes: [...new Map(cast.map((event) => [event.by, voteOf(event, event.seq)])).values()],
+    accusation: accusation && { ...voteOf(accusation, seqOf('accused')), isRight },
+    won: !starsOf(verdict).together && !(isRight && edition !== undefined),
+  };
+}
+
+/** A move that was put off for this long counts as withheld. */
+const STALLED_MS = 20_000;
+
+function tricksAt(game: Game, fort: number, seat: Proposer, until: number): readonly Trick[] {
+  const { index, tonight, quorum, verdict } = game;
+  const timeOf = (seq: number): number => (index.events[seq - 1] ?? index.events.at(-1))?.at ?? 0;
+  const fell = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;
+  /** The next move was open from the event `from`, and was made at `to`. A raid or the fort's fall ends the wait. */
+  const stalled = (from: number, to = Infinity): boolean =>
+    Math.min(until, timeOf(Math.min(to, fell, raidOn(game, seat, from)?.seq ?? Infinity))) - timeOf(from) >= STALLED_MS;
+  const own = tonight.filter(({ officer, seq }) => officer === seat && timeOf(seq) < until);
+
+  function wroteToFew({ trails }: Ballot, kind: 'prepare' | 'accept'): boolean {
+    const requests = trails.filter(({ letter }) => letter.kind === kind);
+    const firsts = requests.filter((one) => requests.find(({ letter }) => letter.to === one.letter.to) === one);
+    const [first, enough] = [firsts[0], firsts[quorum - 1]];
+    if (first === undefined || timeOf(first.sent) >= until) return false;
+    return enough === undefined ? !isLastMinute(game, first.sent) : stalled(first.sent, enough.sent);
+  }
+  // A leader works through a long letter's forts in turn, so a proposal that came late is no sign of treason.
+  const satOnPromises = ({ promises, proposal }: Ballot): boolean =>
+    proposal === null && promises.length >= quorum && stalled(Math.max(...promises.map(({ arrived = 0 }) => arrived)));
+  const proof = verdict.knows[seat];
+  const done = {
+    'too-few': own.some((ballot) => wroteToFew(ballot, 'prepare') || wroteToFew(ballot, 'accept')),
+    promises: !proof && own.some(satOnPromises),
+    proof: !!proof && stalled(proof.seq),
+  };
+  return [
+    ...outbidIn(game)
+      .filter(({ rival }) => own.includes(rival))
+      .map(({ ballot }): Trick => ({ type: 'outbid', fort, victim: { fort, seat: ballot.officer, seq: ballot.seq } })),
+    ...(['too-few', 'promises', 'proof'] as const).flatMap((type) => (done[type] ? [{ type, fort }] : [])),
+  ];
+}

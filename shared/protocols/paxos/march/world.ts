@@ -1,0 +1,156 @@
+/** The state of a night, and what happens in it without a move: how letters travel, stragglers, floods and raids. */
+import type { GameEvent } from '../../../engine/game/events.ts';
+import { letterOf } from '../../../engine/game/message-log.ts';
+import type { Messenger } from '../../../engine/game/network.ts';
+import type { Happening } from '../../../engine/game/protocol.ts';
+import { redact } from '../../../engine/game/redact.ts';
+import { armyOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
+import { viewAt, type GameState } from '../../../engine/game/state.ts';
+import { isRequest, type Letter } from '../letters.ts';
+import {
+  fortOfLetter,
+  isVanguards,
+  type MarchAct,
+  type MarchEvent,
+  type SeenEvent,
+  type SignalLetter,
+} from './events.ts';
+import { atFort, COUNCIL_MS, HERALDS_MS, playerHeader, type MarchHeader } from './header.ts';
+import { advance, reveal, type MarchReferee } from './referee.ts';
+import { vanguardOf } from './vanguard.ts';
+import { newView, viewEvent, type MarchView } from './view.ts';
+
+export interface MarchState extends GameState {
+  readonly header: MarchHeader;
+  readonly referee: MarchReferee;
+  readonly views: ReadonlyMap<Seat, MarchView>;
+  /** The letters that arrived at the time of the last event. The world reacts to them at once. */
+  arrived: { readonly at: number; readonly letters: string[] };
+  /** The seats in which people play. */
+  readonly people: Set<Seat>;
+}
+
+export function extendState(state: GameState): MarchState {
+  const header = state.header as MarchHeader;
+  const views = new Map(seatsOf(header.armies).map((seat) => [seat, newView(playerHeader(header, seat), seat)]));
+  return Object.assign(state as MarchState, { views, arrived: { at: 0, letters: [] }, people: new Set() });
+}
+
+export function evolve(state: MarchState, event: MarchEvent): void {
+  const { referee, views, people } = state;
+  const find = (id: string) => letterOf(referee.messages, id);
+  for (const [seat, view] of views) {
+    const seen = redact(event as GameEvent, { role: 'player', seat }, find) ?? reveal(event, seat);
+    if (seen !== null) viewEvent(view, seen as SeenEvent);
+  }
+  advance(referee, event);
+  if (state.arrived.at !== event.at) state.arrived = { at: event.at, letters: [] };
+  if (event.type === 'delivered') state.arrived.letters.push(event.letter);
+  if (event.type === 'seated') people[event.player === null || event.bot ? 'delete' : 'add'](event.seat);
+}
+
+/** A reply takes this much longer than a request, unless it goes by horse. */
+export const ON_FOOT_MS = 2500;
+const BY_HORSE_MS = 500;
+
+export function isFlooded({ floods }: MarchHeader, { from, to }: Letter | SignalLetter, at: number): boolean {
+  return floods.some((one) => [from, to].includes(one.seat) && one.at <= at && at < one.until);
+}
+
+/** Heralds and horses always get through. The vanguard has moved on, so no reply reaches it. */
+export function dispatch(
+  { header }: Pick<MarchState, 'header'>,
+  letter: Letter | SignalLetter,
+  drawn: readonly Messenger[],
+  acts: readonly MarchAct[],
+  at: number,
+): readonly Messenger[] {
+  const only = (due: number, fate: Messenger['fate']) => [{ letter: letter.id, copy: 1, due, fate, until: null }];
+  if (letter.kind === 'announce' || (letter.kind === 'signal' && letter.say === 'unproven')) {
+    const due = at + header.valley.walk[0];
+    const raid = header.raids.find((one) => one.seat === letter.to && one.at <= due && due <= one.until);
+    return only(raid === undefined ? due : raid.until + 1, 'arrive');
+  }
+  const walkers = isFlooded(header, letter, at) ? drawn.map((one): Messenger => ({ ...one, fate: 'capture' })) : drawn;
+  if (!('re' in letter)) return walkers;
+  if (isVanguards(letter.re)) return only(at + ON_FOOT_MS, 'capture');
+  if (acts.some(({ type }) => type === 'galloped')) return only(at + BY_HORSE_MS, 'arrive');
+  return walkers.map((one) => ({ ...one, due: (one.due ?? at) + ON_FOOT_MS }));
+}
+
+export function nextHappening(state: MarchState): Happening<MarchAct> | null {
+  const { header, seq, at, ends } = state;
+  if (seq === 0) return { at, events: vanguardOf(header) };
+  const { councilAt, accusation } = viewAt(state, 'A1');
+  const isOver = ends === null ? isHalted(state) : councilAt !== null && accusation !== null && ends > at + HERALDS_MS;
+  if (isOver) return { at, events: [{ type: 'dawn', ends: at + HERALDS_MS }] };
+  return nextInValley(state) ?? (ends === null && accusation === null ? council(state) : null);
+}
+
+/** A team that runs out of time short of its goal can still win by a vote. This comes just before the clock would call dawn. */
+function council({ header: { night, march }, referee, people }: MarchState): Happening<MarchAct> | null {
+  if (night === undefined || referee.turncoat === null || people.size === 0) return null;
+  if (referee.forts.slice(0, march.goals[1]).every((fort) => fort.referee.orders.size > 0)) return null;
+  return { at: night.at - 1, events: [{ type: 'council' }, { type: 'dawn', ends: night.at + COUNCIL_MS }] };
+}
+
+/** A split fort stops the army for good. Everyone finds that out when its orders conflict, or when the army gets there. */
+function isHalted({ referee: { forts } }: MarchState): boolean {
+  return forts.some(({ referee: { chosen, messages } }, i) => {
+    if (chosen.every(({ value }) => value === chosen[0]?.value)) return false;
+    const ordered = [...messages.letters.values()].flatMap((letter) =>
+      letter.kind === 'announce' ? letter.value : [],
+    );
+    return new Set(ordered).size > 1 || forts.slice(0, i + 1).every(({ referee }) => referee.orders.size > 0);
+  });
+}
+
+export function nextInValley(state: MarchState): Happening<MarchAct> | null {
+  const [reaction] = state.arrived.letters.flatMap((id) => reactionTo(state, id) ?? []);
+  if (reaction !== undefined) return { at: state.at, events: [reaction] };
+  return planned(state).sort((a, b) => a.at - b.at)[0] ?? null;
+}
+
+/** The next raid, the next flood and the treason, as far as they are still to come. */
+function planned(state: MarchState): Happening<MarchAct>[] {
+  const {
+    header: { raids, floods, turncoat },
+    referee,
+  } = state;
+  const coming: Happening<MarchAct>[] = [];
+  const raid = raids.find(({ seat }) => !referee.messages.sinceRaid.has(seat));
+  if (raid) coming.push({ at: raid.at, events: [{ type: 'crashed', seat: raid.seat, due: raid.until }] });
+  const flood = floods.find(({ seat, until }) => (viewAt(state, seat).flood?.until ?? 0) < until);
+  if (flood) coming.push({ at: flood.at, events: [{ type: 'flooded', seat: flood.seat, until: flood.until }] });
+  if (turncoat && referee.turncoat === null && !viewAt(state, turncoat.seat).accusation?.guilty) {
+    coming.push({ at: turncoat.at, events: [{ type: 'turned', seat: turncoat.seat }] });
+  }
+  return coming;
+}
+
+/**
+ * An army obeys the first herald that reaches it. A late letter of the vanguard arrives with tonight's letter of the
+ * other phase, which is when the order of the general's answers matters.
+ */
+function reactionTo({ referee, at }: MarchState, id: string): MarchAct | null {
+  const fort = fortOfLetter(id);
+  if (fort === null || isVanguards(id)) return null;
+  const {
+    messengers,
+    referee: { messages, orders },
+  } = atFort(referee.forts, fort);
+  const letter = letterOf(messages, id);
+  if (letter === null || messages.down.has(letter.to)) return null;
+  if (letter.kind === 'announce') {
+    const army = armyOf(letter.to);
+    return orders.has(army)
+      ? null
+      : { type: 'ordered', fort, army, by: letter.to, value: letter.value, standing: true };
+  }
+  if (!isRequest(letter)) return null;
+  const straggler = [...messengers.values()].find((one) => {
+    const late = one.due === null && isVanguards(one.letter) ? letterOf(messages, one.letter) : null;
+    return late?.to === letter.to && late.kind !== letter.kind;
+  });
+  return straggler === undefined ? null : { type: 'diverted', ...straggler, due: at };
+}

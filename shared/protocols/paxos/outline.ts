@@ -1,0 +1,60 @@
+import type { Outline } from '../../engine/game/outline.ts';
+import { CONCEPTS, MISCONCEPTIONS, OWN_GAME_TOPICS, RULE_CONCEPTS, TOPICS } from './questions/concepts.ts';
+import { MAX_ARMIES, MIN_ARMIES, proposersOf, seatsOf } from '../../engine/game/seats.ts';
+import { RULES } from './rules.ts';
+import { SETTINGS } from './settings.ts';
+
+export const outline = {
+  id: 'paxos',
+  canRetry: true,
+  armies: { least: MIN_ARMIES, most: MAX_ARMIES },
+  seats: seatsOf,
+  settings: SETTINGS,
+  deal: ({ armies, wishes }: { readonly armies: number; readonly wishes: readonly string[] }) => ({
+    wishes: Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, wishes[i] ?? '06:00'])),
+  }),
+  story: { scenes: ['one-after-another', 'crossing', 'stubborn-officer'], seats: ['P1', 'P2', 'A1', 'A2', 'A3'] },
+  nights: ['rivals', 'lost-proposal', 'stragglers', 'raid', 'red-army'],
+  redNight: 'red-army',
+  rules: RULES,
+  classLengths: [20, 50, 90],
+  syllabus: {
+    concepts: CONCEPTS,
+    core: ['promising', 'accepting', 'choosing'],
+    topics: TOPICS,
+    ownGameTopics: OWN_GAME_TOPICS,
+    misconceptions: MISCONCEPTIONS,
+    ruleConcepts: RULE_CONCEPTS,
+  },
+  puzzles: [
+    'accept-everything',
+    'first-order-wins',
+    'no-report',
+    'one-reply',
+    'no-promise',
+    'first-report',
+    'same-number',
+    'paxos',
+    'paxos-stall',
+    'memory-only',
+    'count-copies',
+    'late-promise',
+    'reused-number',
+    'unraised-promise',
+  ],
+  workshops: ['workshop', 'one-acceptance', 'never-raise', 'trust-first'],
+  exam: 'exam',
+  classPuzzles: [
+    'accept-everything',
+    'first-order-wins',
+    'no-report',
+    'one-reply',
+    'no-promise',
+    'first-report',
+    'paxos-stall',
+    'memory-only',
+    'count-copies',
+  ],
+} as const satisfies Outline;
+
+export type StoryId = (typeof outline.story.scenes)[number];

@@ -1,0 +1,26 @@
+/** Strict schemas for the fields of a game of Paxos. */
+import * as v from 'valibot';
+import { networkSchemas, number, numberOrNone } from '../../../engine/game/schemas.ts';
+import { TIME } from '../settings.ts';
+
+export const time = v.pipe(v.string('time'), v.regex(TIME, 'time'));
+
+const pair = v.strictObject({ n: number, value: time });
+export const reply = v.variant('kind', [
+  v.strictObject({ kind: v.literal('promise'), accepted: v.nullable(pair) }),
+  v.strictObject({ kind: v.literal('accepted') }),
+  v.strictObject({ kind: v.literal('reject'), promised: numberOrNone }),
+]);
+export const entry = v.strictObject({
+  promised: v.exactOptional(numberOrNone),
+  accepted: v.exactOptional(v.nullable(pair)),
+});
+
+export const { match, happening, until, valley } = networkSchemas([
+  'prepare',
+  'promise',
+  'accept',
+  'accepted',
+  'reject',
+  'announce',
+]);

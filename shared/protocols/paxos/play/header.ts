@@ -1,0 +1,50 @@
+/** The headers of a game of Paxos. */
+import type * as Engine from '../../../engine/game/header.ts';
+import { proposersOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import type { RuleSettings } from '../settings.ts';
+import type { Scene } from './scene/scene.ts';
+import type { Stage } from './stage.ts';
+
+export interface Header extends Engine.Header, RuleSettings {}
+
+export interface GameHeader extends Engine.GameHeader, RuleSettings {
+  /** Each officer's assigned preferred time. Only that officer sees it. */
+  readonly wishes: Readonly<Record<Proposer, string>>;
+  readonly scene?: Scene;
+  readonly stage?: Stage;
+  /** In a battle: the bot that outbids the first round. */
+  readonly rival?: Proposer;
+}
+
+export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
+  /** Null for generals and for those who hold no seat. */
+  readonly wish: string | null;
+  /** Set for an officer who is the only one to take part. */
+  readonly alone?: true;
+  /** In a game with a scene: the officers who take part. */
+  readonly officers?: readonly Proposer[];
+}
+
+export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
+  const { format, id, armies, acceptRule, tent, letters, level, scene, mission, campaign, battle, story } = header;
+  // A record from another program has no wishes.
+  const { wishes = {} }: Partial<GameHeader> = header;
+  const wish = seat === null ? null : (wishes[seat as Proposer] ?? null);
+  return {
+    ...{ format, id, armies, acceptRule, tent, level, wish },
+    ...(letters === undefined ? {} : { letters }),
+    ...(isOnlyOfficer(header, seat) ? { alone: true } : {}),
+    ...(scene === undefined ? {} : { officers: scene.officers }),
+    ...(mission === undefined ? {} : { mission }),
+    ...(campaign && { campaign }),
+    ...(battle && { battle }),
+    ...(story !== undefined && { story }),
+  };
+}
+
+function isOnlyOfficer({ armies, scene, stage }: GameHeader, seat: Seat | null): boolean {
+  const active =
+    scene?.officers ??
+    proposersOf(armies).filter((one) => stage?.[one]?.then !== 'rest' || (stage[one].cues ?? []).length > 0);
+  return active.length === 1 && active[0] === seat;
+}

@@ -1,0 +1,63 @@
+/** What sets a mission or a battle apart: it ends by itself, and it notices who is holding it up. */
+import type * as Engine from '../../../engine/game/events.ts';
+import type { Happening } from '../../../engine/game/protocol.ts';
+import { isRequest } from '../letters.ts';
+import { letterOf } from '../../../engine/game/message-log.ts';
+import { armiesOf, armyOf, isAcceptor, type Seat } from '../../../engine/game/seats.ts';
+import type { GameEvent, UnstampedEvent } from './events.ts';
+import type { GameState } from './state.ts';
+
+/** Call it after the referee has seen the event. */
+export function noteProgress(state: GameState, event: GameEvent): void {
+  const { mission, battle, scene, armies } = state.header;
+  if (event.type === 'answered' && (battle || mission !== undefined)) state.answered.add(event.re);
+  if (event.type === 'ordered' && battle && scene === undefined && state.referee.orders.size === armies)
+    state.decidedAt ??= event.at;
+}
+
+/** Long enough to see the last order on the desk, in milliseconds of game time. */
+const LAST_LOOK = 1500;
+
+/** A battle ends once every army has an order, whatever it is. A scene ends with its last step instead. */
+export function endOfBattle({ decidedAt, referee }: GameState): Happening<{ readonly type: 'ended' }> | null {
+  return decidedAt === undefined || referee.messages.ended
+    ? null
+    : { at: decidedAt + LAST_LOOK, events: [{ type: 'ended' }] };
+}
+
+/** Whether these arrivals complete the announcement of a chosen time. Copies that are still under way don't count. */
+export function completesAnnouncement(state: GameState, arrivals: readonly Engine.UnstampedEvent[]): boolean {
+  const { header, referee, messengers } = state;
+  if (header.mission === undefined || referee.chosen.length === 0) return false;
+  const arrived = new Set(arrivals.flatMap((event) => (event.type === 'delivered' ? [event.letter] : [])));
+  const announcements = [...messengers.values()].filter(
+    ({ letter, copy }) => copy === 1 && letterOf(referee.messages, letter)?.kind === 'announce',
+  );
+  return announcements.length > 0 && announcements.every(({ letter }) => arrived.has(letter));
+}
+
+/** Whether these acts leave every army with the order to attack at the same time. */
+export function completesOrders({ header, referee }: GameState, [act]: readonly UnstampedEvent[]): boolean {
+  if (header.mission === undefined || act?.type !== 'ordered') return false;
+  const others = armiesOf(header.armies).filter((army) => army !== act.army);
+  return act.value !== null && others.every((army) => referee.orders.get(army)?.value === act.value);
+}
+
+/** Whether the seat has a move to make. An officer who could retry may also wait. */
+export function isMoveDue(state: GameState, seat: Seat): boolean {
+  const { referee, answered } = state;
+  const { letters, undelivered, burnt, down } = referee.messages;
+  const all = [...letters.values()];
+  if (isAcceptor(seat)) {
+    const isOpen = (id: string): boolean => !undelivered.has(id) && !answered.has(id) && !burnt.has(id);
+    return all.some((one) => one.to === seat && isRequest(one) && isOpen(one.id));
+  }
+  const officer = referee.officers[armyOf(seat) - 1];
+  if (officer === undefined || down.has(seat)) return false;
+  if (officer.knowledge.told.size > 0) return false;
+  if (officer.knowledge.known.size > 0) {
+    return !all.some(({ from, kind }) => from === seat && kind === 'announce');
+  }
+  const { highest, promises, accepts } = officer.proposer;
+  return highest === 0 || (!accepts.has(highest) && (promises.get(highest)?.size ?? 0) >= referee.quorum);
+}

@@ -1,0 +1,63 @@
+/**
+ * How long an officer waits before it tries a higher number, in a game with people. The wait adapts to the speed of
+ * letters and people, and gives another officer time to finish. Each army has a different wait, which ends proposer
+ * duels.
+ */
+import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
+import type { PlayerView } from './view.ts';
+
+/**
+ * All waits here are milliseconds of game time. The minimum is long, because a fast responder may still write slowly.
+ */
+const LEAST_WAIT = 120_000;
+/** The minimum wait if no general has answered. The letters may be lost, or their addressees may be idle. */
+const SILENCE = 60_000;
+/** The cap on the wait. One late answer from an absent player must not slow all later attempts. */
+const LONGEST_WAIT = 240_000;
+/** Promises, acceptances and the announcement each take about as long as a reply. */
+const REPLIES_TO_FINISH = 3;
+/** Each army waits longer than the previous one by this fraction of the base wait. */
+const STAGGER = 0.25;
+
+/** In a mission, a bot covers for an idle player, so this much silence means that a letter was lost. */
+const MISSION_SILENCE = 65_000;
+/** In a mission or a battle, each army backs off this much longer than the previous one after a rejection. */
+const BACKOFF = 20_000;
+
+export function patienceOf(view: PlayerView): number {
+  const { seat, slowestReply, header } = view;
+  if (header.mission !== undefined) return patienceInMission(view);
+  const least = isUnanswered(view) ? SILENCE : LEAST_WAIT;
+  const wait = Math.min(LONGEST_WAIT, Math.max(least, slowestReply * REPLIES_TO_FINISH));
+  return wait * (1 + STAGGER * (armyOf(seat) - 1));
+}
+
+function patienceInMission(view: PlayerView): number {
+  return untilLastLetter(view) + (isRefused(view) ? BACKOFF * (armyOf(view.seat) - 1) : MISSION_SILENCE);
+}
+
+/** An officer who is outbid by a bot can retry at once. People back off for longer after each round, which ends a duel. */
+export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): number {
+  if (!isRefused(view)) return untilLastLetter(view) + SILENCE;
+  const turns = armyOf(view.seat) + view.proposer.prepared.size - 1;
+  return hasRivalPerson ? untilLastLetter(view) + BACKOFF * turns : 0;
+}
+
+/** A wait restarts with every letter, because the generals may be working through a queue. */
+function untilLastLetter({ received, lastSentAt }: PlayerView): number {
+  return Math.max(0, ([...received.values()].at(-1)?.firstAt ?? 0) - lastSentAt);
+}
+
+function isUnanswered({ received, proposer }: PlayerView): boolean {
+  for (const { letter } of received.values()) if ('n' in letter && letter.n === proposer.highest) return false;
+  return true;
+}
+
+/** True if so many generals rejected the last ballot number that it cannot reach a quorum. */
+export function isRefused({ received, proposer, header }: PlayerView): boolean {
+  const refusing = new Set<number>();
+  for (const { letter } of received.values()) {
+    if (letter.kind === 'reject' && letter.n === proposer.highest) refusing.add(armyOf(letter.from));
+  }
+  return refusing.size > header.armies - quorumOf(header.armies);
+}

@@ -1,0 +1,92 @@
+/** Which lines a record of Paxos may have. */
+import { recordFormat } from '../../../engine/game/record-format.ts';
+import {
+  anySeat,
+  ENVELOPE,
+  expect,
+  isObject,
+  isPositive,
+  isText,
+  letter,
+  nested,
+  orNull,
+  positive,
+  seat,
+  shape,
+  text,
+  whole,
+  type Check,
+  type Shape,
+} from '../../../engine/game/record-validation.ts';
+import * as Engine from '../../../engine/game/record.ts';
+import type { ProtocolEvent, ProtocolEventType } from '../events.ts';
+import { impossible, ROUTING } from '../possible.ts';
+import type { Header } from './header.ts';
+
+export type SessionRecord = Engine.SessionRecord<Header>;
+export type ReadResult = Engine.ReadResult<Header>;
+
+const isPair = (value: unknown) => isObject(value) && isPositive(value['n']) && isText(value['value']);
+const isPairOrNull = (value: unknown) => value === null || isPair(value);
+
+const pairOrNull = expect(isPairOrNull, 'pair-or-null');
+const valueOrNull = expect((value) => value === null || isText(value), 'value-or-null');
+const letterIds = expect((value) => Array.isArray(value) && value.every(isText), 'letter-ids');
+const general = seat('A', 'general');
+const officer = seat('P', 'officer');
+
+const army: Check = (value, field, { armies }) =>
+  isPositive(value) && value <= armies ? null : { code: 'bad-field', params: { field, want: 'army' } };
+
+const notebook = nested(shape({ promised: whole, accepted: pairOrNull }), 'notebook');
+
+const REPLY = { ...ENVELOPE, n: positive, re: text };
+
+/** The shapes of letters in `sent` events, and of replies in `answered` events. */
+const SENT: ReadonlyMap<unknown, Shape> = new Map([
+  ['prepare', shape({ ...ENVELOPE, n: positive })],
+  ['accept', shape({ ...ENVELOPE, n: positive, value: text })],
+  ['announce', shape({ ...ENVELOPE, value: text })],
+]);
+const REPLIES: ReadonlyMap<unknown, Shape> = new Map([
+  ['promise', shape({ ...REPLY, accepted: pairOrNull })],
+  ['accepted', shape({ ...REPLY, value: text })],
+  ['reject', shape({ ...REPLY, promised: whole })],
+]);
+
+/** Raids are among the events that this format ignores (SPEC.md, "Raids and rain"). */
+const EVENTS: Readonly<Record<ProtocolEventType, Shape>> = {
+  sent: shape({ letter: letter(SENT, REPLIES, 'letter') }),
+  delivered: shape({ letter: text }),
+  captured: shape({ letter: text }),
+  answered: shape({
+    by: general,
+    re: text,
+    notebook,
+    reply: orNull(letter(REPLIES, SENT, 'reply-or-null')),
+  }),
+  wrote: shape({ by: general, notebook }),
+  claimed: shape({ by: officer, n: positive, value: text, evidence: letterIds }),
+  ordered: shape({ army, by: anySeat, value: valueOrNull }),
+  ended: [],
+};
+
+export const RECORD = recordFormat({
+  ...ROUTING,
+  events: EVENTS,
+  header: {
+    acceptRule: expect((rule) => rule === 'textbook' || rule === 'seed', 'accept-rule'),
+    tent: expect((tent) => tent === 'separate' || tent === 'shared', 'tent'),
+  },
+  defaults: { acceptRule: 'textbook', tent: 'separate' },
+  impossible,
+});
+
+export function isProtocolEvent(event: Engine.RecordEvent): event is ProtocolEvent {
+  return RECORD.knows(event);
+}
+
+/** Refuses the records of other protocols. */
+export function readRecord(text: string): ReadResult {
+  return Engine.readRecord(text, (protocol) => (protocol === undefined ? RECORD : null)) as ReadResult;
+}

@@ -1,0 +1,79 @@
+/** What a player of Paxos sees besides its letters and notebook: claims, its army's orders, and votes in a shared tent. */
+import type * as Engine from '../../../engine/game/events.ts';
+import { letterOf } from '../../../engine/game/message-log.ts';
+import {
+  redact as redactAny,
+  type At,
+  type RedEvent,
+  type SeenWorld,
+  type Viewer,
+} from '../../../engine/game/redact.ts';
+import { armyOf, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
+import type { Claimed, SentLetter } from '../events.ts';
+import { voteOf } from '../general-rules.ts';
+import type { Letter, Pair, Reply } from '../letters.ts';
+import type { Notebook } from '../notebook.ts';
+import { generalIn, type Referee } from '../referee.ts';
+import type { RuleSettings } from '../settings.ts';
+import type { GameEvent } from './events.ts';
+import type { Cue } from './scene/scene.ts';
+
+/** The data needed to redact an event: the settings, letters by id, and the notebooks before the event. */
+export interface RedactionContext {
+  readonly settings: Pick<RuleSettings, 'tent'>;
+  readonly find: (id: string) => Letter | null;
+  readonly notebook: (general: Acceptor) => Notebook;
+}
+
+/** Builds a context that reads the referee's current state. */
+export function redactionContext(referee: Referee): RedactionContext {
+  return {
+    settings: referee.settings,
+    find: (id) => letterOf(referee.messages, id),
+    notebook: (seat) => generalIn(referee, seat).notebook,
+  };
+}
+
+export type PlayerEvent =
+  | SeenWorld<Cue>
+  | (At & { readonly type: 'sent'; readonly letter: SentLetter })
+  | (At & { readonly type: 'delivered'; readonly letter: Letter })
+  | (At & { readonly type: 'answered'; readonly re: string; readonly notebook: Notebook; readonly reply: Reply | null })
+  | (At & { readonly type: 'wrote'; readonly notebook: Notebook; readonly world?: true })
+  | (At & { readonly type: 'claimed' } & Pick<Claimed, 'n' | 'value' | 'evidence'>)
+  | (At & { readonly type: 'ordered'; readonly by: Seat; readonly value: string | null })
+  /** In a shared tent the officer sees its own general vote. */
+  | (At & { readonly type: 'voted'; readonly vote: Pair });
+
+export type ViewEvent = PlayerEvent | RedEvent | GameEvent;
+
+/** Call this before the event is applied. */
+export function redact(event: GameEvent, viewer: Viewer, around: RedactionContext): ViewEvent | null {
+  const seen = redactAny(event as Engine.GameEvent, viewer, around.find) as ViewEvent | null;
+  return seen ?? (viewer.role === 'player' ? reveal(event, viewer.seat, around) : null);
+}
+
+export const redactForPlayer = (event: GameEvent, seat: Seat, around: RedactionContext): PlayerEvent | null =>
+  redact(event, { role: 'player', seat }, around) as PlayerEvent | null;
+
+export function reveal(event: GameEvent, seat: Seat, around: RedactionContext): PlayerEvent | null {
+  const { at } = event;
+  switch (event.type) {
+    case 'answered': {
+      const { by, re, notebook, reply } = event;
+      if (around.settings.tent !== 'shared' || armyOf(by) !== armyOf(seat)) return null;
+      const vote = voteOf({ letter: around.find(re), before: around.notebook(by), after: notebook, reply });
+      return vote === null ? null : { at, type: 'voted', vote: { n: vote.n, value: vote.value } };
+    }
+    case 'claimed': {
+      const { by, n, value, evidence } = event;
+      return by === seat ? { at, type: 'claimed', n, value, evidence } : null;
+    }
+    case 'ordered': {
+      const { army, by, value } = event;
+      return army === armyOf(seat) && !event.standing ? { at, type: 'ordered', by, value } : null;
+    }
+    default:
+      return null;
+  }
+}

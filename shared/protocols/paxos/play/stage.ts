@@ -1,0 +1,17 @@
+/** What a lesson asks of single seats. Neither `decide` nor the referee reads it. */
+import type { Seat } from '../../../engine/game/seats.ts';
+import type { RuleId } from '../rules.ts';
+
+/** Today's lessons set only `breaks`. The other fields belong to the scripts of version-1 lessons, and are in their records. */
+export interface SeatOrders {
+  /** The player in this seat is secretly told to break this rule. */
+  readonly breaks?: RuleId;
+  /** The scripted acts, in order. */
+  readonly cues?: readonly { readonly when: object | null; readonly do: { readonly type: string } }[];
+  /** What a bot does after its last scripted act: play on honestly (the default), or do nothing more. */
+  readonly then?: 'play' | 'rest';
+  /** The highest number that this officer used before the game. */
+  readonly used?: number;
+}
+
+export type Stage = Readonly<Record<Seat, SeatOrders>>;

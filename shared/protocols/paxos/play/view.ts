@@ -1,0 +1,102 @@
+/** A Paxos player's view: what it has granted or proposed, and what it knows. */
+import { armyOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import type * as Engine from '../../../engine/game/view.ts';
+import { blankView, followInView, noteMove } from '../../../engine/game/view.ts';
+import { castVote, dutyByNotebook, grant, newAcceptorState, type AcceptorState } from '../acceptor-state.ts';
+import { voteOf } from '../general-rules.ts';
+import { hearOf, learnVote, newKnowledge, type Knowledge } from '../knowledge.ts';
+import { highestIn, type Letter, type Pair } from '../letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
+import { newProposerState, noteAccept, notePrepare, notePromise, type ProposerState } from '../proposer-state.ts';
+import type { PlayerHeader } from './header.ts';
+import type { PlayerEvent } from './redact.ts';
+import type { Cue } from './scene/scene.ts';
+
+export interface PlayerView extends Engine.PlayerView<Letter, PlayerHeader, Notebook, Cue> {
+  /** The highest number seen in any letter. */
+  highestSeen: number;
+  /** What the general remembers having granted. It forgets this if the world erases its notebook. */
+  acceptor: AcceptorState;
+  readonly proposer: ProposerState;
+  knowledge: Knowledge;
+  readonly claims: Pair[];
+  /** The army's last order, or undefined before the first. */
+  order: string | null | undefined;
+}
+
+export function newView(header: PlayerHeader, seat: Seat): PlayerView {
+  return {
+    ...blankView<Letter, PlayerHeader, Notebook, Cue>(header, seat, EMPTY_NOTEBOOK),
+    highestSeen: 0,
+    acceptor: newAcceptorState(),
+    proposer: newProposerState(),
+    knowledge: newKnowledge(),
+    claims: [],
+    order: undefined,
+  };
+}
+
+export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
+  const before = view.notebook;
+  followInView(view, event);
+  switch (event.type) {
+    case 'sent':
+      if (event.letter.kind === 'prepare') notePrepare(view.proposer, event.letter.n);
+      if (event.letter.kind === 'accept') noteAccept(view.proposer, event.letter.n, event.letter.value);
+      break;
+    case 'delivered':
+      read(view, event.letter);
+      break;
+    case 'answered':
+      noteAnswer(view, before, event);
+      break;
+    case 'wrote':
+      // After rain, the general's past is whatever the notebook says.
+      if (event.world === true) view.acceptor = dutyByNotebook(view.acceptor, view.notebook);
+      break;
+    case 'crashed':
+      // The promises and the evidence that the player held are burnt with the letters.
+      view.proposer.promises.clear();
+      view.proposer.promisers = 0;
+      view.knowledge = newKnowledge();
+      break;
+    case 'claimed':
+      noteMove(view);
+      view.claims.push({ n: event.n, value: event.value });
+      break;
+    case 'ordered':
+      if (event.by === view.seat) noteMove(view);
+      view.order = event.value;
+      break;
+    case 'voted':
+      learn(view, event.vote, armyOf(view.seat));
+      break;
+    default:
+  }
+  return view;
+}
+
+function read(view: PlayerView, letter: Letter): void {
+  view.highestSeen = Math.max(view.highestSeen, highestIn(letter));
+  if (letter.kind === 'announce') hearOf(view.knowledge, letter.value, view.count);
+  if (letter.kind === 'accepted') learn(view, letter, armyOf(letter.from));
+  if (letter.kind === 'promise') {
+    notePromise(view.proposer, letter);
+    if (letter.accepted !== null) learn(view, letter.accepted, armyOf(letter.from));
+  }
+}
+
+type Answered = Extract<PlayerEvent, { type: 'answered' }>;
+
+function noteAnswer(view: PlayerView, before: Notebook, { re, notebook, reply }: Answered): void {
+  const letter = view.received.get(re)?.letter ?? null;
+  const vote = voteOf({ letter, before, after: notebook, reply });
+  if (letter?.kind === 'prepare' && reply?.kind === 'promise') grant(view.acceptor, letter.n, letter.from);
+  if (letter?.kind === 'accept' && vote !== null && castVote(view.acceptor, vote, letter.from)) {
+    learn(view, vote, armyOf(view.seat));
+  }
+}
+
+function learn(view: PlayerView, { n, value }: Pair, army: number): void {
+  learnVote(view.knowledge, { n, value }, army, quorumOf(view.header.armies), view.count);
+}

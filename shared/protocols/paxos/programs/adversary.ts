@@ -1,0 +1,96 @@
+/** Steps that depend on what the program does. They are ordinary steps, so a game can be replayed and shrunk without this file. */
+import { acceptorsOf, isProposer, type Proposer } from '../../../engine/game/seats.ts';
+import type { PromiseLetter } from '../letters.ts';
+import { valueSent } from '../proposer-state.ts';
+import { officerIn } from '../referee.ts';
+import { reaches, timeout } from './scenes.ts';
+import { MOST_TIMEOUTS, type Message, type Step, type Trial } from './trial.ts';
+
+export function delivery(trial: Trial, message: Message): Step {
+  const { from, to, phase } = message;
+  return { do: 'deliver', from, to, phase, back: trial.messagesOn(message).toReversed().indexOf(message) };
+}
+
+/** What the program has sent since the game had this many messages. */
+export const sentSince = (trial: Trial, start: number): readonly Message[] =>
+  trial.messages.slice(start).filter(({ from }) => from === trial.setup.seat);
+
+/**
+ * Repeats a step until the program acts on it, so that it can't sit a scene out. That is every timeout of a proposer,
+ * and an acceptor's requests until it has granted one of that phase since its last crash. A program that waits longer
+ * than this fails the test of progress.
+ */
+export function* insisting(trial: Trial, steps: Iterable<Step>): Iterable<Step> {
+  const { seat } = trial.setup;
+  const granted = new Set<1 | 2>();
+  let isMute = false;
+  for (const step of steps) {
+    if (step.do === 'crash') granted.clear();
+    const [start, exchanges] = [trial.messages.length, trial.exchanges.length];
+    yield step;
+    if (isMute || !reaches(step, seat) || trial.exchanges.length === exchanges) continue;
+    if (step.do === 'deliver' && (isProposer(seat) || granted.has(step.phase))) continue;
+    const hasActed = (): boolean =>
+      trial.hasDecided || sentSince(trial, start).some(({ letter }) => letter.kind !== 'reject');
+    // In the test of progress, each timeout brings an acceptor up to two requests.
+    for (let left = (isProposer(seat) ? 1 : 2) * MOST_TIMEOUTS; left > 0 && !hasActed(); left -= 1) yield step;
+    if (step.do === 'timeout') isMute = !hasActed();
+    else if (step.do === 'deliver' && hasActed()) granted.add(step.phase);
+  }
+}
+
+/** Goes after a proposer whenever it comes back to a number under which it has already sent a value. */
+export function* punishingReuse(trial: Trial, steps: Iterable<Step>): Iterable<Step> {
+  const { seat } = trial.setup;
+  if (!isProposer(seat)) {
+    yield* steps;
+    return;
+  }
+  const { accepts } = officerIn(trial.referee, seat).proposer;
+  for (const step of steps) {
+    const [start, used] = [trial.messages.length, accepts.size];
+    yield step;
+    const n = sentSince(trial, start).at(-1)?.letter.n;
+    if (n !== undefined && [...accepts.keys()].slice(0, used).includes(n)) yield* otherPromises(trial, seat, n);
+  }
+}
+
+/**
+ * After a crash, a proposer gets other promises for its last proposal, in case it has silently resumed that round. Then
+ * it gets timeouts until its numbers have passed every proposal, in case it has fallen back to a lower one.
+ */
+export function* probingMemory(trial: Trial): Iterable<Step> {
+  const { seat } = trial.setup;
+  if (!isProposer(seat)) return;
+  const highest = Math.max(0, ...officerIn(trial.referee, seat).proposer.accepts.keys());
+  yield* otherPromises(trial, seat, highest);
+  for (let [reached, left] = [0, MOST_TIMEOUTS]; reached < highest && left > 0; left -= 1) {
+    const start = trial.messages.length;
+    yield timeout(seat);
+    const n = sentSince(trial, start)[0]?.letter.n ?? 0;
+    if (n <= reached) return;
+    reached = n;
+  }
+}
+
+/** Delivers promises for n from a majority that calls for another value than the one sent under n, if there is one. */
+function* otherPromises(trial: Trial, seat: Proposer, n: number): Iterable<Step> {
+  const { referee, setup } = trial;
+  const sent = valueSent(officerIn(referee, seat).proposer, n);
+  if (sent === null) return;
+  const promises: { message: Message; report: PromiseLetter['accepted'] }[] = [];
+  for (const acceptor of acceptorsOf(setup.armies)) {
+    const isForN = ({ letter }: Message): boolean => letter.n === n && letter.kind !== 'reject';
+    const promise = (): Message | undefined => trial.messagesOn({ from: acceptor, to: seat, phase: 1 }).find(isForN);
+    const prepare = trial.messagesOn({ from: seat, to: acceptor, phase: 1 }).find(isForN);
+    if (prepare !== undefined && promise() === undefined) yield delivery(trial, prepare);
+    const message = promise();
+    if (message?.letter.kind === 'promise') promises.push({ message, report: message.letter.accepted });
+  }
+  promises.sort((a, b) => (a.report?.n ?? 0) - (b.report?.n ?? 0));
+  const top = promises.findIndex(
+    ({ report }, i) => i >= referee.quorum - 1 && (report?.value ?? setup.values[0]) !== sent,
+  );
+  if (top === -1) return;
+  for (const { message } of promises.slice(top + 1 - referee.quorum, top + 1)) yield delivery(trial, message);
+}

@@ -1,0 +1,235 @@
+/** The games that `check` plays: each scene under many conditions, tests of progress, and random games. */
+import {
+  acceptorOf,
+  acceptorsOf,
+  isProposer,
+  proposerOf,
+  proposersOf,
+  quorumOf,
+  type Acceptor,
+  type Seat,
+} from '../../../engine/game/seats.ts';
+import { Dice } from '../../../engine/game/dice.ts';
+import { delivery, insisting, probingMemory, punishingReuse, sentSince } from './adversary.ts';
+import {
+  CRASH,
+  hiddenVote,
+  phase1,
+  reaches,
+  requests,
+  restartScenesFor,
+  scenesFor,
+  timeout,
+  type Steps,
+} from './scenes.ts';
+import { MOST_TIMEOUTS, type Message, type Setup, type Step, type Trial } from './trial.ts';
+
+export const ROLES = ['acceptor', 'proposer'] as const;
+export type Role = (typeof ROLES)[number];
+
+export interface Game {
+  readonly setup: Setup;
+  readonly steps: (trial: Trial) => Iterable<Step>;
+}
+
+const SIZES = [3, 5, 4, 2, 6, 7];
+const TIMES = ['05:30', '06:00', '07:15', '08:45', '09:00'];
+/** Values that a loose comparison takes for false, for nothing or for each other. The record format has no empty value. */
+const LOOKALIKES = ['false', '0', 'null', '00', '0.0'];
+/**
+ * Numbers soon outgrow a digit, a byte, two bytes and a float. They stay far below 2³¹, so any integer type will do, and
+ * so will a loop that counts up to a rival's number.
+ */
+const LOWEST = [9, 99, 255, 65_535, 2 ** 24];
+
+const settle = (down: readonly Acceptor[] = []): Step => ({ do: 'settle', down });
+
+function setupOf(role: Role, armies: number): Setup {
+  return { seat: role === 'acceptor' ? 'A1' : proposerOf(armies), armies, proposers: armies, values: TIMES };
+}
+
+/** A setup that differs from the usual one in all that a program might take for granted. */
+function oddSetupOf(role: Role, armies: number, lowest: number, values = LOOKALIKES): Setup {
+  const seat = role === 'acceptor' ? acceptorOf(armies) : proposerOf(armies);
+  return { ...setupOf(role, armies), seat, values, lowest, step: 10, acceptors: acceptorsOf(armies).toReversed() };
+}
+
+/** One proposer gets a value decided, and nothing goes wrong. */
+export function plainGames(role: Role): readonly Game[] {
+  const seats: readonly Seat[] = role === 'acceptor' ? ['A1', 'A3'] : ['P1', 'P3'];
+  return seats.map((seat) => ({ setup: { ...setupOf(role, 3), seat }, steps: () => [settle()] }));
+}
+
+/** The games that are the same for every seed, with the simplest first. */
+export function scenes(role: Role): readonly Game[] {
+  const [three, five] = [setupOf(role, 3), setupOf(role, 5)];
+  const reversed = TIMES.toReversed();
+  const odd = [oddSetupOf(role, 3, 9), oddSetupOf(role, 5, 99, reversed), oddSetupOf(role, 3, 2 ** 24)];
+  const each = (setup: Setup, play: (setup: Setup, scene: Steps) => Game | readonly Game[]): readonly Game[] =>
+    scenesFor(setup).flatMap((scene) => play(setup, scene));
+  // An acceptor is made to act with five armies only, because every request that it rightly refuses is then repeated.
+  const unhurried = (setup: Setup, scene: Steps): Game =>
+    gameOf(setup, scene, role === 'proposer' || setup.armies === 5);
+  const crashing = (setup: Setup, scene: Steps): Game => unhurried(setup, withCrashes(scene, setup.seat));
+  const variants = [
+    ...[...SIZES.map((armies) => setupOf(role, armies)), ...odd].map((setup) => each(setup, unhurried)),
+    // The round before the crash uses up one step, so the rivals' numbers are 99 and 100.
+    ...[three, five, oddSetupOf(role, 5, 89, reversed)].map((setup) => each(setup, crashing)),
+  ];
+  return [
+    ...scenesFor(three).flatMap((_, scene) => variants.flatMap((games) => games[scene] ?? [])),
+    ...progressGames(role),
+    ...[three, five].flatMap((setup) => each(setup, withEachCrash)),
+    ...restartScenesFor(three).map((scene) => gameOf({ ...three, restarts: true }, scene, true)),
+    ...each(three, (setup, scene) => gameOf(setup, [...warmUp(setup), ...scene])),
+  ];
+}
+
+/** A scene in which reuse of a number is punished. If it ends with a crash, the program's memory is then probed. */
+function gameOf(setup: Setup, scene: Steps, insists = false): Game {
+  return { setup, steps: (trial) => playing(trial, scene, insists) };
+}
+
+function playing(trial: Trial, scene: Steps, insists: boolean): Iterable<Step> {
+  function* steps(): Iterable<Step> {
+    yield* scene;
+    if (scene.at(-1) === CRASH) yield* probingMemory(trial);
+  }
+  return punishingReuse(trial, insists ? insisting(trial, steps()) : steps());
+}
+
+/** A proposer needs an unbroken round to show most bugs, so it crashes only beforehand. */
+function withCrashes(scene: Steps, seat: Seat): Steps {
+  if (isProposer(seat)) return [timeout(seat), CRASH, ...scene];
+  return scene.flatMap((step) => (reaches(step, seat) ? [step, CRASH] : [step]));
+}
+
+/**
+ * A crash after each of the program's inputs in turn. The scene then goes on, and a value must still be decided. In a
+ * second game, a proposer's memory is probed at once, while a hidden vote makes any reuse of a number harmful.
+ */
+function withEachCrash(setup: Setup, scene: Steps): readonly Game[] {
+  const { seat, armies } = setup;
+  return scene.flatMap((step, i) => {
+    if (!reaches(step, seat)) return [];
+    const before = [...scene.slice(0, i + 1), CRASH];
+    if (armies === 3) return gameOf(setup, [...before, ...scene.slice(i + 1), settle()]);
+    return gameOf(setup, isProposer(seat) ? [...hiddenVote(seat, armies), ...before] : [...before, ...scene]);
+  });
+}
+
+/** More inputs than a program can get in a test of progress. Nothing is chosen, so any scene can follow. */
+function warmUp({ seat, armies }: Setup): Steps {
+  const round = isProposer(seat)
+    ? phase1(seat, acceptorsOf(armies))
+    : [...phase1('P1', acceptorsOf(armies)), ...requests('P1', 2, [seat])];
+  return Array.from({ length: MOST_TIMEOUTS * 1.3 }, () => round).flat();
+}
+
+/** Every choice of as many acceptors as may be down. To an acceptor they all look alike, so it gets one for each size. */
+function progressGames(role: Role): readonly Game[] {
+  return SIZES.flatMap((armies) => {
+    const setup = setupOf(role, armies);
+    const others = acceptorsOf(armies).filter((one) => one !== setup.seat);
+    const minorities = subsets(others, armies - quorumOf(armies)).slice(role === 'acceptor' ? -1 : 0);
+    return minorities.map((down): Game => ({ setup, steps: () => [settle(down)] }));
+  });
+}
+
+function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
+  if (size === 0) return [[]];
+  return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
+}
+
+/** A third of the random games are scenes in a random setup, so a program that behaves only at first meets them too. */
+export function randomGame(role: Role, seed: string): Game {
+  const dice = new Dice(seed);
+  const armies = dice.pick([3, 3, 5, ...SIZES]);
+  const setup: Setup = {
+    ...setupOf(role, armies),
+    values: dice.shuffled(dice.pick([TIMES, LOOKALIKES])),
+    acceptors: dice.shuffled(acceptorsOf(armies)),
+    ...(dice.below(2) === 0 && { lowest: dice.pick(LOWEST), step: dice.pick([armies, 10, 100]) }),
+  };
+  if (dice.below(3) === 0) {
+    const scene = dice.pick(scenesFor(setup));
+    const crashAt = dice.below(2 * scene.length);
+    return gameOf(setup, crashAt < scene.length ? scene.toSpliced(crashAt, 0, CRASH) : scene, role === 'proposer');
+  }
+  const proposers = Math.min(armies, dice.pick([2, 3, armies]));
+  const seat = dice.pick<Seat>(role === 'acceptor' ? acceptorsOf(armies) : proposersOf(proposers));
+  return { setup: { ...setup, seat, proposers }, steps: (trial) => punishingReuse(trial, storm(trial, dice)) };
+}
+
+/**
+ * Rounds are limited, because each may raise the acceptors' promises by a whole step. A proposer that ignores
+ * rejections must still be able to catch up within the timeouts that the test of progress allows.
+ */
+const MOST_ROUNDS = 16;
+
+/** Faults, a test of progress, and more faults. Each game draws its own rates, in percent, because bugs need different weather. */
+function* storm(trial: Trial, dice: Dice): Iterable<Step> {
+  const { seat, armies } = trial.setup;
+  const proposers = proposersOf(trial.setup.proposers);
+  const rates = {
+    crash: dice.pick([0, 3, 10]),
+    /** A crash straight after the program has sent something. */
+    ambush: dice.pick([0, 0, 25]),
+    copy: dice.pick([0, 10, 25]),
+    loss: dice.pick([0, 10, 30]),
+    timeout: dice.pick([4, 10]),
+    rival: dice.pick([0, 5]),
+  };
+  const window = dice.pick([armies, 1000]);
+  const rivals = proposers.filter((one) => one !== seat);
+  const restless = isProposer(seat) ? dice.pick([[seat], [seat, ...proposers]]) : proposers;
+  const order = dice.shuffled(acceptorsOf(armies));
+  const sides = [order, order.toReversed()].map((side) => side.slice(0, quorumOf(armies)));
+  const lost = new Set<Message>();
+  let rounds = 0;
+
+  /**
+   * A whole round on one of two sides. The acceptors that they share never get the accept, so the sides keep
+   * different values, and their numbers leapfrog. Chance alone would rarely bring that about.
+   */
+  function rivalRound(): Steps {
+    rounds += 1;
+    const [rival, side = []] = [dice.pick(rivals), sides[rounds % 2]];
+    const unshared = side.slice(0, armies - side.length);
+    return [...phase1(rival, side), ...requests(rival, 2, unshared.slice(dice.below(unshared.length)))];
+  }
+
+  function nextSteps(): Steps {
+    const underWay = trial.messages.filter((one) => !one.isDelivered && !lost.has(one));
+    let roll = dice.below(100);
+    const happens = (rate: number): boolean => (roll -= rate) < 0;
+    if (happens(rates.crash)) return [CRASH];
+    if (underWay.length === 0 || happens(rates.timeout)) {
+      rounds += 1;
+      return [timeout(dice.pick(restless), dice.below(3) > 0)];
+    }
+    if (happens(rates.rival)) return rivalRound();
+    if (happens(rates.copy)) {
+      const own = trial.messages.filter(({ from, to }) => from === seat || to === seat);
+      return own.length === 0 ? [] : [delivery(trial, dice.pick(own.slice(-2 * window)))];
+    }
+    if (!happens(rates.loss)) return [delivery(trial, dice.pick(underWay.slice(-window)))];
+    lost.add(dice.pick(underWay));
+    return [];
+  }
+
+  function* faults(count: number): Iterable<Step> {
+    for (let left = count; left > 0 && rounds < MOST_ROUNDS; left -= 1) {
+      const start = trial.messages.length;
+      yield* nextSteps();
+      if (sentSince(trial, start).length > 0 && dice.below(100) < rates.ambush) yield CRASH;
+    }
+  }
+
+  for (let left = dice.below(5); left > 0; left -= 1) yield* rivalRound();
+  yield* faults(dice.pick([5, 15]) * armies);
+  const others = dice.shuffled(acceptorsOf(armies)).filter((one) => one !== seat);
+  yield settle(others.slice(0, dice.below(armies - quorumOf(armies) + 1)).toSorted());
+  rounds = 0;
+  yield* faults(4 * armies);
+}

@@ -1,0 +1,76 @@
+/** Basic Paxos, as the engine takes it. */
+import { addToLog } from '../../engine/game/message-log.ts';
+import { defineProtocol, type ProtocolDefinition } from '../../engine/game/protocol.ts';
+import { judgeRecord, starsOf } from './judge/judge.ts';
+import { timeline } from './judge/timeline.ts';
+import type { Verdict } from './judge/verdict.ts';
+import { watcher, type JudgedEvent } from './judged-event.ts';
+import type { Letter } from './letters.ts';
+import { EMPTY_NOTEBOOK } from './notebook.ts';
+import { outline } from './outline.ts';
+import { decideMove, mayMove } from './play/act.ts';
+import type { PlayerCommand } from './play/commands.ts';
+import type { Act, GameEvent } from './play/events.ts';
+import { playerHeader, type GameHeader, type Header, type PlayerHeader } from './play/header.ts';
+import { noteNumbers } from './play/known-numbers.ts';
+import { completesAnnouncement, completesOrders, endOfBattle, noteProgress } from './play/mission.ts';
+import { isProtocolEvent, RECORD } from './play/record.ts';
+import { redactionContext, reveal, type PlayerEvent } from './play/redact.ts';
+import { progress } from './play/scene/conditions.ts';
+import type { Step, Turn } from './play/scene/scene.ts';
+import { atOnce, fateOf, owesAnswer, takeTurn } from './play/scene/turns.ts';
+import type { GameState, SceneState } from './play/state.ts';
+import { newView, viewEvent, type PlayerView } from './play/view.ts';
+import { advance, agreementHolds, newReferee, type Referee } from './referee.ts';
+
+export interface Types {
+  readonly recordHeader: Header;
+  readonly header: GameHeader;
+  readonly playerHeader: PlayerHeader;
+  readonly letter: Letter;
+  readonly move: PlayerCommand;
+  readonly act: Act;
+  readonly event: GameEvent;
+  readonly seen: PlayerEvent;
+  readonly view: PlayerView;
+  readonly judged: JudgedEvent;
+  readonly verdict: Verdict;
+  readonly referee: Referee;
+  readonly state: GameState;
+  readonly scene: SceneState;
+  readonly step: Step;
+  readonly turn: Turn;
+}
+
+export const definition = {
+  outline,
+  record: RECORD,
+  judge: judgeRecord,
+  stars: starsOf,
+  timeline,
+  blankNotebook: EMPTY_NOTEBOOK,
+  newReferee,
+  watcher,
+  extendState: (state) => Object.assign(state, { known: new Map(), answered: new Set() }) as GameState,
+  evolve(state, event) {
+    noteNumbers(state, event);
+    if (isProtocolEvent(event)) advance(state.referee, event);
+    else addToLog(state.referee.messages, event);
+    noteProgress(state, event);
+  },
+  mayMove,
+  decide: decideMove,
+  endsWith: completesOrders,
+  bringsDawn: completesAnnouncement,
+  nextHappening: endOfBattle,
+  playerHeader,
+  revealer(referee) {
+    const around = redactionContext(referee);
+    return (event, seat) => reveal(event, seat, around);
+  },
+  newView,
+  viewEvent,
+  scenes: { atOnce, owesAnswer, takeTurn, progress, fateOf, isBroken: (referee) => !agreementHolds(referee) },
+} satisfies ProtocolDefinition<Types>;
+
+export const protocol = defineProtocol<Types>(definition);

@@ -1,0 +1,104 @@
+/** What the page can tell a student about a position: how to win from it, or why that is no longer possible. */
+import type { Pair } from '../letters.ts';
+import { armiesOf, quorumOf } from '../../../engine/game/seats.ts';
+import type { Challenge } from './challenge.ts';
+import { hasPhaseOne } from './plan.ts';
+import { play, positionsOf, refuses, startRound } from './moves.ts';
+import {
+  generalIn,
+  officerIn,
+  repliesNeeded,
+  votesNeeded,
+  type Choice,
+  type Move,
+  type Position,
+  type Report,
+  type Setup,
+} from './position.ts';
+
+export type Hint =
+  /** How the shortest win ends. */
+  | { readonly kind: 'choices'; readonly moves: number; readonly choices: readonly Choice[] }
+  | { readonly kind: 'stuck'; readonly moves: number; readonly votes: readonly Report[] }
+  | { readonly kind: 'refusal'; readonly moves: number; readonly officer: number; readonly general: number }
+  /** What the last officer to propose must hear, in order. */
+  | { readonly kind: 'hears'; readonly officer: number; readonly heard: readonly Report[] }
+  /** A move that comes later, and the one to make now. */
+  | { readonly kind: 'power' | 'move'; readonly move: Move };
+
+/** Hints that give away more and more of a solution, which must have at least one move. */
+export function hintsFor(challenge: Challenge, from: Position, solution: readonly Move[]): readonly Hint[] {
+  const positions = positionsOf(challenge, solution, from).slice(1);
+  const end = positions.at(-1) ?? from;
+  const moves = solution.length;
+  const hints: Hint[] = [];
+  const power = solution.find(({ kind }) => kind !== 'start' && kind !== 'deliver');
+  if (power !== undefined && power !== solution[0]) hints.push({ kind: 'power', move: power });
+  const { officer, general } = positions.find(({ spoiled }) => spoiled > from.spoiled)?.last?.move ?? {};
+  if (challenge.goal.kind === 'stall' && officer !== undefined && general !== undefined) {
+    hints.push({ kind: 'refusal', moves, officer, general });
+  } else if (challenge.goal.kind === 'deadlock') {
+    const votes = end.generals.map(({ accepted }, index) => ({ general: index + 1, accepted }));
+    hints.push({ kind: 'stuck', moves, votes: votes.filter(({ accepted }) => accepted !== null) });
+  } else hints.push({ kind: 'choices', moves, choices: end.chosen });
+
+  const proposer = positions.findLast(({ last }) => last?.proposed !== undefined)?.last?.move.officer;
+  if (proposer !== undefined && hasPhaseOne(challenge.plan) && end.chosen.length > 0) {
+    hints.push({ kind: 'hears', officer: proposer, heard: officerIn(end, proposer).heard });
+  }
+  return [...hints, ...solution.slice(0, 1).map((move) => ({ kind: 'move', move }) as const)];
+}
+
+/** A rule at work, which keeps an officer from getting a new time chosen. */
+export type Obstacle = { readonly officer: number } & (
+  | { readonly kind: 'adopted' | 'will-adopt'; readonly value: string }
+  /** These generals refuse its letters, and the others are too few. */
+  | {
+      readonly kind: 'refused';
+      readonly n: number;
+      readonly value: string | null;
+      readonly generals: readonly number[];
+    }
+);
+
+export function obstaclesIn(setup: Setup, position: Position): readonly Obstacle[] {
+  return armiesOf(setup.cast.officers).flatMap((officer) => obstacleOf(setup, position, officer) ?? []);
+}
+
+function obstacleOf(setup: Setup, before: Position, officer: number): Obstacle | null {
+  const position = officerIn(before, officer).n > 0 ? before : startRound(setup, before, officer);
+  const { n, wish, value, heard, held, acceptedBy } = officerIn(position, officer);
+  const adopted = heard.some(({ accepted }) => accepted?.value === value) && value !== wish;
+  if (value !== null && adopted) return { kind: 'adopted', officer, value };
+
+  const granted = value === null ? heard.map(({ general }) => general) : acceptedBy;
+  const willing = held.filter((general) => !refuses(setup.plan, generalIn(position, general), n, value));
+  if (granted.length + willing.length < (value === null ? repliesNeeded(setup) : votesNeeded(setup))) {
+    const generals = armiesOf(setup.cast.generals).filter((one) => !granted.includes(one) && !willing.includes(one));
+    return { kind: 'refused', officer, n, value, generals };
+  }
+  const [only, ...others] = value === null ? new Set(proposalsAfter(setup, position, officer)) : [];
+  const isBound = only !== undefined && others.length === 0 && only !== wish;
+  return isBound ? { kind: 'will-adopt', officer, value: only } : null;
+}
+
+/** The times that an officer proposes if its remaining questions arrive now, in any order. */
+function proposalsAfter(setup: Setup, position: Position, officer: number): readonly string[] {
+  const { value, held } = officerIn(position, officer);
+  if (value !== null) return [value];
+  return held.flatMap((general) =>
+    proposalsAfter(setup, play(setup, position, { kind: 'deliver', officer, general }), officer),
+  );
+}
+
+/** The votes of a majority that holds one time under different numbers, if nothing is chosen. Otherwise null. */
+export function unmatchedVotes({ generals, chosen }: Position): readonly [Pair, ...Pair[]] | null {
+  if (chosen.length > 0) return null;
+  const votes = generals.flatMap(({ accepted }) => accepted ?? []);
+  for (const { value } of votes) {
+    const [first, ...rest] = votes.filter((vote) => vote.value === value);
+    const isMajority = rest.length + 1 >= quorumOf(generals.length);
+    if (first !== undefined && isMajority && rest.some(({ n }) => n !== first.n)) return [first, ...rest];
+  }
+  return null;
+}

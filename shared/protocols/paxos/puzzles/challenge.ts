@@ -1,0 +1,95 @@
+/** What the red army is trying to do, and whether it has succeeded. */
+import { armiesOf } from '../../../engine/game/seats.ts';
+import { higherNumber, play, positionsOf, startRound } from './moves.ts';
+import { generalIn, officerIn, opening, timesChosen, type Move, type Position, type Setup } from './position.ts';
+
+export type Goal =
+  /** Two different times are chosen. */
+  | { readonly kind: 'split' }
+  /** No time can ever be chosen, even if every letter now gets through. */
+  | { readonly kind: 'deadlock' }
+  /** A fresh round gets no time chosen, when this many generals are down and the old letters are lost. */
+  | { readonly kind: 'outage'; readonly down: 0 | 1 }
+  /** Proposals are refused in this many rounds while nothing is chosen. */
+  | { readonly kind: 'stall'; readonly rounds: number }
+  /** This time is the first to be chosen. */
+  | { readonly kind: 'choose'; readonly value: string };
+
+export interface Challenge extends Setup {
+  readonly goal: Goal;
+  /** Moves that are played before the student's first. */
+  readonly prologue?: readonly Move[];
+}
+
+export function startOf(challenge: Challenge): Position {
+  return positionsOf(challenge, challenge.prologue ?? []).at(-1) ?? opening(challenge);
+}
+
+export function isWon(challenge: Challenge, position: Position): boolean {
+  const { goal } = challenge;
+  switch (goal.kind) {
+    case 'split':
+      return position.chosen.length > 1 && timesChosen(position).length > 1;
+    case 'deadlock':
+      return wayToAgree(challenge, position) === null;
+    case 'outage':
+      return freshRounds(challenge, position, goal.down).some((round) => round.at(-1)?.chosen.length === 0);
+    case 'stall':
+      return position.chosen.length === 0 && position.spoiled >= goal.rounds;
+    case 'choose':
+      return position.chosen[0]?.value === goal.value;
+  }
+}
+
+/**
+ * How a time gets chosen once the valley is left alone, or null if it never can. One officer at a time is enough to try,
+ * because officers only get in each other's way. It either finishes its round or, after a time-out, starts a higher one.
+ */
+export function wayToAgree(setup: Setup, position: Position): readonly Position[] | null {
+  if (position.chosen.length > 0) return [];
+  const active = armiesOf(setup.cast.officers).filter((officer) => !officerIn(position, officer).isCut);
+  // An officer who hasn't started may need two new rounds, because its first number is low.
+  for (const newRounds of [0, 1, 2]) {
+    for (const officer of active) {
+      let way: readonly Position[] = [];
+      for (let round = 0; round < newRounds; round += 1) way = [...way, begin(setup, way.at(-1) ?? position, officer)];
+      way = [...way, ...runAlone(setup, way.at(-1) ?? position, officer)];
+      if ((way.at(-1) ?? position).chosen.length > 0) return way;
+    }
+  }
+  return null;
+}
+
+/** For each general that could be down, the positions of a round in which officer 1 has the highest number yet. */
+export function freshRounds(setup: Setup, position: Position, down: 0 | 1): readonly (readonly Position[])[] {
+  const cuts = armiesOf(setup.cast.generals).map((general) => [play(setup, position, { kind: 'cut', general })]);
+  const n = position.officers.some((one) => one.n > 0) ? higherNumber(setup, position, 1) : 1;
+  return (down === 0 ? [[]] : cuts.toReversed()).map((cut) => {
+    const started = begin(setup, withoutLetters(cut[0] ?? position), 1, n);
+    return [...cut, started, ...runAlone(setup, started, 1)];
+  });
+}
+
+function withoutLetters(position: Position): Position {
+  return { ...position, officers: position.officers.map((one) => ({ ...one, held: [], stragglers: [] })) };
+}
+
+function begin(setup: Setup, position: Position, officer: number, n?: number): Position {
+  return startRound(setup, { ...position, last: { move: { kind: 'start', officer } } }, officer, n);
+}
+
+/** Each general gets the officer's prepare, and then its accept, until a time is chosen. */
+function runAlone(setup: Setup, from: Position, officer: number): readonly Position[] {
+  const way: Position[] = [];
+  let position = from;
+  for (const general of [...armiesOf(setup.cast.generals), ...armiesOf(setup.cast.generals)]) {
+    for (const kind of ['late', 'deliver'] as const) {
+      const { held, stragglers } = officerIn(position, officer);
+      const isAwaited = stragglers.some((one) => one.kind === 'prepare' && one.general === general);
+      if (!(kind === 'late' ? isAwaited : held.includes(general)) || generalIn(position, general).isCut) continue;
+      way.push((position = play(setup, position, { kind, officer, general })));
+      if (position.chosen.length > 0) return way;
+    }
+  }
+  return way;
+}

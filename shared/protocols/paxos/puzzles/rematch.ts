@@ -1,0 +1,54 @@
+/** Plays a student's attack again, against a repaired plan. */
+import { armiesOf } from '../../../engine/game/seats.ts';
+import type { Rematch } from '../../../learning/puzzles/part.ts';
+import { isWon, wayToAgree, type Challenge } from './challenge.ts';
+import { legalMove, moveId, play, positionsOf } from './moves.ts';
+import { generalIn, officerIn, opening, type Move, type Position, type Setup } from './position.ts';
+
+/**
+ * Moves that the repair has made impossible are left out. If an officer now needs more replies before it proposes, its
+ * extra questions get through, first to the generals who have something to report.
+ */
+export function rematch(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
+  let position = opening(repaired);
+  const positions = [position];
+  let turnsAt: number | undefined;
+  for (const before of positionsOf(original, attack)) {
+    if (before.last === null) continue;
+    // A choice ends the attempt at a deadlock. Further moves could show the repair's own flaw, which is a later puzzle.
+    if (original.goal.kind === 'deadlock' && position.chosen.length > 0) break;
+    const { move, request } = before.last;
+    const attempt = (next: Move): void => {
+      if (legalMove(repaired, position, moveId(next)) === undefined) return;
+      position = play(repaired, position, next);
+      positions.push(position);
+      if (differs(before, position)) turnsAt ??= positions.length - 1;
+    };
+    if (move.kind !== 'deliver') {
+      attempt(move);
+      continue;
+    }
+    const isAsking = (): boolean => officerIn(position, move.officer).value === null;
+    const wasAsking = request?.value === null;
+    const report = (general: number): number => generalIn(position, general).accepted?.n ?? 0;
+    for (const general of armiesOf(repaired.cast.generals).toSorted((a, b) => report(b) - report(a))) {
+      if (!wasAsking && isAsking()) attempt({ ...move, general });
+    }
+    if (wasAsking === isAsking()) attempt(move);
+  }
+  const isBroken = isWon({ ...repaired, goal: original.goal }, position);
+  const attackEnds = positions.length - 1;
+  positions.push(...(isBroken ? [] : (wayToAgree(repaired, position) ?? [])));
+  // An attack on progress may go just as before. The repair then shows in the time that gets chosen after all.
+  return { positions, isBroken, attackEnds, turnsAt: turnsAt ?? positions.length - 1 };
+}
+
+/** Whether the last move has turned out differently: a proposal isn't made, gets the other answer, or carries another time. */
+function differs(before: Position, { last }: Position): boolean {
+  if (last?.move.kind === 'late' && before.last?.proposed !== undefined) return last.proposed === undefined;
+  if (last?.proposed !== undefined) {
+    const { value } = officerIn(before, last.move.officer ?? 0);
+    return value !== null && value !== last.proposed.value;
+  }
+  return (last?.reply?.kind === 'reject') !== (before.last?.reply?.kind === 'reject');
+}

@@ -1,0 +1,70 @@
+/** A question as a form drafts it: candidate options, each already judged. This file checks a draft and completes it. */
+import { offerOf, usable, verdicts, type Candidate as AnyCandidate } from '../../../learning/questions/candidates.ts';
+import type { Pair } from '../letters.ts';
+import type { Notebook } from '../notebook.ts';
+import type { Concept, Misconception } from './concepts.ts';
+import type { Conclusion } from './knowledge.ts';
+import type { Choice, Position, Prompt, Question, Reason, Witnesses } from './question.ts';
+import type { Verdict } from '../../../learning/questions/candidates.ts';
+import type { Dice } from '../../../engine/game/dice.ts';
+
+export type Candidate = AnyCandidate<Choice, Misconception>;
+
+export interface Draft {
+  readonly prompt: Prompt;
+  readonly position: Position;
+  /** In order of preference. Of several that say the same, the first is used. */
+  readonly candidates: readonly Candidate[];
+  readonly reason: Reason;
+  readonly witnesses?: Witnesses | null;
+}
+
+export type Form = (dice: Dice) => Draft;
+
+/** A question with the options yes, no and "I can't tell". */
+export function verdictDraft(
+  prompt: Prompt,
+  position: Position,
+  { verdict: key, reason, witnesses }: Conclusion,
+  misconceptions: Readonly<Record<Verdict, Misconception>>,
+): Draft {
+  return { prompt, position, candidates: verdicts(key, misconceptions), reason, witnesses };
+}
+
+/** A position from a real game may allow several answers, or none. */
+export function hasOneKey({ candidates }: Draft): boolean {
+  return usable(candidates, idOf).filter(({ right }) => right).length === 1;
+}
+
+export function questionOf(concept: Concept, draft: Draft, dice: Dice): Question {
+  const { prompt, position, candidates, reason, witnesses = null } = draft;
+  const { options, key, misconceptions } = offerOf(candidates, idOf, dice);
+  return { concept, prompt, position, options, key, explanation: { reason, misconceptions, witnesses } };
+}
+
+const pairId = (pair: Pair | null): string => (pair === null ? 'nothing' : `${pair.n}-${pair.value}`);
+const notebookId = ({ promised, accepted }: Notebook): string => `${promised}-${pairId(accepted)}`;
+
+function idOf(choice: Choice): string {
+  switch (choice.kind) {
+    case 'verdict':
+      return choice.verdict;
+    case 'count':
+      return `count-${choice.count}`;
+    case 'request':
+      return choice.value === null ? `prepare-${choice.n}` : `accept-${choice.n}-${choice.value}`;
+    case 'move':
+      return `${choice.reply.kind}-${notebookId(choice.notebook)}`;
+    case 'notebook':
+      return `notebook-${notebookId(choice.notebook)}`;
+    case 'report':
+      return `report-${pairId(choice.accepted)}`;
+    case 'time':
+      return `time-${choice.value}`;
+    case 'certainty':
+      return choice.after;
+    case 'any-time':
+    case 'no-time':
+      return choice.kind;
+  }
+}

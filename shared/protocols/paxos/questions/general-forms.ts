@@ -1,0 +1,253 @@
+/** Questions about a general's rules. `judgeGeneral` decides which option is right. */
+import { dutifulAnswer, toReply, type ReplyDraft } from '../answer.ts';
+import { pairOf, type AcceptLetter, type Pair, type Request } from '../letters.ts';
+import type { Notebook } from '../notebook.ts';
+import { findings, generalIn, type Referee } from '../referee.ts';
+import { acceptorOf } from '../../../engine/game/seats.ts';
+import type { Misconception } from './concepts.ts';
+import { judged } from '../../../learning/questions/candidates.ts';
+import type { Candidate, Draft } from './draft.ts';
+import type { Position } from './question.ts';
+import { Scene } from './scene.ts';
+import type { Dice } from '../../../engine/game/dice.ts';
+
+type Move = readonly [ReplyDraft, Notebook, Misconception | null];
+
+function isLegal(referee: Referee, request: Request, draft: ReplyDraft, notebook: Notebook): boolean {
+  const reply = toReply(draft, request, 'reply');
+  return findings(referee, { type: 'answered', by: request.to, re: request.id, notebook, reply }).length === 0;
+}
+
+function judgedMoves(referee: Referee, request: Request, moves: readonly Move[]): readonly Candidate[] {
+  return moves.map(([draft, notebook, misconception]) => ({
+    choice: { kind: 'move', reply: toReply(draft, request, 'reply'), notebook },
+    right: isLegal(referee, request, draft, notebook),
+    misconception,
+  }));
+}
+
+/** Notebooks that might go with one reply. */
+function judgedNotebooks(
+  referee: Referee,
+  request: Request,
+  reply: ReplyDraft,
+  notebooks: readonly (readonly [Notebook, Misconception | null])[],
+): readonly Candidate[] {
+  return judged(
+    notebooks.map(([notebook, misconception]) => [{ kind: 'notebook', notebook }, misconception] as const),
+    ({ notebook }) => isLegal(referee, request, reply, notebook),
+  );
+}
+
+/** The first general accepts a time that nobody else accepts, so the other generals leave the choice open. */
+function loneVote(scene: Scene, value: string): Pair {
+  const n = scene.nextNumber();
+  scene.ballot(n, value, scene.generals.slice(1, scene.quorum + 1), [scene.general(0)]);
+  return { n, value };
+}
+
+export function answerPrepare(dice: Dice): Draft {
+  const scene = new Scene(dice, 'general');
+  if (dice.pick([true, false, false])) loneVote(scene, scene.times[0]);
+  const [low, high] = [scene.nextNumber(), scene.nextNumber()];
+  const [promised, n] = dice.pick([
+    [low, high],
+    [high, low],
+  ]);
+  scene.exchange(promised, null, [scene.home]);
+  const request = scene.arrive(n, null, scene.home);
+  return prepareDraft(scene.referee, scene.notebookPosition(request), request);
+}
+
+export function prepareDraft(referee: Referee, position: Position, request: Request): Draft {
+  const { promised, accepted } = generalIn(referee, request.to).acceptor;
+  const { n } = request;
+  const promise = { kind: 'promise', accepted } as const;
+  const reject = { kind: 'reject', promised } as const;
+  return {
+    prompt: { form: 'answer-prepare' },
+    position,
+    candidates: judgedMoves(referee, request, [
+      [promise, { promised: n, accepted }, 'lower-may-be-promised'],
+      // A lower promise that leaves the notebook alone is only odd, so it would be an unfair wrong option.
+      [promise, { promised, accepted }, n > promised ? 'memory-is-enough' : null],
+      [reject, { promised, accepted }, 'promise-is-final'],
+      [reject, { promised: n, accepted }, n > promised ? 'promise-is-final' : 'rejection-is-recorded'],
+    ]),
+    reason: { code: n > promised ? 'higher' : 'lower', n, promised },
+  };
+}
+
+export function mustReject(dice: Dice): Draft {
+  const scene = new Scene(dice, 'general');
+  const [first, second] = scene.times;
+  loneVote(scene, first);
+  const [low, promised, high] = [scene.nextNumber(), scene.nextNumber(), scene.nextNumber()];
+  scene.exchange(promised, null, [scene.home]);
+  const { acceptor } = generalIn(scene.referee, acceptorOf(scene.home));
+  const request = (n: number, value: string | null) => ({ kind: 'request', n, value }) as const;
+  return {
+    prompt: { form: 'must-reject' },
+    position: scene.notebookPosition(),
+    candidates: judged(
+      [
+        [request(low, dice.pick([null, null, first, second])), null],
+        [request(promised, second), 'promise-binds-value'],
+        [request(high, null), 'promise-is-final'],
+      ],
+      ({ n, value }) => dutifulAnswer(acceptor, scene.request(n, value, scene.home)).reply?.kind === 'reject',
+    ),
+    reason: { code: 'lower', n: low, promised },
+  };
+}
+
+export function answerAccept(dice: Dice): Draft {
+  const scene = new Scene(dice, 'general');
+  const [first, value] = scene.times;
+  loneVote(scene, first);
+  const n = scene.nextNumber();
+  // The general's promise is lost, so the officer does not hear of its vote and may propose another time.
+  scene.answer(n, null, scene.home);
+  scene.exchange(n, null, scene.back);
+  const promised = dice.pick([true, false]) ? n : scene.nextNumber();
+  if (promised > n) scene.exchange(promised, null, [scene.home]);
+  const request = scene.arrive(n, value, scene.home);
+  return acceptDraft(scene.referee, scene.notebookPosition(request), { ...request, kind: 'accept', value });
+}
+
+export function acceptDraft(referee: Referee, position: Position, request: AcceptLetter): Draft {
+  const { promised, accepted: before } = generalIn(referee, request.to).acceptor;
+  const { n, value } = request;
+  const isChange = before !== null && before.value !== value;
+  const kept = { promised, accepted: before };
+  const written = { promised: Math.max(promised, n), accepted: { n, value } };
+  const reject = { kind: 'reject', promised } as const;
+  return {
+    prompt: { form: 'answer-accept' },
+    position,
+    candidates: judgedMoves(referee, request, [
+      [{ kind: 'accepted' }, written, 'lower-may-be-accepted'],
+      [{ kind: 'accepted' }, kept, n < promised ? 'lower-may-be-accepted' : 'memory-is-enough'],
+      [reject, kept, isChange ? 'value-never-changes' : 'promise-is-final'],
+      [reject, written, 'rejection-is-recorded'],
+    ]),
+    reason:
+      n < promised ? { code: 'lower', n, promised } : { code: before === null ? 'first-vote' : 'not-lower', n, value },
+  };
+}
+
+export function notebookAfterAccept(dice: Dice): Draft {
+  const scene = new Scene(dice, 'general');
+  const [first, value] = scene.times;
+  const before = loneVote(scene, first);
+  const promised = dice.pick([true, false]) ? before.n : scene.nextNumber();
+  if (promised > before.n) scene.exchange(promised, null, [scene.home]);
+  const n = scene.nextNumber();
+  scene.exchange(n, null, scene.back);
+  const request = scene.arrive(n, value, scene.home);
+  return raiseDraft(scene.referee, scene.notebookPosition(request), { ...request, kind: 'accept', value });
+}
+
+/** For an accept whose number is higher than the promised one. */
+export function raiseDraft(referee: Referee, position: Position, request: AcceptLetter): Draft {
+  const { promised, accepted: before } = generalIn(referee, request.to).acceptor;
+  const { n, value } = request;
+  return {
+    prompt: { form: 'notebook-after-accept', n, value },
+    position,
+    candidates: judgedNotebooks(referee, request, { kind: 'accepted' }, [
+      [{ promised: n, accepted: { n, value } }, null],
+      [{ promised, accepted: { n, value } }, 'accepting-keeps-promise'],
+      [{ promised: n, accepted: before }, 'value-never-changes'],
+      [{ promised, accepted: before }, 'memory-is-enough'],
+    ]),
+    reason: { code: 'raises', n, promised },
+  };
+}
+
+export function notebookBeforePromise(dice: Dice): Draft {
+  const scene = new Scene(dice, 'general');
+  const accepted = loneVote(scene, scene.times[0]);
+  const n = scene.nextNumber();
+  const request = scene.arrive(n, null, scene.home);
+  return {
+    prompt: { form: 'notebook-before-promise', n },
+    position: scene.notebookPosition(request),
+    candidates: judgedNotebooks(scene.referee, request, { kind: 'promise', accepted }, [
+      [{ promised: n, accepted }, null],
+      [{ promised: accepted.n, accepted }, 'memory-is-enough'],
+      [{ promised: n, accepted: null }, 'promise-erases-vote'],
+      [{ promised: n, accepted: { n, value: accepted.value } }, 'promises-are-votes'],
+    ]),
+    reason: { code: 'write-first', n },
+  };
+}
+
+export function report(dice: Dice): Draft {
+  const scene = new Scene(dice, 'general');
+  const [first, second] = scene.times;
+  const story = dice.pick(['one-vote', 'two-votes', 'vote-and-rejection', 'rejection'] as const);
+  const oldest = story === 'rejection' ? null : loneVote(scene, first);
+  if (story === 'two-votes') loneVote(scene, second);
+  const rejected = story.endsWith('rejection') ? { n: scene.nextNumber(), value: second } : null;
+  if (rejected !== null) scene.exchange(rejected.n, null, scene.back);
+  const promised = scene.nextNumber();
+  scene.exchange(promised, null, [scene.home]);
+  if (rejected !== null) scene.exchange(rejected.n, rejected.value, [scene.home]);
+  const n = scene.nextNumber();
+  const request = scene.arrive(n, null, scene.home);
+
+  const value = generalIn(scene.referee, request.to).acceptor.accepted?.value ?? second;
+  return reportDraft(scene.referee, scene.position(), request, [
+    [{ n: promised, value }, 'report-promised-number'],
+    [rejected, 'report-unaccepted'],
+    [oldest, 'report-first'],
+  ]);
+}
+
+/** For a prepare that the general may grant. `mistaken`: reports to offer besides the right one and an empty one. */
+export function reportDraft(
+  referee: Referee,
+  position: Position,
+  request: Request,
+  mistaken: readonly (readonly [Pair | null, Misconception])[],
+): Draft {
+  const { accepted } = generalIn(referee, request.to).acceptor;
+  const { n } = request;
+  const reports = [[accepted, null], [null, 'report-nothing'], ...mistaken] as const;
+  return {
+    prompt: { form: 'report', n },
+    position,
+    candidates: judged(
+      reports.map(([pair, misconception]) => [{ kind: 'report', accepted: pair }, misconception] as const),
+      (choice) => isLegal(referee, request, { kind: 'promise', accepted: choice.accepted }, { promised: n, accepted }),
+    ),
+    reason: accepted === null ? { code: 'no-vote' } : { code: 'last-vote', pair: accepted },
+  };
+}
+
+/** The officer's side of a report: what it says about the general's notebook. */
+export function readReport(dice: Dice): Draft {
+  const scene = new Scene(dice, 'officer');
+  const army = scene.general(0);
+  const vote = loneVote(scene, scene.times[0]);
+  const n = scene.nextNumber(scene.home);
+  const subject = dice.pick([army, army, army, scene.general(1)]);
+  const request = scene.request(n, null, subject);
+  const accepted = pairOf(generalIn(scene.referee, request.to).acceptor.accepted);
+  scene.broadcast(n, null);
+  const candidates = judgedNotebooks(scene.referee, request, { kind: 'promise', accepted }, [
+    [{ promised: n, accepted }, null],
+    [{ promised: n, accepted: { n, value: vote.value } }, 'report-promised-number'],
+    [{ promised: n, accepted: vote }, 'report-unaccepted'],
+    [{ promised: n, accepted: null }, 'promise-erases-vote'],
+    [{ promised: vote.n, accepted: vote }, accepted === null ? null : 'report-promised-number'],
+  ]);
+  scene.exchange(n, null, dice.shuffled(scene.generals.slice(0, 2)));
+  return {
+    prompt: { form: 'read-report', army: subject },
+    position: scene.position(),
+    candidates,
+    reason: { code: 'read-report', army: subject, n, accepted },
+  };
+}

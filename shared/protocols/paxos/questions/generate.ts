@@ -1,0 +1,96 @@
+/** Generates questions. The same arguments always give the same question. */
+import type { Questions } from '../../../learning/questions/part.ts';
+import type { PlayerView } from '../play/view.ts';
+import type { Concept, Topic } from './concepts.ts';
+import { judged } from '../../../learning/questions/candidates.ts';
+import { questionOf, type Draft, type Form } from './draft.ts';
+import {
+  answerAccept,
+  answerPrepare,
+  mustReject,
+  notebookAfterAccept,
+  notebookBeforePromise,
+  readReport,
+  report,
+} from './general-forms.ts';
+import { chosenYet, duel, isChosenDraft, isOpenDraft, silentGeneral, stillOpen } from './knowledge-forms.ts';
+import { positionOf } from './knowledge.ts';
+import {
+  conflictingReports,
+  lateReport,
+  misleadingPromises,
+  overlap,
+  promisesNeeded,
+  provenTime,
+  retry,
+  singleReport,
+  votesNeeded,
+} from './officer-forms.ts';
+import type { Position, Question, PosedQuestion } from './question.ts';
+import { Dice } from '../../../engine/game/dice.ts';
+import { solve } from './solve.ts';
+
+/** A form that is listed twice is drawn twice as often. */
+const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
+  majorities: [promisesNeeded, overlap],
+  promising: [answerPrepare, answerPrepare, mustReject],
+  accepting: [answerAccept, answerAccept, notebookAfterAccept],
+  reporting: [report, report, readReport],
+  choosing: [conflictingReports, conflictingReports, singleReport, singleReport, lateReport],
+  chosen: [provenTime, votesNeeded],
+  knowing: [chosenYet, stillOpen, silentGeneral],
+  unreliable: [misleadingPromises, misleadingPromises, notebookBeforePromise],
+  progress: [retry, duel],
+};
+
+export function generateQuestion(concept: Concept, seed: string): Question {
+  const dice = new Dice(`${concept} ${seed}`);
+  return questionOf(concept, dice.pick(FORMS[concept])(dice), dice);
+}
+
+const OWN_POSITION = { 'is-chosen': isChosenDraft, 'is-open': isOpenDraft, 'two-generals': twoGenerals };
+
+const HALVES = { counting: misleadingPromises, memory: notebookBeforePromise };
+
+export function isAboutOwnGame(topic: string): topic is keyof typeof OWN_POSITION {
+  return Object.hasOwn(OWN_POSITION, topic);
+}
+
+/** A question for a player in a running game. */
+export function questionOn(topic: Topic, seed: string, view: PlayerView): Question {
+  if (!isAboutOwnGame(topic)) return questionAbout(topic, seed);
+  return questionOf('knowing', OWN_POSITION[topic](positionOf(view)), new Dice(`${topic} ${seed}`));
+}
+
+/** A question that needs no game. */
+export function questionAbout(topic: Exclude<Topic, keyof typeof OWN_POSITION>, seed: string): Question {
+  if (topic !== 'counting' && topic !== 'memory') return generateQuestion(topic, seed);
+  const dice = new Dice(`${topic} ${seed}`);
+  return questionOf('unreliable', HALVES[topic](dice), dice);
+}
+
+export const questions: Questions = {
+  generate(topic, seed, view) {
+    if (view === undefined && isAboutOwnGame(topic)) throw new RangeError(`a question on ${topic} needs a game`);
+    return questionOn(topic as Topic, seed, view as PlayerView);
+  },
+  solve: (question) => solve(question as PosedQuestion)?.id,
+};
+
+/** The key is the Two Generals theorem, which holds however many letters have arrived. */
+function twoGenerals(position: Position): Draft {
+  return {
+    prompt: { form: 'two-generals' },
+    position: { ...position, letters: [], notebook: null },
+    candidates: judged(
+      [
+        [{ kind: 'certainty', after: 'now' }, 'sent-is-received'],
+        [{ kind: 'certainty', after: 'one-more' }, 'one-more-confirmation'],
+        [{ kind: 'certainty', after: 'many' }, 'more-messengers'],
+        [{ kind: 'certainty', after: 'never' }, null],
+      ],
+      ({ after }) => after === 'never',
+    ),
+    reason: { code: 'last-letter' },
+  };
+}

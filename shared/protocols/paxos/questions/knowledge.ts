@@ -1,0 +1,239 @@
+/**
+ * What a seat can tell from its own letters (SPEC.md, "Answer keys"). The answer is yes if a statement holds in every
+ * rule-abiding game that fits the letters, and no if it holds in none. If no such game exists, because somebody broke a
+ * rule, the letters are taken at face value.
+ */
+import type { PlayerView } from '../play/view.ts';
+import type { Knowledge } from '../knowledge.ts';
+import type { Letter, Pair } from '../letters.ts';
+import { armyOf, isAcceptor, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import type { RuleSettings } from '../settings.ts';
+import { addTo, bitCount, type Tally } from '../tally.ts';
+import {
+  armiesIn,
+  assuming,
+  bitOf,
+  findGame,
+  numbersIn,
+  outlineOf,
+  quorumAmong,
+  type Outline,
+} from './possible-games.ts';
+import { TIMES, type Position, type Reason, type Witness, type Witnesses } from './question.ts';
+import type { Verdict } from '../../../learning/questions/candidates.ts';
+
+export interface Conclusion {
+  readonly verdict: Verdict;
+  readonly reason: Reason;
+  /** Null unless the verdict is "unknown" and a rule-abiding game fits the position. */
+  readonly witnesses: Witnesses | null;
+}
+
+export function positionOf({ header, seat, sent, received, knowledge, notebook }: PlayerView): Position {
+  const letters = [
+    ...sent.map((letter, i) => ({ letter, place: i + 0.5 })),
+    ...[...received.values()].map(({ letter, after }) => ({ letter, place: after })),
+  ]
+    .sort((a, b) => a.place - b.place)
+    .map(({ letter }) => letter);
+  return { ...positionFrom(header, seat, letters, knowledge), notebook: isAcceptor(seat) ? notebook : null };
+}
+
+/** `letters` are those that the seat sent or received. */
+export function positionFrom(
+  { armies, tent }: RuleSettings,
+  seat: Seat,
+  letters: readonly Letter[],
+  { evidence }: Knowledge,
+): Position {
+  const votes = [...evidence].flatMap(([n, values]) =>
+    [...values].filter(([, voters]) => (voters & bitOf(armyOf(seat))) !== 0).map(([value]) => ({ n, value })),
+  );
+  return {
+    armies,
+    seat,
+    letters,
+    votes: isAcceptor(seat) || tent === 'shared' ? votes : null,
+    notebook: null,
+  };
+}
+
+/** Has some time been chosen? */
+export function isChosen(position: Position): Conclusion {
+  const proof = proofIn(position);
+  if (proof !== null) return certain('yes', proof);
+  const { armies, votes } = position;
+  if (votes?.length === 0 && quorumOf(armies) === armies) return certain('no', { code: 'needs-you' });
+
+  const [best] = votesSeen(position);
+  const reason: Reason = best === undefined ? { code: 'no-votes-seen' } : { code: 'too-few', ...best };
+  const outline = fittingOutline(position);
+  if (outline === null) return { verdict: 'unknown', reason, witnesses: null };
+  const values = timesNamed(position);
+  const no = findGame(outline, true);
+  if (no === null) return certain('yes', { code: 'implied', values });
+  return unknown(reason, gameChoosing(position, outline, [...values, unnamedTime(values)]), no);
+}
+
+/** Can a time that none of the letters names be chosen? One that is already chosen counts. */
+export function isOpen(position: Position): Conclusion {
+  const values = timesNamed(position);
+  if (values.length === 0) return certain('yes', { code: 'no-time-named' });
+  const proof = proofIn(position);
+  if (proof !== null) return certain('no', proof);
+
+  const { armies } = position;
+  const seen = votesSeen(position);
+  const generals = [...new Set(seen.flatMap((vote) => vote.generals))].sort((a, b) => a - b);
+  const blocked = armies - generals.length < quorumOf(armies);
+  const closed = certain(
+    'no',
+    blocked
+      ? { code: 'closed', generals, values: [...new Set(seen.map(({ pair }) => pair.value))].sort() }
+      : { code: 'implied', values },
+  );
+  const reason: Reason = { code: 'maybe-open', values };
+  const outline = fittingOutline(position);
+  if (outline === null) return blocked ? closed : { verdict: 'unknown', reason, witnesses: null };
+
+  const yes = findGame(proposing(outline, unnamedTime(values)));
+  if (yes === null) return closed;
+  return unknown(reason, yes === 'gave-up' ? yes : withLastAccepted(yes), gameChoosing(position, outline, values));
+}
+
+/** A class runs `timesLeft` for every seat of every room at once, so its searches give up early. */
+const QUICK_STEPS = 25;
+
+/**
+ * The times that can still be chosen, or null if the seat cannot rule out a new one. `chosen`: one of them must have
+ * been chosen already. It is a quick form of `isChosen` and `isOpen` that builds no witnesses.
+ */
+export function timesLeft(position: Position): { readonly values: readonly string[]; readonly chosen: boolean } | null {
+  const proof = proofIn(position);
+  if (proof?.code === 'proven') return { values: [proof.pair.value], chosen: true };
+  if (proof?.code === 'announced') return { values: [proof.value], chosen: true };
+  const { armies } = position;
+  const named = timesNamed(position);
+  if (named.length === 0) return null;
+  const voters = new Set(votesSeen(position).flatMap(({ generals }) => generals));
+  const blocked = armies - voters.size < quorumOf(armies);
+  const outline = fittingOutline(position, QUICK_STEPS);
+  if (outline === null) return blocked ? { values: named, chosen: false } : null;
+
+  const mayBeProposed = (value: string): boolean => findGame(proposing(outline, value), false, QUICK_STEPS) !== null;
+  if (!blocked && mayBeProposed(unnamedTime(named))) return null;
+  return { values: named.filter(mayBeProposed), chosen: findGame(outline, true, QUICK_STEPS) === null };
+}
+
+/** The outline in which the value is proposed next. */
+function proposing(outline: Outline, value: string): Outline {
+  const everyone = (1 << outline.armies) - 1;
+  return assuming(outline, outline.slots.at(-1)?.n ?? 0, { value, mayPromise: everyone, future: true });
+}
+
+/** Has this general accepted a proposal that the position contains? */
+export function hasAccepted(position: Position, army: number, pair: Pair): Conclusion {
+  const outline = outlineOf(position);
+  const { voters = 0, mayVote = 0 } = outline.slots.find(({ n }) => n === pair.n) ?? {};
+  const general = bitOf(army);
+  const no = (voters & general) === 0 ? findGame(assuming(outline, pair.n, { mayVote: mayVote & ~general })) : null;
+  if (no === null) return certain('yes', { code: 'vote-seen', army, pair });
+  const yes = (mayVote & general) === 0 ? null : findGame(assuming(outline, pair.n, { voters: voters | general }));
+  if (yes === null) return certain('no', { code: 'vote-excluded', army, pair });
+  return unknown({ code: 'vote-unseen', army, pair }, yes, no);
+}
+
+function certain(verdict: Verdict, reason: Reason): Conclusion {
+  return { verdict, reason, witnesses: null };
+}
+
+function unknown(reason: Reason, yes: ReturnType<typeof findGame>, no: ReturnType<typeof findGame>): Conclusion {
+  return { verdict: 'unknown', reason, witnesses: isGame(yes) && isGame(no) ? [yes, no] : null };
+}
+
+const isGame = (found: ReturnType<typeof findGame>): found is Witness => found !== null && found !== 'gave-up';
+
+/** Null if no rule-abiding game fits the position, or if it is too large to search. */
+function fittingOutline(position: Position, maxSteps?: number): Outline | null {
+  if (!isSearchable(position)) return null;
+  const outline = outlineOf(position);
+  return outline.consistent && isGame(findGame(outline, false, maxSteps)) ? outline : null;
+}
+
+/** The cost of one search step grows quickly with the numbers in play. */
+const MAX_NUMBERS = 64;
+
+export function isSearchable(position: Position): boolean {
+  return numbersIn(position).length <= MAX_NUMBERS;
+}
+
+/** A game in which one of the values is chosen: under a number that the seat knows if possible, or under a new one. */
+function gameChoosing({ letters }: Position, outline: Outline, values: readonly string[]): Witness | null {
+  const { armies, slots } = outline;
+  for (const { n, value, voters, mayVote, promisers } of [...slots].reverse()) {
+    if (value === null) continue;
+    // A general may reject a copy of a letter that it once accepted, but that would make a confusing example.
+    const willing = letters.reduce(
+      (mask, letter) => (letter.kind === 'reject' && letter.n === n ? mask & ~bitOf(armyOf(letter.from)) : mask),
+      mayVote,
+    );
+    const majority = quorumAmong(armies, [voters, willing & promisers, willing]);
+    const game = bitCount(majority) < quorumOf(armies) ? null : findGame(assuming(outline, n, { voters: majority }));
+    if (isGame(game)) return game;
+  }
+  const { n = 0, mayVote = 0 } = slots.at(-1) ?? {};
+  const voters = quorumAmong(armies, [mayVote]);
+  for (const value of bitCount(voters) < quorumOf(armies) ? [] : values) {
+    const game = findGame(assuming(outline, n, { value, voters }));
+    if (isGame(game)) return game;
+  }
+  return null;
+}
+
+function withLastAccepted(game: Witness): Witness {
+  return game.map((ballot) => (ballot.future ? { ...ballot, accepted: ballot.promised } : ballot));
+}
+
+/** The votes that the position shows, by proposal: the most votes first, and then the highest number. */
+export function votesSeen(position: Position): readonly { pair: Pair; generals: readonly number[] }[] {
+  const { armies, seat, letters, votes } = position;
+  const tally: Tally = new Map();
+  for (const vote of votes ?? []) addTo(tally, vote, armyOf(seat), quorumOf(armies));
+  for (const letter of letters) {
+    const vote = letter.kind === 'accepted' ? letter : letter.kind === 'promise' ? letter.accepted : null;
+    if (vote !== null) addTo(tally, vote, armyOf(letter.from), quorumOf(armies));
+  }
+  return [...tally]
+    .flatMap(([n, values]) =>
+      [...values].map(([value, voters]) => ({ pair: { n, value }, generals: armiesIn(voters, armies) })),
+    )
+    .sort((a, b) => b.generals.length - a.generals.length || b.pair.n - a.pair.n);
+}
+
+/** Direct proof that a time is chosen: the votes of a quorum, or somebody else's announcement. */
+function proofIn(position: Position): Reason | null {
+  const [best] = votesSeen(position);
+  if (best !== undefined && best.generals.length >= quorumOf(position.armies)) return { code: 'proven', ...best };
+  for (const letter of position.letters) {
+    if (letter.kind === 'announce' && letter.from !== position.seat) {
+      return { code: 'announced', by: letter.from, value: letter.value };
+    }
+  }
+  return null;
+}
+
+function timesNamed({ letters, votes }: Position): readonly string[] {
+  const named = letters.flatMap((letter) => {
+    if (letter.kind === 'promise') return letter.accepted === null ? [] : [letter.accepted.value];
+    return 'value' in letter ? [letter.value] : [];
+  });
+  return [...new Set([...named, ...(votes ?? []).map(({ value }) => value)])].sort();
+}
+
+function unnamedTime(named: readonly string[]): string {
+  let time: string | undefined = TIMES.findLast((value) => !named.includes(value));
+  for (let minute = 0; time === undefined || named.includes(time); minute += 1) {
+    time = `${10 + Math.floor(minute / 60)}:${String(minute % 60).padStart(2, '0')}`;
+  }
+  return time;
+}

@@ -1,0 +1,68 @@
+/** The same game with some acts repaired, as blame replays it (SPEC.md, "Blame"), and with the ending that follows. */
+import { isRain } from '../../../engine/game/events.ts';
+import { isDelivered } from '../../../engine/game/message-log.ts';
+import { acceptorOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
+import { withCorrected } from '../../../engine/replay/corrected-record.ts';
+import type { Claimed, Ordered, ProtocolEvent } from '../events.ts';
+import { asPlayed, repair } from '../judge/repair.ts';
+import { canProve, firstKnownAt } from '../knowledge.ts';
+import { samePair, voteIn } from '../letters.ts';
+import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
+import { impossible } from '../possible.ts';
+import { advance, armyKnowsOrWasTold, knowledgeOf, newReferee, type Referee } from '../referee.ts';
+
+/**
+ * `seqs` identifies the acts to repair. Blame only asks what is chosen, so it drops the proofs and announcements that no longer
+ * hold, and leaves the orders alone. Here the players make those moves with the time that they now know.
+ */
+export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySet<number>): SessionRecord {
+  const protocol = events.filter(isProtocolEvent);
+  const repaired = new Map(
+    repair(header, protocol, asPlayed(header, protocol), seqs).events.map((one) => [one.seq, one]),
+  );
+  const [before, now] = [newReferee(header), newReferee(header)];
+  const corrected: ProtocolEvent[] = [];
+  for (const event of protocol) {
+    const lostGrounds = event.type === 'ordered' && isGrounded(before, event) && !isGrounded(now, event);
+    const again = (lostGrounds ? undefined : repaired.get(event.seq)) ?? restated(now, event);
+    advance(before, event);
+    // Repaired rain would erase nothing, so it doesn't fall.
+    if (again === null || (isRain(event) && seqs.has(event.seq))) continue;
+    advance(now, again);
+    corrected.push(again);
+  }
+  return { header, events: withCorrected(events, isProtocolEvent, corrected) };
+}
+
+const isGrounded = (referee: Referee, { army, value }: Ordered): boolean =>
+  value === null || armyKnowsOrWasTold(referee, army, value);
+
+/** A closing move for the time that its player has heard of, or the arrival of such an announcement. Otherwise null. */
+function restated(referee: Referee, event: ProtocolEvent): ProtocolEvent | null {
+  if (event.type === 'claimed') return restatedClaim(referee, event);
+  if (event.type === 'ordered') {
+    const value = heardBy(referee, proposerOf(event.army)) ?? heardBy(referee, acceptorOf(event.army));
+    return value === undefined ? null : { ...event, value };
+  }
+  if (event.type === 'sent' && event.letter.kind === 'announce') {
+    const value = heardBy(referee, event.letter.from);
+    return value === undefined ? null : { ...event, letter: { ...event.letter, value } };
+  }
+  const isArrival = event.type === 'delivered' || event.type === 'captured';
+  return isArrival && impossible(referee.messages, event) === null ? event : null;
+}
+
+function heardBy(referee: Referee, seat: Seat): string | undefined {
+  const { known, told } = knowledgeOf(referee, seat);
+  return (firstKnownAt(known) ?? firstKnownAt(told))?.value;
+}
+
+function restatedClaim(referee: Referee, claim: Claimed): Claimed | null {
+  const { messages, chosen, quorum } = referee;
+  const pair = chosen.findLast((one) => canProve(knowledgeOf(referee, claim.by), one, quorum));
+  if (pair === undefined) return null;
+  const evidence = [...messages.letters.values()].filter(
+    (letter) => letter.to === claim.by && isDelivered(messages, letter.id) && samePair(voteIn(letter), pair),
+  );
+  return { ...claim, n: pair.n, value: pair.value, evidence: evidence.map(({ id }) => id) };
+}

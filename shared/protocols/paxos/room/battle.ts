@@ -1,0 +1,91 @@
+/** The plot of a battle, and when its bots move. All times are milliseconds of game time. */
+import { nextArrival } from '../../../engine/game/delivery.ts';
+import type { Dice } from '../../../engine/game/dice.ts';
+import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
+import { acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import type { BattleTable, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
+import { honestBot } from '../play/bots/honest-bot.ts';
+import type { PlayerCommand } from '../play/commands.ts';
+import type { GameHeader } from '../play/header.ts';
+import { isMoveDue } from '../play/mission.ts';
+import { isRefused } from '../play/patience.ts';
+import type { GameState } from '../play/state.ts';
+import type { PlayerView } from '../play/view.ts';
+import { IGNORED_MS } from './bot-policy.ts';
+
+/**
+ * Sets a rival against the leading officer, who is a person if possible. The rival outbids the leader's first round and gets its
+ * own time chosen, but never learns that. The two officers' majorities share only one general, also a person if possible. So
+ * consensus depends on that general's report, and on the leader's adopting it.
+ *
+ * Two people who are officers need no bot for a rival, and a host's own script replaces the plot.
+ */
+export function dealRivalry(
+  { settings: { armies, valley }, people }: BattleTable,
+  dice: Dice,
+): Partial<Pick<GameHeader, 'valley' | 'rival'>> {
+  const [leader = 'P1', second] = people.filter(isProposer);
+  if (second !== undefined || valley.script.length > 0) return {};
+  const rival = proposerOf((armyOf(leader) % armies) + 1);
+  const isBot = (seat: Seat): number => Number(!people.includes(seat));
+  const generals = dice.shuffled(acceptorsOf(armies)).sort((a, b) => isBot(a) - isBot(b));
+  const captured: readonly LetterMatch[] = [
+    ...generals.slice(1, quorumOf(armies)).map((to) => ({ from: rival, to, kind: 'accept', nth: 1 })),
+    ...generals.slice(quorumOf(armies)).flatMap((from) => [
+      { from, to: rival, kind: 'accepted', nth: 1 },
+      { from, to: leader, kind: 'promise', nth: 1 },
+      { from, to: leader, kind: 'promise', nth: 2 },
+      { from, to: leader, kind: 'accepted', nth: 1 },
+    ]),
+  ];
+  const script = captured.map((match): ScriptLine => ({ match, do: 'capture' }));
+  return { rival, valley: { ...valley, ownCampAtOnce: false, script } };
+}
+
+/** A bot leaves the army's order to a person in its camp, until the game has stood still for this long. */
+const ORDER_MS = 30_000;
+/** An officer who has given their order gets this long to tell the other armies, before their bots find out for themselves. */
+const ANNOUNCE_MS = 15_000;
+/** The rival gives way after this many rounds without a proposal. */
+const RIVAL_ROUNDS = 3;
+
+/** A bot's move follows from its own view. It reads `state` only to wait for people, however slowly they play. */
+export function battlePolicy(
+  state: GameState,
+  view: PlayerView,
+  table: BotTable<PlayerView>,
+): BotPolicy<PlayerCommand> {
+  const temper = { wish: view.header.wish ?? '06:00', patience: 0 };
+  return {
+    hasTimeouts: true,
+    next(now) {
+      const move = honestBot(view, temper, now);
+      if (move?.type === 'prepare') return mayBeginRound(state, view, table, now) ? move : null;
+      if (move?.type !== 'order' || state.ends !== null) return move;
+      const hasPerson = table.people().some((seat) => armyOf(seat) === armyOf(view.seat));
+      return hasPerson && now - state.at < ORDER_MS ? null : move;
+    },
+  };
+}
+
+function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<PlayerView>, now: number): boolean {
+  const { header, referee } = state;
+  const { seat, proposer } = view;
+  if (referee.orders.has(armyOf(seat))) return false;
+  const isRival = seat === header.rival;
+  if (isRival && proposer.accepts.size === 0 && proposer.prepared.size < RIVAL_ROUNDS) {
+    // It sets out once the leader's first letter has arrived, so as not to overtake the others.
+    const { letters, undelivered } = referee.messages;
+    if (proposer.highest === 0 ? letters.size > undelivered.size : isRefused(view)) return true;
+  }
+  const officers = table.people().filter(isProposer);
+  if (officers.some((officer) => !referee.orders.has(armyOf(officer)))) return false;
+
+  const { valley, pace } = table.settings;
+  const silence = now - state.at;
+  if ((nextArrival(state) ?? Infinity) <= now + valley.walk[1]) return false;
+  if (acceptorsOf(header.armies).some((general) => isMoveDue(state, general))) return silence >= IGNORED_MS;
+  // Officer 1 goes first. Its turn is long enough for any bot to think of a move.
+  const turn = (pace[1] + 1000) * (seat === 'P1' ? 1 : 2);
+  return silence >= turn + (officers.length > 0 ? ANNOUNCE_MS : 0);
+}

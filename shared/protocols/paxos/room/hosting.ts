@@ -1,0 +1,61 @@
+/** Paxos in a room: the moves that clients may send, and the bots. */
+import * as v from 'valibot';
+import { acceptor, letterId, number, seat, some } from '../../../engine/game/schemas.ts';
+import type { HostingDefinition, PartViews } from '../../../engine/room/hosting.ts';
+import { entry, reply, time } from '../play/command-schemas.ts';
+import type { PlayerCommand } from '../play/commands.ts';
+import type { GameEvent } from '../play/events.ts';
+import { isMoveDue } from '../play/mission.ts';
+import type { GameState } from '../play/state.ts';
+import type { PlayerView } from '../play/view.ts';
+import type { StoryId } from '../outline.ts';
+import { battlePolicy, dealRivalry } from './battle.ts';
+import { botPolicy } from './bot-policy.ts';
+import { dealStory } from './story.ts';
+import type { Seat } from '../../../engine/game/seats.ts';
+import type { SeatOrders } from '../play/stage.ts';
+
+export const MOVES = [
+  v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
+  v.strictObject({ type: v.literal('accept'), to: some(acceptor), n: number, value: time }),
+  v.strictObject({ type: v.literal('answer'), re: letterId, entry, reply: v.nullable(reply) }),
+  v.strictObject({ type: v.literal('write'), entry }),
+  v.strictObject({
+    type: v.literal('claim'),
+    n: number,
+    value: time,
+    evidence: v.pipe(v.array(letterId), v.maxLength(100)),
+  }),
+  v.strictObject({ type: v.literal('announce'), to: some(seat), value: time }),
+  v.strictObject({ type: v.literal('order'), value: v.nullable(time) }),
+] as const;
+const anyMove = v.variant('type', MOVES);
+
+/**
+ * A variant tries its options in turn and builds an error for each failure. Every letter is validated here, so the
+ * schema is looked up by type instead.
+ */
+const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, PlayerCommand>>(
+  MOVES.map((one) => [one.entries.type.literal, one]),
+);
+
+type Types = { move: PlayerCommand; event: GameEvent; view: PlayerView; state: GameState };
+
+export const hosting: HostingDefinition<Types> = {
+  move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
+  dealBattle(table, dice) {
+    const { story, valley } = table.settings;
+    return story === undefined ? dealRivalry(table, dice) : dealStory(story as StoryId, valley);
+  },
+  forGame(state) {
+    const { stage = {} } = state.header;
+    const parts: PartViews = new Map(
+      Object.entries<SeatOrders>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
+    );
+    return {
+      newBot: (view, table) => (state.header.battle ? battlePolicy(state, view, table) : botPolicy(view, table)),
+      isMoveDue: (one) => isMoveDue(state, one),
+      parts: () => parts,
+    };
+  },
+};

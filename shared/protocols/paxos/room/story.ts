@@ -1,0 +1,35 @@
+/** The story's scenes as a room plays them: letter for letter, without the announcements and questions that lessons add. */
+import { CALM_VALLEY } from '../../../engine/game/network.ts';
+import { accept, BOTH_PREPARE, BOTH_PROPOSE, claim, LESSON_DEFAULTS, prepare } from '../lessons/ladder/notation.ts';
+import type { StoryId } from '../outline.ts';
+import type { Step } from '../play/scene/scene.ts';
+import type { RoomSettings } from './settings.ts';
+
+type Plot = Partial<RoomSettings>;
+
+/** The referee blocks mistakes, which would make it another story. */
+function plotOf(...steps: readonly Step[]): Plot {
+  const { acceptRule, tent, wishes } = LESSON_DEFAULTS;
+  return { acceptRule, tent, wishes, level: 'guided', scene: { officers: ['P1', 'P2'], steps } };
+}
+
+const CROSSING = plotOf(
+  ...BOTH_PREPARE,
+  ...BOTH_PROPOSE,
+  claim('P2', 'A2', 'A3'),
+  prepare('P1', 'A1', 'A2'),
+  accept('P1', 'A1', 'A2'),
+  claim('P1'),
+);
+
+const PLOTS: Readonly<Record<StoryId, Plot>> = {
+  'one-after-another': plotOf(prepare('P1'), accept('P1'), claim('P1'), prepare('P2'), claim('P2')),
+  crossing: CROSSING,
+  // Officer 1 has to be able to break a rule, so here the referee only warns.
+  'stubborn-officer': { ...CROSSING, level: 'coached', stage: { P1: { breaks: 'O4' } } },
+};
+
+/** Only the messengers' speed is left to the host. */
+export function dealStory(story: StoryId, { walk }: RoomSettings['valley']): Plot {
+  return { ...PLOTS[story], valley: { ...CALM_VALLEY, walk } };
+}

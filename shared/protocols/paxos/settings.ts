@@ -1,0 +1,27 @@
+/** Paxos's own room settings. */
+import { MAX_ARMIES } from '../../engine/game/seats.ts';
+import type { SettingsOf, SettingTable } from '../../engine/game/setting-table.ts';
+
+export const TIME = /^([01]\d|2[0-3]):[0-5]\d$/;
+
+export const SETTINGS = {
+  /** `textbook`: accept n ≥ promised. `seed`: then a general may also refuse n > promised, as the story's generals do. */
+  acceptRule: { is: ['textbook', 'seed'], default: 'textbook', label: 'lobby_accept', advanced: true },
+  /** `shared`: an officer also knows its own general's votes. */
+  tent: { is: ['separate', 'shared'], default: 'separate', label: 'lobby_tent', advanced: true },
+  /** `announcements`: there are no others, so nothing is ever proven, and anybody may name a time. Left out: all. */
+  letters: { is: ['announcements'] },
+  /** The time that each officer wishes for, army 1 first. */
+  wishes: {
+    is: { each: TIME, least: 1, most: MAX_ARMIES },
+    default: ['06:00', '07:00', '08:00', '09:00', '10:00', '11:00', '12:00', '13:00', '14:00'],
+  },
+} as const satisfies SettingTable;
+
+export type OwnSettings = SettingsOf<typeof SETTINGS>;
+
+/** The parts of a game's settings that the rules depend on. */
+export interface RuleSettings extends Pick<OwnSettings, 'acceptRule' | 'tent' | 'letters'> {
+  /** Number of armies, and so of acceptors; MIN_ARMIES … MAX_ARMIES. */
+  readonly armies: number;
+}

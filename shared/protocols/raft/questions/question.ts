@@ -1,0 +1,64 @@
+/** A question about Raft, as plain JSON data. */
+import type { Keyed, Posed } from '../../../learning/questions/part.ts';
+import type { Concept, Misconception } from '../concepts.ts';
+import { RAFT } from '../design.ts';
+import { game } from '../moves.ts';
+import type { Challenge, Delivery, General, Id, Position, Refusal } from '../position.ts';
+
+/** Raft itself, without limits. */
+export const SOUND: Challenge = { plan: RAFT, start: [], terms: Infinity };
+
+export function positionAfter(moves: readonly string[]): Position {
+  return game.positionsOf(SOUND, game.movesNamed(SOUND, moves)).at(-1) ?? game.opening(SOUND);
+}
+
+/** What is asked. */
+export type Prompt =
+  | { readonly form: 'vote' | 'standing' | 'append'; readonly letter: Delivery }
+  | { readonly form: 'electable' }
+  | { readonly form: 'committed'; readonly leader: Id };
+
+/** What an option says. */
+export type Choice =
+  | { readonly kind: 'reply'; readonly reply: Exclude<Refusal, 'mismatch'> | 'granted' }
+  | ({ readonly kind: 'standing' } & Pick<General, 'role' | 'term'>)
+  | { readonly kind: 'log'; readonly terms: readonly number[] }
+  | { readonly kind: 'generals'; readonly ids: readonly Id[] }
+  | { readonly kind: 'steps'; readonly steps: readonly number[] };
+
+/** Why a key is right. A reason that is listed twice is drawn twice as often. A released list must not change. */
+export const REASONS = {
+  voting: ['granted', 'granted', 'voted', 'voted', 'behind', 'stale'],
+  terms: ['earlier-term', 'earlier-term', 'later-term', 'later-but-refused'],
+  matching: [
+    'extends',
+    'extends',
+    'extends',
+    'gap',
+    'mismatch',
+    'mismatch',
+    'mismatch',
+    'conflict',
+    'conflict',
+    'copy',
+    'copy',
+  ],
+  leading: ['older-log', 'older-log', 'shorter-log', 'tied-logs'],
+  committing: ['own-term', 'own-term', 'carried-along', 'carried-along', 'old-term', 'old-term', 'unreplicated'],
+} as const satisfies Record<Concept, readonly string[]>;
+export type Reason = (typeof REASONS)[Concept][number];
+
+export interface PosedQuestion extends Posed<Concept> {
+  readonly prompt: Prompt;
+  /** The moves that lead to it. The answer follows from the terms, roles, votes and logs alone. */
+  readonly position: { readonly moves: readonly string[] };
+  readonly options: readonly (Choice & { readonly id: string })[];
+}
+
+export interface Question extends PosedQuestion {
+  readonly key: string;
+  readonly explanation: Keyed<Concept, Misconception>['explanation'] & {
+    /** `who`: the general that the explanation names. */
+    readonly reason: { readonly code: Reason; readonly who: Id };
+  };
+}

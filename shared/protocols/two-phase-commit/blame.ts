@@ -1,0 +1,94 @@
+/** Which mistakes split the armies: the fewest whose correction keeps the game safe, found by playing it again. */
+import { isRain } from '../../engine/game/events.ts';
+import type { Setting } from '../../engine/game/header.ts';
+import { smallestSubset } from '../../engine/judge/smallest-subset.ts';
+import type { Faults, Mistake } from '../../engine/replay/account.ts';
+import { moverOf, type MoveEvent, type ProtocolEvent } from './events.ts';
+import type { Finding, RuleId } from './outline.ts';
+import { isPossible, isProtocolEvent } from './record.ts';
+import { advance, isBroken, newReferee, seatIn, type Referee } from './referee.ts';
+import { effectOf, findingOn, rightState } from './rules.ts';
+import type { SessionRecord } from '../../engine/game/record.ts';
+import { withCorrected } from '../../engine/replay/corrected-record.ts';
+
+type Suspect = Mistake<RuleId>;
+
+/** How many events all replays together may play. The games of a class need far fewer. */
+const MOST_EVENTS = 200_000;
+
+/** The mistakes and the rains, in order. */
+export function suspectsIn({ mistakes, rain }: Faults<RuleId>): readonly Suspect[] {
+  const rains = rain
+    .filter(({ root }) => root)
+    .map((one) => ({ ...one, sequels: rain.filter(({ by }) => by === one.by) }));
+  return [...mistakes, ...rains].sort((a, b) => a.seq - b.seq);
+}
+
+/** The whole record, with the faults at `seqs` corrected. */
+export function repairedGame(
+  { header, events }: SessionRecord,
+  seqs: ReadonlySet<number>,
+  faults: Faults<RuleId>,
+): SessionRecord {
+  const named = suspectsIn(faults).filter(({ seq }) => seqs.has(seq));
+  const repaired = repair(header, events.filter(isProtocolEvent), named).events;
+  return { header, events: withCorrected(events, isProtocolEvent, repaired) };
+}
+
+/** Of several smallest sets, it takes the latest, which is nearest to the split. */
+export function blameFor(
+  setting: Setting,
+  events: readonly ProtocolEvent[],
+  suspects: readonly Suspect[],
+): readonly Suspect[] {
+  const holds = (part: readonly Suspect[]): boolean => !isBroken(repair(setting, events, part).referee);
+  return smallestSubset(suspects.toReversed(), holds, Math.ceil(MOST_EVENTS / events.length)).toReversed();
+}
+
+/**
+ * Plays the game with the same deliveries and raids, but with these mistakes corrected. Another move stays if it is
+ * right, or wrong in the same way as before.
+ */
+export function repair(
+  setting: Setting,
+  events: readonly ProtocolEvent[],
+  mistakes: readonly Suspect[],
+): { readonly events: readonly ProtocolEvent[]; readonly referee: Referee } {
+  // The referee reports a rule only once for each seat, so a mistake stands for its repetitions too.
+  const named = new Set(mistakes.flatMap((one) => [one, ...one.sequels]).map(({ by, rule }) => `${by} ${rule}`));
+  const [played, referee] = [newReferee(setting), newReferee(setting)];
+
+  function stands(move: MoveEvent): boolean {
+    const [before, now] = [findingIn(played, move), findingIn(referee, move)];
+    if (now === null) return true;
+    return now.rule === before?.rule && now.root === before.root && !named.has(`${moverOf(move)} ${now.rule}`);
+  }
+
+  const repaired = events.flatMap((event): readonly ProtocolEvent[] => {
+    const isKept = !isMove(event) || stands(event);
+    const again = isPossible(referee.messages, event) ? (isKept ? [event] : corrected(referee, event)) : [];
+    advance(played, event);
+    for (const one of again) advance(referee, one);
+    return again;
+  });
+  return { events: repaired, referee };
+}
+
+const isMove = (event: ProtocolEvent): event is MoveEvent =>
+  event.type === 'sent' || event.type === 'answered' || event.type === 'wrote';
+
+function findingIn(referee: Referee, move: MoveEvent): Finding | null {
+  const player = seatIn(referee, moverOf(move));
+  return findingOn(player, effectOf(player, move), referee.messages.armies);
+}
+
+/** The same letter with the right notebook, if that is no mistake. Otherwise the player waits, which never is. */
+function corrected(referee: Referee, move: MoveEvent): readonly MoveEvent[] {
+  const player = seatIn(referee, moverOf(move));
+  const { sends } = effectOf(player, move);
+  const notebook = { state: rightState(player, sends) };
+  const left = findingOn(player, { ...notebook, sends }, referee.messages.armies)?.severity;
+  if (isRain(move) || left === 'unsafe' || left === 'belief') return [];
+  if (move.type !== 'sent') return [{ ...move, notebook }];
+  return [{ type: 'wrote', seq: move.seq, at: move.at, by: player.seat, notebook }, move];
+}

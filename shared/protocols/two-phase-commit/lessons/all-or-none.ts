@@ -1,0 +1,83 @@
+/** Why a commit takes every vote: the officer holds three yes letters from two generals, and the lost vote was no. */
+import { outlineOf } from '../../../learning/course/lesson-outlines.ts';
+import { text } from '../../../learning/lessons/lesson.ts';
+import { ask, DECIDE, LESSON_DEFAULTS, PREPARE, TELL, type Lesson } from './notation.ts';
+
+export const allOrNone: Lesson = {
+  ...LESSON_DEFAULTS,
+  ...outlineOf('all-or-none'),
+  idea: text(
+    'A majority is not enough. Any general may have said no, so a commit takes a yes from every one of them.',
+    '光有多数还不够。任何一个将军都可能回了 no，所以人人都回了 yes，才能提交。',
+  ),
+  before: [
+    text(
+      'This attack needs all three armies. An army that isn’t ready says no and goes home.',
+      '这一仗三支军队缺一不可。没准备好的军队会回 no，然后撤兵。',
+    ),
+    text(
+      'You are the officer. Ask the generals, then decide for everyone: commit (attack) or abort (go home).',
+      '你是参谋。先问各位将军，再替大家做决定：提交（进攻），还是中止（撤兵）。',
+    ),
+  ],
+  after: [
+    text(
+      'Three yes letters arrived, but two of them came from general 1. General 3 had said no and gone home, and the red army captured that messenger.',
+      '三封 yes 里，有两封都是将军1的。将军3其实回了 no，已经撤兵，只是通信兵被红军俘虏了。',
+    ),
+    text(
+      'From your camp, a lost no looks just like a lost yes. Until you have decided, aborting is safe in both cases, because nobody attacks without your word.',
+      '丢的是 no 还是 yes，你在营地里分不出来。但只要还没做决定，中止总是安全的：没有你的命令，谁也不会进攻。',
+    ),
+    text(
+      'A transfer between two banks works the same way. Either both record it, or neither does.',
+      '跨行转账也是这个道理：两家银行要么都记账，要么都不记。',
+    ),
+  ],
+  headline: text('No army attacked alone', '没有军队孤军进攻'),
+  seats: ['P1'],
+  ready: [true, true, false],
+  scene: {
+    steps: [
+      {
+        ...PREPARE,
+        letters: [
+          { match: { from: 'A1', kind: 'yes' }, do: 'copy' },
+          { match: { from: 'A3' }, do: 'capture' },
+        ],
+      },
+      {
+        ...DECIDE,
+        open: true,
+        say: {
+          P1: text(
+            'No more messengers are coming. Write your decision down, so that you can’t forget it, and then send it.',
+            '不会再有通信兵来了。先把决定记下来，免得忘记，再送出去。',
+          ),
+        },
+      },
+      TELL,
+      ask('unanimity'),
+    ],
+  },
+  decisions: [{ by: 'P1', act: 'decide' }],
+  goals: [{ kind: 'unbroken' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
+  cards: [
+    {
+      cites: 'T1',
+      text: text(
+        'Count generals, not letters. Commit only when every general has said yes.',
+        '数将军，不数信。每个将军都回了 yes，才能提交。',
+      ),
+    },
+    {
+      cites: 'coordinator',
+      text: text('If a vote never comes, abort. Silence isn’t a yes.', '有将军始终没回音，就中止。沉默不等于 yes。'),
+    },
+    {
+      cites: 'participant',
+      text: text('Every general has a veto: one no stops the attack.', '每个将军都有否决权：一个 no 就能叫停进攻。'),
+    },
+  ],
+  expect: { outcome: ['aborted'] },
+};

@@ -1,0 +1,20 @@
+/** Shorthand for writing the lessons. */
+import type { Seat } from '../../../engine/game/seats.ts';
+import { LESSON_BASICS, type Lesson as CommonLesson } from '../../../learning/lessons/lesson.ts';
+import type { Concept } from '../concepts.ts';
+import type { Settings } from '../header.ts';
+import { OFFICER } from '../outline.ts';
+import type { Scene, Step } from '../scenes.ts';
+
+export interface Lesson extends CommonLesson, Settings {
+  readonly scene: Scene;
+}
+
+export const LESSON_DEFAULTS = { ...LESSON_BASICS, ready: [true, true, true] } as const;
+
+export const PREPARE = { do: 'prepare', by: OFFICER } as const satisfies Step;
+export const DECIDE = { do: 'decide', by: OFFICER } as const satisfies Step;
+export const TELL = { do: 'tell', by: OFFICER } as const satisfies Step;
+
+export const raid = (on: Seat): Step => ({ do: 'raid', on });
+export const ask = (topic: Concept): Step => ({ do: 'ask', topic });

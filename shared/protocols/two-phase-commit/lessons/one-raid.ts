@@ -1,0 +1,72 @@
+/** Why two-phase commit blocks: everyone who knows the decision is down. The course then plays the same raid under Paxos. */
+import { outlineOf } from '../../../learning/course/lesson-outlines.ts';
+import { text } from '../../../learning/lessons/lesson.ts';
+import { ask, DECIDE, LESSON_DEFAULTS, PREPARE, raid, TELL, type Lesson } from './notation.ts';
+
+export const oneRaid: Lesson = {
+  ...LESSON_DEFAULTS,
+  ...outlineOf('one-raid'),
+  idea: text(
+    'If everyone who may know the decision is down, the others can only wait. Two-phase commit blocks.',
+    '可能知道决定的人都失去了联系，其余的人就只能等。这就是两阶段提交的阻塞。',
+  ),
+  before: [
+    text(
+      'Tonight the red army will raid two camps. You’ll live through that raid twice: now under two-phase commit, then under Paxos.',
+      '今夜红军会突袭两座营地。同一场突袭你要经历两次：先用两阶段提交，再用 Paxos。',
+    ),
+    text('You are general 2, and your army is ready.', '你是将军2，你的军队准备好了。'),
+  ],
+  after: [
+    text(
+      'The officer committed, but only general 1 got the letter. Army 1 attacked, and then both camps were raided.',
+      '参谋决定了提交，但只有将军1收到了信。他带兵进攻之后，两座营地都遭到突袭了。',
+    ),
+    text(
+      'If general 1 had said no and gone home, you and general 3 would hold exactly the same letters. You are a majority, and still neither attacking nor leaving is safe.',
+      '假如将军1当初回了 no 并且撤了兵，你和将军3手里的信也会一模一样。你们两个虽然是多数，却进攻也不是，撤兵也不是。',
+    ),
+  ],
+  headline: text('Blocked, and right to wait', '阻塞了，但等待是对的'),
+  seats: ['A2'],
+  scene: {
+    steps: [
+      PREPARE,
+      DECIDE,
+      { ...TELL, reach: ['A1'] },
+      raid('P1'),
+      raid('A1'),
+      {
+        do: 'time-out',
+        by: 'A2',
+        say: {
+          A2: text(
+            'The valley is quiet. From here, you can’t see which camps were raided.',
+            '山谷里静悄悄的。哪些营地遭到了突袭，你在这里看不出来。',
+          ),
+        },
+      },
+      { do: 'wait', by: 'A2', open: true },
+      ask('blocking'),
+    ],
+  },
+  decisions: [{ by: 'A2', act: 'time-out' }],
+  goals: [{ kind: 'blocked' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
+  cards: [
+    {
+      cites: 'blocking',
+      text: text(
+        'Blocking is nobody’s mistake. It lasts until someone who knows comes back.',
+        '阻塞不是谁犯了错。知道决定的人回来之前，只能一直等。',
+      ),
+    },
+    {
+      cites: 'T3',
+      text: text(
+        'A neighbour’s “unsure” doesn’t mean that nothing was decided.',
+        '邻近的将军回 unsure，不等于还没有人做出决定。',
+      ),
+    },
+  ],
+  expect: { outcome: ['blocked'] },
+};

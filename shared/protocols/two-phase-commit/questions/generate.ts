@@ -1,0 +1,62 @@
+/** Generates questions. The same arguments always give the same question. */
+import { Dice } from '../../../engine/game/dice.ts';
+import { offerOf } from '../../../learning/questions/candidates.ts';
+import type { Questions } from '../../../learning/questions/part.ts';
+import type { Concept } from '../concepts.ts';
+import {
+  allAgreed,
+  answerAsk,
+  answerPrepare,
+  burntVotes,
+  countVotes,
+  generalCommitted,
+  hearAnswers,
+  isBlocked,
+  officerCommitted,
+  raidedGeneral,
+  raidedOfficer,
+  timeOut,
+  whichProtocol,
+  type Draft,
+  type Form,
+} from './forms.ts';
+import type { Choice, Question, PosedQuestion } from './question.ts';
+import { solve } from './solve.ts';
+
+/** A form that is listed twice is drawn twice as often. Classes store seeds, so a released list must not change. */
+const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
+  unanimity: [countVotes, countVotes, allAgreed],
+  doubt: [timeOut, timeOut, answerPrepare, officerCommitted],
+  asking: [answerAsk, answerAsk, hearAnswers, generalCommitted],
+  recovery: [burntVotes, raidedOfficer, raidedGeneral],
+  blocking: [isBlocked, whichProtocol],
+};
+
+export function questionAbout(concept: Concept, seed: string): Question {
+  const dice = new Dice(`${concept} ${seed}`);
+  return questionOf(concept, dice.pick(FORMS[concept])(dice), dice);
+}
+
+export function questionOf(concept: Concept, draft: Draft, dice: Dice): Question {
+  const { prompt, position, candidates, reason, witnesses = null } = draft;
+  const { options, key, misconceptions } = offerOf(candidates, idOf, dice);
+  return { concept, prompt, position, options, key, explanation: { reason, misconceptions, witnesses } };
+}
+
+export const questions: Questions = {
+  generate: (topic, seed) => questionAbout(topic as Concept, seed),
+  solve: (question) => solve(question as PosedQuestion),
+};
+
+function idOf(choice: Choice): string {
+  switch (choice.kind) {
+    case 'verdict':
+      return choice.verdict;
+    case 'decisions':
+      return `may-${choice.decisions.join('-or-') || 'not-decide'}`;
+    case 'move':
+      return `${choice.state}-${choice.sends ?? 'nothing'}`;
+    case 'protocols':
+      return `commit-${choice.commit ? 'goes-on' : 'blocks'}-paxos-${choice.paxos ? 'goes-on' : 'blocks'}`;
+  }
+}

@@ -1,0 +1,80 @@
+/** A question about two-phase commit, as plain JSON data. */
+import type { Seat } from '../../../engine/game/seats.ts';
+import type { Verdict } from '../../../learning/questions/candidates.ts';
+import type { Concept, Misconception } from '../concepts.ts';
+import type { Decision, LetterKind, NotebookState } from '../letters.ts';
+import type { Effect } from '../rules.ts';
+
+/** Something that happened at a seat. A letter that arrived twice is listed twice. */
+export type Entry =
+  | { readonly type: 'sent'; readonly kind: LetterKind; readonly to: readonly Seat[] }
+  | { readonly type: 'received'; readonly kind: LetterKind; readonly from: Seat }
+  /** It burnt every letter that had arrived. */
+  | { readonly type: 'raid' };
+
+/** What one seat sees. */
+export interface Position {
+  readonly armies: number;
+  readonly seat: Seat;
+  readonly history: readonly Entry[];
+  readonly notebook: NotebookState;
+  /** The camps that have fallen for good. No real player sees this, so only questions about blocking have any. */
+  readonly down: readonly Seat[];
+}
+
+/** What is asked. */
+export type Prompt =
+  | { readonly form: 'officer-may' | 'general-may' | 'survivors-may' | 'which-protocol' }
+  | { readonly form: 'answer-prepare' | 'answer-ask' | 'after-raid' }
+  | Statement;
+
+/** Something about other camps that may or may not follow from a position. */
+export type Statement =
+  | { readonly form: 'all-agreed' | 'officer-committed' }
+  | { readonly form: 'general-committed'; readonly general: Seat };
+
+/** What an option says. */
+export type Choice =
+  | { readonly kind: 'verdict'; readonly verdict: Verdict }
+  /** Exactly these decisions are allowed. */
+  | { readonly kind: 'decisions'; readonly decisions: readonly Decision[] }
+  | ({ readonly kind: 'move' } & Effect)
+  /** Whether the generals who are left can reach a decision under each protocol. */
+  | { readonly kind: 'protocols'; readonly commit: boolean; readonly paxos: boolean };
+
+export type Option = Choice & { readonly id: string };
+
+/** Why the key is right. */
+export interface Reason {
+  readonly code:
+    | ('all-yes' | 'votes-missing' | 'vote-no' | 'votes-burnt' | 'committed')
+    | ('unvoted' | 'in-doubt' | 'told-commit' | 'told-abort')
+    | ('vote-first' | 'vote-again' | 'vote-late')
+    | ('ask-unvoted' | 'ask-in-doubt' | 'ask-decided')
+    | ('raid-undecided' | 'raid-resend' | 'raid-in-doubt' | 'raid-settled')
+    | ('know-all-yes' | 'know-no' | 'know-silent' | 'know-commit' | 'know-abort' | 'know-needs-you')
+    | ('know-in-doubt' | 'know-own-word' | 'know-maybe-told')
+    | ('blocked' | 'blocked-majority' | 'blocked-minority' | 'free-majority' | 'free-minority');
+  /** The seats that the explanation names. */
+  readonly seats: readonly Seat[];
+}
+
+/** The state of every camp in one game, the officer's first. */
+export type Witness = readonly { readonly seat: Seat; readonly state: NotebookState; readonly promised: boolean }[];
+export type Witnesses = readonly [yes: Witness, no: Witness];
+
+export interface PosedQuestion {
+  readonly concept: Concept;
+  readonly prompt: Prompt;
+  readonly position: Position;
+  readonly options: readonly Option[];
+}
+
+export interface Question extends PosedQuestion {
+  readonly key: string;
+  readonly explanation: {
+    readonly reason: Reason;
+    readonly misconceptions: Readonly<Record<string, Misconception>>;
+    readonly witnesses: Witnesses | null;
+  };
+}

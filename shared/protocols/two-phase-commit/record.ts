@@ -1,0 +1,38 @@
+/** Which lines a record of two-phase commit may have (docs/reference/two-phase-commit.md, "The record"). */
+import type { MessageLog } from '../../engine/game/message-log.ts';
+import { impossible, type Routing } from '../../engine/game/possible.ts';
+import { recordFormat, standardEvents } from '../../engine/game/record-format.ts';
+import { expect, isPositive, type Fault } from '../../engine/game/record-validation.ts';
+import type { RecordEvent } from '../../engine/game/record.ts';
+import type { ProtocolAct, ProtocolEvent } from './events.ts';
+import { kindsSentBy, NOTEBOOK_STATES, REPLIES, statesOf } from './letters.ts';
+import { OFFICER, outline } from './outline.ts';
+
+const ROUTING: Routing = {
+  outline,
+  replies: REPLIES,
+  maySend: ({ from, to, kind }) => from !== to && kindsSentBy(from).some((one) => one === kind),
+};
+
+const { least, most } = outline.armies;
+
+export const RECORD = recordFormat({
+  ...ROUTING,
+  events: standardEvents({ state: expect((value) => NOTEBOOK_STATES.some((one) => one === value), 'notebook-state') }),
+  header: { armies: expect((n) => isPositive(n) && n >= least && n <= most, 'generals') },
+  impossible: (messages: MessageLog, event: ProtocolAct) =>
+    preparedOfficer(event) ?? impossible(ROUTING, messages, event),
+});
+
+export function isProtocolEvent(event: RecordEvent): event is ProtocolEvent {
+  return RECORD.knows(event);
+}
+
+export const isPossible = (messages: MessageLog, event: ProtocolAct): boolean =>
+  impossible(ROUTING, messages, event) === null;
+
+function preparedOfficer(event: ProtocolAct): Fault | null {
+  if (event.type !== 'answered' && event.type !== 'wrote') return null;
+  if (event.by !== OFFICER || statesOf(OFFICER).includes(event.notebook.state)) return null;
+  return { code: 'bad-field', params: { field: 'notebook.state', want: 'notebook-state' } };
+}

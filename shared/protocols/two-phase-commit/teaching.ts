@@ -1,0 +1,147 @@
+/** Two-phase commit in a class: what each move shows, which moves to discuss, and how a simulated student plays. */
+import { isMistakeIn } from '../../engine/game/outline.ts';
+import { isMistake } from '../../engine/game/verdict.ts';
+import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../../class/part.ts';
+import { isRain } from '../../engine/game/events.ts';
+import { acceptorsOf } from '../../engine/game/seats.ts';
+import type { RuleId as AnyRuleId } from '../../engine/game/verdict.ts';
+import { indexRecord } from '../../engine/replay/session-index.ts';
+import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
+import type { GameHeader } from './header.ts';
+import { accountOf } from './account.ts';
+import { hintsOn, nextMove } from './help.ts';
+import type { Verdict } from './judge.ts';
+import { isDecision, REPLIES, statesOf } from './letters.ts';
+import { notation } from './notation.ts';
+import { OFFICER, RULES } from './outline.ts';
+import { isProtocolEvent } from './record.ts';
+import { advance, newReferee } from './referee.ts';
+import { isInDoubt } from './rules.ts';
+import type { PlayerView } from './view.ts';
+import { protocol } from './protocol.ts';
+import { questionBefore } from './questions/from-game.ts';
+
+/** Marks also count a safe move that makes others wait. */
+const isMarkedWrong = (rule: AnyRuleId): boolean => RULES.some(({ id, severity }) => id === rule && severity !== 'odd');
+
+function commandOf(event: MoveEvent): PlayerCommand {
+  if (event.type === 'sent') return { type: 'send', kind: event.letter.kind, to: [event.letter.to] };
+  if (event.type === 'wrote') return { type: 'write', entry: event.notebook };
+  return { type: 'answer', re: event.re, entry: event.notebook, reply: event.reply && { kind: event.reply.kind } };
+}
+
+function isMove(event: GameEvent): event is MoveEvent {
+  return event.type === 'sent' || event.type === 'answered' || (event.type === 'wrote' && !isRain(event));
+}
+
+function testOf(view: PlayerView, move: PlayerCommand): Test | null {
+  const { seat, duty, held, header, received, notebook, sentBeforeRaid } = view;
+  const wasRaided = sentBeforeRaid !== null;
+  if (move.type === 'send') {
+    if (isDecision(move.kind)) return { concept: 'recovery', routine: !wasRaided };
+    return move.kind === 'ask' && isInDoubt(duty) ? { concept: 'doubt', routine: true } : null;
+  }
+  const kind = move.type === 'answer' ? received.get(move.re)?.letter.kind : undefined;
+  if (kind === 'ask')
+    return move.type === 'answer' && move.reply === null ? null : { concept: 'asking', routine: false };
+  if ((move.entry.state ?? notebook.state) === notebook.state) return null;
+  if (kind === 'prepare') return { concept: 'recovery', routine: true };
+  if (seat !== OFFICER) return { concept: 'doubt', routine: true };
+  return { concept: wasRaided ? 'recovery' : 'unanimity', routine: held.yes.size === header.armies };
+}
+
+const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
+  moveIn(event, { seat, sent, sentBeforeRaid }) {
+    if (!isMove(event) || moverOf(event) !== seat) return null;
+    const last = sent.slice(sentBeforeRaid ?? 0).at(-1);
+    const isRepeat = event.type === 'sent' && last?.kind === event.letter.kind && !('re' in last);
+    return isRepeat ? null : commandOf(event);
+  },
+  progressOf: ({ sent, notebook }) => `${sent.length} ${notebook.state}`,
+  faultOf: (view, move) => hintsOn(view, move).find(({ rule }) => isMarkedWrong(rule))?.rule ?? null,
+  testOf,
+  bearsOn: ({ kind }) => kind !== 'prepare' && kind !== 'ask',
+  // A guided lesson tells the player what to do in every turn but the lesson's decision.
+  isPrompted: ({ level, scene }, { cue }, move) =>
+    level === 'guided' && scene !== undefined && move.type !== 'answer' && cue?.open !== true,
+  hadTask({ header, events }, seat) {
+    const played = events as readonly GameEvent[];
+    const start = played.findIndex(({ type }) => type === 'seated');
+    const letters = new Set(
+      played.flatMap((one) => (one.type === 'sent' && one.letter.to === seat ? [one.letter.id] : [])),
+    );
+    return (
+      (seat === OFFICER && header['scene'] === undefined) ||
+      played
+        .slice(start)
+        .some(
+          (one) => (one.type === 'cued' && one.seat === seat) || (one.type === 'delivered' && letters.has(one.letter)),
+        )
+    );
+  },
+};
+
+/** The rules on when a seat may decide. */
+const DECIDING: ReadonlySet<AnyRuleId> = new Set(['T1', 'T2', 'T3', 'T9']);
+
+const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
+  turnsIn(header, events) {
+    const referee = newReferee(header);
+    const broadcasts = new Set<string>();
+    return events.flatMap((event): Turn<PlayerCommand>[] => {
+      const violation = isProtocolEvent(event) ? advance(referee, event) : null;
+      if (!isMove(event)) return [];
+      const move = commandOf(event);
+      const rule = violation?.root === true && isMistake(violation) ? violation.rule : null;
+      // A letter to several seats is one decision.
+      const broadcast =
+        event.type === 'sent' ? [moverOf(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
+      if (broadcasts.has(broadcast)) return [];
+      broadcasts.add(broadcast);
+      // A general who has to ask is in the position that the whole protocol is about.
+      const interest = move.type === 'send' && move.kind === 'ask' ? 3 : move.type === 'write' ? 1 : 0;
+      return [{ seq: event.seq - 1, seat: moverOf(event), move, rule, interest }];
+    });
+  },
+  upsetIn(header, events, verdict) {
+    if (verdict.outcome !== 'broken') return null;
+    const { blame } = accountOf(verdict, indexRecord(protocol, { header, events }, notation));
+    return {
+      kind: 'split',
+      causes: blame.map(({ seq, by, rule, world }) => ({ seq, seat: by, rule: world ? null : rule })),
+    };
+  },
+  pointsIn: (record, verdict) => accountOf(verdict, indexRecord(protocol, record, notation)).points,
+  isMistake: (rule) => isMistakeIn(protocol.outline, rule),
+  questionBefore: (header, before, { seat, move, rule }, seed) => {
+    const isAboutDeciding = rule === null ? move.type !== 'answer' : DECIDING.has(rule);
+    return isAboutDeciding ? questionBefore(header, before, seat, seed) : null;
+  },
+  fallbacks: ['blocking', 'doubt', 'asking', 'recovery', 'unanimity'],
+};
+
+function variantsOf({ seat, header, received }: PlayerView, move: PlayerCommand): readonly PlayerCommand[] {
+  const entries = statesOf(seat).map((state) => ({ state }));
+  const writes = entries.map((entry): PlayerCommand => ({ type: 'write', entry }));
+  if (move.type === 'answer') {
+    const kinds = REPLIES[received.get(move.re)?.letter.kind ?? 'yes'];
+    const replies = kinds.length === 0 ? [null] : kinds.map((kind) => ({ kind }));
+    return entries.flatMap((entry) => replies.map((reply) => ({ ...move, entry, reply })));
+  }
+  if (seat !== OFFICER) return writes;
+  const to = acceptorsOf(header.armies);
+  return [...writes, { type: 'send', kind: 'commit', to }, { type: 'send', kind: 'abort', to }];
+}
+
+const playing: Playing<PlayerView, PlayerCommand> = {
+  nextMove,
+  variantsOf,
+  warningOn: (view, move) => hintsOn(view, move)[0]?.rule ?? null,
+};
+
+const columns: Columns<GameEvent> = {
+  names: ['notebook_state'],
+  cellsOf: (event) => ({ notebook_state: 'notebook' in event ? event.notebook.state : '' }),
+};
+
+export const teaching = { columns, marking, discussing, playing };

@@ -1,0 +1,111 @@
+import { cleanup, render, screen, waitFor } from '../../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import { showAtDesk, startRouter } from '../../../../client/platform/browser/navigation.ts';
+import { DashboardAddress } from '../../../../client/class/dashboard/dashboard-address.ts';
+import InDashboard from '../../../../client/pages/InDashboard.svelte';
+import { PAGES } from '../../../../client/pages/pages.ts';
+import { settled, type FakeLine } from '../../support/fake-socket.ts';
+import { fakeLines } from '../../support/stand-ins.ts';
+import { deskView, student } from '../../support/dashboard.ts';
+
+const lines = fakeLines();
+let line: FakeLine;
+startRouter(PAGES);
+
+const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
+const onlost = vi.fn();
+
+beforeEach(async () => {
+  localStorage.clear();
+  render(InDashboard, { place: PLACE, onplace: () => undefined, onlost });
+  line = lines.at(-1) ?? expect.fail('no line');
+  line.open();
+  await settled();
+});
+afterEach(() => {
+  cleanup();
+  vi.clearAllMocks();
+});
+
+/** No rooms: they would be entered as well. */
+const EMPTY = deskView({ rooms: [], students: [student('s1', 'Ann'), student('s2', 'Bob', null, { is: 'gone' })] });
+
+async function enter(): Promise<void> {
+  const { request, answer } = line.take('enterClass');
+  expect(request).toEqual({ ...PLACE, patches: true });
+  answer({ ok: true, class: EMPTY });
+  await line.flush();
+  await tick();
+}
+
+test('the dashboard says who is here, and which round it is', async () => {
+  await enter();
+  expect(screen.getAllByText('1 of 2 present')).not.toEqual([]);
+  expect(screen.getByText('Meeting 1')).toBeTruthy();
+  expect(onlost).not.toHaveBeenCalled();
+});
+
+test('a server that cannot write, and no connection, are said', async () => {
+  await enter();
+  line.send('class', { ...EMPTY, stalled: true });
+  await line.flush();
+  expect(screen.getByText(/^The server can’t save/)).toBeTruthy();
+  line.drop();
+  await tick();
+  expect(screen.getByText(/^Connection lost\. .* while we reconnect/)).toBeTruthy();
+});
+
+test('rooms that cannot be read are said, by their numbers', async () => {
+  await enter();
+  for (const [unreadable, words] of [
+    [['R00M02'], /^Room 2 can’t be loaded/],
+    [['R00M01', 'R00M02'], /^Rooms 1 and 2 can’t be loaded/],
+  ] as const) {
+    line.send('class', { ...EMPTY, rooms: ['R00M01', 'R00M02'], unreadable });
+    await line.flush();
+    expect(screen.getByText(words)).toBeTruthy();
+  }
+});
+
+test('a link that was replaced elsewhere leaves the form that gets the class back', async () => {
+  await enter();
+  line.send('outOfClass', 'removed');
+  await line.flush();
+  await tick();
+  expect(onlost).toHaveBeenCalledOnce();
+  expect(screen.getByRole('form', { name: 'Recover class' })).toBeTruthy();
+});
+
+test.each([
+  ['bad-token', 1],
+  ['unknown-class', 0],
+] as const)('who is refused for %s has lost the link: %i', async (code, times) => {
+  line.take('enterClass').answer(refused(code));
+  await line.flush();
+  await tick();
+  expect(onlost).toHaveBeenCalledTimes(times);
+  expect(screen.queryAllByRole('form', { name: 'Recover class' })).toHaveLength(times);
+});
+
+test('a room is opened in full in one step that goes back', async () => {
+  const where = new DashboardAddress(PLACE.code);
+  where.room = 'R00M01';
+  await waitFor(() => expect([where.tab, where.room]).toEqual(['teach', 'R00M01']));
+  where.room = null;
+  await waitFor(() => expect([where.tab, where.room]).toEqual(['teach', null]));
+});
+
+test.each([
+  ['now', 'teach'],
+  ['rooms', 'teach'],
+  ['people', 'students'],
+  ['seats', 'students'],
+  ['lessons', 'marks'],
+  ['sessions', 'marks'],
+  ['constructor', 'teach'],
+])('a bookmark with ?tab=%s opens the %s tab', async (old, tab) => {
+  await showAtDesk(PLACE.code, { tab: old }, true);
+  expect(new DashboardAddress(PLACE.code).tab).toBe(tab);
+});

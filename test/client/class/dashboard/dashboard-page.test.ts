@@ -1,0 +1,250 @@
+import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { chooseHost, chosenHost, hostsFor, joinLink } from '../../../../client/platform/net/invite-address.ts';
+import Arrive from '../../../../client/class/steps/arrive.svelte';
+
+import DashboardTabs from '../../../../client/class/dashboard/DashboardTabs.svelte';
+import CodePlate from '../../../../client/game/room/CodePlate.svelte';
+import { recallOwnClass, rememberOwnClass, takeNext } from '../../../../client/platform/net/instructor-credentials.ts';
+import OwnLink from '../../../../client/class/dashboard/OwnLink.svelte';
+import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.svelte';
+import WallCode from '../../../../client/class/projector/WallCode.svelte';
+import { withRoster } from '../../../../shared/class/students/identify.ts';
+import { rosterEffect } from '../../../../shared/class/students/roster-effect.ts';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import { deskView, fakeModel, STUDENTS } from '../../support/dashboard.ts';
+import { listed } from '../../../support/listed.ts';
+
+const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
+const press = (name: RegExp | string) => fireEvent.click(screen.getByRole('button', { name }));
+
+beforeEach(() => {
+  localStorage.clear();
+});
+afterEach(() => {
+  cleanup();
+  takeNext(PLACE.code);
+});
+
+const here = (host: string) => {
+  const { hostname, port } = new URL(`http://${host}`);
+  return { host, hostname, port };
+};
+
+test.each([
+  ['armies.school', ['192.168.1.5'], ['armies.school']],
+  ['192.168.1.5:3000', ['10.0.0.1'], ['192.168.1.5:3000']],
+  ['localhost:3000', ['192.168.1.5', '10.0.0.1'], ['192.168.1.5:3000', '10.0.0.1:3000']],
+  ['127.0.0.1:3000', ['fd00::5'], ['[fd00::5]:3000']],
+  ['[::1]:3000', ['192.168.1.5'], ['192.168.1.5:3000']],
+  ['localhost', ['192.168.1.5'], ['192.168.1.5']],
+  ['localhost:3000', [], ['localhost:3000']],
+])('students reach %s, in the network %j, at %j', (host, lan, hosts) => {
+  expect(hostsFor(here(host), lan)).toEqual(hosts);
+});
+
+test('the address that was chosen counts, as long as there is one like it', () => {
+  chooseHost('10.0.0.1:3000');
+  expect(chosenHost(['192.168.1.5:3000', '10.0.0.1:3000'])).toBe('10.0.0.1:3000');
+  expect(chosenHost(['192.168.1.5:3000'])).toBe('192.168.1.5:3000');
+});
+
+test('the address to type and the QR code lead to the same place', () => {
+  render(Arrive, { model: { may: () => true }, view: deskView(), access: () => undefined });
+  const link = joinLink(location.host, 'K7Q4MX');
+  expect(link).toMatch(/\/class\/K7Q4MX$/);
+  expect(screen.getByRole('img', { name: `QR code: ${link}` })).toBeTruthy();
+  expect(screen.getByText(link.replace(/^https?:\/\//, ''))).toBeTruthy();
+});
+
+test('a room on the server’s own machine has a link that others can open, in the network that its host chooses', async () => {
+  expect(location.hostname).toBe('localhost');
+  render(CodePlate, { code: 'K7Q4MX', share: true, lan: ['192.168.1.5', '10.0.0.1'] });
+  const link = () => screen.getByRole<HTMLInputElement>('textbox', { name: 'Link to this room' }).value;
+  expect(link()).toMatch(/^http:\/\/192\.168\.1\.5(:\d+)?\/room\/K7Q4MX$/);
+  const networks = screen.getByRole<HTMLSelectElement>('combobox');
+  await fireEvent.change(networks, { target: { value: networks.options[1]?.value } });
+  expect(link()).toMatch(/^http:\/\/10\.0\.0\.1/);
+});
+
+test('arrows go from tab to tab, and round', async () => {
+  render(DashboardTabs, { tab: 'teach', panel: 'panel' });
+  const tab = (name: string) => screen.getByRole('tab', { name });
+  const chosen = () => screen.getAllByRole('tab').filter((one) => one.getAttribute('aria-selected') === 'true');
+  tab('Teach').focus();
+  for (const [key, name] of [
+    ['ArrowRight', 'Students'],
+    ['End', 'Marks'],
+    ['ArrowRight', 'Teach'],
+    ['ArrowLeft', 'Marks'],
+    ['Home', 'Teach'],
+  ] as const) {
+    await fireEvent.keyDown(document.activeElement ?? document.body, { key });
+    expect(chosen()).toEqual([tab(name)]);
+    expect(document.activeElement).toBe(tab(name));
+    expect(tab(name).tabIndex).toBe(0);
+  }
+});
+
+/** A model that answers previews of a roster. */
+function previewing(view) {
+  const fake = fakeModel(view);
+  const nameOf = () => null;
+  const before = withRoster({ stored: new Map(), numbered: 0 }, nameOf, view.roster, 'replace');
+  fake.request.mockImplementation((_, { students, mode }) => {
+    const effect = rosterEffect({}, before, withRoster(before, nameOf, students, mode), nameOf);
+    return Promise.resolve({ ok: true, effect, digest: 'digest' });
+  });
+  return fake;
+}
+
+async function upload() {
+  await screen.findByText(/^The roster will have/);
+  await press('Upload roster');
+}
+
+test('the roster is handed in without what was remarked on', async () => {
+  const view = deskView({
+    roster: listed('Ann', 'Zoe'),
+    rosterOnly: true,
+  });
+  const { model, request } = previewing(view);
+  render(RosterCard, { view, model });
+  await fireEvent.input(screen.getByLabelText(/^Paste names, one per line/), { target: { value: 'Ann\n\nBob' } });
+  expect(screen.getByText('Line 2 is empty')).toBeTruthy();
+  await fireEvent.click(screen.getByRole('checkbox'));
+  await upload();
+  expect(request).toHaveBeenCalledWith('roster', {
+    students: listed('Ann', 'Bob'),
+    only: false,
+    seen: 'digest',
+    mode: 'add',
+  });
+});
+
+test('an upload names who will be added and changed, and who will be removed if it replaces the roster', async () => {
+  const view = deskView({ roster: listed('Ann', 'Zoe') });
+  const { model, request } = previewing(view);
+  render(RosterCard, { view, model });
+  await fireEvent.input(screen.getByLabelText(/^Paste names/), { target: { value: 'Name,ID\nAnn,1001\nBob,1002' } });
+  const changes = () => screen.getAllByRole('list', { name: /will/ }).map((list) => list.textContent);
+  await waitFor(() => expect(changes()).toEqual(['Ann → Ann · 1001', 'Bob · 1002']));
+  await fireEvent.click(screen.getByRole('radio', { name: 'Replace it' }));
+  await waitFor(() => expect(changes()).toEqual(['Zoe', 'Ann → Ann · 1001', 'Bob · 1002']));
+  await upload();
+  expect(request).toHaveBeenCalledWith('roster', expect.objectContaining({ mode: 'replace', seen: 'digest' }));
+});
+
+test('a file’s columns are shown as they are taken, and may be taken for something else', async () => {
+  const { model, request } = previewing(deskView());
+  render(RosterCard, { view: deskView(), model });
+  // In GBK.
+  const bytes = [0xd0, 0xd5, 0xc3, 0xfb, 44, 65, 10, 0xc0, 0xee, 0xc4, 0xc8, 44, 49, 50, 51, 52];
+  const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
+  Object.defineProperty(input, 'files', { value: [new File([new Uint8Array(bytes)], 'list.csv')] });
+  await fireEvent.change(input);
+  const column = await screen.findByRole<HTMLSelectElement>('combobox', { name: 'Column 2: A' });
+  expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'Column 1: 姓名' }).value).toBe('name');
+  expect(column.value).toBe('id');
+  await fireEvent.change(column, { target: { value: 'none' } });
+  await upload();
+  expect(request).toHaveBeenLastCalledWith('roster', {
+    students: listed('李娜'),
+    only: false,
+    seen: 'digest',
+    mode: 'replace',
+  });
+});
+
+test('an unsupported file is named, and rounded ids get a warning with the cause', async () => {
+  render(RosterCard, { view: deskView(), model: fakeModel(deskView()).model });
+  const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
+  Object.defineProperty(input, 'files', { value: [new File(['%PDF-1.7'], 'list.csv')] });
+  await fireEvent.change(input);
+  await screen.findByText(/format, PDF, can’t be read here\. Save or export the list as xlsx or CSV/);
+  await fireEvent.input(screen.getByLabelText(/^Paste names/), { target: { value: 'Name,ID\nAnn,2.02601E+11' } });
+  expect(screen.getByRole('status').textContent).toMatch(/Found 1 name: Ann.*spreadsheet has rounded.*Ann \(line 2\)/s);
+});
+
+test('no empty roster is handed in by mistake; it is taken away when asked twice', async () => {
+  const view = deskView({ roster: listed('Ann') });
+  const { model, request } = fakeModel(view);
+  render(RosterCard, { view, model });
+  await press('Upload roster');
+  await press('Remove roster');
+  expect(request).not.toHaveBeenCalled();
+  await press(/^Remove the roster\?/);
+  expect(request).toHaveBeenCalledWith('roster', { students: [], only: false, mode: 'replace' });
+});
+
+test('the way back in stays unfolded until this link has been downloaded', async () => {
+  vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:link');
+  // A real click would take the page, which later test files share, to the blob's address.
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+  const view = deskView({ recoverable: false });
+  const { model } = fakeModel(view);
+  const isUnfolded = (place: typeof PLACE) => {
+    cleanup();
+    return render(OwnLink, { place, view, model, onplace: vi.fn() }).container.querySelector('details')?.open;
+  };
+  expect(isUnfolded(PLACE)).toBe(true);
+  await press('Download link');
+  expect(screen.getByText('Secured')).toBeTruthy();
+  expect(isUnfolded(PLACE)).toBe(false);
+  expect(isUnfolded({ ...PLACE, token: 'replaced' })).toBe(true);
+});
+
+test('a passphrase is sent only once it is long enough', async () => {
+  const view = deskView({ recoverable: false });
+  const { model, request } = fakeModel(view);
+  render(OwnLink, { place: PLACE, view, model, onplace: vi.fn() });
+  const field = screen.getByLabelText(/^New passphrase/);
+  await fireEvent.input(field, { target: { value: '1234567' } });
+  await press('Set passphrase');
+  expect(screen.getByRole('alert').textContent).toMatch(/^The passphrase must be at least 8 characters/);
+  expect(request).not.toHaveBeenCalled();
+  await fireEvent.input(field, { target: { value: 'three blue armies' } });
+  await press('Set passphrase');
+  expect(request).toHaveBeenCalledWith('passphrase', { passphrase: 'three blue armies' });
+  expect(await screen.findByText(/^Passphrase saved/)).toBeTruthy();
+});
+
+test('the link is replaced when asked twice, and the class goes on with the new one', async () => {
+  rememberOwnClass(PLACE);
+  const view = deskView();
+  const { model, request } = fakeModel(view);
+  const onplace = vi.fn();
+  render(OwnLink, { place: PLACE, view, model, onplace });
+  await press('Replace link');
+  expect(request).not.toHaveBeenCalled();
+  await press(/^Replace it\?/);
+  await waitFor(() => {
+    expect(onplace).toHaveBeenCalledOnce();
+  });
+  const [[, asked] = []] = request.mock.calls as [string, { token: string }][];
+  expect(onplace).toHaveBeenCalledWith({ code: PLACE.code, token: asked?.token });
+  expect(recallOwnClass(PLACE.code)?.token).toBe(asked?.token);
+});
+
+test('a link that was not replaced stays, and the same new one is asked for again', async () => {
+  rememberOwnClass(PLACE);
+  const view = deskView();
+  const { model, request } = fakeModel(view);
+  request.mockResolvedValueOnce(refused('too-fast', { seconds: 1 }));
+  const onplace = vi.fn();
+  render(OwnLink, { place: PLACE, view, model, onplace });
+  await press('Replace link');
+  await press(/^Replace it\?/);
+  await Promise.resolve();
+  expect(onplace).not.toHaveBeenCalled();
+  expect(recallOwnClass(PLACE.code)).toEqual(PLACE);
+  await press('Replace link');
+  await press(/^Replace it\?/);
+  expect(request.mock.calls[1]).toEqual(request.mock.calls[0]);
+});
+
+test('the projector shows who has come', () => {
+  render(WallCode, { view: deskView() });
+  expect(screen.getByText(`${STUDENTS.length} students have joined`)).toBeTruthy();
+  expect(screen.getAllByRole('listitem')).toHaveLength(STUDENTS.length);
+});

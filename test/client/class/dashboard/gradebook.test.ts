@@ -1,0 +1,378 @@
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';
+import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import MarksTab from '../../../../client/class/dashboard/term/MarksTab.svelte';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { conceptWords } from '../../../../client/ui/words/by-id.ts';
+import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import type { Evidence } from '../../../../shared/class/model/evidence.ts';
+import { marksOf, outcomeOf } from '../../../../shared/class/marks/marks.ts';
+import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { bookOf, homework, meeting, row, TERM } from '../../support/gradebook.ts';
+import { begin, end, press, saved } from '../../support/sessions-board.ts';
+
+afterEach(end);
+
+const proposal = (rule: 'O3' | null): Evidence => ({
+  ...{ concept: 'choosing', right: rule === null, helped: false },
+  source: {
+    ...{ kind: 'move', session: 'c', seq: 9, seat: 'P1', decision: 'move 3', rule, stopped: rule !== null },
+    command: { type: 'accept', to: ['A1'], n: 1, value: '06:00' },
+  },
+});
+const ANN = { evidence: [proposal(null), proposal('O3')], activities: { ticket: true } };
+
+const DIAGNOSIS = [
+  { concept: 'choosing', students: 4, missedBy: ['r-Ann', 'r-Bob'], misconception: null },
+  { concept: 'promising', students: 3, missedBy: ['r-Bob', 'r-Cy'], misconception: null },
+];
+
+async function open(gradebook = TERM, rest = {}) {
+  begin();
+  const view = deskView(rest);
+  const { model, request, taught } = fakeModel(view);
+  const answers: Record<string, object> = {
+    gradebook: { gradebook },
+    marks: {
+      marks: { s1: marksOf(PROTOCOLS, ANN) },
+      counted: { 'r-Ann': 's1' },
+      diagnosis: DIAGNOSIS,
+      legacy: false,
+      sessions: [],
+    },
+    records: { records: gradebook.rows },
+    evidence: {
+      marks: marksOf(PROTOCOLS, ANN),
+      evidence: ANN.evidence.map((one) => ({ ...one, outcome: outcomeOf(one), misconception: null })),
+    },
+  };
+  request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
+  const { rerender, unmount } = render(MarksTab, { model, view, onlead: vi.fn(), onstarted: vi.fn() });
+  await vi.waitFor(() => screen.getByRole('grid'));
+  const sent = (name: string) => request.mock.calls.filter(([one]) => one === name).map(([, payload]) => payload);
+  const change = (changes: number) => rerender({ view: { ...view, marking: { ...view.marking, changes } } });
+  return { answers, sent, taught, change, unmount };
+}
+
+const lines = () => [...screen.getByRole<HTMLTableElement>('grid').rows];
+const table = () =>
+  lines().map((line) => [...line.cells].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
+const at = (line: number, column: number) => lines()[line]?.cells[column]?.querySelector('button') as HTMLElement;
+const type = (label: RegExp | string, value: string) =>
+  fireEvent.input(screen.getByLabelText(label), { target: { value } });
+const tick = (label: RegExp | string) => fireEvent.click(screen.getByLabelText(label));
+
+test('a student’s section is beside their name, and can be searched for', async () => {
+  await open(bookOf([row('Ann', { section: 'Lab A' }), row('Cy', { section: 'Lab B' })]));
+  expect(table().map(([name]) => name)).toEqual(['Student', 'Ann Lab A', 'Cy Lab B']);
+  await type('Find a student', 'lab a');
+  expect(table().map(([name]) => name)).toEqual(['Student', 'Ann Lab A']);
+});
+
+test('every state has its own words, and an override stands beside the computed mark', async () => {
+  await open();
+  expect(table()).toEqual([
+    ['Student', 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
+    ['Ann', '85', '90 instead of 33 *with a note', 'Excused', 'Ungraded', '80'],
+    ['Bob not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'In progress'],
+    ['Cy not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'In progress'],
+    ['Zoe', '0', 'Absent', 'Absent', 'Ungraded', 'Not due'],
+  ]);
+});
+
+test('it is one tab stop, the arrow keys move through it, and a filter finds names, aliases and IDs', async () => {
+  await open();
+  at(1, 0).focus();
+  for (const key of ['ArrowRight', 'ArrowDown', 'End', 'PageDown', 'ArrowLeft'])
+    await fireEvent.keyDown(document.activeElement as Element, { key });
+  expect(document.activeElement).toBe(at(4, 4));
+  expect([...document.querySelectorAll('table [tabindex="0"]')]).toEqual([at(4, 4)]);
+  for (const text of ['ánn', 'annie', '0012']) {
+    await type('Find a student', text);
+    expect(table().map(([name]) => name)).toEqual(['Student', 'Ann']);
+  }
+  expect(document.querySelectorAll('table [tabindex="0"]')).toHaveLength(1);
+});
+
+test('a large class is shown a hundred at a time, and the filter searches all of it', async () => {
+  await open(
+    bookOf(
+      Array.from({ length: 102 }, (_, i) => row(`No ${i + 1}`)),
+      [meeting(1)],
+    ),
+  );
+  await tick('101–102');
+  expect(table().map(([name]) => name)).toEqual(['Student', 'No 101', 'No 102']);
+  await type('Find a student', '77');
+  expect(table().map(([name]) => name)).toEqual(['Student', 'No 77']);
+});
+
+test('a heading opens its column by concept, with the evidence and the choice to leave it out', async () => {
+  const { taught, sent } = await open();
+  await press('Meeting 1');
+  await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: 1 of 2 right, weakest/ }));
+  const dialog = within(screen.getByRole('dialog'));
+  expect(await dialog.findAllByText(/wrote “accept #1, 06:00”/)).toHaveLength(2);
+  expect(sent('evidence')).toEqual([{ scope: { meeting: 1 }, who: 'r-Ann' }]);
+  await tick('Counts towards the average');
+  await press('Back to the gradebook');
+  await tick('Participation');
+  expect(taught).toMatchObject([
+    { type: 'count-column', column: 'meeting_1', on: false },
+    { type: 'grade-by', mark: 'participation' },
+  ]);
+});
+
+test('a meeting’s column shows the instructor’s own questions, whose keys can be corrected', async () => {
+  const { answers, taught } = await open();
+  const question = keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
+  answers['marks'] = { ...answers['marks'], own: [{ question, tally: { a: 1, b: 3 } }] };
+  await press('Meeting 2');
+  await screen.findByText('1 of 4 right');
+  await tick('two');
+  await screen.findByText('3 students gain this question’s point, and 1 loses it.');
+  await tick('Also accept the earlier answer');
+  await screen.findByText('3 students gain this question’s point, and nobody loses it.');
+  await fireEvent.click(screen.getByText('Mark everyone again'));
+  expect(taught).toEqual([{ type: 'correct-key', meeting: 2, question: 0, key: 'b', keep: true, seen: ['a'] }]);
+});
+
+test('namesakes are told apart, and homework that a student wasn’t given says so', async () => {
+  const rows = ['1', '2'].map((id) =>
+    row('Wang Wei', { record: `r${id}`, id, marks: [null], unassigned: ['homework_1'] }),
+  );
+  await open(bookOf(rows, [homework(1)]));
+  expect(table().slice(1)).toEqual(['1', '2'].map((id) => [`Wang Wei ${id}`, '–', '– Not assigned']));
+  await fireEvent.click(screen.getAllByRole('button', { name: /Not assigned/ })[1]);
+  screen.getByRole('dialog', { name: 'Wang Wei · 2: Homework 1' });
+});
+
+describe('assigning', () => {
+  const chosen = () =>
+    within(screen.getByRole('group', { name: 'Chosen students' }))
+      .queryAllByRole('checkbox', { checked: true })
+      .map((box) => box.parentElement?.textContent.trim());
+
+  async function openForm(button: string) {
+    const opened = await open();
+    await fireEvent.click(await screen.findByRole('button', { name: button }));
+    await screen.findByRole('dialog');
+    return opened;
+  }
+
+  test('practice goes to those who missed the chosen concepts, unless the instructor changes that', async () => {
+    const { taught } = await openForm('Assign practice');
+    await waitFor(() => expect(chosen()).toEqual(['Ann · 0012', 'Bob', 'Cy']));
+    await tick(conceptWords('promising'));
+    expect(chosen()).toEqual(['Ann · 0012', 'Bob']);
+    await tick('Bob');
+    await tick('Zoe · 0014');
+    await press('Assign');
+    expect(taught).toMatchObject([
+      { task: { kind: 'questions', concepts: ['choosing'] }, records: ['r-Ann', 'r-Zoe'], leftOut: true },
+    ]);
+  });
+
+  test('practice can go to the whole class, and count', async () => {
+    const { taught } = await openForm('Assign practice');
+    await tick('The whole class');
+    await tick('Counts towards the average');
+    await press('Assign');
+    expect(taught).toEqual([{ type: 'assign', task: expect.anything(), title: 'Practice', until: null }]);
+  });
+
+  test('any homework can go to chosen students, but not to nobody', async () => {
+    const { taught } = await openForm('Assign homework');
+    await tick('Chosen students');
+    await press('Assign');
+    screen.getByText(/^Select at least one student/);
+    await fireEvent.click(await screen.findByLabelText('Cy'));
+    await press('Assign');
+    expect(taught).toMatchObject([{ type: 'assign', own: false, records: ['r-Cy'] }]);
+    expect(taught[0]).not.toHaveProperty('leftOut');
+  });
+});
+
+test('a homework is closed, given a deadline and opened as a column from its card', async () => {
+  const assignment = { assignment: 1, title: 'Week 3', until: null, open: true, attempts: 2, scored: 1, done: 9 };
+  const { taught } = await open(TERM, { assignments: [{ ...assignment, task: PAXOS_QUESTIONS, records: ['r-Ann'] }] });
+  screen.getByText('open · for 1 student · 2 started · 1 finished');
+  await fireEvent.click(screen.getByText('Homework 1: Week 3'));
+  await fireEvent.click(await screen.findByRole('button', { name: 'Close' }));
+  await type(/^Deadline/, '2099-01-01T08:00');
+  await press('Save deadline');
+  expect(taught).toMatchObject([
+    { type: 'set-assignment', open: false, until: null },
+    { type: 'set-assignment', open: true, until: new Date('2099-01-01T08:00').getTime() },
+  ]);
+  await press('Show results');
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Homework 1' })));
+});
+
+describe('a cell’s dialog', () => {
+  async function adjust(line: number, column: number, edit: () => Promise<unknown>, button = 'Save') {
+    const { sent } = await open();
+    await fireEvent.click(at(line, column));
+    await edit();
+    await press(button);
+    await waitFor(() => expect(sent('gradebook')).toHaveLength(2));
+    const [{ command }] = sent('records');
+    return command.cells.map(({ column: id, changes }) => [command.record, id, changes]);
+  }
+
+  test('sends only the changed marks, after refusing a number out of range', async () => {
+    const sent = await adjust(1, 2, async () => {
+      screen.getByText(/Computed: 33/);
+      await type(/^Override.*Participation/, '101');
+      await press('Save');
+      screen.getByText(/^Enter a whole number/);
+      await type(/^Override.*Participation/, '０');
+      await type(/^Override.*Understanding/, '');
+    });
+    expect(sent).toEqual([['r-Ann', 'meeting_1', { participation: 0, understanding: null }]]);
+  });
+
+  test('rounds a fraction to a mark out of 100', async () => {
+    const sent = await adjust(1, 2, () => type(/^Override.*Participation/, '2/3'));
+    expect(sent).toEqual([['r-Ann', 'meeting_1', { participation: 67 }]]);
+  });
+
+  test('excuses a late student from everything that they missed', async () => {
+    const sent = await adjust(4, 4, async () => {
+      await tick(/^Excuse/);
+      await tick('Also excuse what they missed earlier: Meeting 1, Meeting 2');
+    });
+    expect(sent).toEqual([3, 1, 2].map((number) => ['r-Zoe', `meeting_${number}`, { excused: true }]));
+  });
+
+  test('extends a deadline, but not to an earlier time', async () => {
+    const sent = await adjust(4, 5, async () => {
+      await type(/^Extend/, '2097-01-01T08:00');
+      await press('Save');
+      screen.getByText(/^Choose a time after the class’s deadline/);
+      await type(/^Extend/, '2099-01-01T08:00');
+    });
+    expect(sent).toEqual([['r-Zoe', 'homework_1', { until: new Date('2099-01-01T08:00').getTime() }]]);
+  });
+
+  test('warns before it discards what was typed, and again after more typing', async () => {
+    await open();
+    await fireEvent.click(at(2, 5));
+    screen.getAllByText(/Computed: In progress \(\d+ so far\)/);
+    const escape = () => fireEvent(screen.getByRole('dialog'), new Event('cancel', { cancelable: true }));
+    expect(await escape()).toBe(true);
+    await type(/^Note/, 'Was ill');
+    await press('Close');
+    screen.getByText(/^Your changes aren’t saved yet/);
+    await type(/^Override.*Participation/, '80');
+    expect([await escape(), await escape()]).toEqual([false, true]);
+  });
+
+  test('clears everything, but only after a confirmation', async () => {
+    expect(await adjust(1, 2, () => press('Clear all fields'), 'Yes, delete what anyone has saved here')).toMatchObject(
+      [['r-Ann', 'meeting_1', { understanding: null, note: null }]],
+    );
+  });
+});
+
+test('it follows changes at a limited pace, and a deadline, but only while it is shown', async () => {
+  vi.useFakeTimers();
+  const { sent, change, unmount } = await open({ ...TERM, staleIn: 60_000 });
+  const after = async (ms: number) => (await vi.advanceTimersByTimeAsync(ms), sent('gradebook').length);
+  for (const changes of [1, 2, 3]) await change(changes);
+  expect([await after(0), await after(1000), await after(50_000), await after(11_000)]).toEqual([1, 2, 2, 3]);
+  const hidden = vi.spyOn(document, 'hidden', 'get').mockReturnValue(true);
+  await change(4);
+  expect(await after(5000)).toBe(3);
+  hidden.mockReturnValue(false);
+  document.dispatchEvent(new Event('visibilitychange'));
+  expect(await after(0)).toBe(4);
+  unmount();
+  expect(await after(120_000)).toBe(4);
+});
+
+describe('the export dialog', () => {
+  async function download(name = 'Download CSV') {
+    const before = saved.length;
+    await press(name);
+    await waitFor(() => expect(saved).toHaveLength(before + 1));
+    return [saved[before]?.name, await saved[before]?.blob.text()];
+  }
+
+  test('exports the current grades in the counted columns, and says who is left out', async () => {
+    const { answers } = await open();
+    await press('Export grades');
+    await tick('Moodle');
+    screen.getByText('Left out because they aren’t on the roster: Bob, Cy');
+    screen.getByText(/set both “Map from” and “Map to” to “ID number”.*“New grade item”/);
+    await tick('Meeting 2');
+    answers['gradebook'] = { gradebook: { ...TERM, rows: TERM.rows.map((one) => ({ ...one, pending: [] })) } };
+    expect(await download()).toEqual([
+      'three-armies-K7Q4MX-term-moodle-understanding.csv',
+      'ID number,Three Armies K7Q4MX meeting 1 understanding,Three Armies K7Q4MX homework 1 understanding\r\n0014,0,0\r\n0012,90,80',
+    ]);
+  });
+
+  test.each([
+    ['Spreadsheet', 'grades', ',meeting_1,', ',meeting_1,'],
+    ['Moodle', 'moodle', ',Three Armies K7Q4MX meeting 1 participation,', ',Three Armies K7Q4MX meeting 1,'],
+    ['Canvas', 'canvas', ',Three Armies K7Q4MX meeting 1 participation,', ',Three Armies K7Q4MX meeting 1,'],
+  ])(
+    '%s: the names say which mark was exported, unless the earlier ones are chosen',
+    async (format, file, ...names) => {
+      const { taught } = await open();
+      await press('Export grades');
+      await tick(format);
+      await fireEvent.click(within(screen.getByRole('dialog')).getByLabelText('Participation'));
+      expect(taught).toEqual([]);
+      const stem = `three-armies-K7Q4MX-term-${file}`;
+      expect(await download()).toEqual([`${stem}-participation.csv`, expect.stringContaining(names[0])]);
+      await tick(/^Leave the mark out of the names/);
+      expect(await download()).toEqual([`${stem}.csv`, expect.stringContaining(names[1])]);
+    },
+  );
+
+  test('names the namesakes whom Canvas may ask about', async () => {
+    await open(bookOf(['a', 'b'].map((who) => row('Li Na', { record: who, email: `${who}@x.edu` }))));
+    await press('Export grades');
+    await tick('Canvas');
+    screen.getByText(/“\(\?\)”.*: Li Na · a@x.edu, Li Na · b@x.edu$/);
+  });
+
+  test('a homework’s column has one name in every language, and its earlier name on request', async () => {
+    await open();
+    await press(/^Homework 1/);
+    await press('Export grades');
+    await tick('Canvas');
+    language.choose('zh');
+    await screen.findByText('下载 CSV');
+    expect(await download('下载 CSV')).toEqual([
+      'assignment-1-canvas-understanding.csv',
+      expect.stringContaining('Section,Three Armies K7Q4MX homework 1 understanding\r'),
+    ]);
+    await tick(/^沿用旧版本的列名/);
+    expect((await download('下载 CSV'))[1]).toMatch(/Section,\d+ 道练习题\r/);
+  });
+
+  test('saves nothing if the current grades cannot be loaded', async () => {
+    const { answers } = await open();
+    await press('Export grades');
+    answers['gradebook'] = { ok: false, code: 'not-instructor', params: {} };
+    await press('Download CSV');
+    await screen.findByText(/so nothing was downloaded/);
+    expect(saved).toEqual([]);
+  });
+
+  test.each([
+    [row('Ann', { key: undefined }), /^Only students on the roster are exported/],
+    [row('Ann'), /Upload a roster that includes one of these/],
+  ])('explains what Moodle needs: %#', async (student, words) => {
+    await open(bookOf([student]));
+    await press('Export grades');
+    await tick('Moodle');
+    screen.getByText(words);
+    expect(screen.queryByRole('button', { name: 'Download CSV' })).toBeNull();
+  });
+});

@@ -1,0 +1,167 @@
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import { FakeLine, settled } from '../../support/fake-socket.ts';
+import { secretIn } from '../../../../client/platform/net/link-secrets.ts';
+import {
+  forgetOwnClass,
+  linkOf,
+  nextToken,
+  openClass,
+  ownClasses,
+  recallOwnClass,
+  rememberOwnClass,
+  takeNext,
+} from '../../../../client/platform/net/instructor-credentials.ts';
+import OpenClass from '../../../../client/class/dashboard/OpenClass.svelte';
+import BackLinks from '../../../../client/pages/home/BackLinks.svelte';
+import DesksPage from '../../../../client/pages/OwnClassesPage.svelte';
+import NoLink from '../../../../client/class/dashboard/NoLink.svelte';
+import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
+
+const lines = fakeLines();
+const { goToDesk } = fakeWays();
+
+const CODE = 'K7Q4MX';
+const TOKEN = 't'.repeat(32);
+const NEW = 'n'.repeat(32);
+
+/** The line of the last request, with a server at its other end. */
+async function answering(): Promise<FakeLine> {
+  const line = lines.at(-1) ?? new FakeLine();
+  line.open();
+  await settled();
+  return line;
+}
+
+beforeEach(() => {
+  localStorage.clear();
+  history.replaceState(null, '', `/desk/${CODE}`);
+});
+afterEach(() => {
+  cleanup();
+  takeNext(CODE);
+  vi.clearAllMocks();
+});
+
+test('whoever opens a class again, because nobody answered, asks with the same token; the next time with another', async () => {
+  const ask = async (answered: boolean): Promise<string> => {
+    const reply = openClass('');
+    const line = await answering();
+    const { request, answer } = line.take('openClass');
+    expect(Object.keys(request)).toEqual(['token', 'plan']);
+    if (answered) {
+      answer({ ok: true, code: CODE, token: request.token });
+      await line.flush();
+    } else line.drop();
+    expect((await reply).ok).toBe(answered);
+    return request.token;
+  };
+  const first = await ask(false);
+  expect(await ask(true)).toBe(first);
+  expect(recallOwnClass(CODE)).toEqual({ code: CODE, token: first });
+  expect(await ask(true)).not.toBe(first);
+});
+
+test('the password is asked for once the server wants one, and then the class is gone to', async () => {
+  render(OpenClass);
+  expect(screen.queryByLabelText('Server password')).toBeNull();
+  await fireEvent.click(screen.getByRole('button', { name: 'Start a class' }));
+  const first = await answering();
+  first.take('openClass').answer(refused('wrong-password'));
+  await first.flush();
+  await tick();
+  const password = screen.getByLabelText('Server password');
+  expect(document.activeElement).toBe(password);
+  await fireEvent.input(password, { target: { value: 'sesame' } });
+  await fireEvent.click(screen.getByRole('button', { name: 'Start a class' }));
+  const second = await answering();
+  const { request, answer } = second.take('openClass');
+  expect(request).toMatchObject({ password: 'sesame' });
+  answer({ ok: true, code: CODE, token: TOKEN });
+  await second.flush();
+  expect(goToDesk).toHaveBeenCalledWith(CODE);
+  expect(recallOwnClass(CODE)?.token).toBe(TOKEN);
+});
+
+test('the link that is copied opens what it was copied from', () => {
+  const link = new URL(linkOf({ code: CODE, token: TOKEN }));
+  expect([link.pathname, secretIn(link.hash)]).toEqual([`/desk/${CODE}`, TOKEN]);
+});
+
+test('the next token is one, however often it is asked for, and then the class’s own', () => {
+  rememberOwnClass({ code: CODE, token: TOKEN });
+  const next = nextToken(CODE);
+  expect(nextToken(CODE)).toBe(next);
+  expect(recallOwnClass(CODE)?.token).toBe(TOKEN);
+  expect(takeNext(CODE)).toEqual({ code: CODE, token: next });
+  expect(recallOwnClass(CODE)?.token).toBe(next);
+  expect(takeNext(CODE)).toBeNull();
+});
+
+test('another tab’s new link is the one that counts', () => {
+  rememberOwnClass({ code: CODE, token: TOKEN });
+  localStorage.setItem(`desk/${CODE}`, NEW);
+  expect(recallOwnClass(CODE)?.token).toBe(NEW);
+});
+
+test('a lost link is had again with the passphrase', async () => {
+  const onrecovered = vi.fn();
+  render(NoLink, { code: CODE, onrecovered });
+  const again = () => fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
+  const passphrase = screen.getByLabelText('Class passphrase');
+  const asked = lines.length;
+  await again();
+  await tick();
+  expect(lines).toHaveLength(asked);
+  expect(document.activeElement).toBe(passphrase);
+  await fireEvent.input(passphrase, { target: { value: 'swordfish' } });
+  await again();
+  const line = await answering();
+  const { request, answer } = line.take('recover');
+  expect(request).toMatchObject({ code: CODE, passphrase: 'swordfish' });
+  answer({ ok: true });
+  await line.flush();
+  expect(onrecovered).toHaveBeenCalledWith({ code: CODE, token: request.token });
+  expect(recallOwnClass(CODE)?.token).toBe(request.token);
+});
+
+test('a code that no class has is said of at the code', async () => {
+  render(NoLink, { code: CODE, onrecovered: () => undefined });
+  await fireEvent.input(screen.getByLabelText('Class code'), { target: { value: 'abc' } });
+  await fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
+  await tick();
+  expect(screen.getByLabelText('Class code').getAttribute('aria-invalid')).toBe('true');
+  expect(screen.getByLabelText('Class passphrase').getAttribute('aria-invalid')).toBe('false');
+});
+
+test('a browser leads back to the classes that it opened, the latest first, and forgets one that is no more', () => {
+  const links = () => screen.queryAllByRole('link', { name: /class/ }).map((one) => one.getAttribute('href'));
+  render(BackLinks);
+  expect(links()).toEqual([]);
+  cleanup();
+  rememberOwnClass({ code: CODE, token: TOKEN });
+  render(BackLinks);
+  expect(links()).toEqual([`/desk/${CODE}`]);
+  cleanup();
+  rememberOwnClass({ code: 'CLASS2', token: TOKEN });
+  rememberOwnClass({ code: CODE, token: NEW });
+  render(BackLinks);
+  expect(links()).toEqual(['/desk']);
+  expect(ownClasses()).toEqual([CODE, 'CLASS2']);
+  forgetOwnClass(CODE);
+  expect(ownClasses()).toEqual(['CLASS2']);
+});
+
+test('the page of all desks lists them, and gets one back that this browser does not lead', async () => {
+  render(DesksPage);
+  expect(screen.getByText(/You haven’t run any classes from this browser yet/)).toBeTruthy();
+  cleanup();
+  rememberOwnClass({ code: CODE, token: TOKEN });
+  render(DesksPage);
+  expect(screen.getByRole('link', { name: 'K7Q 4MX' }).getAttribute('href')).toBe(`/desk/${CODE}`);
+  await fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
+  await settled();
+  expect(screen.getByLabelText('Class code').getAttribute('aria-invalid')).toBe('true');
+});

@@ -1,0 +1,126 @@
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import * as v from 'valibot';
+import { afterEach, expect, test } from 'vitest';
+import EvidenceList from '../../../../client/class/results/EvidenceList.svelte';
+import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
+import OwnResults from '../../../../client/class/results/OwnResults.svelte';
+import { BLANK_QUESTION } from '../../../../client/learning/questions/question-draft.ts';
+import QuestionForm from '../../../../client/learning/questions/QuestionForm.svelte';
+import { splitText } from '../../../../client/learning/questions/words.ts';
+import { keyedOwn, type OwnQuestion } from '../../../../shared/class/model/questions.ts';
+import { NO_WORK } from '../../../../shared/class/model/evidence.ts';
+import { ticketMarks } from '../../../../shared/class/marks/marks.ts';
+import { ownQuestion } from '../../../../shared/class/steps/step-rules.ts';
+
+afterEach(cleanup);
+
+const QUESTION: OwnQuestion = { text: 'How many?', options: ['one', 'two', 'three', 'four'], answer: 2 };
+
+function formFor(question: OwnQuestion): { question: OwnQuestion } {
+  const draft = { question };
+  const onchange = (changed: OwnQuestion): void => {
+    draft.question = changed;
+    void rerender({ question: changed });
+  };
+  const { rerender } = render(QuestionForm, { question, of: {}, onchange });
+  return draft;
+}
+
+const type = (label: string | RegExp, value: string) =>
+  fireEvent.input(screen.getByLabelText(label), { target: { value } });
+const press = (label: string) => fireEvent.click(screen.getByLabelText(label));
+const faults = () => screen.queryAllByRole('alert').map(({ textContent }) => textContent);
+
+test('a new question shows its faults once the form is left, and the schema accepts it when they are gone', async () => {
+  const draft = formFor(BLANK_QUESTION);
+  expect(faults()).toEqual([]);
+  await fireEvent.focusOut(screen.getByLabelText(/^Question/), { relatedTarget: document.body });
+  expect(faults()).toHaveLength(4);
+  await type(/^Question/, 'Is it safe?');
+  await type('Option A', 'Yes');
+  await type('Option B', ' Yes ');
+  expect(faults()).toEqual(['This option repeats an earlier one.', 'Select the right answer.']);
+  await type('Option B', 'n'.repeat(201));
+  expect(faults()[0]).toContain('200');
+  await type('Option B', 'No');
+  expect(v.is(ownQuestion(PROTOCOLS), draft.question)).toBe(false);
+  await press('B is the right answer');
+  for (const value of ['majorities', '']) await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
+  expect(faults()).toEqual([]);
+  expect(v.parse(ownQuestion(PROTOCOLS), draft.question)).toEqual({
+    rich: true,
+    text: 'Is it safe?',
+    options: ['Yes', 'No'],
+    answer: 1,
+  });
+});
+
+test('removing an option keeps the right answer, and removing that one marks no other', async () => {
+  const draft = formFor(QUESTION);
+  await press('Remove option A');
+  expect(draft.question.options[draft.question.answer]).toBe('three');
+  await press('Remove option B');
+  expect(screen.queryByRole('radio', { checked: true })).toBeNull();
+  expect(faults()).toEqual(['Select the right answer.']);
+});
+
+test.each([
+  ['Is 3 > 2?', 'Is 3 > 2?', ''],
+  ['What is printed?\n```\nx\n```', 'What is printed?', '```\nx\n```'],
+  ['Read this.\n\n- one', 'Read this.', '- one'],
+  ['Is `n` new?', '', 'Is `n` new?'],
+  ['1. one', '', '1. one'],
+  ['Title\n=====', '', 'Title\n====='],
+])('only a plain first paragraph becomes the heading: %j', (text, lead, rest) => {
+  expect(splitText({ text })).toEqual({ lead, rest });
+});
+
+test('evidence shows what was asked and answered, with markup as text', async () => {
+  const markup = '<img src=x>';
+  const question = keyedOwn(paxos.outline, {
+    text: `${markup} \`n\``,
+    options: [markup, 'no'],
+    answer: 1,
+    explanation: markup,
+  });
+  const source = { kind: 'question', answered: { question, option: 'a' } };
+  const evidence = [{ concept: null, outcome: 'wrong', graded: true, misconception: null, source }];
+  const { container } = render(EvidenceList, { evidence });
+  expect((await screen.findByText('n')).tagName).toBe('CODE');
+  expect(screen.getByLabelText(`A ${markup} (your answer)`)).toBeTruthy();
+  expect(screen.getByLabelText('B no (right answer)')).toBeTruthy();
+  expect(container.querySelector('img')).toBeNull();
+});
+
+test('a student’s graded questions add up to their mark, apart from games and votes', () => {
+  const one = (concept: string | null, outcome: string, graded: boolean) => ({ concept, outcome, graded, source: {} });
+  const rows = (evidence: readonly object[], answered: number) => {
+    cleanup();
+    const marks = {
+      ...ticketMarks(PROTOCOLS, NO_WORK, 4),
+      graded: { size: 4, answered, right: Math.min(answered, 2) },
+    };
+    const { container } = render(OwnMarks, { work: { marks, evidence } });
+    return [...container.querySelectorAll('h2, summary')].slice(1).map(({ textContent }) => textContent.trim());
+  };
+  const ticket = [one(null, 'right', true), one('promising', 'right', true), one('promising', 'wrong', true)];
+  const skipped = one('promising', 'unanswered', false);
+  expect(rows([...ticket, skipped, one('promising', 'right', false), one(null, 'wrong', false)], 3)).toEqual([
+    'Graded questions 2 of 4 right, 1 not answered',
+    'Not graded: games and votes',
+    'Promising 1 of 1 right',
+    'Instructor’s question 0 of 1 right',
+  ]);
+  expect(rows([skipped, one('promising', 'unanswered', true)], 0)).toEqual([]);
+});
+
+test('the results count the right answers to each question', () => {
+  const own = [{ question: keyedOwn(paxos.outline, QUESTION), tally: { a: 1, c: 3 } }];
+  render(OwnResults, {
+    model: { may: () => true },
+    ticket: { students: 5, finished: 4, fixed: true, own, revisit: [] },
+  });
+  expect(screen.getByText('3 of 4 right')).toBeTruthy();
+});

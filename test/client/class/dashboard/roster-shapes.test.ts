@@ -1,0 +1,226 @@
+/** Rosters as schools export and people type them. Each must give the same students as a clean list. */
+import { describe, expect, test } from 'vitest';
+import { parseRoster, type Roster } from '../../../../client/class/dashboard/roster/roster.ts';
+
+const summary = ({ students }: Roster): string =>
+  students
+    .map(({ name, id, email, username, canvasId, section }) =>
+      [name, id, email, username && `~${username}`, canvasId && `#${canvasId}`, section && `§${section}`]
+        .filter(Boolean)
+        .join(' '),
+    )
+    .join('; ');
+const told = (remarks: Roster['remarks'] | Roster['doubts']): string =>
+  remarks.map(({ line, what }) => `${line} ${what}`).join('; ');
+
+const TWO = 'Ida Moss 7001; Raj Rao 7002';
+const NAMES = 'Ida Moss; Raj Rao';
+const MAILS = 'Ida Moss ida@x.edu; Raj Rao raj@x.edu';
+const CHINESE = '陈静 7001; 刘子轩 7002';
+
+/** What it is, its text with / for a line break, the students, the skipped rows and the doubts. */
+type Case = readonly [title: string, text: string, students: string, skipped?: string, doubts?: string];
+
+function reads(cases: readonly Case[]): void {
+  test.each(cases)('%s', (_, lines, students, skipped = '', doubts = '') => {
+    const text = lines.replaceAll(' / ', '\r\n');
+    const roster = parseRoster(text);
+    expect([summary(roster), told(roster.remarks), told(roster.doubts)]).toEqual([students, skipped, doubts]);
+  });
+}
+
+describe('titles, totals and row numbers', () => {
+  reads([
+    ['a title', 'CS 101 Spring / Name,Student ID / Ida Moss,7001 / Raj Rao,7002', TWO, '1 no-student'],
+    [
+      'a title with another separator',
+      'Paxos, spring term, room 2 /  / NAME;STUDENT_ID / Ida Moss;7001 / Raj Rao;7002',
+      TWO,
+      '1 no-student',
+    ],
+    [
+      'details of the course',
+      'Name:,Dr Wu / Students, / Name,Group / Ida Moss,a / Raj Rao,b',
+      'Ida Moss §a; Raj Rao §b',
+      '1 no-student; 2 no-student',
+    ],
+    [
+      'a title and row numbers',
+      '选课名单,, / 序号,学 号,姓　名 / 1,7001,陈　静 / 2,7002,刘子轩 / 合计,,2',
+      CHINESE,
+      '1 no-student; 5 no-student',
+    ],
+    ['a title without headings', 'Class list / Ida Moss,7001 / Raj Rao,7002', TWO, '1 no-student'],
+    ['a title above names', 'CS 101 / Ida Moss / Raj Rao / Total: 2', NAMES, '1 no-student; 4 no-student'],
+    ['a separator hint', 'sep=| / Name|Student ID / Ida Moss|7001 /  / Raj Rao|7002', TWO, '4 blank'],
+    ['row numbers under “No.”', 'No.,Name / 1,Ida Moss / 2,Raj Rao', NAMES],
+    ['row numbers beside ids', 'No.,Name,Code / 1,Ida Moss,7001 / 2,Raj Rao,7002', TWO],
+    ['row numbers without headings', '1,Ida Moss,7001 / 2,Raj Rao,7002', TWO],
+    ['a numbered list', '1. Ida Moss / 2. Raj Rao', NAMES],
+    [
+      'phone numbers, dates and marks',
+      'Name,Phone,Joined,Quiz / Ida Moss,5550101,2026-09-01,80.25 / Raj Rao,5550102,2026-09-02,75.50',
+      NAMES,
+    ],
+    [
+      'headings on each page',
+      'Name,ID / Ida Moss,7001 / Name,ID / Raj Rao,7002 / Printed 2026-09-01',
+      TWO,
+      '3 no-student; 5 no-student',
+    ],
+    ['headings in two languages', '姓名,学号 / Name,Student # / 陈静,7001 / 刘子轩,7002', CHINESE, '2 no-student'],
+    ['blocks side by side', '学号,姓名,,学号,姓名 / 7001,陈静,,7002,刘子轩', CHINESE],
+    ['a total that sums the ids', 'Name,ID / Ida Moss,7001 / Raj Rao,7002 / Total,14003', TWO, '4 no-student'],
+    ['a code fence', '``` / Ida Moss / Raj Rao / ```', NAMES, '1 no-student; 4 no-student'],
+    ['an unknown footer', 'Name,ID / Ida Moss,7001 / Raj Rao,7002 / Signature', `${TWO}; Signature`, '', '4 no-id'],
+    [
+      'names that look like labels',
+      'Last name,First name,ID / Date,Mio,7001 / Page,Max,7002',
+      'Mio Date 7001; Max Page 7002',
+    ],
+    ['a first student without an id', 'Al Bo, / Ida Moss,7001 / Raj Rao,7002', `Al Bo; ${TWO}`, '', '1 no-id'],
+    ['a column that says “Student”', 'Ida Moss,Student / Raj Rao,Student', NAMES],
+  ]);
+});
+
+describe('exports', () => {
+  reads([
+    [
+      'Moodle participants with usernames',
+      '"First name","Last name",Username,Groups / Ida,Moss,imoss, / Raj,Rao,rrao,',
+      'Ida Moss ~imoss; Raj Rao ~rrao',
+    ],
+    [
+      'Moodle grades',
+      '"First name",Surname,"ID number",Institution,"Email address","Course total (Real)","Last downloaded from this course" / Ida,Moss,,,ida@x.edu,-,1790000001 / Raj,Rao,,,raj@x.edu,-,1790000002',
+      MAILS,
+    ],
+    ['Moodle in Chinese', '姓氏,名字,电子邮件地址 / 陈,静,a@x.edu / 刘,静,b@x.edu', '陈静 a@x.edu; 刘静 b@x.edu'],
+    [
+      'Canvas with split names',
+      'LastName,FirstName,ID,SIS User ID,SIS Login ID,Section,Quiz (1) / ,,,,,,Manual Posting /     Points Possible,,,,,,10 / Moss,Ida,51,7001,imoss,A,7 / Student,Test,53,,9f3c,A,',
+      'Ida Moss 7001 ~imoss #51 §A',
+      '2 no-student; 3 no-student; 5 test-student',
+    ],
+    [
+      'Canvas with addresses as logins',
+      'Student,ID,SIS Login ID,Section / "Moss, Ida",5001,ida@x.edu,A / "Rao, Raj",5002,raj@x.edu,A',
+      'Ida Moss ida@x.edu #5001 §A; Raj Rao raj@x.edu #5002 §A',
+    ],
+    [
+      'Canvas with namesakes that only its own ID tells apart',
+      'Student,ID,Section /     Points Possible,, / "Li, Wei",51,CS 101 / "Li, Wei",52,CS 102 / "Li, Wei",52,CS 102',
+      'Wei Li #51 §CS 101; Wei Li #52 §CS 102',
+      '2 no-student; 5 duplicate',
+    ],
+    ['Canvas without logins', 'Student,ID,SIS User ID / "Moss, Ida",51,7001', 'Ida Moss 7001 #51'],
+    [
+      'an ID and a section that are not from Canvas',
+      'Name,ID,Section / Ida Moss,7001,A / Raj Rao,7002,A',
+      'Ida Moss 7001 §A; Raj Rao 7002 §A',
+    ],
+    [
+      'Blackboard',
+      '"Last Name"\t"First Name"\t"Username"\t"Student ID"\t"Last Access"\t"Total [Total Pts: 10] |61" / "Moss"\t"Ida"\t"imoss"\t"7001"\t""\t"" / "Wu_PreviewUser"\t"Li"\t"wu_previewuser"\t""\t""\t""',
+      'Ida Moss 7001 ~imoss',
+      '3 test-student',
+    ],
+    [
+      'Brightspace',
+      'OrgDefinedId,Username,Last Name,First Name,End-of-Line Indicator / #7001,#imoss,Moss,Ida,# / #D1,#demo,ZZStudent,ZZDemo,#',
+      'Ida Moss 7001 ~imoss',
+      '3 test-student',
+    ],
+    ['Brightspace without names', 'OrgDefinedId,Username,End-of-Line Indicator / #7001,#imoss,#', 'imoss 7001 ~imoss'],
+    [
+      'Google Classroom',
+      'Last Name,First Name,Email Address,Quiz / Date,,,2-Sep-26 / Points,,,100 / Class average,,,70 / Moss,Ida,ida@x.edu,70 / Rao,Raj,raj@x.edu,70',
+      MAILS,
+      '2 no-student; 3 no-student; 4 no-student',
+    ],
+  ]);
+});
+
+describe('names', () => {
+  reads([
+    ['Japanese', '名字,名前 / 田中,さくら / 佐々木,健', '田中さくら; 佐々木健'],
+    ['Korean', '성,이름,학번 / 김,민준,7001', '김민준 7001'],
+    ['split Chinese names without headings', '陈\t静\t7001 / 刘\t子轩\t7002', CHINESE],
+    ['whole Chinese names beside a class', '陈静,一班,7001 / 刘子轩,二班,7002', CHINESE],
+    ['a name beside a surname', 'Name,Surname / Ida,Moss / Raj,Rao', NAMES],
+    ['a whole name beside a surname', 'Name,Surname / Ida Moss,Moss / Raj Rao,Rao', NAMES],
+    ['a nickname beside both parts', 'Nickname,First,Last / Idy,Ida,Moss / RR,Raj,Rao', NAMES],
+    ['last and first without headings', 'Moss,Ida,7001 / Rao,Raj,7002', TWO],
+    ['qualified headings', 'Team,Legal Name,Uni ID / Red Team,Ida Moss,7001 / Blue Team,Raj Rao,7002', TWO],
+    ['Chinese names between spaces', '陈静 刘子轩 王芳', '陈静; 刘子轩; 王芳'],
+    ['French', 'Nom;Prénom / Moss;Ida / Rao;Raj', NAMES],
+    ['unknown headings', 'Etunimi;Sukunimi;Numero / Ida;Moss;7001 / Raj;Rao;7002', TWO],
+    ['some with the last name first', 'Name / Moss, Ida / Raj Rao / Al Bo, Jr.', `${NAMES}; Al Bo, Jr.`],
+    ['two family names first', 'García López, Ana / Rao, Raj', 'Ana García López; Raj Rao'],
+    ['one line of names', '陈静、刘子轩、王芳', '陈静; 刘子轩; 王芳'],
+    ['the recipients of an email', '"Moss, Ida" <ida@x.edu>; Raj Rao <raj@x.edu>', MAILS],
+    ['only addresses', 'ida@x.edu / raj@x.edu', 'ida@x.edu ida@x.edu; raj@x.edu raj@x.edu'],
+    ['spaces between columns', 'Student ID  Name / 7001 Ida Moss / 7002   Raj Rao', TWO],
+    ['a stray quotation mark', 'Name,ID / "Ida Moss,7001 / Raj Rao,7002', TWO],
+    ['a space before a quoted cell', 'ID, Name / 7001, "Moss, Ida" / 7002, "Rao, Raj"', TWO],
+    ['each line in one cell', '"Name,ID" / "Ida Moss,7001" / "Raj Rao,7002"', TWO],
+    ['a comma that shifts the columns', 'Name,ID / Moss, Ida,7001', 'Moss Ida', '', '2 extra-cells'],
+    ['letters lost in an earlier save', 'Name / Zo? Moss / JÃ¶rg', 'Zo? Moss; JÃ¶rg', '', '2 garbled; 3 garbled'],
+  ]);
+});
+
+describe('ids', () => {
+  reads([
+    ['namesakes are two students', '姓名,学号 / 陈静,7001 / 陈静,7002', '陈静 7001; 陈静 7002'],
+    ['namesakes without ids are, too, with a warning', 'Ann / ＡＮＮ', 'Ann; ＡＮＮ', '', '2 namesake'],
+    [
+      'a repeated student counts once',
+      'Name,ID / Ida Moss,7001 / ida moss,7001 / Raj Rao,7001',
+      'Ida Moss 7001; Raj Rao 7001',
+      '3 duplicate',
+      '2 shared-id; 4 shared-id',
+    ],
+    [
+      'two students with one address',
+      'Name,ID,Email / Ida Moss,7001,home@x.edu / Raj Moss,7002,Home@x.edu',
+      'Ida Moss 7001 home@x.edu; Raj Moss 7002 Home@x.edu',
+      '',
+      '2 shared-id; 3 shared-id',
+    ],
+    ['placeholders are no ids', 'Name,ID / Ida Moss,N/A / Raj Rao,N/A', NAMES],
+    [
+      'rounded',
+      'name;student id / Ida Moss;2.02601E+11 / Raj Rao;2,02601E+11',
+      NAMES,
+      '',
+      '2 rounded-id; 3 rounded-id',
+    ],
+    [
+      'rounded, without headings',
+      'Ida Moss,2.02601E+11 / Raj Rao,2.02601E+11',
+      NAMES,
+      '',
+      '1 rounded-id; 2 rounded-id',
+    ],
+    ['formatted as numbers', 'Name;ID / Ida Moss;7001.0 / Raj Rao;7.002E+03', TWO],
+    ['with thousands separators', 'Name;ID / Ida Moss;7 001 / Raj Rao;7.002', TWO],
+    ['spreadsheet errors', 'Name,ID / Ida Moss,#DIV/0! / Raj Rao,#N/A', NAMES],
+    ['short ones under a clear heading', 'Name,Student ID / Ida Moss,1 / Raj Rao,2', 'Ida Moss 1; Raj Rao 2'],
+    ['in the name’s cell', 'Ida Moss (260001) / 陈静260002', 'Ida Moss 260001; 陈静 260002'],
+    ['protected as text', 'Name,ID / Ida Moss,="007001" / Raj Rao,\'007002', 'Ida Moss 007001; Raj Rao 007002'],
+    ['full-width', '姓名，学号 / 陈静，７００１ / 刘子轩，７００２', CHINESE],
+    [
+      'too long, or not an address',
+      `Name,ID,Email / Ida Moss,${'7'.repeat(41)},ida`,
+      'Ida Moss',
+      '',
+      '2 long-id; 2 bad-email',
+    ],
+  ]);
+});
+
+test('400 students are read, and more are too many', () => {
+  const list = (length: number): string => Array.from({ length }, (_, i) => `Player ${i + 1}`).join('\n');
+  expect(parseRoster(list(400))).toMatchObject({ students: { length: 400 }, tooMany: false });
+  expect(parseRoster(list(401)).tooMany).toBe(true);
+});

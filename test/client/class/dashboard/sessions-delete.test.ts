@@ -1,0 +1,111 @@
+import { fireEvent, screen } from '@testing-library/svelte';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { OFFLINE } from '../../../../client/platform/net/response.ts';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import { KEEPING } from '../../support/retention.ts';
+import { roomView } from '../../support/rooms.ts';
+import {
+  answerAll,
+  asked,
+  begin,
+  button,
+  desk,
+  end,
+  judged,
+  open,
+  played,
+  press,
+  sessionIn,
+  settled,
+  statuses,
+  taught,
+} from '../../support/sessions-board.ts';
+
+beforeEach(begin);
+afterEach(end);
+
+describe('how long games are kept', () => {
+  const choose = (label: string) => fireEvent.click(screen.getByLabelText(label));
+
+  test('says what goes when, and offers nothing that the server would not do', () => {
+    open(desk({ keeping: { ...KEEPING, most: 100 } }));
+    expect(screen.getByText(/^A finished game is deleted 30 days after it ends/)).toBeTruthy();
+    expect(screen.getByText('An unfinished game is deleted once no one has played it for 7 days.')).toBeTruthy();
+    expect(screen.queryByLabelText('365 days')).toBeNull();
+    expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
+  });
+
+  test('another choice says what it brings about, and counts once it is confirmed', async () => {
+    open(desk());
+    await choose('90 days');
+    expect(screen.getByText(/^Nothing has changed yet/)).toBeTruthy();
+    expect(screen.getByText(/^A finished game is deleted 90 days after it ends/)).toBeTruthy();
+    expect(screen.queryByText(/within an hour/)).toBeNull();
+    await choose('7 days');
+    expect(
+      screen.getByText(/^Games that are already more than 7 days old will be permanently deleted within an hour/),
+    ).toBeTruthy();
+    expect(taught).toEqual([]);
+    await press('Store games for 7 days');
+    expect(taught).toEqual([{ type: 'keep', days: 7 }]);
+    await settled();
+    expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
+  });
+
+  test('a game that is gone says so, is not asked for, and is in no file', async () => {
+    const [one, two] = played(2);
+    if (one === undefined || two === undefined) throw new Error('no game');
+    open(desk({ played: [{ ...one, gone: true }, two] }));
+    await answerAll(({ request }) => {
+      expect(sessionIn(request)).toBe('g2');
+      return judged('g2');
+    });
+    expect(screen.getByText('1 game has already been deleted and won’t be included in downloads.')).toBeTruthy();
+    expect(screen.queryByRole('button', { name: /Meeting 1/ })).toBeNull();
+    await press('All moves (CSV)');
+    await answerAll();
+    expect(statuses()).toContain('Downloaded 1 game.');
+  });
+});
+
+describe('deleting', () => {
+  test('a game goes only when the button is pressed a second time, and not by a double click or after it was left', async () => {
+    open(desk({ played: played(2) }));
+    await answerAll();
+    await press('Delete: Meeting 2, room 1');
+    await fireEvent.click(button('Yes, delete permanently'), { detail: 2 });
+    await fireEvent.blur(button('Yes, delete permanently'));
+    expect(asked).toEqual([]);
+    await press('Delete: Meeting 2, room 1');
+    await press('Yes, delete permanently');
+    expect(asked.map(({ name, request }) => [name, request])).toEqual([['deleteSession', { session: 'g2' }]]);
+    await answerAll(() => ({ ok: true }));
+    expect(statuses()).toContain('Deleted 1 game.');
+  });
+
+  test('all that are over go one after another; what stays is told', async () => {
+    const { rerender } = open(desk({ played: played(4) }), roomView({ session: 'g4' }));
+    await answerAll();
+    await press('Delete all');
+    await press('Yes, permanently delete all 3 games');
+    const order: string[] = [];
+    await answerAll(({ name, request }) => {
+      order.push(`${name} ${sessionIn(request)}`);
+      return sessionIn(request) === 'g2' ? refused('unknown-session') : { ok: true };
+    });
+    expect(order).toEqual(['deleteSession g3', 'deleteSession g2', 'deleteSession g1']);
+    expect(screen.getByRole('alert').textContent).toBe('Couldn’t delete Meeting 2, room 1.');
+    await rerender({ view: desk() });
+    expect(statuses()).toContain('Deleted 2 games.');
+  });
+
+  test('a refusal is said', async () => {
+    open(desk({ played: played(1) }));
+    await answerAll();
+    await press(/^Delete: /);
+    await press('Yes, delete permanently');
+    await answerAll(() => OFFLINE);
+    expect(screen.getByRole('alert').textContent).not.toBe('');
+    expect(statuses().join('')).toBe('');
+  });
+});

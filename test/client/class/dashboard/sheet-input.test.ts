@@ -1,0 +1,52 @@
+/** Rosters and sheets of marks share one reader, which refuses an oversized table before anything parses or shows it. */
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { openRoster } from '../../../../client/class/dashboard/roster/roster-file.ts';
+import SheetInput from '../../../../client/class/dashboard/roster/SheetInput.svelte';
+import { workbookOf } from '../../../support/workbook.ts';
+
+const ROW = '<row><c t="inlineStr"><is><t>Ann</t></is></c></row>';
+const open = (content) => openRoster(new Blob([content]));
+
+afterEach(cleanup);
+
+function show() {
+  const onchange = vi.fn();
+  render(SheetInput, { label: 'Table', rows: 3, onchange });
+  return { onchange, field: screen.getByLabelText<HTMLTextAreaElement>('Table') };
+}
+
+test.each([
+  ['490,000 rows', 'Ann Wu,85\n'.repeat(490_000), 'too-long'],
+  ['one row too many', 'Ann Wu,85\r'.repeat(2001), 'too-long'],
+  ['a stray quotation mark', `"${'Ann Wu,85\n'.repeat(3000)}`, 'too-long'],
+  ['one endless line', 'Ann Wu,85,'.repeat(490_000), 'too-wide'],
+  ['a web page', `<table>${'<tr><td>Ann'.repeat(400_000)}`, 'too-long'],
+  ['a workbook, whose damaged end is never reached', workbookOf([`${ROW.repeat(2001)}</c>`]), 'too-long'],
+])('an oversized file is refused: %s', async (_, content, refused) => {
+  expect(await open(content)).toEqual({ refused });
+});
+
+test('empty rows at the end and line breaks within cells are not counted as rows', async () => {
+  const text = `Name,ID,Comment${'\nAnn,7001,"Good\nwork"'.repeat(1999)}`;
+  expect((await open(text + '\r\n,,'.repeat(1_000_000))).sheets).toEqual([{ name: '', text }]);
+});
+
+test('an overlong paste never enters the field, and an ordinary one does', async () => {
+  const { field, onchange } = show();
+  const paste = (text) => fireEvent.paste(field, { clipboardData: { getData: () => text } });
+  expect(await paste('Ann\nBo\n')).toBe(true);
+  expect(await paste('Ann\n'.repeat(490_000))).toBe(false);
+  expect(screen.getByRole('alert').textContent).toMatch(/more than 2,?000 rows/);
+  expect(onchange).not.toHaveBeenCalled();
+});
+
+test('a workbook’s other sheets can be chosen when one is too long', async () => {
+  const { field } = show();
+  const input = screen.getByLabelText(/^Choose a file/);
+  Object.defineProperty(input, 'files', { value: [new File([workbookOf([ROW, ROW.repeat(2001)])], 'list.xlsx')] });
+  await fireEvent.change(input);
+  await screen.findByText(/more than 2,?000 rows/);
+  await fireEvent.change(screen.getByRole('combobox'), { target: { value: '0' } });
+  expect([field.value, screen.queryByRole('alert')]).toEqual(['Ann', null]);
+});

@@ -1,0 +1,173 @@
+import { cleanup, fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import * as files from '../../../../client/platform/browser/save-file.ts';
+import DamagedRecords from '../../../../client/class/dashboard/students/DamagedRecords.svelte';
+import PersonalLinks from '../../../../client/class/dashboard/students/PersonalLinks.svelte';
+import RecordNotices from '../../../../client/class/dashboard/students/RecordNotices.svelte';
+import { likelyMatches } from '../../../../client/class/dashboard/students/search.ts';
+import StudentDialog from '../../../../client/class/dashboard/students/StudentDialog.svelte';
+import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
+import type { RecordView } from '../../../../shared/class/students/records.ts';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import { listed } from '../../../support/listed.ts';
+import { deskView, fakeModel } from '../../support/dashboard.ts';
+
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  vi.restoreAllMocks();
+});
+
+const record = (id: string, name: string, rest: Partial<RecordView> = {}): RecordView => ({
+  ...{ record: id, name, id: null, email: null, username: null, aliases: [], merged: [] },
+  ...rest,
+});
+const ANN = record('r1', '=Ann Ray', { key: 'id:1', id: '1', email: 'ann@example.edu' });
+const ROBERT = record('r2', 'Robert Lee', { key: 'id:2', id: '2', aliases: [{ who: 'p4', name: 'Lee Robert' }] });
+const ROB = record('rs3', 'Rob', { unlisted: 's3', aliases: [{ who: 's3', name: 'Rob' }] });
+const ZOE = record('rs4', 'Zoe', { unlisted: 's4', asksDeletion: true });
+const ALL = [ANN, ROBERT, ROB, ZOE];
+
+function desk() {
+  const view = deskView({ students: [], rooms: [], roster: listed('=Ann Ray', 'Robert Lee'), lan: ['10.0.0.1'] });
+  const fake = fakeModel(view);
+  const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
+  fake.request.mockResolvedValue({ ok: true, records: ALL, links });
+  return { ...fake, view };
+}
+
+const press = async (name: RegExp | string) => fireEvent.click(await screen.findByRole('button', { name }));
+
+async function dialogOf({ record: id, name }: RecordView) {
+  const { model, request } = desk();
+  render(StudentDialog, { model, record: id, onclose: () => undefined });
+  await screen.findByRole('heading', { name: name ?? '' });
+  return request;
+}
+
+test.each([
+  ['Rob', ['Robert Lee']],
+  ['lee, r.', ['Robert Lee', 'Ann Lee']],
+  ['小伟', ['王伟']],
+  ['Zoe Muller', ['Zoë Müller']],
+  ['2024002', ['王伟']],
+  ['x@example.edu', []],
+])('%s is likely to be %j', (name, expected) => {
+  const others = ['Ann Lee', 'Robert Lee', '王伟', 'Zoë Müller'].map((one, i) =>
+    record(`r${i}`, one, { id: `202400${i}`, email: `u${i}@example.edu` }),
+  );
+  expect(likelyMatches(record('rs1', name), others).map((one) => one.name)).toEqual(expected);
+});
+
+test('a record is merged into the roster entry, the dialog follows it there, and the merge can be undone', async () => {
+  const request = await dialogOf(ROB);
+  expect(screen.getByRole('group', { name: 'Likely matches' }).textContent).toBe('Robert Lee · 2');
+  const { value } = screen.getByRole<HTMLOptionElement>('option', { name: 'Robert Lee · 2' });
+  await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
+  const records = [ANN, { ...ROBERT, merged: [{ record: 'rs3', name: 'Rob' }] }];
+  request.mockResolvedValueOnce({ ok: true, records });
+  await press('Merge');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'merge', from: 'rs3', into: 'r2' } });
+  await screen.findByRole('heading', { name: 'Robert Lee' });
+  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Merged\./));
+  await press('Undo merge');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'unmerge', record: 'rs3' } });
+  await screen.findByRole('heading', { name: 'Rob' });
+});
+
+test('another roster entry is not offered for merging, and a refusal is shown', async () => {
+  const request = await dialogOf(ROBERT);
+  expect(screen.queryByRole('option', { name: /Ann/ })).toBeNull();
+  request.mockResolvedValueOnce(refused('bad-token'));
+  await press('This is someone else');
+  await press('Yes, move all of this homework out, from every device');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'split', who: 'p4' } });
+  await screen.findByText(/Your access has expired/);
+});
+
+test('deleting needs a second press', async () => {
+  const request = await dialogOf(ZOE);
+  await press('Delete student');
+  expect(request).not.toHaveBeenCalledWith('records', { command: { type: 'delete', record: 'rs4' } });
+  request.mockResolvedValueOnce({ ok: true, records: [ANN] });
+  await press('Yes, delete Zoe permanently');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'delete', record: 'rs4' } });
+  await screen.findByText('The student and their data have been deleted.');
+});
+
+test('the students to review are those off the roster or asking for deletion, which can be declined', async () => {
+  const { model, view, request } = desk();
+  render(StudentsTab, { model, view, filter: 'review' });
+  const rows = await screen.findAllByRole('listitem');
+  expect(rows.map((row) => row.textContent.trim())).toEqual([
+    'Rob not on the roster',
+    'Zoe not on the roster · asked for deletion',
+  ]);
+  await press(/^Zoe/);
+  await press('Decline request');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'keep', record: 'rs4' } });
+});
+
+test('the list shows each student’s section, and the search finds a section', async () => {
+  const { model, view, request } = desk();
+  const records = [ANN, ROBERT].map((one, i) => ({ ...one, section: `Lab ${'AB'[i]}` }));
+  request.mockResolvedValue({ ok: true, records });
+  render(StudentsTab, { model, view, filter: 'all' });
+  const shown = async () => (await screen.findAllByRole('listitem')).map((row) => row.textContent.trim());
+  expect(await shown()).toEqual(['=Ann Ray Lab A', 'Robert Lee Lab B']);
+  await fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'lab b' } });
+  expect(await shown()).toEqual(['Robert Lee Lab B']);
+});
+
+test('students off the roster can be ignored until there are more, but a deletion request cannot', async () => {
+  const onreview = vi.fn();
+  const counts = (requests: number, unlisted: number) => deskView({ records: { changes: 0, requests, unlisted } });
+  const { rerender } = render(RecordNotices, { view: counts(0, 2), onreview });
+  const notice = screen.getByRole('status');
+  await press('Ignore');
+  expect(notice.textContent.trim()).toBe('');
+  await rerender({ view: counts(1, 3) });
+  expect(notice.textContent).toMatch(/1 student has asked you to delete.*3 students aren’t on the roster/s);
+  expect(within(notice).queryByRole('button', { name: 'Ignore' })).toBeNull();
+  await press('Review');
+  expect(onreview).toHaveBeenCalledOnce();
+});
+
+test('exported links keep the roster’s order', async () => {
+  const save = vi.spyOn(files, 'saveFile').mockReturnValue();
+  const { model, view, request } = desk();
+  const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
+  request.mockResolvedValue({ ok: true, records: [ROBERT, ANN], links });
+  render(PersonalLinks, { model, view });
+  await press(/^Export for a mail merge/);
+  await waitFor(() => expect(save).toHaveBeenCalled());
+  expect(save.mock.calls[0]?.[1].match(/secret-\w+/g)).toEqual(['secret-r2', 'secret-r1']);
+});
+
+test('exported links have an address that students can reach, and names are never formulas', async () => {
+  const save = vi.spyOn(files, 'saveFile').mockReturnValue();
+  const { model, view, taught } = desk();
+  render(PersonalLinks, { model, view });
+  await press(/^Export for a mail merge/);
+  await waitFor(() => expect(save).toHaveBeenCalled());
+  const address = `http://10.0.0.1:${location.port}/class/K7Q4MX`;
+  const text = save.mock.calls[0]?.[1] as string;
+  expect(text.split('\r\n')).toEqual([
+    '\uFEFFname,email,id,link',
+    `"'=Ann Ray",ann@example.edu,1,${address}#secret-r1`,
+    `Robert Lee,,2,${address}#secret-r2`,
+  ]);
+  await fireEvent.click(screen.getByRole('checkbox'));
+  expect(taught).toEqual([{ type: 'require-links', on: true }]);
+});
+
+test('a damaged record is named, with the steps to restore it and what is left of it', async () => {
+  const { model, request } = desk();
+  render(DamagedRecords, { model, damaged: [{ record: 'r2', name: 'Robert Lee', remains: '"understanding":90' }] });
+  expect(screen.getByRole('status').textContent).toContain('The stored record of Robert Lee is damaged');
+  await press('How to restore it');
+  expect(screen.getByText(/Upload the roster again/)).toBeTruthy();
+  expect(screen.getByText('"understanding":90')).toBeTruthy();
+  await press('I’ve restored it');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'restored', record: 'r2' } });
+});

@@ -1,0 +1,46 @@
+/** Sixty names on the wall are read from the last row. */
+import { describe, expect, test } from 'vitest';
+import { cellsFor, nameSize, PARTED, piecesOf } from '../../../../client/class/projector/name-size.ts';
+
+const NAMES = ['Christophorus Maximilian', 'MaximilianTheFirstOfMany', '阿依古丽', 'Ada', 'Jonas', 'Student 45'];
+const sixtyOf = (names: readonly string[]) => Array.from({ length: 60 }, (_, i) => names[i % names.length] ?? '');
+/** First and last names of a roster, joined. */
+const LONG = 'Maria del Carmen Fernández-Rodríguez';
+/** The smallest letters that can be read from there, as a part of the picture's height. */
+const READABLE = 0.018;
+
+const SIZES = [
+  [1920, 1080],
+  [1280, 720],
+  [1024, 768],
+] as const;
+
+/** The longest names may be a quarter smaller. */
+describe.each(
+  SIZES.flatMap(([width, height]) => [
+    { width, height, what: 'usual names', sixty: sixtyOf(NAMES), readable: READABLE },
+    { width, height, what: 'some long ones', sixty: sixtyOf([...NAMES, LONG]), readable: READABLE * 0.75 },
+  ]),
+)('at $width × $height, $what', ({ width, height, sixty, readable }) => {
+  test('as those who have come', () => {
+    const area = { width: width * 0.53, height: height * 0.82 };
+    const cell = cellsFor(sixty, area.width, area.height);
+    const least = Math.min(
+      ...sixty.map((name) => nameSize(name, cell.width * 0.92, cell.height * 0.9, area.height / 12)),
+    );
+    expect(least / height).toBeGreaterThan(readable);
+  });
+});
+
+test('a long name stands the larger the higher its cell is', () => {
+  const sizes = [30, 60, 120].map((height) => nameSize('Christophorus Maximilian', 180, height, 60));
+  expect(sizes).toEqual(sizes.toSorted((a, b) => a - b));
+  expect(Math.min(...sizes.map((size, i) => size / (sizes[i - 1] ?? 1)))).toBeGreaterThan(1.1);
+});
+
+test('a name is broken where it can be: after a hyphen or a space, before a capital, in the middle of a long word', () => {
+  expect(piecesOf('Bernadette-Charlotte')).toEqual(['Bernadette-', 'Charlotte']);
+  expect(piecesOf('MaximilianTheFirst')).toEqual(['Maximilian', 'The', 'First']);
+  expect(piecesOf('Wolfeschlegelsteinhausen')).toEqual([`Wolfeschlegels${PARTED}`, 'teinhausen']);
+  expect(piecesOf('Konstantina Papadopoulou')).toEqual(['Konstantina ', `Papado${PARTED}`, 'poulou']);
+});

@@ -1,0 +1,84 @@
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { flushSync } from 'svelte';
+import { afterEach, expect, test } from 'vitest';
+import WallReplay from '../../../../client/class/projector/WallReplay.svelte';
+import { DebriefFollow, startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
+import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
+import { settled } from '../../support/fake-socket.ts';
+import { caption, exampleSession } from '../../support/replays.ts';
+import { fakeJudge } from '../../support/stand-ins.ts';
+import LeadDebrief from '../../../../client/pages/LeadDebrief.svelte';
+
+fakeJudge('at once');
+
+afterEach(cleanup);
+
+test('the wall tells what a player did only when it has happened', async () => {
+  const session = exampleSession('break-o3');
+  const debrief = new DebriefFollow(() => new Promise(() => undefined));
+  const stand = async (seq: number) => {
+    debrief.take({
+      room: null,
+      cursor: startOf(session.record.header.id, { seq, at: session.record.events[seq - 1]?.at ?? 0 }),
+    });
+    flushSync();
+    await settled();
+    flushSync();
+    return caption();
+  };
+  render(WallReplay, { debrief, session, name: 'Room 1' });
+  const before = await stand(22);
+  expect(before).toContain('reaches officer 2');
+  expect(document.body.textContent).not.toMatch(/07:00|O3/);
+  expect(await stand(23)).toContain('Officer 2 ignored the report of 06:00 from general 2, and proposed 07:00.');
+  expect(document.body.textContent).toContain('O3');
+  // Seats have the names that players know.
+  expect(document.body.textContent).not.toMatch(/\b[PA]\d\b/);
+});
+
+test('a clicker goes through the debrief on the wall, and only then on in the plan', async () => {
+  const session = exampleSession('break-o3');
+  const sent: unknown[] = [];
+  const debrief = new DebriefFollow((_name, request) => new Promise(() => sent.push(request)));
+  debrief.take({ room: null, cursor: startOf(session.record.header.id, { seq: 22, at: 0 }) });
+  // The game is still being opened.
+  expect(debrief.goesOn).toBe(true);
+  render(WallReplay, { debrief, session, name: 'Room 1' });
+  await settled();
+  flushSync();
+  debrief.step(1);
+  expect(sent).toMatchObject([{ cursor: { seq: 23 } }]);
+  expect(debrief.goesOn).toBe(true);
+  debrief.take({ room: null, cursor: startOf(session.record.header.id, session.record.events.at(-1)) });
+  expect(debrief.goesOn).toBe(false);
+});
+
+test('the desk goes along with the clicker, and takes over by a press', async () => {
+  const { record, text } = exampleSession('break-o3');
+  const session = record.header.id;
+  const debrief = new DebriefFollow(() => Promise.resolve({ ok: true, text, asks: [], follow: 0, wander: 0 } as never));
+  debrief.entered(startOf(session));
+  render(LeadDebrief, { debrief, session, name: 'Room 1', onleave: () => undefined });
+  await screen.findByText(/^Turning point 1 of/);
+  debrief.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
+  await screen.findByText('Event 29 of 29');
+  expect(debrief.leading).toBe(false);
+  await fireEvent.click(screen.getByRole('button', { name: 'Previous turning point' }));
+  expect(debrief.leading).toBe(true);
+});
+
+test('only the last picture says that it is the last', async () => {
+  const session = exampleSession('story-sequential');
+  const debrief = new DebriefFollow(() => new Promise(() => undefined));
+  const stand = async (place?: DebriefPlace) => {
+    debrief.take({ room: null, cursor: startOf(session.record.header.id, place) });
+    await settled();
+    flushSync();
+    return document.body.textContent;
+  };
+  render(WallReplay, { debrief, session, name: 'Room 1' });
+  await stand();
+  const pictures: string[] = [];
+  for (const place of debrief.halts?.places ?? []) pictures.push(await stand(place));
+  expect(pictures.filter((one) => one.includes('End of the game'))).toEqual(pictures.slice(-1));
+});

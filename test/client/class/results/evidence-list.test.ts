@@ -1,0 +1,55 @@
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { cleanup, render, screen } from '../../support/render.ts';
+import { afterEach, expect, test } from 'vitest';
+import EvidenceList from '../../../../client/class/results/EvidenceList.svelte';
+import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
+import { NO_WORK } from '../../../../shared/class/model/evidence.ts';
+import { ticketMarks } from '../../../../shared/class/marks/marks.ts';
+
+afterEach(cleanup);
+
+const item = (concept: string, source: object) => ({
+  ...{ concept, outcome: 'wrong', graded: false, misconception: null },
+  source: { kind: 'move', session: 'g', seq: 9, decision: 'move 3', stopped: false, ...source },
+});
+const held = {
+  armies: 3,
+  notebook: {},
+  letters: [{ kind: 'promise', from: 'A2', n: 4, accepted: { n: 2, value: '07:00' } }],
+};
+const PROPOSAL = { seat: 'P1', rule: 'O3', command: { type: 'accept', to: ['A1'], n: 4, value: '06:00' }, held };
+
+test.each([
+  [{ warned: true }, 'made despite the referee’s warning', 'Then sent'],
+  [{ stopped: true }, 'this move wasn’t made', 'Not sent'],
+  [{}, 'This move broke rule O3 “Use a reported time, not your own”', 'Then sent'],
+])('a move with %o shows the letters that were held, and what became of it', async (fate, words, caption) => {
+  const { container } = render(EvidenceList, { evidence: [item('choosing', { ...PROPOSAL, ...fate })] });
+  expect(await screen.findByText(caption)).toBeTruthy();
+  for (const text of [words, '07:00', 'Not graded']) expect(container.textContent).toContain(text);
+  expect(screen.queryByRole('button', { name: 'Replay this moment' })).toBeNull();
+});
+
+test('a move that an earlier release stored is not said to have been stopped', () => {
+  render(EvidenceList, { evidence: [item('choosing', { ...PROPOSAL, stopped: true, held: undefined })] });
+  expect(screen.getByText(/The referee objected to this move/)).toBeTruthy();
+});
+
+test('a move of two-phase commit shows the letter that it answered, and the notebook', async () => {
+  const source = {
+    ...{ seat: 'A1', rule: 'T6', letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare' } },
+    command: { type: 'answer', re: 'L1', entry: {}, reply: { kind: 'yes' } },
+    held: { armies: 2, notebook: { state: 'working' }, letters: [] },
+  };
+  const { container } = render(EvidenceList, { evidence: [item('recovery', source)] });
+  await screen.findByText('Then sent');
+  expect(container.querySelector('.position')?.textContent).toMatch(/prepare.*yes.*working/s);
+});
+
+test.each([
+  [0, /this meeting hasn’t had one/],
+  [8, /^Incomplete/],
+])('a student without answers in a ticket of %i questions is told why they have no mark', (size, words) => {
+  render(OwnMarks, { work: { marks: ticketMarks(PROTOCOLS, NO_WORK, size), evidence: [] } });
+  expect(screen.getByText(words)).toBeTruthy();
+});

@@ -1,0 +1,266 @@
+import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
+import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import { judge } from '../../../../shared/engine/judge/judge.ts';
+import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
+import type { DeskView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
+import RoomFull from '../../../../client/class/rooms/RoomFull.svelte';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { settled } from '../../support/fake-socket.ts';
+import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from '../../support/board.ts';
+import { PLAYING } from '../../support/plan.ts';
+
+let rooms: readonly DeskRoom[] = [];
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  localStorage.clear();
+  sessionStorage.clear();
+});
+
+afterEach(() => {
+  cleanup();
+  for (const { model } of rooms) model.close();
+  vi.useRealTimers();
+});
+
+async function board(all: readonly DeskRoom[], rest: Partial<DeskView> = {}, progress?: readonly []) {
+  rooms = all;
+  const one = fakeClass(all, { agenda: PLAYING, ...rest });
+  const onroom = vi.fn();
+  render(RoomsBoard, { model: one.model, view: one.view, progress, onroom });
+  await settled();
+  return { ...one, onroom };
+}
+
+async function inFull(all: readonly DeskRoom[], opened: string) {
+  rooms = all;
+  const { model, view } = fakeClass(all);
+  const onlead = vi.fn();
+  render(RoomFull, { model, view, opened, onlead });
+  await settled();
+  return onlead;
+}
+
+const setSpeed = (value: string) => fireEvent.change(screen.getByLabelText('Speed'), { target: { value } });
+
+const card = (number: number): HTMLElement => screen.getByRole('listitem', { name: `Room ${number}` });
+const button = (name: string | RegExp): HTMLElement => screen.getByRole('button', { name });
+
+const O1 = 'O1 Get promises from a majority before sending accept letters';
+const brokenRules = () =>
+  [...screen.getByRole('list', { name: 'Rules broken' }).children].map((one) => one.textContent);
+
+/** Takes up what a room was asked, as done. */
+async function done({ line }: DeskRoom, name: 'act' | 'arrange'): Promise<unknown> {
+  const { request, answer } = line.take(name);
+  if (name === 'act') (answer as (reply: { ok: true; log: null }) => void)({ ok: true, log: null });
+  else (answer as (reply: { ok: true }) => void)({ ok: true });
+  await line.flush();
+  return request.command;
+}
+
+const accept = {
+  seq: 1,
+  at: 0,
+  type: 'sent',
+  letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' },
+} as const;
+
+const student = (rest: Partial<StudentOfClass> = {}): StudentOfClass => ({
+  ...{ student: 's1', name: 'Ada', place: { room: 'ROOM01', seat: 'A2', role: 'player' }, is: 'here' },
+  ...{ awayFor: 0, listed: true },
+  ...rest,
+});
+
+describe('the cards', () => {
+  test('say what became of each room, and follow its log within a second', async () => {
+    const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { phase: 'lobby' })];
+    await board([one, two]);
+    expect(within(card(1)).getByText('undecided')).toBeTruthy();
+    expect(within(card(2)).getByText('not started')).toBeTruthy();
+    expect(within(card(1)).queryByText(/O1/)).toBeNull();
+    one.line.send('log', { session: 'g-ROOM01', from: 0, events: [accept] });
+    await one.line.flush();
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(brokenRules()).toEqual([O1]);
+  });
+
+  test('a time that is chosen is heard as well', async () => {
+    const one = await deskRoom('ROOM01', { events: [accept] });
+    await board([one]);
+    const vote = (seq: number, by: 'A1' | 'A2', re: string): GameEvent => ({
+      ...{ seq, at: 0, type: 'answered', by, re },
+      notebook: { promised: 1, accepted: { n: 1, value: '06:00' } },
+      reply: { id: `${re}r`, from: by, to: 'P1', kind: 'accepted', n: 1, value: '06:00', re },
+    });
+    const second = { ...accept, seq: 3, letter: { ...accept.letter, id: 'L2', to: 'A2' } } as const;
+    const votes = [vote(2, 'A1', 'L1'), second, vote(4, 'A2', 'L2')];
+    expect(screen.queryByText('Room 1: 06:00')).toBeNull();
+    one.line.send('log', { session: 'g-ROOM01', from: 1, events: votes });
+    await one.line.flush();
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(screen.getByText('Room 1: 06:00')).toBeTruthy();
+    expect(within(card(1)).getByText('No one knows yet')).toBeTruthy();
+  });
+
+  test('flag a room whose student has been away for two minutes, as long as the class has missed them', async () => {
+    const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
+    await board([one, await deskRoom('ROOM02')], { students: [student({ is: 'away', awayFor: 118 })] });
+    expect(within(card(1)).getByText('general 2: NA2, away')).toBeTruthy();
+    expect(screen.queryByText('needs attention')).toBeNull();
+    await vi.advanceTimersByTimeAsync(2000);
+    expect(within(card(1)).getByText('needs attention')).toBeTruthy();
+    expect(within(card(2)).queryByText('needs attention')).toBeNull();
+  });
+
+  test('hide how the games stand, until they are shown again', async () => {
+    const all = [await deskRoom('ROOM01', { events: [accept] })];
+    await board(all);
+    await fireEvent.click(button('Hide outcomes'));
+    cleanup();
+    const { onroom } = await board(all);
+    expect(card(1).textContent).not.toMatch(/undecided|06:00|Mistakes/);
+    await fireEvent.click(button('Open room 1'));
+    expect(onroom).toHaveBeenCalledExactlyOnceWith('ROOM01');
+    await fireEvent.click(button('Show outcomes'));
+    expect(brokenRules()).toEqual([O1]);
+  });
+
+  test('leave latecomers to be seated with one press', async () => {
+    const { teach } = await board([await deskRoom('ROOM01')], { students: [student({ place: null })] });
+    await fireEvent.click(button('Seat them'));
+    expect(teach).toHaveBeenCalledExactlyOnceWith({ type: 'seat', all: false });
+  });
+});
+
+describe('running rooms', () => {
+  test('an action is done in all rooms where it can be', async () => {
+    const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { phase: 'lobby' })];
+    await board([one, two]);
+    await fireEvent.click(button('Pause'));
+    expect(await done(one, 'act')).toEqual({ type: 'pause' });
+    expect(two.line.asked).toEqual([]);
+  });
+
+  test('paused rooms can be resumed while another runs', async () => {
+    const all = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { running: false })] as const;
+    await board(all);
+    await fireEvent.click(button('Resume'));
+    expect(all[0].line.asked).toEqual([]);
+    expect(await done(all[1], 'act')).toEqual({ type: 'resume' });
+  });
+
+  test('the speed is set in every room, and a refusal names its room', async () => {
+    const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02')];
+    await board([one, two]);
+    await setSpeed('4');
+    expect(await done(one, 'arrange')).toEqual({ type: 'speed', speed: 4 });
+    two.line.take('arrange').answer(refused('seats-empty'));
+    await two.line.flush();
+    await settled();
+    expect(screen.getByRole('alert').textContent).toContain('Room 2: ');
+  });
+
+  test('missions can be paused, and end by themselves', async () => {
+    await board([await deskRoom('ROOM01')], {}, []);
+    const controls = within(screen.getByRole('group', { name: 'Room controls' }));
+    expect(controls.getAllByRole('button').map(({ textContent }) => textContent.trim())).toEqual(['Pause']);
+  });
+
+  test('games end only when it is said twice', async () => {
+    const one = await deskRoom('ROOM01');
+    await board([one]);
+    await fireEvent.click(button('End now'));
+    expect(one.line.asked).toEqual([]);
+    await fireEvent.click(button('Yes, end 1 game'));
+    expect(await done(one, 'act')).toEqual({ type: 'end' });
+  });
+
+  test('last orders are called for as long as each room allows, and only once', async () => {
+    const [quick, slow] = [
+      await deskRoom('ROOM01', { rest: { settings: { ...ROOM_DEFAULTS, dawn: 30_000 } } }),
+      await deskRoom('ROOM02', { events: [{ seq: 1, at: 0, type: 'dawn', ends: 60_000 }] }),
+    ];
+    await board([quick, slow]);
+    await fireEvent.click(button('Last orders'));
+    expect(await done(quick, 'act')).toEqual({ type: 'dawn', within: 30_000 });
+    expect(slow.line.asked).toEqual([]);
+  });
+});
+
+describe('one room in full', () => {
+  test('leads to the next room, and after Escape its card has the focus', async () => {
+    const all = [await deskRoom('ROOM01', { events: [accept] }), await deskRoom('ROOM02')];
+    await inFull(all, 'ROOM02');
+    expect(document.activeElement).toBe(button('All rooms'));
+    expect(screen.getByText('Times that can still be chosen')).toBeTruthy();
+    await fireEvent.click(button('Next room'));
+    expect(screen.getByRole('heading', { level: 2, name: 'Room 1' })).toBeTruthy();
+    await fireEvent.keyDown(window, { key: 'Escape' });
+    expect(screen.queryByText('Times that can still be chosen')).toBeNull();
+    await board(all);
+    expect(document.activeElement).toBe(button('Open room 1, undecided'));
+  });
+
+  test('lists the broken rules, and shows a raid until it ends', async () => {
+    const one = await deskRoom('ROOM01', { events: [accept, { seq: 2, at: 0, type: 'crashed', seat: 'A1' }] });
+    await inFull([one], 'ROOM01');
+    expect(brokenRules()).toEqual([O1]);
+    await fireEvent.click(button(/^End raid on/));
+    expect(await done(one, 'act')).toEqual({ type: 'recover', seat: 'A1' });
+    one.line.send('log', { session: 'g-ROOM01', from: 2, events: [{ seq: 3, at: 0, type: 'recovered', seat: 'A1' }] });
+    await one.line.flush();
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(screen.queryByRole('button', { name: /^End raid on/ })).toBeNull();
+  });
+
+  test('has its own pause and speed', async () => {
+    const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02')];
+    await inFull([one, two], 'ROOM02');
+    await setSpeed('0.5');
+    expect(await done(two, 'arrange')).toEqual({ type: 'speed', speed: 0.5 });
+    await fireEvent.click(button('Pause'));
+    expect(await done(two, 'act')).toEqual({ type: 'pause' });
+    expect(one.line.asked).toEqual([]);
+  });
+});
+
+describe('a room whose game is over', () => {
+  const walking: GameEvent = {
+    ...{ seq: 2, at: 0, type: 'departed' },
+    ...{ letter: 'L1', copy: 1, due: 4000, fate: 'arrive', until: null },
+  };
+  const over = { phase: 'over', running: false, events: [accept, walking, { seq: 3, at: 9, type: 'ended' }] } as const;
+
+  test('in full: nobody lays hands on its messengers or its clock, and the way back into it is there', async () => {
+    const one = await deskRoom('ROOM01', {
+      ...over,
+      rest: { record: true, you: { ...hostedRoom('ROOM01', {}).you, host: true } },
+    });
+    const judged = judge(
+      PROTOCOLS,
+      readRecord(`{"format":"three-armies.record/1","id":"g"}\n{"seq":1,"at":2,"type":"ended"}\n`),
+    );
+    if (!judged.ok) throw new Error(judged.flaw.code);
+    one.line.send('verdict', { session: 'g-ROOM01', verdict: judged.verdict, extent: judged.extent });
+    await one.line.flush();
+    const onlead = await inFull([one], 'ROOM01');
+    await fireEvent.click(document.querySelector('.messenger'));
+    expect(screen.getByText(/still on the way when the game ended/)).toBeTruthy();
+    for (const name of ['Capture', 'Hold', 'End now', 'Resume', 'Call last orders'])
+      expect(screen.queryByRole('button', { name })).toBeNull();
+    expect(button('Download record')).toBeTruthy();
+    await fireEvent.click(button('Lead the debrief'));
+    expect(onlead).toHaveBeenCalledExactlyOnceWith('g-ROOM01');
+  });
+
+  test('on its card: says so, with the rules that were broken', async () => {
+    await board([await deskRoom('ROOM01', over)]);
+    expect(within(card(1)).getByText('finished')).toBeTruthy();
+    expect(brokenRules()).toEqual([O1]);
+  });
+});

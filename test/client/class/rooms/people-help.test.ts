@@ -1,0 +1,169 @@
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
+import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
+import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from '../../support/board.ts';
+import { settled } from '../../support/fake-socket.ts';
+import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
+import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
+import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
+
+let rooms: readonly DeskRoom[] = [];
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  localStorage.clear();
+});
+afterEach(() => {
+  cleanup();
+  for (const { model } of rooms) model.close();
+  vi.useRealTimers();
+});
+
+const student = (name: string, room: string, seat: Seat, rest: Partial<StudentOfClass> = {}): StudentOfClass => ({
+  ...{ student: name, name, place: { room, seat, role: 'player' }, is: 'here', awayFor: 0, listed: true },
+  ...rest,
+});
+const button = (name: string | RegExp): HTMLElement => screen.getByRole('button', { name });
+
+/** A letter that lies before general 2. */
+const LETTER: readonly GameEvent[] = [
+  { seq: 1, at: 0, type: 'sent', letter: { id: 'L1', from: 'P1', to: 'A2', kind: 'prepare', n: 1 } },
+  { seq: 2, at: 0, type: 'delivered', letter: 'L1', copy: 1 },
+];
+
+async function board(all: readonly DeskRoom[], students: readonly StudentOfClass[]) {
+  rooms = all;
+  const one = fakeClass(all, { students });
+  render(RoomsBoard, { model: one.model, view: one.view, onroom: vi.fn() });
+  await settled();
+  return one;
+}
+
+test('while everybody has something to do, or waits as they should, nobody is hurried', async () => {
+  await board(
+    [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
+    // Cy waits for a seat, and so needs something.
+    [student('Ada', 'ROOM01', 'A2'), student('Bo', 'ROOM01', 'P1'), student('Cy', '', 'P1', { place: null })],
+  );
+  expect(screen.getByRole('heading', { name: 'No one needs help right now' })).toBeTruthy();
+});
+
+test('whoever leaves a letter lying is reminded once, and the button says so', async () => {
+  const { request } = await board(
+    [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
+    [student('Ada', 'ROOM01', 'A2')],
+  );
+  await vi.advanceTimersByTimeAsync(61_000);
+  const region = within(screen.getByRole('region', { name: 'Help this student first' }));
+  expect(region.getByText('Hasn’t replied to a letter yet.')).toBeTruthy();
+  await fireEvent.click(button('Remind Ada, general 2, room 1'));
+  await settled();
+  expect(request).toHaveBeenCalledExactlyOnceWith('nudge', { student: 'Ada' });
+  await fireEvent.click(button('Reminder sent to Ada'));
+  expect(request).toHaveBeenCalledOnce();
+  expect(button('Reminder sent to Ada').textContent).toContain('Reminded');
+  await vi.advanceTimersByTimeAsync(61_000);
+  expect(button('Remind Ada, general 2, room 1')).toBeTruthy();
+});
+
+test('a bot takes the seat of whoever is away', async () => {
+  const one = await deskRoom('ROOM01', { events: LETTER, people: { A2: { here: false } } });
+  await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 130 })]);
+  expect(screen.getByText('Is away, and other players are waiting.')).toBeTruthy();
+  await fireEvent.click(button('Add a bot: general 2, room 1'));
+  const { request, answer } = one.line.take('arrange');
+  expect(request.command).toEqual({ type: 'bot', seat: 'A2', on: true });
+  answer({ ok: true });
+  await one.line.flush();
+  await settled();
+  expect(screen.getByText('General 2: a bot is playing for Ada')).toBeTruthy();
+});
+
+test('four are named, and the rest on request', async () => {
+  const all: DeskRoom[] = [];
+  for (let i = 1; i <= 3; i += 1) all.push(await deskRoom(`ROOM0${i}`, { people: { P1: {}, P2: {} } }));
+  await board(
+    all,
+    all.flatMap(({ code }) => (['P1', 'P2'] as const).map((seat) => student(`${code} ${seat}`, code, seat))),
+  );
+  await vi.advanceTimersByTimeAsync(61_000);
+  const region = within(screen.getByRole('region', { name: 'Help these 4 first' }));
+  expect(region.getAllByRole('listitem')).toHaveLength(4);
+  await fireEvent.click(button('Show 2 more'));
+  expect(region.getAllByRole('listitem')).toHaveLength(6);
+});
+
+const weak = (weakness: number) => ({
+  struggle: {
+    ...{ weakness, concept: 'choosing', rule: 'O3', misconception: null, skipped: ['warm-up'] },
+    attempts: [
+      { kind: 'move', missed: 3, made: 4 },
+      { kind: 'vote', missed: 1, made: 1 },
+    ],
+  },
+});
+
+test('the weakest come first with their reasons, and leave a place for whoever holds up a room', async () => {
+  await board(
+    [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
+    [student('Ada', 'ROOM01', 'A2'), ...[40, 70, 30, 50].map((n) => student(`W${n}`, 'ROOM01', 'A1', weak(n)))],
+  );
+  await vi.advanceTimersByTimeAsync(61_000);
+  const rows = () => within(screen.getByRole('region', { name: /^Help th/ })).getAllByRole('listitem');
+  const names = () => rows().map((row) => row.querySelector('bdi')?.textContent);
+  expect(names()).toEqual(['W70', 'W50', 'W40', 'Ada']);
+  expect(rows()[0].textContent).toContain(
+    '“Picking the time”, and ran into the rule “Use a reported time, not your own”',
+  );
+  expect(rows()[0].textContent).toContain('3 of 4 moves and 1 of 1 vote · Didn’t do the warm-up');
+  await fireEvent.click(button('Hide outcomes'));
+  expect(names()).toEqual(['Ada']);
+  await fireEvent.click(button('Show outcomes'));
+});
+
+test('a lesson that lets an officer rest asks nothing of it', async () => {
+  const stage = { ...{}, P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
+  const settings = { ...ROOM_DEFAULTS, stage };
+  await board(
+    [await deskRoom('ROOM01', { people: { P1: {}, P2: {}, P3: {} }, rest: { settings } })],
+    (['P1', 'P2', 'P3'] as const).map((seat) => student(seat, 'ROOM01', seat)),
+  );
+  await vi.advanceTimersByTimeAsync(120_000);
+  expect(within(screen.getByRole('region', { name: 'Help this student first' })).getAllByRole('listitem')).toHaveLength(
+    1,
+  );
+});
+
+test('the list of students says what each is doing, and can show only those who need help', async () => {
+  rooms = [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })];
+  const students = [
+    student('Bo', 'ROOM01', 'P1'),
+    student('Zoe', 'ROOM01', 'A2'),
+    student('Cy', '', 'P1', { place: null }),
+  ];
+  const { model, view } = fakeClass(rooms, { students });
+  Object.assign(model, { status: { state: 'offline' } });
+  render(StudentsTab, { model, view, filter: 'all' });
+  await vi.advanceTimersByTimeAsync(62_000);
+  const names = () => screen.getAllByRole('listitem').map((one) => one.querySelector('bdi')?.textContent);
+  expect(names()).toEqual(['Cy', 'Bo', 'Zoe']);
+  expect(button(/^Bo officer 1 · writing a letter$/)).toBeTruthy();
+  expect(button(/^Zoe general 2 · letter unanswered · 1:0\d Needs help$/)).toBeTruthy();
+  await fireEvent.change(screen.getByRole('combobox', { name: 'Show' }), { target: { value: 'help' } });
+  expect(names()).toEqual(['Zoe']);
+});
+
+test('the time away starts again after a student has been back', async () => {
+  const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
+  await board([one], [student('Ada', 'ROOM01', 'A2')]);
+  await vi.advanceTimersByTimeAsync(121_000);
+  expect(button('Add a bot: general 2, room 1')).toBeTruthy();
+  for (const here of [true, false]) {
+    one.line.send('room', hostedRoom('ROOM01', { people: { A2: { here } } }));
+    await one.line.flush();
+    await vi.advanceTimersByTimeAsync(1000);
+  }
+  expect(screen.getByRole('heading', { name: 'No one needs help right now' })).toBeTruthy();
+});

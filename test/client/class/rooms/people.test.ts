@@ -1,0 +1,201 @@
+import { describe, expect, test } from 'vitest';
+import { needingHelp, peopleOf, type Person, type SeenRoom } from '../../../../client/class/rooms/people.ts';
+import { follow, newTrace, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
+import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
+import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
+import type { Stage } from '../../../../shared/compat/lessons/script.ts';
+import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
+import type { SeatView } from '../../../../shared/wire/room-view.ts';
+import { hostedRoom } from '../../support/board.ts';
+import { STILL_MS } from '../../../../client/class/model/protocol-parts.ts';
+import { paxos } from '../../support/class-protocols.ts';
+
+const LATE = STILL_MS + 5000;
+
+/** On each seat a student who is called like it. */
+const STUDENTS = seatsOf(3).map((seat): StudentOfClass => ({
+  ...{ student: seat, name: seat, place: { room: 'ROOM01', seat, role: 'player' }, is: 'here' },
+  ...{ awayFor: 0, listed: true },
+}));
+
+let seq = 0;
+const numbered = (at: number) => ({ seq: (seq += 1), at });
+const sent = (at: number, id: string, from: 'P1' | 'P2', to: 'A1' | 'A2', n: number): GameEvent => ({
+  ...{ ...numbered(at), type: 'sent' },
+  letter: { id, from, to, kind: 'prepare', n },
+});
+const arrives = (at: number, letter: string): GameEvent => ({ ...numbered(at), type: 'delivered', letter, copy: 1 });
+const promises = (at: number, by: 'A1' | 'A2', re: string, to: 'P1' | 'P2', n: number): GameEvent => ({
+  ...{ ...numbered(at), type: 'answered', by, re, notebook: { promised: n, accepted: null } },
+  reply: { id: `${re}r`, from: by, to, kind: 'promise', n, accepted: null, re },
+});
+
+const walks = (letter: string): GameEvent => ({
+  ...{ ...numbered(0), type: 'departed', letter, copy: 1 },
+  ...{ due: 100 * STILL_MS, fate: 'arrive', until: null },
+});
+
+interface Game {
+  readonly now?: number;
+  readonly stage?: Stage;
+  readonly phase?: 'playing' | 'over';
+  readonly seats?: Readonly<Record<Seat, Partial<SeatView>>>;
+  /** Seconds. */
+  readonly away?: number;
+}
+
+function roomWith(events: readonly GameEvent[], { now = LATE, stage, phase, seats, away = 0 }: Game = {}): SeenRoom {
+  const watched = newWatchedGame(paxos, { armies: 3, acceptRule: 'textbook', tent: 'separate' });
+  for (const event of events) watchEvent(watched, event);
+  const trace = newTrace(stage === undefined ? {} : { stage });
+  follow(paxos.dashboard.rooms, trace, watched);
+  const people = Object.fromEntries(seatsOf(3).map((seat) => [seat, seats?.[seat] ?? {}]));
+  const view = hostedRoom('ROOM01', { people, ...(phase === undefined ? {} : { phase }) });
+  const summary = summaryOf(view, watched, trace, now);
+  return {
+    ...{ number: 4, code: 'ROOM01', summary, now, model: { view } },
+    away: summary.away.map((seat) => ({ seat, seconds: away })),
+  };
+}
+
+const people = (events: readonly GameEvent[], game?: Game) =>
+  peopleOf({ students: STUDENTS, claims: [] }, [roomWith(events, game)]);
+const at = (seat: Seat, all: readonly Person[]) => all.find((one) => one.seat === seat);
+const troubles = (all: readonly Person[]) =>
+  needingHelp(all).map(({ seat, trouble }) => [
+    seat,
+    trouble.kind === 'task' ? trouble.todo : trouble.kind,
+    trouble.ms,
+  ]);
+
+/** Officer 1 has asked two generals, and both have promised. */
+const PROMISED = [
+  ...[sent(0, 'a', 'P1', 'A1', 1), sent(0, 'b', 'P1', 'A2', 1), arrives(1000, 'a'), arrives(1000, 'b')],
+  ...[promises(2000, 'A1', 'a', 'P1', 1), promises(2000, 'A2', 'b', 'P1', 1), arrives(3000, 'ar'), arrives(4000, 'br')],
+];
+const RESTING: Stage = { P2: { then: 'rest' }, P3: { then: 'rest' } };
+
+describe('a student needs help', () => {
+  test('with a letter that is not answered', () => {
+    const all = people([sent(0, 'a', 'P1', 'A1', 1), arrives(3000, 'a')], { stage: RESTING });
+    expect(troubles(all)).toEqual([['A1', 'letter', LATE - 3000]]);
+    expect(at('A1', all)?.doing).toBe('reads');
+  });
+
+  test('who is an officer and has not written anything, while letters of another are on their way', () => {
+    const all = people([sent(0, 'a', 'P1', 'A1', 1), walks('a')], { now: 4 * STILL_MS });
+    expect(troubles(all)).toEqual([
+      ['P2', 'first', 4 * STILL_MS],
+      ['P3', 'first', 4 * STILL_MS],
+    ]);
+    expect(at('P2', all)?.doing).toBe('writes');
+  });
+
+  test('with answers from a majority and no time written, since the last one that it took', () => {
+    expect(troubles(people(PROMISED, { stage: RESTING }))).toEqual([['P1', 'accept', LATE - 4000]]);
+    expect(troubles(people(PROMISED, { stage: RESTING, now: 4000 + STILL_MS - 1 }))).toEqual([]);
+  });
+
+  test('when away while others wait for the seat, after a minute; else after two', () => {
+    const gone = { stage: RESTING, seats: { P1: { here: false }, A3: { here: false } } };
+    expect(troubles(people(PROMISED, { ...gone, away: 59 }))).toEqual([]);
+    expect(troubles(people(PROMISED, { ...gone, away: 60 }))).toEqual([['P1', 'away', 60_000]]);
+    const [first, second] = needingHelp(people(PROMISED, { ...gone, away: 120 }));
+    expect([first?.trouble, second?.trouble]).toMatchObject([{ missed: true }, { missed: false }]);
+  });
+
+  test('and no bot, who is away and asks to come back', () => {
+    const [game, events] = [{ stage: RESTING, away: 60, seats: { P1: { here: false } } }, PROMISED];
+    const room = roomWith(events, game);
+    const [student] = STUDENTS;
+    const claims = [{ claim: 1, student: student?.student ?? '', since: 5 }];
+    expect(peopleOf({ students: STUDENTS, claims }, [room])[0]?.trouble).toBeNull();
+  });
+
+  test('whom a rule stops again and again, in this game', () => {
+    const on = (session: string) => ({ session, rule: 'O4', since: 5000 }) as const;
+    const room = roomWith(PROMISED, { stage: RESTING, now: 20_000 });
+    const trouble = (session: string) =>
+      peopleOf({ students: STUDENTS.map((one) => ({ ...one, stuck: on(session) })), claims: [] }, [room])[0]?.trouble;
+    expect(trouble(room.summary?.session ?? '')).toMatchObject({ kind: 'errs', rule: 'O4', ms: 15_000 });
+    expect(trouble('another game')).toBeNull();
+  });
+
+  test('who outbids another officer again and again', () => {
+    const duel = [1, 2, 4, 5].map((n, i) => sent(50_000 + i, `n${n}`, i % 2 === 0 ? 'P1' : 'P2', 'A1', n));
+    const all = people(duel, { now: 60_000, stage: { P3: { then: 'rest' } } });
+    expect(needingHelp(all).map(({ seat, trouble }) => [seat, trouble])).toMatchObject([
+      ['P2', { kind: 'outbids', over: 'P1', ms: 10_000 }],
+    ]);
+  });
+
+  test('and keeps the place in the list, though clocks differ by a moment', () => {
+    const stuck = (student: string, ms: number) => {
+      const [one] = people([]);
+      if (one === undefined) throw new Error('nobody');
+      return { ...one, student, trouble: { kind: 'task', todo: 'letter', key: student, ms } } as const;
+    };
+    const names = (all: readonly Person[], before?: readonly string[]) =>
+      needingHelp(all, before).map(({ student }) => student);
+    expect(names([stuck('a', 70_000), stuck('b', 70_001)])).toEqual(['b', 'a']);
+    expect(names([stuck('a', 71_000), stuck('b', 70_999), stuck('c', 90_000), stuck('d', 60_000)], ['b', 'a'])).toEqual(
+      [...['c', 'b', 'a', 'd']],
+    );
+  });
+
+  test('longest first', () => {
+    const events = [sent(0, 'a', 'P1', 'A2', 1), arrives(1000, 'a'), sent(0, 'b', 'P1', 'A1', 1), arrives(3000, 'b')];
+    expect(needingHelp(people(events, { stage: RESTING })).map((one) => one.seat)).toEqual(['A2', 'A1']);
+  });
+});
+
+describe('nobody hurries a student', () => {
+  test('whose letters are on their way, or lie before somebody else', () => {
+    const after = (now: number) =>
+      at('P1', people([sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a')], { stage: RESTING, now }));
+    expect(after(50_000)).toMatchObject({ doing: 'waits', trouble: null });
+    // By now it may try again, and need not.
+    expect(after(5 * STILL_MS)).toMatchObject({ doing: 'writes', trouble: null });
+  });
+
+  test('whose part in the lesson has not come yet, or is over', () => {
+    const when = { type: 'delivered', letter: { from: 'P1', to: 'A1' } } as const;
+    const stage: Stage = { ...RESTING, P2: { cues: [{ when, do: { type: 'prepare', to: ['A1'], n: 2 } }] } };
+    const asked = [sent(0, 'a', 'P1', 'A1', 1)];
+    expect(at('P2', people(asked, { stage }))).toMatchObject({ doing: 'waits', trouble: null });
+    const due = people([...asked, arrives(2000, 'a')], { stage });
+    expect(at('P2', due)?.trouble).toMatchObject({ todo: 'first', ms: LATE - 2000 });
+    const done = people([...asked, arrives(2000, 'a'), sent(3000, 'b', 'P2', 'A1', 2)], {
+      stage: { ...stage, P2: { ...stage.P2, then: 'rest' } },
+      now: 10 * LATE,
+    });
+    expect(at('P2', done)).toMatchObject({ doing: 'waits', trouble: null });
+  });
+
+  test('once the game is over', () => {
+    const all = people([sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a')], { phase: 'over' });
+    expect(new Set(all.map(({ doing, trouble }) => `${doing} ${trouble?.kind ?? ''}`))).toEqual(new Set(['null ']));
+  });
+});
+
+test('a student without a seat waits for one, and a bot may play for another', () => {
+  const [first, second] = STUDENTS;
+  if (!first || !second) throw new Error('nobody');
+  const gone = { ...first, place: null, is: 'gone' } as const;
+  const students = [{ ...first, place: null }, second, gone];
+  const room = roomWith([], { seats: { P2: { bot: true } } });
+  expect(peopleOf({ students, claims: [] }, [room]).map(({ doing, room: at }) => [doing, at?.number])).toEqual([
+    [null, undefined],
+    ['bot', 4],
+    [null, undefined],
+  ]);
+});
+
+test('rules count for the seat that broke them', () => {
+  const accept: GameEvent = {
+    ...{ ...numbered(0), type: 'sent' },
+    letter: { id: 'x', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' },
+  };
+  expect(people([accept]).map(({ broken }) => broken)).toEqual([['O1'], [], [], [], [], []]);
+});

@@ -1,0 +1,244 @@
+/** The way into a class by its code: the name, the wait where many come at once, and the way back to a place that was lost. */
+import EnterByCode from '../../../../client/game/room/joining/EnterByCode.svelte';
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import { FakeLine, settled } from '../../support/fake-socket.ts';
+import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
+import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
+
+const lines = fakeLines();
+const { goToRoom } = fakeWays();
+
+const CODE = 'CLASS2';
+
+const line = (): FakeLine => {
+  const last = lines.at(-1);
+  if (!last) throw new Error('no line');
+  return last;
+};
+const button = (name: RegExp | string) => screen.getByRole('button', { name });
+const press = (element: Element) => fireEvent.click(element);
+
+async function flush(): Promise<void> {
+  await line().flush();
+  await tick();
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  vi.clearAllMocks();
+  vi.useRealTimers();
+});
+
+async function look(locked: boolean, onentered: () => void = () => undefined): Promise<void> {
+  render(EnterByCode, { code: CODE, of: 'class', onentered });
+  line().open();
+  await settled();
+  await found(locked);
+}
+
+test.each([
+  ['paxos', 3, 6],
+  ['two-phase-commit', 3, 4],
+  ['two-phase-commit', 5, 6],
+])('the link to a room of %s with %i armies counts %i seats', async (protocol, armies, seats) => {
+  render(EnterByCode, { code: CODE, of: 'room', onentered: () => undefined });
+  line().open();
+  await settled();
+  line()
+    .take('look')
+    .answer({ ok: true, home: CODE, room: { code: CODE, phase: 'lobby', protocol, armies, free: 3 } });
+  await flush();
+  expect(screen.getByText(/^Waiting to start/).textContent).toContain(`3 of ${seats} seats free`);
+});
+
+/** The code stands for a class. */
+async function found(locked: boolean): Promise<void> {
+  line()
+    .take('look')
+    .answer({ ok: true, home: CODE, class: { code: CODE, locked } });
+  await flush();
+}
+
+async function enterAsAnn(): Promise<void> {
+  await fireEvent.input(screen.getByLabelText('Your name'), { target: { value: 'Ann' } });
+  await press(button('Join class'));
+}
+
+test.each([
+  [true, /This class is locked/],
+  [false, /Your instructor will give you a seat/],
+])('it says whether the class is locked: %s', async (locked, words) => {
+  await look(locked);
+  expect(screen.getByText(words)).toBeTruthy();
+});
+
+test.each([
+  ['class-locked', /This class is locked/],
+  ['class-full', /This class is full/],
+  ['not-on-roster', /That name isn’t on/],
+] as const)('%s is said at the field of the name', async (code, words) => {
+  await look(false);
+  await enterAsAnn();
+  line().open();
+  await settled();
+  line().take('attend').answer(refused(code));
+  await flush();
+  const field = screen.getByLabelText('Your name');
+  expect(document.getElementById(field.getAttribute('aria-describedby') ?? '')?.textContent).toMatch(words);
+  expect(document.activeElement).toBe(field);
+});
+
+test('a name that is taken is no error: it may be their own', async () => {
+  await look(false);
+  await enterAsAnn();
+  line().open();
+  await settled();
+  line().take('attend').answer(refused('name-taken'));
+  await flush();
+  expect(screen.getByRole('status').textContent).toMatch(/This name has joined before. If that was you/);
+  expect(screen.queryByRole('alert')).toBeNull();
+  expect(screen.getByLabelText('Your name').getAttribute('aria-invalid')).toBe('false');
+});
+
+test('where many come at once it says so calmly, and lets one in by itself, with the name as it was typed', async () => {
+  const entered = vi.fn();
+  render(EnterByCode, { code: CODE, of: 'class', onentered: entered });
+  line().open();
+  await settled();
+  // The code cannot be looked up yet, either.
+  line()
+    .take('look')
+    .answer(refused('too-many', { seconds: 2 }));
+  await flush();
+  expect(screen.getByText(/Lots of people are joining/)).toBeTruthy();
+  await vi.advanceTimersByTimeAsync(10_000);
+  line().open();
+  await settled();
+  await found(false);
+  await enterAsAnn();
+  for (const answer of [refused('too-many', { seconds: 30 }), null]) {
+    line().open();
+    await settled();
+    const { request, answer: say } = line().take('attend');
+    expect(request.name).toBe('Ann');
+    say(answer ?? { ok: true, code: CODE, token: request.token });
+    await flush();
+    if (answer === null) break;
+    expect(screen.getByText(/you’ll be let in automatically/)).toBeTruthy();
+    expect(screen.getByRole('timer').textContent).toMatch(/3\d s/);
+    expect(screen.queryByText(/Too many/)).toBeNull();
+    expect(screen.queryByRole('alert')).toBeNull();
+    await vi.advanceTimersByTimeAsync(40_000);
+  }
+  expect(entered).toHaveBeenCalledOnce();
+});
+
+async function claim(again: boolean) {
+  line().open();
+  await settled();
+  const taken = line().take('claim');
+  expect(taken.request).toMatchObject({ code: CODE, name: 'Ann', again });
+  return taken;
+}
+
+test('whoever has lost their place asks for it with one press, and comes in by itself once the instructor agrees', async () => {
+  const entered = vi.fn();
+  await look(true, entered);
+  await enterAsAnn();
+  line().open();
+  await settled();
+  line().take('attend').answer(refused('name-taken'));
+  await flush();
+  await press(button('That’s me, let me back in'));
+  const first = await claim(false);
+  first.answer({ ok: true, in: false });
+  await flush();
+  expect(screen.getByText(/It will update as soon as you’re let in/)).toBeTruthy();
+  // Nothing else is to be done, and nothing was wrong.
+  expect(screen.queryByRole('alert')).toBeNull();
+  expect(screen.queryByRole('button', { name: 'Join class' })).toBeNull();
+  await vi.advanceTimersByTimeAsync(4000);
+  // The connection breaks: the next try makes up for it.
+  line().open();
+  await settled();
+  line().drop();
+  await vi.advanceTimersByTimeAsync(4000);
+  const last = await claim(true);
+  expect(last.request.token).toBe(first.request.token);
+  last.answer({ ok: true, in: true });
+  await flush();
+  expect(entered).toHaveBeenCalledOnce();
+  expect(classCredentials.recall(CODE)?.token).toBe(first.request.token);
+});
+
+test('whoever is turned down is told so kindly, and asks anew with another secret', async () => {
+  await look(false);
+  await enterAsAnn();
+  line().open();
+  await settled();
+  line().take('attend').answer(refused('name-taken'));
+  await flush();
+  await press(button('That’s me, let me back in'));
+  const first = await claim(false);
+  first.answer(refused('claim-over'));
+  await flush();
+  expect(screen.getByText(/Talk to your instructor/)).toBeTruthy();
+  await press(button('That’s me, let me back in'));
+  expect((await claim(false)).request.token).not.toBe(first.request.token);
+});
+
+test('the code of a room that is no class goes on to the room', async () => {
+  render(EnterByCode, { code: CODE, of: 'class', onentered: () => undefined });
+  line().open();
+  await settled();
+  line()
+    .take('look')
+    .answer({ ok: true, home: CODE, room: { code: CODE, phase: 'lobby', armies: 3, free: 6 } });
+  await flush();
+  expect(goToRoom).toHaveBeenCalledWith(CODE);
+});
+
+async function attendance() {
+  line().open();
+  await settled();
+  return line().take('attend');
+}
+
+test('a namesake on the roster is asked for an id, and told if it is wrong', async () => {
+  await look(false);
+  await enterAsAnn();
+  (await attendance()).answer(refused('which-student'));
+  await flush();
+  const field = screen.getByLabelText(/^Student ID/);
+  await fireEvent.input(field, { target: { value: ' 0013 ' } });
+  await press(button('Join class'));
+  const second = await attendance();
+  expect(second.request).toMatchObject({ name: 'Ann', identifier: '0013' });
+  second.answer(refused('wrong-identifier'));
+  await flush();
+  expect(screen.getByRole('alert').textContent).toMatch(/doesn’t match anyone/);
+  expect(document.activeElement).toBe(field);
+});
+
+test('somebody else with a taken name joins, and the browser keeps their numbered name', async () => {
+  const entered = vi.fn();
+  await look(false, entered);
+  await enterAsAnn();
+  (await attendance()).answer(refused('name-taken', { name: 'Ann', names: 'Ann\nAnn (2)' }));
+  await flush();
+  expect(button('I’m Ann (2)')).toBeTruthy();
+  await press(button('I’m someone else with this name'));
+  const { request, answer } = await attendance();
+  expect(request).toMatchObject({ name: 'Ann', namesake: true });
+  answer({ ok: true, code: CODE, token: request.token, name: 'Ann (3)' });
+  await flush();
+  expect(entered).toHaveBeenCalledOnce();
+  expect(classCredentials.all(CODE)).toMatchObject([{ name: 'Ann (3)', namesake: true }]);
+});

@@ -1,0 +1,88 @@
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import OwnTerm from '../../../../client/class/student/OwnTerm.svelte';
+import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
+import { generateQuestion } from '../../../../shared/protocols/paxos/questions/generate.ts';
+import type { StudentView } from '../../../../shared/wire/class-view.ts';
+import { studentDiscussion, studentView } from '../../support/classes.ts';
+
+afterEach(cleanup);
+
+const task = { kind: 'puzzles', puzzles: [] } as const;
+const computed = { understanding: 40, participation: 100 };
+const gradebook: Gradebook = {
+  gradeBy: 'understanding',
+  staleIn: null,
+  columns: [
+    { kind: 'meeting', id: 'meeting_1', meeting: 1, began: null },
+    { kind: 'meeting', id: 'meeting_2', meeting: 2, began: null },
+    { kind: 'homework', id: 'homework_1', assignment: 1, title: 'Week 1', what: { task }, until: 0 },
+  ],
+  rows: [
+    {
+      ...{ record: 'r1', name: 'Ann', id: null, email: null, username: null, aliases: [], merged: [] },
+      marks: [{ ...computed, understanding: 80 }, null, null],
+      adjusted: {
+        meeting_1: { adjustment: { understanding: 80, note: 'Your phone died' }, computed },
+        homework_1: { adjustment: { until: Date.UTC(2040, 5, 15) }, computed: null },
+      },
+      pending: ['homework_1'],
+    },
+  ],
+};
+
+async function show(rest: Partial<StudentView> = {}) {
+  const request = vi.fn().mockResolvedValue({ ok: true, gradebook, evidence: [] });
+  const view = studentView({ homework: [{ assignment: 1, title: 'Week 1', until: null, task }], ...rest });
+  const { rerender } = render(OwnTerm, { model: { request }, view });
+  const entries = await screen.findAllByRole('listitem');
+  const [fold] = screen.getAllByRole<HTMLDetailsElement>('group');
+  fold.open = true;
+  await fireEvent(fold, new Event('toggle'));
+  return { request, entries, view, rerender };
+}
+
+test('a student sees overrides beside the computed mark, absences, their own deadline and the average', async () => {
+  const { request, entries } = await show();
+  expect(screen.getByText('Average').parentElement?.textContent).toMatch(/40\s*\/ 100/);
+  expect(entries.map((one) => one.textContent)).toEqual([
+    expect.stringMatching(/80 Changed by your instructor from 40.*Your phone died/s),
+    expect.stringMatching(/0 Absent/),
+    expect.stringMatching(/Your extended deadline: .*2040/),
+  ]);
+  expect(within(entries[2] ?? document.body).getByRole('link')).toHaveProperty('text', 'Open homework');
+  expect(request).toHaveBeenCalledWith('evidence', { scope: { meeting: 1 }, who: 'r1' });
+});
+
+test('explanations stay hidden while the class is being asked a question', async () => {
+  const { request } = await show({ discussion: studentDiscussion(generateQuestion('progress', 'a seed')) });
+  expect(screen.getByText(/once the class has finished/)).toBeTruthy();
+  expect(request).toHaveBeenCalledOnce();
+});
+
+test('a corrected key is announced, and refreshes the marks and the answers that are open', async () => {
+  const { request, view, rerender } = await show();
+  expect(screen.queryByText(/corrected/)).toBeNull();
+  const question = {
+    ...keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 1 }),
+    corrections: 1,
+  };
+  const source = { kind: 'question', answered: { question, option: 'b' }, own: 0 };
+  request.mockResolvedValue({
+    ok: true,
+    gradebook: {
+      ...gradebook,
+      rows: gradebook.rows.map((row) => ({
+        ...row,
+        adjusted: {},
+        marks: [{ ...computed, understanding: 57 }, null, null],
+      })),
+    },
+    evidence: [{ concept: null, outcome: 'right', graded: true, misconception: null, source }],
+  });
+  await rerender({ view: { ...view, corrections: { 1: 1 } } });
+  await screen.findByText('The answer key to this question has been corrected.');
+  expect(screen.getAllByRole('listitem')[0]?.textContent).toMatch(/57.*Your instructor corrected an answer key/s);
+});

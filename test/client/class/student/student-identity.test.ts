@@ -1,0 +1,222 @@
+/** Who a browser is at a homework's address: by personal link, by its class credential, or by name. */
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { m } from '../../../../client/platform/i18n/generated/messages.js';
+import {
+  recallAttempt,
+  recallPlace,
+  rememberAttempt,
+  rememberPerson,
+  rememberPlace,
+} from '../../../../client/platform/net/credentials.ts';
+import { classCredentials, keepPersonalLink } from '../../../../client/platform/net/student-credentials.ts';
+import AssignmentPage from '../../../../client/pages/AssignmentPage.svelte';
+import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import type { AssignmentCard } from '../../../../shared/wire/class-view.ts';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import type { RequestName } from '../../../../shared/wire/schemas.ts';
+import type { Answer } from '../../../../shared/wire/wire.ts';
+import { settled } from '../../support/fake-socket.ts';
+import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
+
+const code = 'CLASS2';
+const [ANN, BO] = ['a'.repeat(32), 'b'.repeat(32)];
+const CARD = { assignment: 1, title: null, until: null, open: true, task: { kind: 'puzzles', puzzles: [] } } as const;
+const PREVIEW = { ok: true, code, token: BO, name: 'Bo Lee', in: false } as const;
+
+const lines = fakeLines();
+fakeWays({ code, number: '1' });
+
+afterEach(() => {
+  cleanup();
+  vi.useRealTimers();
+  classCredentials.forget(code);
+  classCredentials.release(code);
+  localStorage.clear();
+  sessionStorage.clear();
+});
+
+/** Answers the request on the newest connection, and returns it. */
+async function answer<Name extends RequestName>(name: Name, reply: Answer<Name>) {
+  await tick();
+  const line = lines.at(-1);
+  line?.open();
+  await settled();
+  const taken = line?.take(name);
+  taken?.answer(reply);
+  await line?.flush();
+  await tick();
+  return taken?.request;
+}
+
+const showCard = (rest: Partial<AssignmentCard> = {}) =>
+  answer('assignment', { ok: true, assignment: { ...CARD, ...rest } as AssignmentCard });
+const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const nameField = () => screen.queryByLabelText('Your name or student number');
+
+function open(fragment = ''): void {
+  history.replaceState(null, '', `/class/${code}/assignment/1${fragment}`);
+  render(AssignmentPage);
+}
+
+test('a link leaves the address bar, and replaces the last student with their attempts', async () => {
+  keepPersonalLink({ code, token: ANN });
+  rememberPlace({ code: 'ROOM22', token: ANN });
+  rememberAttempt(code, 1, 'ROOM22');
+  open(`#${BO}).`);
+  expect(location.hash).toBe('');
+  expect(await answer('signIn', PREVIEW)).toEqual({ code, link: BO, preview: true });
+  expect([lines.length, classCredentials.recall(code)?.token]).toEqual([1, ANN]);
+  await press('Sign in as Bo Lee');
+  expect(await answer('signIn', { ok: true, code, token: BO })).toEqual({ code, link: BO });
+  expect(await showCard({ name: 'Bo Lee' })).toEqual({ code, assignment: 1, as: BO });
+  expect(screen.getByText('Continue as Bo Lee')).toBeTruthy();
+  expect(classCredentials.all(code).map(({ token }) => token)).toEqual([BO]);
+  expect([recallAttempt(code, 1), recallPlace('ROOM22')]).toEqual([null, null]);
+
+  await press('Sign out');
+  await showCard();
+  expect(nameField()).not.toBeNull();
+  expect(JSON.stringify([localStorage, sessionStorage].map(Object.entries))).not.toContain(BO);
+});
+
+test.each([
+  [true, 'assignment'],
+  [false, 'press'],
+])('on a device that has the link, with the student signed in: %s, the next thing is the %s', async (isIn) => {
+  keepPersonalLink({ code, token: BO });
+  open(`#${BO}`);
+  await answer('signIn', { ...PREVIEW, in: isIn });
+  expect(screen.queryByRole('button', { name: 'Sign in as Bo Lee' }) === null).toBe(isIn);
+  if (isIn) expect(await showCard()).toMatchObject({ as: BO });
+});
+
+test('a link that waits for its press survives a reload, and is gone once it is declined', async () => {
+  open(`#${BO}`);
+  cleanup();
+  open();
+  await answer('signIn', PREVIEW);
+  await press('Continue without the link');
+  expect(await showCard()).toEqual({ code, assignment: 1 });
+  expect(JSON.stringify([localStorage, sessionStorage].map(Object.entries))).not.toContain(BO);
+});
+
+test('a link that has lost its last character still signs in', async () => {
+  const token = `${BO.slice(1)}_`;
+  open(`#${BO.slice(1)}`);
+  expect(await answer('signIn', refused('bad-personal-link'))).toMatchObject({ link: `${BO.slice(1)}-` });
+  await settled();
+  lines[0].take('signIn').answer({ ...PREVIEW, token });
+  await lines[0].flush();
+  await fireEvent.click(await screen.findByRole('button', { name: 'Sign in as Bo Lee' }));
+  expect(await answer('signIn', { ok: true, code, token })).toEqual({ code, link: token });
+});
+
+test('a damaged or replaced link is explained, and leaves the browser as it was', async () => {
+  classCredentials.remember({ code, token: ANN });
+  open(`#${BO.slice(9)}`);
+  expect(screen.getByText(/link is incomplete or damaged/)).toBeTruthy();
+  history.replaceState(null, '', `#${BO}`);
+  await fireEvent(window, new Event('hashchange'));
+  await answer('signIn', refused('bad-personal-link'));
+  expect(screen.getByRole('heading', { name: 'Couldn’t sign you in' })).toBeTruthy();
+  expect(screen.queryByText(/incomplete or damaged/)).toBeNull();
+  expect(classCredentials.recall(code)?.token).toBe(ANN);
+});
+
+test('homework begins as the browser’s student, and asks somebody else for a name', async () => {
+  classCredentials.remember({ code, token: ANN });
+  open();
+  await showCard({ name: 'Ann' });
+  expect(nameField()).toBeNull();
+  await press('Open homework');
+  const request = await answer('beginWorksheet', refused('assignment-closed'));
+  expect(request).toEqual({ code, assignment: 1, as: ANN, token: expect.any(String) as string });
+  expect(screen.getByRole('alert').textContent).toMatch(/takes no new attempts or answers/);
+  await press('Not you? Switch');
+  expect(await showCard()).toEqual({ code, assignment: 1 });
+  expect(nameField()).toHaveProperty('value', '');
+});
+
+test('where links are required, a student who joined by name is told what to do', async () => {
+  classCredentials.remember({ code, token: ANN });
+  open();
+  await showCard({ linksOnly: true });
+  expect(screen.getByText(/^You need your personal link/)).toBeTruthy();
+  expect(nameField()).toBeNull();
+});
+
+test.each([
+  [{}, false],
+  [{ extended: true }, true],
+] as const)('closed homework with %j asks for a name: %s', async (rest, asks) => {
+  open();
+  await showCard({ open: false, ...rest });
+  expect(nameField() !== null).toBe(asks);
+  expect(document.body.textContent).not.toMatch(/finish/);
+});
+
+test('homework leads to a meeting that begins while it is open, until that is over', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const link = () => screen.queryByRole('link', { name: 'Join the meeting' });
+  open();
+  await showCard();
+  expect(link()).toBeNull();
+  vi.advanceTimersByTime(60_000);
+  await showCard({ meetingOn: true });
+  expect(link()?.getAttribute('href')).toBe(`/class/${code}`);
+  await fireEvent(document, new Event('visibilitychange'));
+  await showCard();
+  expect(link()).toBeNull();
+});
+
+test('a browser that is signed out of a worksheet no longer claims to be that student', async () => {
+  rememberPerson(code, 'Ann');
+  open();
+  await showCard();
+  await press('Open homework');
+  expect(await answer('beginWorksheet', { ok: true, code, token: ANN })).toMatchObject({ returning: true });
+  await answer('worksheet', refused('bad-token'));
+  await showCard();
+  await fireEvent.input(nameField(), { target: { value: 'Ann' } });
+  await press('Open homework');
+  expect(await answer('beginWorksheet', refused('name-taken'))).toMatchObject({ returning: false });
+});
+
+describe('open questions', () => {
+  const question = keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
+  const sheetWith = (given) => {
+    const quiz = { size: 2, answered: given === null ? 0 : 1, right: 0, current: { id: 'q', question, answer: given } };
+    return { ok: true, worksheet: { quiz, solved: [] } };
+  };
+
+  async function pickTwo() {
+    rememberPerson(code, 'Ann');
+    open();
+    await showCard();
+    await press('Open homework');
+    await answer('beginWorksheet', { ok: true, code, token: ANN });
+    await answer('worksheet', sheetWith(null));
+    await fireEvent.click(await screen.findByRole('button', { name: /two/ }));
+  }
+
+  test.each([
+    ['a', 1],
+    ['b', 0],
+  ])('say so if the stored answer %s came from another device', async (stored, notices) => {
+    await pickTwo();
+    await answer('worksheet', sheetWith(stored));
+    expect(screen.queryAllByText(/already answered on another device/)).toHaveLength(notices);
+  });
+
+  test('say why they have closed after the instructor restarted the homework', async () => {
+    await pickTwo();
+    await answer('worksheet', refused('bad-token'));
+    expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('This homework was closed on this device');
+    await press(m.assignment_to());
+    await showCard();
+    expect(nameField()).not.toBeNull();
+  });
+});

@@ -1,0 +1,535 @@
+/** What dawn says about a game: its cause, its turning points and its credits. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
+import { replayOf } from '../../../../client/replay/viewer/replay-part.ts';
+import { asRed } from '../../../../client/replay/viewer/story.ts';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { readRecord } from '../../../../shared/engine/judge/judge.ts';
+import { PROTOCOLS as BUILT_IN } from '../../../../shared/protocols/registry.ts';
+import { AnyGame, headerOf, player, RED } from '../../../support/any-game.ts';
+import { exampleText } from '../../../support/example-text.ts';
+import { parseScene } from '../../../support/scene/parse.ts';
+import { playScene } from '../../../support/scene/play.ts';
+import { castOf, OFFERED, paxos } from '../../support/render.ts';
+
+beforeEach(() => language.choose('en'));
+
+const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo', A3: 'Cy' }));
+
+function tell(record, { names = NAMES, seat = null, red = null, isOpen = true, people = undefined } = {}) {
+  const { header } = record;
+  const [part, protocol] = [replayOf(protocolIn(OFFERED, header).full.value), protocolIn(BUILT_IN, header)];
+  const verdict = protocol.judge(record);
+  const reader = {
+    cast: namedCast(castOf(header), names),
+    seat,
+    red,
+    people,
+    plain: header.letters === 'announcements',
+  };
+  const story = part.story(part.account(verdict, isOpen ? part.index(record) : null), reader);
+  const plain = JSON.parse(JSON.stringify(story).replaceAll('\u00a0', ' '));
+  const credits = Object.fromEntries(plain.credits.map((credit) => [credit.seat, credit.words]));
+  const stars = (part) => Object.fromEntries(Object.entries(plain.stars).map(([star, told]) => [star, told[part]]));
+  const points = plain.beats.map(({ words }) => words);
+  return { ...plain, credited: plain.credits, credits, points, stars: stars('earned'), misses: stars('miss') };
+}
+
+const example = (name) => readRecord(BUILT_IN, exampleText(name)).record;
+
+/** The moves are in the notation of test/conformance/scenarios. `more` are further events, such as a raid. */
+function scene(moves, { header = {}, more = [] } = {}) {
+  const text = `title t\nchecks O1\n${moves}\nverdict undecided stuck\nbattle stalemate`;
+  const { record } = playScene(parseScene(text, 'story.scene'));
+  const { seq, at } = record.events.at(-1);
+  const further = more.map((event, i) => ({ ...event, seq: seq + i + 1, at }));
+  return { header: { ...record.header, ...header }, events: [...record.events, ...further] };
+}
+
+const REACHED = { words: 'Consensus reached: 06:00', won: true };
+const AT_DAWN = { more: [{ type: 'dawn', ends: 0 }] };
+const PROMISED = 'P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 A2 promise\ndeliver promise 1\n';
+const CHOSEN = `${PROMISED}P1 accept 1 06:00 -> A1 A2\ndeliver accept 1\nA1 A2 accept\n`;
+const PROVED = `${CHOSEN}deliver accepted 1\n`;
+const WON = `${PROVED}P1 announce 06:00 -> A2 A3\ndeliver announce\nP1 orders attack 06:00\nA2 orders attack 06:00\n`;
+/** Al promises without writing it down. */
+const CARELESS = (moves) =>
+  moves.replace('A1 A2 promise', 'A1 answers P1 prepare 1 with [0 | nothing] promise nothing\nA2 promises');
+const ATTACK = (time) => ['A1', 'A2', 'A3'].map((seat) => `${seat} orders attack ${time}`).join('\n');
+/** Al and Bo both hide their votes from Pia, so a second time is chosen. */
+const LIED = `${CHOSEN}P2 prepare 2 -> A1 A2
+  deliver prepare 2
+  A1 answers P2 prepare 2 with [2 | 1 06:00] promise nothing
+  A2 answers P2 prepare 2 with [2 | 1 06:00] promise nothing
+  deliver promise 2
+  P2 accept 2 07:00 -> A2 A3
+  deliver accept 2
+  A2 A3 accept
+`;
+
+describe('a game that stops at the proof', () => {
+  test.each([
+    ['story-sequential', '06:00'],
+    ['story-crossing', '07:00'],
+  ])('such as %s is a success that blames nobody, with or without its record', (name, time) => {
+    for (const isOpen of [true, false]) {
+      const { headline, cause, points } = tell(example(name), { isOpen });
+      expect(headline).toEqual({ words: `Consensus reached: ${time}`, won: true });
+      expect([...cause, ...points].join(' ')).not.toMatch(/never|too few|but/i);
+    }
+    expect(tell(example(name))).toMatchObject({ won: true, battle: null, stars: { agreed: false, clean: true } });
+  });
+
+  test('is still the red army’s night in a campaign', () => {
+    const story = tell(scene(PROVED, { header: { campaign: { catches: 3 } } }));
+    expect([story.headline, asRed(story).headline.won]).toEqual([REACHED, true]);
+  });
+});
+
+describe('a break with several liars', () => {
+  test('names them all, excuses nobody, and shows the last lie', () => {
+    const { cause, misses, points } = tell(scene(LIED));
+    expect(cause).toEqual([
+      'Al had accepted a time, but reported “nothing”.',
+      'Bo had accepted a time, but reported “nothing”.',
+      'It took these mistakes together: with any one corrected, agreement would have held.',
+    ]);
+    expect(misses.clean).toMatch(/^2 mistakes\. Al had accepted a time.* Bo had accepted a time/);
+    expect(points.slice(2, 4)).toEqual(
+      ['Al', 'Bo'].map((who) => `${who} had accepted a time, but reported “nothing”.`),
+    );
+  });
+
+  test('admits that the armies attacked together, and gives the red army no credit for it', () => {
+    const story = tell(scene(LIED + ATTACK('07:00')));
+    const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times had been chosen.';
+    expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
+    expect(story.misses.together).toBe('Attacking together was luck, not an agreed plan.');
+    expect(story.misses.clean).toMatch(/^5 mistakes.* Al ordered the attack at 07:00 on a guess/);
+    const { headline, cause } = asRed({ ...story, catches: ['“prepare #1”'] });
+    expect(headline).toEqual({ words: 'You win: their agreement broke', won: true });
+    expect(cause).toEqual([
+      `${story.headline.words}.`,
+      ...story.cause,
+      'You won because it broke, not because of your captures.',
+    ]);
+  });
+});
+
+describe('a victory’s first sentence', () => {
+  const round = (officer, n) =>
+    `${officer} prepare ${n} -> A1 A2\ndeliver prepare ${n}\nA1 A2 promise\ndeliver promise ${n}\n`;
+  const finish = (officer, n) => `${officer} accept ${n} 06:00 -> A1 A2\ndeliver accept ${n}\nA1 A2 accept
+    deliver accepted ${n}\n${officer} announce 06:00 -> A1 A2 A3\ndeliver announce\n${ATTACK('06:00')}`;
+  const outbid = (officer, n) => `${officer} accept ${n} 09:00 -> A1\ndeliver accept ${n}\nA1 rejects\n`;
+  const PLAIN = PROMISED + finish('P1', 1);
+  const HALF = `${PROMISED}P1 accept 1 06:00 -> A2\ndeliver accept 1\nA2 accepts\n`;
+  const again = scene(PLAIN).events.find(({ type }) => type === 'delivered');
+  test.each([
+    ['Every army attacked at 06:00', PLAIN, {}],
+    ['Every army attacked at 06:00, despite a raid', PLAIN, { more: [{ type: 'crashed', seat: 'A3' }] }],
+    ['Every army attacked at 06:00, though a letter came twice', PLAIN, { more: [{ ...again, copy: 1 }] }],
+    ['Every army attacked at 06:00, thanks to a report from Bo', HALF + round('P2', 2) + finish('P2', 2), {}],
+    [
+      'Every army attacked at 06:00, though not every letter arrived',
+      `P1 prepare 1 -> A3\ncapture prepare 1\n${PLAIN}`,
+      {},
+    ],
+    [
+      'Every army attacked at 06:00, despite a rival plan',
+      PROMISED + round('P2', 2) + outbid('P1', 1) + round('P1', 4) + outbid('P2', 2) + finish('P1', 4),
+      {},
+    ],
+  ])('can be “%s”', (words, moves, options) => {
+    const { headline, cause } = tell(scene(moves, options));
+    expect([headline, cause[0]]).toEqual([REACHED, `${words}.`]);
+  });
+});
+
+describe('the cause', () => {
+  test('of a break is the fatal slip, and not the harmless one before it', () => {
+    const { headline, cause, points, misses, credits } = tell(
+      scene(`${CARELESS(CHOSEN)}
+        P2 prepare 2 -> A2 A3
+        deliver prepare 2
+        A2 answers P2 prepare 2 with [2 | 1 06:00] promise nothing
+        A3 promises
+        deliver promise 2
+        P2 accept 2 07:00 -> A2 A3
+        deliver accept 2
+        A2 A3 accept`),
+    );
+    expect(headline).toEqual({ words: 'Consensus broken: 06:00 and 07:00 were both chosen', won: false });
+    expect(cause).toEqual(['Had Bo reported #1 06:00, Pia would have proposed 06:00.']);
+    expect(points).toEqual([
+      'Ann proposed #1 06:00.',
+      'Al and Bo accepted #1 06:00, and so it was chosen.',
+      'Bo had accepted a time, but reported “nothing”.',
+      'Pia proposed #2 07:00.',
+      'Bo and Cy accepted #2 07:00, but 06:00 was already chosen!',
+    ]);
+    expect(misses.clean).toEqual(
+      expect.stringMatching(/^2 mistakes\. Al broke the rule “Write the number down.* Bo had accepted a time/),
+    );
+    expect(credits).toEqual({});
+  });
+
+  test.each([
+    ['break-g2', 'Had Bo written down #2, agreement would have held.'],
+    ['break-g3', 'Had Bo refused #1, agreement would have held.'],
+    ['break-g8', 'Had Bo written down #1 06:00, Pia would have proposed 06:00.'],
+    ['break-o1', 'Without that proposal, agreement would have held.'],
+    ['break-o3', 'Had Pia proposed 06:00, as the rules required, agreement would have held.'],
+    ['two-to-blame', 'It would have taken 2 corrections to prevent that.'],
+  ])('of %s is told as what would have saved it, and the slip is on the board', (name, words) => {
+    const { cause, beats } = tell(example(name));
+    expect(cause.at(-1)).toBe(words);
+    expect(beats.filter(({ type }) => type === 'mistake')).not.toEqual([]);
+  });
+
+  test('of a victory shows a harmless slip on the board, and calls it lucky', () => {
+    const { headline, cause, points, misses, credits } = tell(scene(`${CARELESS(WON)}A3 orders attack 06:00`));
+    expect([headline, cause[0]]).toEqual([REACHED, 'Every army attacked at 06:00, after a lucky escape.']);
+    expect(misses.clean).toBe(
+      '1 mistake. Al broke the rule “Write the number down before you promise it”. Luckily, it did no harm.',
+    );
+    expect(cause.slice(1).join()).not.toMatch(/rule|luck/i);
+    expect(points.filter((words) => words.startsWith('Al broke the rule'))).toHaveLength(1);
+    expect(credits.A1).not.toContain('promise');
+  });
+
+  test('of a proposal on one promise that arrived twice names the copy', () => {
+    const moves = 'P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 promises\ndeliver promise 1\ndeliver again promise 1\n';
+    const { points } = tell(scene(`${moves}P1 accept 1 06:00 -> A1 A2`));
+    expect(points).toContain('Ann proposed 06:00 without enough promises: Al’s arrived twice, but counts only once.');
+  });
+
+  const raid = (seat) => ({ more: [{ type: 'crashed', seat }] });
+  const ASKED = 'P1 prepare 1 -> A1 A2\n';
+  const HALF = `${ASKED}deliver prepare 1\nA1 promises\ndeliver promise 1`;
+  test.each([
+    ['a duel', example('duel'), /^No consensus/, 'Ann and Pia kept outbidding each other: 3 rounds failed that way.'],
+    [
+      'a capture',
+      scene(`${ASKED}capture prepare 1`),
+      /^No consensus/,
+      'the red army captured “prepare #1” on its way from Ann to Al.',
+    ],
+    ['an unanswered letter', scene(HALF), /^No consensus/, 'Bo left “prepare #1” from Ann unanswered.'],
+    ['a raid', scene(HALF, raid('A2')), /^No consensus/, 'The red army raided Bo.'],
+    ['a raid on the officer', scene(PROMISED, raid('P1')), /^No consensus/, 'The red army raided Ann.'],
+    ['no proposal', scene(PROMISED), /^No consensus/, 'Ann had enough promises for #1, but never proposed a time.'],
+    ['too few letters', scene('P1 prepare 1 -> A1'), /^No consensus/, 'Ann wrote to too few generals for a majority.'],
+    ['no letter', scene('dawn'), /^No consensus/, 'No officer asked the generals for a promise.'],
+    [
+      'a lost proof',
+      scene(`${CHOSEN}capture accepted 1`),
+      /^Consensus reached: 06:00 Nobody knew/,
+      'the red army captured “accepted #1, 06:00” on its way from Al to Ann.',
+    ],
+    [
+      'no announcement',
+      scene(PROVED, AT_DAWN),
+      /^Consensus reached: 06:00 Too few armies heard/,
+      'Ann had the proof for 06:00, but never announced it.',
+    ],
+    [
+      'false news',
+      scene('P1 announce 09:00 -> A2\ndeliver announce\nA2 orders attack 09:00'),
+      /^No consensus/,
+      'Ann called 09:00 chosen, but it never was.',
+    ],
+  ])('of a stall can be %s', (_, record, heading, words) => {
+    const { headline, cause, won } = tell(record);
+    expect([`${headline.words} ${cause[0]}`, won]).toEqual([expect.stringMatching(heading), false]);
+    expect(cause).toContain(words);
+  });
+
+  test('keeps a guess apart from a proof, and both from never having heard', () => {
+    const { misses, stars } = tell(example('battle-luck'));
+    expect(stars).toEqual({ agreed: true, together: false, clean: false });
+    expect(misses.together).toBe('Army 3 (Cy) attacked on a guess. Army 2 (Bo and Pia) never heard the time.');
+  });
+
+  test('is not a victory if the armies only guessed alike', () => {
+    const { headline, cause } = tell(scene('A1 orders attack 06:00\nA2 orders attack 06:00'));
+    expect(headline).toEqual({ words: 'No consensus: no time was chosen', won: false });
+    expect(cause[0]).toBe('armies 1 and 2 attacked at 06:00 on a guess.');
+  });
+
+  test('calls a nameless reader “you”', () => {
+    const { cause } = tell(example('break-g4'), { names: new Map(), seat: 'A2' });
+    expect(cause).toEqual(['Had you reported #1 06:00, officer 2 would have proposed 06:00.']);
+  });
+
+  test('has no Paxos terms in a game of announcements', () => {
+    const { headline, cause } = tell(example('announcements-alone'));
+    expect([headline.words, ...cause]).toEqual([
+      'The armies attacked together',
+      'armies 1 and 2 attacked together at 06:00.',
+      'It worked, but they couldn’t both be sure that it would.',
+      'Ann sent the last letter, and no one confirmed it.',
+    ]);
+  });
+});
+
+describe('credits', () => {
+  test.each(['deliver', 'capture'])('leave out letters that were late or lost (%s)', (fate) => {
+    const { credits } = tell(
+      scene(`P1 prepare 1 -> A1 A2 A3
+        deliver prepare 1
+        A1 A2 A3 promise
+        deliver A1 promise 1
+        deliver A2 promise 1
+        P1 accept 1 06:00 -> A1 A2 A3
+        ${fate} A3 promise 1
+        deliver accept 1
+        A1 A2 A3 accept
+        deliver A1 accepted 1
+        deliver A2 accepted 1
+        ${fate} A3 accepted 1
+        P1 announce 06:00 -> A2 P2
+        deliver announce
+        P2 announce 06:00 -> A1
+        ${fate} P2 announce
+        ${ATTACK('06:00')}`),
+    );
+    expect(credits).toEqual({
+      A1: 'gave a promise that counted and joined the deciding majority',
+      A2: 'gave a promise that counted and joined the deciding majority',
+      P1: 'proposed 06:00, got the proof first and announced it',
+    });
+  });
+
+  test('begin with the reader’s own', () => {
+    expect(Object.keys(tell(scene(WON), { seat: 'P1' }).credits)).toEqual(['P1', 'A1', 'A2']);
+  });
+
+  test('go to the report that carried a time, and to the officer who gave up their own', () => {
+    const record = scene(
+      `${PROMISED}P1 accept 1 06:00 -> A2
+      deliver accept 1
+      A2 accepts
+      P2 prepare 2 -> A2 A3
+      deliver prepare 2
+      A2 A3 promise
+      deliver promise 2
+      P2 accept 2 06:00 -> A2 A3
+      deliver accept 2
+      A2 A3 accept
+      ${ATTACK('06:00')}`,
+      { header: { wishes: { P1: '06:00', P2: '07:00' } } },
+    );
+    const { credits, points } = tell(record);
+    expect(credits).toEqual({
+      P1: 'proposed 06:00',
+      A2: 'reported 06:00 and joined the deciding majority',
+      A3: 'gave a promise that counted and joined the deciding majority',
+      P2: 'gave up 07:00 for 06:00',
+    });
+    expect(points).toContain('Bo reported 06:00, so Pia gave up 07:00 for it.');
+  });
+});
+
+describe('the red army', () => {
+  test('wins if the armies don’t, and reads what its catches did', () => {
+    const game = new AnyGame(headerOf('paxos', 'red'));
+    expect(game.act({ type: 'prepare', n: 1, to: ['A1', 'A2'] }, player('P1'))).toBeNull();
+    for (const { letter, copy } of game.state.messengers.values()) game.act({ type: 'capture', letter, copy }, RED);
+    const { headline, cause } = asRed(tell(game, { red: 'you' }));
+    expect(headline).toEqual({ words: 'You stopped them', won: true });
+    expect(cause.join(' ')).toMatch(/^No consensus.* You captured a letter: “prepare #1”\./);
+    expect(tell(game, { red: 'Rex' }).cause[0]).toMatch(/^Rex captured “prepare #1”/);
+  });
+
+  const campaign = { ends: 300_000, catches: 6 };
+  /** A night with a commander, who made the captures if `byRed`. It is read back from its text, as a page gets it. */
+  function night(moves, byRed) {
+    const { header, events } = scene(moves, { header: { campaign } });
+    const marked = events.map((event) => (event.type === 'captured' && byRed ? { ...event, byRed } : event));
+    return readRecord(BUILT_IN, [header, ...marked].map((line) => `${JSON.stringify(line)}\n`).join('')).record;
+  }
+
+  test.each(['Rex', null])('under a commander (%s) gets no credit for the valley’s losses', (red) => {
+    const story = tell(night('P1 prepare 1 -> A1 A2\ncapture prepare 1', false), { red });
+    expect(story.cause).toEqual(['“prepare #1” went astray on its way from Ann to Al.']);
+    expect(story.points).toContain('A letter from Ann to Al went astray.');
+    expect(asRed(story).headline).toEqual({ words: 'You win: they fell short', won: true });
+  });
+
+  test('is beaten by name, and its catch is a turning point', () => {
+    const moves = `P1 prepare 1 -> A3\ncapture prepare 1\n${WON}A3 orders attack 06:00`;
+    const { cause, points } = tell(night(moves, true), { red: 'Rex' });
+    expect(cause[0]).toBe('Every army attacked at 06:00, though Rex captured a letter.');
+    expect(points).toContain('Rex captured a letter from Ann to Cy.');
+  });
+
+  test.each([
+    [['a', 'b', 'c'], 'You captured 3 letters: a, b and c.'],
+    [['a', 'b', 'c', 'd'], 'You captured 4 letters, including a, b and c.'],
+  ])('says “including” only if it leaves a catch out: %j', (catches, words) => {
+    expect(asRed({ ...tell(scene(WON)), catches }).cause[1]).toBe(words);
+  });
+
+  test('never reads its defeat as a victory', () => {
+    expect(asRed(tell(scene(WON))).headline).toEqual({ words: 'You couldn’t stop them', won: false });
+  });
+});
+
+describe('two-phase commit', () => {
+  const told = (name) => tell(example(`two-phase-commit/${name}`));
+
+  test('counts a rightful abort as agreement, and credits the veto', () => {
+    const { headline, cause, credits } = told('one-veto');
+    expect([headline.won, cause[0]]).toEqual([true, 'Bo said no, and one no is enough.']);
+    expect(credits).toEqual({ A2: 'said no in time', P1: 'called it off and sent the abort' });
+  });
+
+  test('explains blocking, and shows the raid on the officer', () => {
+    const { headline, cause, points } = told('blocked');
+    expect(headline).toEqual({ words: 'Blocked: the generals can only wait', won: false });
+    expect(cause.join(' ')).toContain('They can’t go home');
+    expect(points).toContain('The red army raided Ann.');
+  });
+
+  test('says why an officer who was raided called the attack off', () => {
+    const game = new AnyGame(headerOf('two-phase-commit', 'raid'));
+    expect(game.act({ type: 'send', kind: 'prepare', to: ['A1', 'A2', 'A3'] }, player('P1'))).toBeNull();
+    game.act({ type: 'raid', seat: 'P1' }, RED);
+    game.play(120_000, [{ at: 30_000, type: 'recover', seat: 'P1' }]);
+    expect(tell(game).cause[0]).toBe('A raid kept Ann from counting every vote.');
+  });
+
+  test('credits the general who ended another’s doubt', () => {
+    expect(told('ask-a-neighbour').credits.A1).toContain('ended another general’s doubt');
+  });
+
+  test('traces a split back to the spoiled notebook, and calls a right guess lucky', () => {
+    expect(told('break-t6').cause.at(-1)).toContain('Bo broke the rule “Write “prepared” before you say yes”');
+    expect(told('lucky-guess').misses.clean).toMatch(/^1 mistake\. Bo broke.*Luckily/);
+  });
+
+  test('blames the fatal slip, and not a harmless one before it', () => {
+    const record = example('two-phase-commit/break-t3');
+    const isYes = (event) => event.type === 'answered' && event.by === 'A1' && event.reply?.kind === 'yes';
+    const events = record.events.map((event) => (isYes(event) ? { ...event, notebook: { state: 'working' } } : event));
+    const { cause, misses } = tell({ ...record, events });
+    expect(cause.at(-1)).toContain('Bo broke the rule “After saying yes, wait for the decision”');
+    expect(misses.clean).toMatch(
+      /^2 mistakes\. Al broke.* Bo broke the rule “After saying yes, wait for the decision”\.$/,
+    );
+  });
+});
+
+describe('chosen, known and attacked', () => {
+  const story = () => tell(scene(CHOSEN + ATTACK('07:00')));
+
+  test('stay apart when the armies guess another time than the chosen one', () => {
+    const { headline, cause, facts, stars } = story();
+    expect(headline).toEqual(REACHED);
+    expect(cause.at(-1)).toBe('armies 1, 2 and 3 attacked at 07:00 on a guess.');
+    expect(facts).toMatchObject([
+      { label: 'Chosen', lines: [{ chosen: '06:00' }] },
+      { label: 'Known to', lines: [{ words: 'No one' }] },
+      { label: 'Attacked', lines: Array(3).fill({ words: 'at 07:00, on a guess' }) },
+    ]);
+    expect(stars.agreed).toBe(false);
+  });
+
+  test('an army that attacked alone is part of the cause, and its order stands with the player who gave it', () => {
+    const { cause, battle } = tell(scene(`${PROMISED}A2 orders attack 06:00`));
+    expect(cause[0]).toBe('army 2 attacked at 06:00 on a guess.');
+    expect(battle.orders[1]).toMatchObject({ by: 'A2', fate: 'repelled' });
+  });
+
+  test('and no letter is credited for a defeat', () => {
+    expect(story().credits).toEqual({});
+    expect(tell(scene(PROVED, AT_DAWN)).credits).toEqual({});
+  });
+});
+
+describe('a mistake', () => {
+  const kinds = ({ charges }) => charges.map(({ kind }) => kind);
+
+  test('is never a safe move that differs from the textbook’s', () => {
+    const story = tell(example('value-unconventional'));
+    expect([kinds(story), story.stars.clean]).toEqual([['safe'], true]);
+    expect(
+      kinds(tell(scene('P1 prepare 1 -> A1\ndeliver prepare 1\nA1 answers P1 prepare 1 with [0 | nothing] reject 0'))),
+    ).toEqual(['safe']);
+  });
+
+  test('is charged once if an officer counts a copy and announces it, and the copy is named', () => {
+    const moves = `${CHOSEN}deliver A1 accepted 1\ndeliver again A1 accepted 1\nP1 claims 1 06:00\nP1 announce 06:00 -> A2 A3`;
+    expect(tell(scene(moves)).charges).toMatchObject([
+      { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('Al’s “accepted” arrived twice') },
+    ]);
+    expect(tell(scene(moves), { isOpen: false }).charges).toHaveLength(1);
+  });
+
+  test('includes the answers that only followed from a spoiled notebook', () => {
+    expect(tell(example('break-g2')).charges).toMatchObject([{ rule: 'G2', sequels: ['G3'], isBlamed: true }]);
+  });
+
+  test('is named in the replay as the origin of a report that a later officer rightly follows', () => {
+    const record = scene(`${CHOSEN}P2 prepare 2 -> A2 A3\ndeliver prepare 2\nA2 A3 promise\ndeliver promise 2
+      P2 accept 2 10:00 -> A3\ndeliver accept 2\nA3 accepts
+      P3 prepare 3 -> A2 A3\ndeliver prepare 3\nA2 A3 promise\ndeliver promise 3\nP3 accept 3 10:00 -> A2`);
+    const session = { kind: 'record', protocol: paxos, record, index: paxos.replay.index(record) };
+    const stops = new ReplayedGame(session, paxos.judge(record)).stops('all');
+    const reason = stops
+      .find(({ seq }) => seq === record.events.findLast(({ type }) => type === 'sent').seq)
+      .reason(namedCast(castOf({})));
+    expect(reason).toMatch(/^That report comes from officer 2’s earlier mistake\./);
+  });
+});
+
+describe('the turning points', () => {
+  test('have the lost proposal as well as the lost announcement', () => {
+    const { points } = tell(
+      scene(`${PROMISED}P1 accept 1 06:00 -> A3\ncapture accept 1\n${CHOSEN.replace(PROMISED, '')}deliver accepted 1
+        P1 announce 06:00 -> A2 A3\ndeliver announce -> A2\ncapture announce\nP1 orders attack 06:00\nA2 orders attack 06:00`),
+    );
+    expect(points.filter((words) => words.includes('captured a letter from Ann to Cy'))).toHaveLength(2);
+  });
+
+  test('have a raid that burnt no letter', () => {
+    const { cause, points } = tell(scene(`${WON}A3 orders attack 06:00`, { more: [{ type: 'crashed', seat: 'P3' }] }));
+    expect(cause[0]).toContain('despite a raid');
+    expect(points).toContain('The red army raided officer 3.');
+  });
+});
+
+describe('a move belongs to the player who made it', () => {
+  /** Bo promises, and then `next` takes the seat and accepts. */
+  function handedOver(next) {
+    const { header, events } = scene(WON);
+    const at = events.findIndex(({ type, letter }) => type === 'sent' && letter.kind === 'accept');
+    const seated = (fields, { at }) => ({ type: 'seated', seat: 'A2', at, ...fields });
+    const all = events
+      .toSpliced(at, 0, seated(next, events[at]))
+      .toSpliced(0, 0, seated({ player: 'bo', bot: false }, events[0]));
+    return { header, events: all.map((event, i) => ({ ...event, seq: i + 1 })) };
+  }
+  const creditsOf = ({ credited }) =>
+    credited.filter(({ seat }) => seat === 'A2').map(({ who, isOwn, words }) => [who, isOwn, words]);
+
+  test('so a bot that covered gets its own credit', () => {
+    const story = tell(handedOver({ player: 'bo', bot: true }), { seat: 'A2' });
+    expect(creditsOf(story)).toEqual([
+      ['Bo', true, 'gave a promise that counted'],
+      ['general 2 (bot)', false, 'joined the deciding majority'],
+    ]);
+    expect(story.points).toContain('Al and general 2 (bot) accepted #1 06:00, and so it was chosen.');
+  });
+
+  test('and so does a person who left the seat to another', () => {
+    const people = new Map([['bo', 'Bea']]);
+    expect(creditsOf(tell(handedOver({ player: 'later', bot: false }), { seat: 'A2', people }))).toEqual([
+      ['Bo', true, 'joined the deciding majority'],
+      ['Bea', false, 'gave a promise that counted'],
+    ]);
+  });
+});

@@ -1,0 +1,278 @@
+/** Every page that tells how a game ended agrees with the others, and with the judge. */
+import { createRawSnippet } from 'svelte';
+import { afterEach, describe, expect, test } from 'vitest';
+import { reviewOf } from '../../../../client/class/rooms/review.ts';
+import GameEnding from '../../../../client/game/dawn/GameEnding.svelte';
+import VerdictSheet from '../../../../client/replay/viewer/VerdictSheet.svelte';
+import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
+import { replayOf } from '../../../../client/replay/viewer/replay-part.ts';
+import { asRed, countMistakes } from '../../../../client/replay/viewer/story.ts';
+import OwnVerdict from '../../../../client/game/room/OwnVerdict.svelte';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
+import { repair } from '../../../../shared/protocols/two-phase-commit/blame.ts';
+import { isProtocolEvent } from '../../../../shared/protocols/two-phase-commit/record.ts';
+import { readRecord } from '../../../../shared/engine/judge/judge.ts';
+import { randomNight } from '../../../support/random-night.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+import { sloppyGame } from '../../../support/sloppy-game.ts';
+import { naiveVerdict } from '../../../shared/protocols/two-phase-commit/naive-referee.ts';
+import { castOf, cleanup, march, paxos, render, twoPhaseCommit } from '../../support/render.ts';
+
+afterEach(cleanup);
+
+const GAMES = 500;
+const lead = createRawSnippet(() => ({ render: () => '<span></span>' }));
+
+/** What each protocol's judge found, read from the verdict without the account. */
+const ORACLES = {
+  paxos: {
+    headline({ chosen }) {
+      const [value, ...more] = new Set<string>(chosen.map((pair) => pair.value));
+      if (value === undefined) return /^No consensus: no time was chosen$/;
+      return more.length === 0
+        ? new RegExp(`^Consensus reached: ${value}$`)
+        : new RegExp(`^Consensus broken: ${value}.* ${more.at(-1)} were`);
+    },
+    attackers: ({ battle }) => battle.armies.filter(({ value }) => value !== null).map(({ army }) => `A${army}`),
+    outcomeWithout: (record, faults) =>
+      judgeRecord(repairedGame(record, new Set(faults.map(({ seq }) => seq)))).outcome,
+  },
+  'two-phase-commit': {
+    headline: ({ outcome }) => new RegExp(`^${outcome}`, 'i'),
+    attackers: ({ decided }) =>
+      Object.keys(decided).filter((seat) => seat[0] === 'A' && decided[seat]?.value === 'commit'),
+    outcomeWithout({ header, events }, faults) {
+      const repaired = repair(header, events.filter(isProtocolEvent), faults).events;
+      return naiveVerdict({ header, events: repaired.map((event, i) => ({ ...event, seq: i + 1 })) }).outcome;
+    },
+  },
+};
+
+const countIn = (text) => Number(/(\d+) mistakes?/.exec(text)?.[1] ?? (/No mistakes/.test(text) ? 0 : NaN));
+
+/** Mounts a component once, and then shows each game in it. */
+function surface(Component, protocol) {
+  let mounted;
+  return async (props) => {
+    if (mounted === undefined) mounted = render(Component, props, protocol);
+    else await mounted.rerender(props);
+    expect(mounted.container.textContent).not.toMatch(/undefined|null|NaN|\{/);
+    return mounted.container;
+  };
+}
+
+describe.each([
+  ['paxos', paxos],
+  ['two-phase-commit', twoPhaseCommit],
+])(`${GAMES} random games of %s`, (id, protocol) => {
+  const oracle = ORACLES[id];
+  const replay = replayOf(protocol);
+  const games = Array.from({ length: GAMES }, (_, i) => {
+    const record = sloppyGame(id, i + 1);
+    const [verdict, index] = [protocol.judge(record), replay.index(record)];
+    const replayed = new ReplayedGame({ kind: 'record', protocol, record, index }, verdict);
+    const seats = protocol.outline.seats(record.header.armies);
+    const cast = namedCast(castOf(record.header), new Map(seats.map((seat) => [seat, `Person-${seat}`])));
+    return { seed: `seed ${i + 1}`, record, verdict, index, replayed, account: replayed.account, seats, cast };
+  });
+  const isByBot = ({ events }, seat, seq) => events.some((one) => one.bot && one.seat === seat && one.seq < seq);
+
+  test('have every outcome, with mistakes, safe departures, raids and covering bots', () => {
+    const count = (holds) => games.filter(holds).length;
+    expect(new Set(games.map(({ verdict }) => verdict.quadrant)).size).toBe(4);
+    expect(count(({ account }) => account.outcome === 'broken')).toBeGreaterThan(20);
+    expect(count(({ account }) => account.blame.length > 1)).toBeGreaterThan(0);
+    expect(count(({ account }) => account.stars.clean && account.safeMoves.length > 0)).toBeGreaterThan(2);
+    expect(count(({ record }) => record.events.some(({ type }) => type === 'crashed'))).toBeGreaterThan(50);
+    expect(
+      count(({ record, account }) => account.deeds.some(({ seat, seq }) => isByBot(record, seat, seq))),
+    ).toBeGreaterThan(20);
+  });
+
+  test('end alike at dawn, for the red army, in the verdict, in each player’s own, on the dashboard and in the replay', async () => {
+    const [dawn, sheet, blindSheet, own] = [GameEnding, VerdictSheet, VerdictSheet, OwnVerdict].map((one) =>
+      surface(one, protocol),
+    );
+    for (const { seed, record, verdict, index, replayed, account, seats, cast } of games) {
+      const story = replay.story(account, { cast });
+      const [outcome, count] = [oracle.headline(verdict), account.mistakes.length];
+      const props = { story, headline: story.headline, cause: story.cause, isScored: true, onjudge() {}, lead };
+      const ending = await dawn({ ...props, setting: record.header, index });
+      const headline = ending.querySelector('h2').textContent;
+      expect(headline, seed).toMatch(outcome);
+      const stars = [...ending.querySelector('ul').children];
+      const earned = stars.map((star) => star.querySelector('.missed') === null);
+      expect(earned, seed).toEqual(Object.values(protocol.stars(verdict)));
+      const won = earned[0] || story.battle === null;
+      expect([story.won, story.headline.won], seed).toEqual([won, won || verdict.outcome === 'consensus']);
+      if (story.battle === null)
+        expect(
+          record.events.filter(({ type }) => /ordered|dawn/.test(type)),
+          seed,
+        ).toEqual([]);
+      expect(countIn(stars[2].textContent), seed).toBe(count);
+      expect(story.credits.length > 0 && !won, seed).toBe(false);
+      expect(story.cause, seed).not.toEqual([]);
+      const attackers = (story.battle?.orders ?? []).filter(({ fate }) => fate !== 'stays').map(({ seat }) => seat);
+      expect(story.battle?.won === true && !earned[0], seed).toBe(false);
+      expect(attackers, seed).toEqual(oracle.attackers(verdict));
+
+      const red = asRed(story);
+      expect([red.headline.won, red.cause[0]], seed).toEqual([!won, `${headline}.`]);
+
+      const nameless = namedCast(castOf(record.header));
+      const told = replay.story(account, { cast: nameless });
+      const [seen, blind] = [await sheet({ verdict, index, under: 2 }), await blindSheet({ verdict, under: 2 })];
+      expect(seen.querySelector('p').textContent, seed).toBe(told.headline.words);
+      expect(seen.textContent, seed).toContain(told.cause.map(nameless.sentence).join(' '));
+      expect(blind.querySelector('p').textContent, seed).toMatch(outcome);
+      for (const page of [seen, blind]) expect(countIn(page.querySelector('h3').textContent), seed).toBe(count);
+
+      let owned = account.mistakes.filter(({ by, seq }) => isByBot(record, by, seq)).length;
+      for (const seat of new Set([seats[0], ...account.mistakes.map(({ by }) => by)])) {
+        owned += countIn(
+          (await own({ seat, story: replay.story(account, { cast, seat }) })).querySelector('summary').textContent,
+        );
+      }
+      expect(owned, seed).toBe(count);
+
+      const review = reviewOf({ ...protocol, cast: castOf(record.header) }, record, verdict, []).story();
+      expect([review.headline, review.cause, countMistakes(review.charges)], seed).toEqual([
+        told.headline,
+        told.cause,
+        count,
+      ]);
+
+      const stops = replayed.stops('all');
+      expect(stops.at(-1).words(cast), seed).toBe(`${headline}.`);
+      expect(
+        stops.slice(1, -1).map(({ seq, words }) => [seq, words(cast)]),
+        seed,
+      ).toEqual(story.beats.map(({ seq, words }) => [seq, words]));
+      const warned = stops.filter(({ words }) => /breaks a rule/.test(words(cast))).map(({ seq }) => seq);
+      expect(
+        account.mistakes.map(({ seq }) => seq),
+        seed,
+      ).toEqual(expect.arrayContaining(warned));
+    }
+  });
+
+  test('count each of the judge’s unsafe or unproven moves in exactly one mistake, and no safe move', () => {
+    for (const { seed, verdict, account } of games) {
+      const name = ({ seq, rule }) => `${seq} ${rule}`;
+      const wrong = verdict.violations.filter(({ severity, world }) => !world && /unsafe|belief/.test(severity));
+      const counted = account.mistakes.flatMap((one) => [one, ...one.sequels]);
+      expect(counted.map(name).sort(), seed).toEqual(wrong.map(name).sort());
+      expect(new Set(account.mistakes.map(({ seq }) => seq)).size, seed).toBe(account.mistakes.length);
+    }
+  });
+
+  test('name only real causes: correcting them repairs the game, and correcting fewer doesn’t', () => {
+    for (const { seed, record, verdict, account, cast } of games) {
+      const { blame, alsoBlamed = [], mistakes } = account;
+      expect(blame.length > 0, seed).toBe(verdict.outcome === 'broken');
+      if (blame.length === 0) continue;
+      expect(oracle.outcomeWithout(record, blame), seed).not.toBe('broken');
+      for (const spared of blame)
+        expect(
+          oracle.outcomeWithout(
+            record,
+            blame.filter((one) => one !== spared),
+          ),
+          seed,
+        ).toBe('broken');
+      const { cause, charges } = replay.story(account, { cast });
+      expect(charges.filter(({ isBlamed }) => isBlamed).flatMap(({ seqs }) => seqs).length, seed).toBe(
+        blame.length + alsoBlamed.length,
+      );
+      for (const one of alsoBlamed) expect(oracle.outcomeWithout(record, [one]), seed).not.toBe('broken');
+      for (const { by, seq } of [...blame, ...alsoBlamed]) {
+        expect(
+          mistakes.map((one) => one.seq),
+          seed,
+        ).toContain(seq);
+        expect(cause.join(' '), seed).toContain(isByBot(record, by, seq) ? `${cast.seat(by)} (bot)` : `Person-${by}`);
+      }
+    }
+  });
+
+  test('credit a person only with their own moves, and show a raid among the turning points', () => {
+    for (const { seed, record, account, cast } of games) {
+      const { credits, beats } = replay.story(account, { cast });
+      const people = account.deeds
+        .filter(({ seat, seq }) => !isByBot(record, seat, seq))
+        .map(({ seat }) => `Person-${seat}`);
+      expect(new Set(credits.map(({ who }) => who).filter((who) => who.startsWith('Person'))), seed).toEqual(
+        new Set(people),
+      );
+      const isRaided = record.events.some(({ type }) => type === 'crashed');
+      if (isRaided && account.outcome !== 'broken')
+        expect(beats.map(({ words }) => words).join(), seed).toContain('raided');
+    }
+  });
+});
+
+describe.each([false, true])('random nights of the march, with slips: %s', (slips) => {
+  const [replay, single] = [replayOf(march), replayOf(paxos)];
+
+  test.each(seedsFrom(1, 120))('seed %i: every page tells the judge’s score, and the gap’s own story', async (seed) => {
+    const { record } = readRecord([march], randomNight(seed, slips).text);
+    const [verdict, index, cast] = [march.judge(record), replay.index(record), namedCast(castOf(record.header))];
+    const { taken, forts } = verdict;
+    const name = ({ seq, rule }) => `${seq} ${rule}`;
+    const wrong = verdict.violations.filter(({ severity }) => /unsafe|belief/.test(severity));
+    const [dawn, sheet] = [surface(march.road.Ending, march), surface(VerdictSheet, march)];
+    const account = replay.account(verdict, index);
+    const gap = march.instances(record)[taken];
+
+    for (const given of [index, null]) {
+      const told = replay.account(verdict, given);
+      const story = replay.story(told, { cast });
+      expect(
+        told.mistakes
+          .flatMap((one) => [one, ...one.sequels])
+          .map(name)
+          .sort(),
+      ).toEqual(wrong.map(name).sort());
+      const pages = [await dawn({ story }), await sheet({ verdict, index: given, under: 2 })];
+      const own = gap && single.story(single.account(paxos.judge(gap), given && single.index(gap)), { cast });
+      for (const { textContent } of pages) {
+        expect(textContent).toContain(`${taken} of ${forts.length} forts`);
+        expect(textContent).toContain(
+          own ? [`${own.headline.words}.`, ...own.cause].map(cast.sentence).join(' ') : 'Nothing could stop',
+        );
+        expect(textContent.includes('fell for nothing')).toBe(
+          forts.slice(taken).some(({ status }) => status === 'taken'),
+        );
+      }
+      const stars = [...pages[0].querySelector('ul').children];
+      expect(stars.map((star) => star.querySelector('.missed') === null)).toEqual(Object.values(march.stars(verdict)));
+      for (const part of [stars[2], pages[1].querySelector('h3')])
+        expect(countIn(part.textContent)).toBe(account.mistakes.length);
+      expect(pages[0].textContent.includes('The turncoat wins')).toBe(
+        verdict.turncoat !== null &&
+          taken < verdict.goals[1] &&
+          !(verdict.edition && verdict.accusation?.seat === verdict.turncoat.seat),
+      );
+    }
+
+    const seated = record.events.find(({ type }) => type === 'seated').seq;
+    for (const { seat, seq } of account.deeds) {
+      const event = record.events[seq - 1];
+      expect([event.by ?? event.seat ?? event.letter.from, seq >= seated, event.standing]).toEqual([
+        seat,
+        true,
+        undefined,
+      ]);
+    }
+    const conquests = account.deeds.flatMap(({ type, fort, seat }) => (type === 'took' ? [[fort, seat]] : []));
+    const takers = forts.flatMap(({ status, order }, i) => (status === 'taken' ? [[i + 1, order.by]] : []));
+    // The first edition's armies also obey an order without proof, which earns no credit.
+    expect(takers).toEqual(verdict.edition || !slips ? conquests : expect.arrayContaining(conquests));
+    for (const { by: seat } of account.mistakes.slice(-1)) {
+      expect(replay.story(account, { cast, seat }).charges.find(({ kind }) => kind === 'mistake').isOwn).toBe(true);
+    }
+  });
+});

@@ -1,0 +1,381 @@
+import { lessonAt } from '../../../../client/game/model/room-view.ts';
+import { cleanup, fireEvent, render, screen, within, OFFERED, paxos } from '../../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { Point } from '../../../../client/ui/board/hill.ts';
+import { sidesOf } from '../../../../client/ui/board/layout.ts';
+import { placeInLanes } from '../../../../client/game/red-army/lanes.ts';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
+import { followRedView, newRedView, progressOf, type RedView } from '../../../../client/game/model/red-army-view.ts';
+import { RedGame } from '../../../../client/game/model/red-army-game.svelte.ts';
+import type { RoomView } from '../../../../shared/wire/room-view.ts';
+import RedTable from '../../../../client/game/red-army/RedTable.svelte';
+import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
+import type { RedEvent } from '../../../../shared/engine/game/redact.ts';
+import type { RedCommand } from '../../../../shared/engine/game/commands.ts';
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import { FakeLine, settled } from '../../support/fake-socket.ts';
+import { gameView, roomView } from '../../support/rooms.ts';
+
+const departed = (letter: string, from: Seat, to: Seat, at = 0, copy = 1): RedEvent => ({
+  ...{ at, type: 'departed', letter, copy, from, to },
+});
+const diverted = (letter: string, held: boolean, at = 0): RedEvent => ({ at, type: 'diverted', letter, copy: 1, held });
+const gone = (type: 'delivered' | 'captured', letter: string, at = 0, copy = 1): RedEvent => ({
+  ...{ at, type, letter, copy },
+});
+
+function after(...events: readonly RedEvent[]): RedView {
+  const state = newRedView();
+  for (const event of events) followRedView(state, event);
+  return state;
+}
+
+const walked = (state: RedView, now: number): number => {
+  const [walker] = state.walkers.values();
+  return walker === undefined ? NaN : progressOf(walker, now);
+};
+
+describe('a messenger as the red army sees it', () => {
+  test('walks at the pace of the longest usual walk, and is never seen to arrive before it does', () => {
+    const state = after(departed('L1', 'P1', 'A2', 1000));
+    expect([500, 1000, 3000, 5000].map((now) => walked(state, now))).toEqual([0, 0, 0.25, 0.5]);
+    expect([9000, 900_000].map((now) => walked(state, now))).toEqual([0.85, 0.85]);
+    followRedView(state, gone('delivered', 'L1', 9000));
+    expect([state.walkers.size, state.arrived, state.captured]).toEqual([0, 1, 0]);
+  });
+
+  test('stands while it is held, and goes on from there', () => {
+    const state = after(departed('L1', 'P1', 'A2'), diverted('L1', true, 2000));
+    expect(walked(state, 60_000)).toBe(0.25);
+    followRedView(state, diverted('L1', false, 60_000));
+    expect([60_000, 62_000].map((now) => walked(state, now))).toEqual([0.25, 0.5]);
+    expect(state.news).toMatchObject({ what: 'goes' });
+  });
+
+  test('is only slower where it did not stand', () => {
+    const state = after(departed('L1', 'P1', 'A2'), diverted('L1', false, 2000));
+    expect(state.news).toMatchObject({ what: 'slowed', walker: { slowed: true, held: false } });
+    expect(after(departed('L1', 'P1', 'A2'), diverted('L1', true), diverted('L1', false)).news).toMatchObject({
+      walker: { slowed: false },
+    });
+  });
+
+  test('is one of several copies of a letter, each on its own way', () => {
+    const state = after(departed('L1', 'P1', 'A2'), departed('L1', 'P1', 'A2', 10, 2), gone('captured', 'L1'));
+    expect([...state.walkers.values()].map(({ copy }) => copy)).toEqual([2]);
+    expect([state.captured, state.arrived]).toEqual([1, 0]);
+  });
+});
+
+describe('the room of whoever commands the red army', () => {
+  test('its log is folded as such, and another role has another log', async () => {
+    localStorage.clear();
+    const line = new FakeLine();
+    const model = new RoomModel(OFFERED, new Connection(line), { code: 'K7Q4MX', token: 't'.repeat(32) });
+    line.open();
+    await settled();
+    const events = [departed('L1', 'P1', 'A2'), departed('L2', 'P1', 'A3'), gone('captured', 'L2')];
+    line.take('enter').answer({
+      ok: true,
+      room: roomView({ seat: null, role: 'red' }),
+      log: { session: 'g1', from: 0, events },
+      verdict: null,
+    });
+    await line.flush();
+    expect([...(model.red?.march.walkers.keys() ?? [])]).toEqual(['L1 1']);
+    expect(model.red?.march.captured).toBe(1);
+    expect([model.play, model.watch]).toEqual([null, null]);
+    line.send('room', roomView({ seat: null, role: 'spectator' }));
+    await line.flush();
+    expect(model.red).toBeNull();
+    expect(line.take('enter').request).toMatchObject({ have: 0 });
+    model.close();
+  });
+});
+
+describe('the red table', () => {
+  let red = new RedGame();
+  let ordered: unknown[] = [];
+
+  beforeEach(() => {
+    red = new RedGame();
+    ordered = [];
+  });
+
+  afterEach(() => {
+    cleanup();
+    vi.useRealTimers();
+    language.choose('en');
+  });
+
+  const rule = (command: RedCommand) => {
+    ordered.push(command);
+    return Promise.resolve(null);
+  };
+
+  function open(now = () => 5000, rest: Partial<RoomView> = {}, ends: number | null = null): void {
+    const model = {
+      red,
+      rule: rule as RoomModel['rule'],
+      now,
+      ends,
+      lesson: lessonAt(paxos.lessons, rest.lesson ?? null),
+    };
+    render(RedTable, { model, view: roomView({ seat: null, role: 'red', rest }) });
+  }
+
+  async function take(...events: readonly RedEvent[]): Promise<void> {
+    red.take(events);
+    await tick();
+    await tick();
+  }
+
+  const button = (name: string | RegExp) => screen.getByRole('button', { name });
+  const press = (name: string | RegExp) => fireEvent.click(button(name), { detail: 1 });
+  /** A click without a pointer. */
+  const enter = (name: string) => fireEvent.click(button(name));
+  const way = 'officer 1 to general 2';
+
+  test('raids a camp, shows for how long it is down, and ends the raid with the same button', async () => {
+    open(() => 12_000);
+    const camp = button('Raid general 2');
+    await fireEvent.click(camp);
+    await take({ at: 2000, type: 'crashed', seat: 'A2' });
+    expect(camp.closest('[data-seat=A2]')?.textContent).toMatch(/raided\s*End raid · 20 s/);
+    await fireEvent.click(camp);
+    expect(ordered).toEqual([
+      { type: 'raid', seat: 'A2' },
+      { type: 'recover', seat: 'A2' },
+    ]);
+    await take({ at: 13_000, type: 'recovered', seat: 'A2' });
+    expect(screen.queryByText(/End raid|raided/)).toBeNull();
+  });
+
+  test('offers no raids in a lesson, but shows the scene’s', async () => {
+    open(undefined, { lesson: { id: 'unknown', own: null, played: 'unknown', saboteurs: [] } });
+    await take({ at: 2000, type: 'crashed', seat: 'P1' });
+    expect(screen.getByText('raided').closest('li')?.dataset['seat']).toBe('P1');
+    expect(screen.queryByRole('button', { name: /raid/i })).toBeNull();
+  });
+
+  test('a messenger that has been tapped can be captured, held, slowed down and copied, and nothing else', async () => {
+    open();
+    expect(screen.getByText(/can’t alter or forge a letter/)).toBeTruthy();
+    await take(departed('L1', 'P1', 'A2'));
+    const stamps = [...document.querySelectorAll('.stamp')];
+    expect(stamps.map((stamp) => stamp.textContent.trim())).toEqual(['Capture', 'Hold', 'Delay 10 s', 'Copy']);
+    await press('Capture');
+    expect(ordered).toEqual([]);
+    await press(way);
+    for (const stamp of stamps) await fireEvent.click(stamp);
+    const one = { letter: 'L1', copy: 1 };
+    expect(ordered).toEqual([
+      { type: 'capture', ...one },
+      { type: 'hold', ...one },
+      { type: 'delay', ...one, by: 10_000 },
+      { type: 'copy', ...one },
+    ]);
+  });
+
+  test('a stamp that comes too late doesn’t fall on another messenger', async () => {
+    open();
+    await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
+    await press(way);
+    await take(gone('delivered', 'L1'));
+    await press('Capture');
+    expect(ordered).toEqual([]);
+  });
+
+  test('in homework, the clock counts down to the goal, and the student can end the game', async () => {
+    const lesson = { id: 'red-army', own: null, played: 'red-army', saboteurs: [] };
+    open(() => 23_000, { lesson, attempt: 1 });
+    expect(screen.getByText('Let no time be chosen for 60 s.')).toBeTruthy();
+    expect(screen.getByRole('timer').textContent).toContain('0:37');
+    await press('End now');
+    await press('Yes, end it now');
+    expect(ordered).toEqual([{ type: 'dawn', within: 0 }]);
+  });
+
+  test('each stopped messenger counts once against the budget, until the goal’s minute is over', async () => {
+    open(() => 23_000, { lesson: { id: 'red-army', own: null, played: 'red-army', saboteurs: [] } });
+    const captures = (count: number, at: number) =>
+      Array.from({ length: count }, (_, i) => `C${at}-${i}`).flatMap((id) => [
+        departed(id, 'P1', 'A2', at),
+        gone('captured', id, at),
+      ]);
+    await take(departed('L1', 'P1', 'A2'), diverted('L1', true), diverted('L1', false), gone('captured', 'L1'));
+    await take(departed('L2', 'P1', 'A3'), gone('delivered', 'L2'), ...captures(19, 1000));
+    expect(screen.getByText('Captures left: 0 of 20')).toBeTruthy();
+    await take(...captures(1, 59_999), ...captures(1, 60_000));
+    expect(screen.getByText('Over budget: 21 stopped, 20 allowed')).toBeTruthy();
+  });
+
+  test('in a room, the clock counts down to dawn, and only the host can end the game', () => {
+    open(() => 5000, {}, 25_000);
+    expect(screen.getByRole('timer').textContent).toContain('0:20');
+    expect(screen.queryByRole('button', { name: 'End now' })).toBeNull();
+  });
+
+  test('whoever is held can be let go', async () => {
+    await take(departed('L1', 'P1', 'A2'), diverted('L1', true, 2000));
+    open();
+    await press(way);
+    expect(screen.getByText(/held for 3 s/)).toBeTruthy();
+    await press('Release');
+    expect(ordered).toEqual([{ type: 'release', letter: 'L1', copy: 1 }]);
+  });
+
+  test('copies are told apart, by eye and by ear', async () => {
+    await take(departed('L1', 'P1', 'A2'), departed('L1', 'P1', 'A2', 0, 2));
+    open();
+    expect(button(`${way}, copy 2`).textContent).toContain('×2');
+    await press(`${way}, copy 2`);
+    await press('Capture');
+    expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 2 }]);
+  });
+
+  test('what happens is said, and counted', async () => {
+    open();
+    const said = () => screen.getByRole('status').textContent;
+    await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
+    const announced = document.querySelector<HTMLElement>('[aria-live=polite]');
+    expect(within(announced).getAllByRole('button')).toEqual([button(way), button('general 3 to officer 1')]);
+    await take(gone('captured', 'L1'));
+    expect(said()).toBe('Captured: officer 1 to general 2.');
+    await take(gone('delivered', 'L2'));
+    expect(said()).toBe('Arrived: general 3 to officer 1.');
+    expect(screen.getByText('1 captured, 1 arrived')).toBeTruthy();
+  });
+
+  test('the keyboard goes from a messenger to the stamps, on to the next messenger, and at last to the valley', async () => {
+    open();
+    await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
+    await enter(way);
+    expect(document.activeElement).toBe(button('Capture'));
+    await take(gone('captured', 'L1'));
+    expect(document.activeElement).toBe(button('general 3 to officer 1'));
+    await take(gone('delivered', 'L2'));
+    expect(document.activeElement).toBe(screen.getByRole('region', { name: 'In the valley' }));
+  });
+
+  test('whoever holds a messenger by keyboard stays on the stamp that lets it go', async () => {
+    open();
+    await take(departed('L1', 'P1', 'A2'));
+    await enter(way);
+    button('Hold').focus();
+    await take(diverted('L1', true));
+    expect(document.activeElement).toBe(button('Release'));
+  });
+
+  test('who works elsewhere on the page is left there', async () => {
+    open();
+    await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
+    await press(way);
+    button('Raid general 2').focus();
+    await take(gone('delivered', 'L1'));
+    expect(document.activeElement).toBe(button('Raid general 2'));
+  });
+
+  describe('in a campaign', () => {
+    function openNight(refusal = null): void {
+      const header = { ...gameView('g1', null).header, mission: 5, campaign: { ends: 180_000, catches: 2 } };
+      const act = (command: RedCommand) => rule(command).then(() => refusal);
+      const view = roomView({ seat: null, role: 'red', game: { header } });
+      render(RedTable, { model: { red, act, now: () => 5000, ends: null, lesson: null }, view });
+    }
+    const caught = (letter: string): RedEvent => ({ ...gone('captured', letter), byRed: true });
+
+    test('one tap catches a messenger, and there is no other command', async () => {
+      openNight();
+      expect(screen.getByText(/You command the red army\. Tap/)).toBeTruthy();
+      expect(screen.getByText(/2 captures stop one majority/)).toBeTruthy();
+      await take(departed('L1', 'P1', 'A2'));
+      expect(screen.getAllByRole('button')).toEqual([button(way)]);
+      await Promise.all([press(way), press(way)]);
+      expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 1 }]);
+    });
+
+    test('only its own catches count, and without any a tap sends nothing', async () => {
+      openNight();
+      await take(
+        ...['L1', 'L2', 'L3', 'L4'].map((id) => departed(id, 'P1', 'A2')),
+        gone('captured', 'L1'),
+        caught('L2'),
+      );
+      expect(screen.getByText('Captures left: 1 of 2')).toBeTruthy();
+      await take(caught('L3'));
+      await press(way);
+      expect(ordered).toEqual([]);
+      expect(screen.getByText(/no captures left/)).toBeTruthy();
+    });
+
+    test('a tap that comes too late is explained at the near edge', async () => {
+      openNight({ code: 'no-messenger', params: {} });
+      await take(departed('L1', 'P1', 'A2'));
+      await press(way);
+      expect(await screen.findByText('That messenger is no longer on the way.')).toBeTruthy();
+    });
+  });
+
+  test('all of it is there in Chinese', async () => {
+    language.choose('zh');
+    await take(departed('L1', 'P1', 'A2'));
+    open();
+    const valley = within(screen.getByRole('region', { name: '山谷里' }));
+    await fireEvent.click(valley.getByRole('button', { name: /参谋1.*将军2/ }));
+    await press('俘虏');
+    expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 1 }]);
+  });
+});
+
+describe('the lanes', () => {
+  const size = { width: 64, height: 48 };
+  const flights = (count: number, progress: number) =>
+    Array.from({ length: count }, (_, i) => ({ key: `${i}`, from: 'P1', to: `A${1 + (i % 3)}`, progress }) as const);
+  const layout = { ...sidesOf(paxos.outline, 3), width: 390, height: 300 };
+
+  test.each([1, 9, 36, 200])('%i messengers at one spot are all in the valley, and none overlaps another', (count) => {
+    const { scale, points } = placeInLanes(layout, size, flights(count, 0));
+    const all = [...points.values()];
+    const clear = (a: Point, b: Point) =>
+      a === b || Math.abs(a.x - b.x) >= size.width * scale || Math.abs(a.y - b.y) >= size.height * scale;
+    expect(new Set(all).size).toBe(count);
+    expect(all.every((a) => a.x < 390 && a.y < 300 && all.every((b) => clear(a, b)))).toBe(true);
+    expect(scale === 1).toBe(count <= 36);
+  });
+
+  /** Which third of the valley's width each messenger is in. */
+  const campsIn = ({ points }) => [...points.values()].map(({ x }) => 1 + Math.floor(x / 130));
+
+  test.each([
+    { ways: ['P1 A1', 'P1 A2', 'P1 A3'], start: [1, 1, 1], end: [1, 2, 3] },
+    { ways: ['A1 P3', 'A2 P3', 'A3 P3'], start: [1, 2, 3], end: [3, 3, 3] },
+    { ways: ['P1 A3', 'P3 A1'], start: [1, 3], end: [3, 1] },
+  ])(
+    'messengers walk from their sender’s camp to their addressee’s, a cell at a time: $ways',
+    ({ ways, start, end }) => {
+      const at = (progress: number) => ways.map((key) => ({ key, from: key.slice(0, 2), to: key.slice(3), progress }));
+      let places = placeInLanes(layout, size, at(0));
+      expect(campsIn(places)).toEqual(start);
+      for (let step = 1; step <= 40; step += 1) {
+        const next = placeInLanes(layout, size, at(step / 40), places);
+        for (const [key, { column, row }] of next.points) {
+          const before = places.points.get(key);
+          expect(Math.abs(column - before.column) + Math.abs(row - before.row)).toBeLessThanOrEqual(1);
+        }
+        places = next;
+      }
+      expect(campsIn(places)).toEqual(end);
+    },
+  );
+
+  test('a messenger walks under its addressee’s name, and a newcomer doesn’t push it aside', () => {
+    const before = placeInLanes(layout, size, flights(3, 0.6));
+    expect([...before.points.values()].map(({ x }) => Math.floor(x / 130))).toEqual([0, 1, 2]);
+    const newcomers = flights(3, 0.6).map((one) => ({ ...one, key: `new ${one.key}` }));
+    const { points } = placeInLanes(layout, size, [...newcomers, ...flights(3, 0.6)], before);
+    for (const [key, point] of before.points) expect(points.get(key)).toEqual(point);
+  });
+});

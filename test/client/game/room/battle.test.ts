@@ -1,0 +1,63 @@
+/** What a room shows during and after a battle. */
+import { afterEach, expect, test, vi } from 'vitest';
+import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
+import StallNotice from '../../../../client/game/room/notices/StallNotice.svelte';
+import { outline as march } from '../../../../shared/protocols/paxos/march/outline.ts';
+import { outline } from '../../../../shared/protocols/paxos/outline.ts';
+import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
+import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
+import { friendsView } from '../../support/friends.ts';
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+
+afterEach(cleanup);
+
+const press = (name) => fireEvent.click(screen.getByRole('button', { name }));
+const EXAM = { ...battleSettings(outline), level: 'exam' };
+
+test.each([
+  ['Another battle, roles swapped', EXAM, EXAM, { swap: true }],
+  [
+    'Next scene: The stubborn officer',
+    storySettings(outline, 'crossing'),
+    storySettings(outline, 'stubborn-officer'),
+    {},
+  ],
+  ['A battle, roles swapped', storySettings(outline, 'stubborn-officer'), battleSettings(outline), { swap: true }],
+])('“%s” sets up that game and starts it', async (name, played, next, how) => {
+  const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: played });
+  const model = { view, pending: [], arrange: vi.fn() };
+  render(AfterBattle, { model, view, played });
+  await press(name);
+  expect(model.arrange.mock.calls.flat()).toEqual([
+    { type: 'settle', settings: next },
+    { type: 'start', ...how },
+  ]);
+});
+
+test('the march is set up but not started, so that everyone sees its first picture', async () => {
+  const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: EXAM });
+  const model = { view, pending: [], arrange: vi.fn() };
+  render(AfterBattle, { model, view, played: EXAM });
+  await press('On to the march');
+  expect(model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'settle', settings: campaignSettings(march) });
+});
+
+test('the host is offered the end after a silence, and again some time after dismissing it', async () => {
+  const model = { play: { view: { at: 10_000 } }, rule: vi.fn() };
+  const { rerender } = render(StallNotice, { model, now: 0 });
+  const isOfferedAt = async (now) => {
+    await rerender({ now });
+    return screen.queryByRole('button', { name: 'End the battle' }) !== null;
+  };
+  expect([await isOfferedAt(50_000), await isOfferedAt(56_000)]).toEqual([false, true]);
+  await press('Dismiss');
+  expect([await isOfferedAt(100_000), await isOfferedAt(180_000)]).toEqual([false, true]);
+  await press('End the battle');
+  await press('Yes, end it now');
+  expect(model.rule).toHaveBeenCalledExactlyOnceWith({ type: 'end' });
+});
+
+test('the host is also offered the end of a long duel, in which letters keep arriving', () => {
+  render(StallNotice, { model: { play: { view: { at: 399_000 } } }, now: 400_000 });
+  expect(screen.queryByRole('button', { name: 'End the battle' })).not.toBeNull();
+});

@@ -1,0 +1,266 @@
+/** From the home page into a lobby, and to a seat. */
+import { cleanup, fireEvent, render, screen, OFFERED } from '../../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import * as navigation from '../../../../client/platform/browser/navigation.ts';
+import { remember } from '../../../../client/platform/browser/storage.ts';
+import { catalogues } from '../../../../client/platform/i18n/catalogues.ts';
+import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
+import { recallName, rememberName } from '../../../../client/platform/net/credentials.ts';
+import { stopWantingSeat, wantSeat, wantsSeat } from '../../../../client/platform/net/wanted-seat.ts';
+import HomePage from '../../../../client/pages/HomePage.svelte';
+import RoomPages from '../../../../client/pages/RoomPages.svelte';
+import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
+import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
+import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
+import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
+import { COMMON_SETTINGS, defaultSettings } from '../../../../shared/engine/room/settings.ts';
+import type { RoomView } from '../../../../shared/wire/room-view.ts';
+import { FakeLine, settled } from '../../support/fake-socket.ts';
+import { friendsView } from '../../support/friends.ts';
+import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { outline as march } from '../../../../shared/protocols/paxos/march/outline.ts';
+import { twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/index.ts';
+
+const lines = fakeLines();
+const { goToRoom } = fakeWays();
+
+const CODE = 'K7Q4MX';
+const TOKEN = 't'.repeat(32);
+const SIT = { type: 'sit', seat: 'needed' };
+let model: RoomModel | undefined;
+
+afterEach(() => {
+  cleanup();
+  model?.close();
+  stopWantingSeat(CODE);
+});
+
+async function enter(view: RoomView) {
+  const line = new FakeLine();
+  model = new RoomModel(OFFERED, new Connection(line), { code: CODE, token: TOKEN });
+  line.open();
+  await settled();
+  line.take('enter').answer({ ok: true, room: view, log: null, verdict: null });
+  await line.flush();
+  render(RoomPages, { model });
+  await tick();
+  return {
+    async show(room: RoomView): Promise<void> {
+      line.send('room', room);
+      await line.flush();
+    },
+    /** Acknowledges the commands that were sent since the last call. */
+    async sent(): Promise<readonly RoomCommand[]> {
+      const commands: RoomCommand[] = [];
+      for (await tick(), await settled(); line.asked.length > 0; await line.flush()) {
+        const { request, answer } = line.take('arrange');
+        commands.push(request.command);
+        answer({ ok: true });
+      }
+      return commands;
+    },
+  };
+}
+
+const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
+
+describe('the home page', () => {
+  test('Create room asks for a missing name on the spot, and Enter then opens a battle', async () => {
+    vi.spyOn(navigation, 'readyRoom').mockReturnValue();
+    render(HomePage);
+    await press('Create room');
+    const field = await screen.findByLabelText<HTMLInputElement>('What should your friends call you?');
+    expect(document.activeElement).toBe(field);
+    await fireEvent.submit(field.form ?? field);
+    expect(screen.getByRole('alert').textContent).toBe('Enter the name you want others to see.');
+    expect(lines).toHaveLength(0);
+
+    await fireEvent.input(field, { target: { value: 'Ada' } });
+    await fireEvent.submit(field.form ?? field);
+    const [line = new FakeLine()] = lines;
+    line.open();
+    await settled();
+    const { request, answer } = line.take('open');
+    expect(request).toMatchObject({ name: 'Ada', settings: battleSettings(paxos.outline) });
+    answer({ ok: true, code: CODE, token: TOKEN });
+    await line.flush();
+    await settled();
+    expect(goToRoom).toHaveBeenCalledExactlyOnceWith(CODE);
+    expect(wantsSeat(CODE)).toBe(true);
+  });
+
+  test.each(['Player', '玩家'])('“%s” from a solo game is never offered as the name', (standIn) => {
+    remember('name', standIn);
+    expect(recallName()).toBe('');
+    rememberName('Ada');
+    rememberName(standIn);
+    expect(recallName()).toBe('Ada');
+  });
+});
+
+describe('a newcomer', () => {
+  const watching = (rest: Partial<RoomView> = {}) => friendsView({ P1: 'Ada' }, 'Bo', {}, rest);
+  const seated = friendsView({ P1: 'Ada', P2: 'Bo' }, 'Bo');
+
+  test('is seated once, and can stand up to watch', async () => {
+    wantSeat(CODE);
+    const room = await enter(watching());
+    expect(await room.sent()).toEqual([SIT]);
+    await room.show(seated);
+    await press('Leave seat: officer 2');
+    await room.show(watching());
+    expect(await room.sent()).toEqual([{ type: 'stand' }]);
+  });
+
+  test('who comes during a night is told so, and seated afterwards', async () => {
+    wantSeat(CODE);
+    const room = await enter(watching({ phase: 'playing' }));
+    await screen.findByText(/You’ll get a seat at dawn/);
+    expect(await room.sent()).toEqual([]);
+    await room.show(watching({ phase: 'over' }));
+    expect(await room.sent()).toEqual([SIT]);
+  });
+
+  test('chooses in a single game, where Take any seat also asks for the role that is needed', async () => {
+    wantSeat(CODE);
+    const room = await enter(watching({ mission: null, campaign: null }));
+    expect(await room.sent()).toEqual([]);
+    await press('Take any seat');
+    expect(await room.sent()).toEqual([SIT]);
+  });
+
+  test('gets another seat when a change of protocol takes theirs away', async () => {
+    const room = await enter(seated);
+    await room.show(watching({ protocol: 'two-phase-commit' }));
+    expect(await room.sent()).toEqual([SIT]);
+  });
+});
+
+describe('the lobby', () => {
+  const hosting = (settings = campaignSettings(paxos.outline)) =>
+    friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings, ...shownFor(settings) });
+  const shownFor = ({ protocol = 'paxos', campaign, battle = false, story = null }) => ({
+    ...{ protocol, battle, story },
+    ...(!campaign && { mission: null, campaign: null }),
+  });
+
+  test('starts a battle with one press, and fills the seats of a program’s plain game first', async () => {
+    const room = await enter(hosting(battleSettings(paxos.outline)));
+    await press('Start the battle');
+    await press('Start the battle');
+    expect(await room.sent()).toEqual([{ type: 'start' }]);
+    await room.show(hosting(defaultSettings(paxos.outline)));
+    await press('Start game');
+    expect(await room.sent()).toEqual([{ type: 'fill' }, { type: 'start' }]);
+  });
+
+  test('seats a guest, and shows them the scene and the seats that have a part in it', async () => {
+    wantSeat(CODE);
+    const room = await enter(friendsView({ P1: 'Ada' }, 'Bo', {}, shownFor(storySettings(paxos.outline, 'crossing'))));
+    expect(await room.sent()).toEqual([SIT]);
+    screen.getByText('Crossing proposals');
+    expect(screen.getByRole('group', { name: 'What to play' }).disabled).toBe(true);
+    expect(screen.getAllByRole('button', { name: /^Sit here/ })).toHaveLength(4);
+  });
+
+  test('shows the nights and the red army’s seat, and starts with one press', async () => {
+    const room = await enter(hosting());
+    expect((await screen.findByRole('list', { name: 'Nights' })).children).toHaveLength(5);
+    screen.getByText(/Keep any time from being chosen\.\s+If taken, it plays every night, in turns\./);
+    expect(screen.queryByRole('button', { name: /Put (a )?bot/ })).toBeNull();
+    for (const name of ['Sit here: the red army', 'Sit here: general 2', 'Start the campaign']) await press(name);
+    expect(await room.sent()).toEqual([{ type: 'command' }, { type: 'sit', seat: 'A2' }, { type: 'start' }]);
+  });
+
+  test('offers a seventh friend a seat, because the campaign grows', async () => {
+    await enter(friendsView({ P1: 'Ada', P2: 'b', P3: 'c', A1: 'd', A2: 'e', A3: 'f' }, 'Gus'));
+    expect(await screen.findByRole('button', { name: 'Take any seat' })).toBeTruthy();
+  });
+
+  test('lets the host choose the march’s pace and road, and keeps its night', async () => {
+    const third = campaignSettings(march, 4, 3);
+    const room = await enter(hosting(third));
+    const settles = async (part) => {
+      await room.show(hosting({ ...third, ...part }));
+      expect(await room.sent()).toStrictEqual([{ type: 'settle', settings: { ...third, ...part } }]);
+    };
+    const road = await screen.findByLabelText(/Road code/);
+    const type = async (value) => {
+      await fireEvent.input(road, { target: { value } });
+      await fireEvent.change(road);
+    };
+    expect(screen.getByLabelText('Brisk').checked).toBe(true);
+    await fireEvent.click(screen.getByLabelText('No clock'));
+    await settles({ clock: 'none' });
+    await type('what?');
+    await room.show(hosting({ ...third, clock: 'none' }));
+    screen.getByText(/up to 12 characters/);
+    expect([road.value, await room.sent()]).toEqual(['what?', []]);
+    await type(' ｋ7-q 4m');
+    await settles({ clock: 'none', road: 'K7Q4M' });
+    expect(screen.queryByText(/up to 12 characters/)).toBeNull();
+    await type('');
+    await settles({ clock: 'none' });
+  });
+
+  test('draws a new setting from its row and its messages, and keeps it in another protocol', async () => {
+    const messages = { lobby_moon: 'Moon', lobby_moon_full: 'Full moon', lobby_moon_new: 'New moon' };
+    COMMON_SETTINGS.moon = { is: ['full', 'new'], fallback: 'full', label: 'lobby_moon' };
+    Object.assign(catalogues.en, messages);
+    onTestFinished(() => {
+      delete COMMON_SETTINGS.moon;
+      for (const key of Object.keys(messages)) Reflect.deleteProperty(catalogues.en, key);
+    });
+    const room = await enter(hosting(battleSettings(paxos.outline)));
+    expect((await screen.findByLabelText('Full moon')).checked).toBe(true);
+    for (const [option, { outline }] of [
+      ['New moon', paxos],
+      ['Two-phase commit', twoPhaseCommit],
+    ]) {
+      const settings = { ...battleSettings(outline), moon: 'new' };
+      await fireEvent.click(screen.getByLabelText(option));
+      await room.show(hosting(settings));
+      expect(await room.sent()).toEqual([{ type: 'settle', settings }]);
+    }
+  });
+
+  test('lets the host choose each game of each protocol', async () => {
+    const room = await enter(hosting());
+    for (const [option, settings] of [
+      ['Two-phase commit', campaignSettings(twoPhaseCommit.outline)],
+      [/One battle/, battleSettings(twoPhaseCommit.outline)],
+      [/Campaign/, campaignSettings(twoPhaseCommit.outline)],
+      ['Paxos', campaignSettings(march)],
+      [/The story/, storySettings(paxos.outline, 'one-after-another')],
+      ['The stubborn officer', storySettings(paxos.outline, 'stubborn-officer')],
+      [/One battle/, battleSettings(paxos.outline)],
+      [/The march/, campaignSettings(march)],
+    ] as const) {
+      await fireEvent.click(await screen.findByLabelText(option));
+      await room.show(hosting(settings));
+      expect(await room.sent()).toEqual([{ type: 'settle', settings }]);
+    }
+  });
+});
+
+test('when the host has gone, the others are told and can take over', async () => {
+  const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Bo');
+  const room = await enter(view);
+  expect(screen.queryByRole('button', { name: 'Take over as host' })).toBeNull();
+  await room.show({ ...view, hostGone: true });
+  screen.getByText('Ada, the host, has left.');
+  expect(screen.queryByText('Waiting for Ada to start')).toBeNull();
+  await press('Take over as host');
+  expect(await room.sent()).toEqual([{ type: 'take-over' }]);
+});
+
+test('the host is told that a program was turned away, and can switch to a battle of Paxos', async () => {
+  const view = { ...friendsView({ P1: 'Ada' }, 'Ada'), settings: campaignSettings(march, 3) };
+  const room = await enter(view);
+  expect(screen.queryByText(/A program couldn’t join/)).toBeNull();
+  await room.show({ ...view, turnedAway: true });
+  await press('Switch to a battle');
+  expect(await room.sent()).toEqual([{ type: 'settle', settings: battleSettings(paxos.outline) }]);
+});

@@ -1,0 +1,113 @@
+/** Whatever arrives, no enabled control changes its place or meaning. test/e2e/march.spec.ts measures the pixels. */
+import { cleanup } from '../../support/render.ts';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { nextMove, USUAL } from '../../../../shared/protocols/paxos/march/bots.ts';
+import { generalBot } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { adviceForOfficer } from '../../../../shared/protocols/paxos/play/help.ts';
+import { nextMove as commitMove } from '../../../../shared/protocols/two-phase-commit/help.ts';
+import { Night } from '../../../support/march.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+import { settled, tap } from '../../support/desk.ts';
+import { sit } from '../../support/march-seat.ts';
+import { paxos, twoPhaseCommit } from '../../support/seated-game.ts';
+
+beforeEach(() => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout'] }));
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  vi.useRealTimers();
+});
+
+const enabled = () =>
+  [...document.querySelectorAll('.top button, .field .face, .controls button')].filter(
+    (one) => one.matches('button:not([disabled], [aria-disabled=true])') && !one.closest('fieldset[disabled]'),
+  );
+const indexOf = (element) => [...element.parentElement.children].indexOf(element);
+
+/** The desk's rows are counted from the bottom, to which they are fixed. */
+function placeOf(control) {
+  if (control.dataset.fort) return `fort ${control.dataset.fort}`;
+  const [hill, place, step] = ['[data-seat]', '.place', 'ol > li'].map((part) => control.closest(part));
+  if (hill ?? step) return `${hill ? 'hill' : 'step'} ${indexOf(hill ?? step)}`;
+  if (place)
+    return `gate ${indexOf(place.closest('.queues > div'))} of ${place.closest('.queues').children.length}, ${indexOf(place)}`;
+  const row = control.parentElement;
+  const rows = [...document.querySelectorAll('.controls [role=group]')].reverse();
+  return `row ${rows.indexOf(row)}, ${indexOf(control)} of ${row.style.getPropertyValue('--columns') || row.children.length}`;
+}
+
+function meaningOf(control) {
+  const name =
+    control.dataset.fort ??
+    control.getAttribute('aria-label') ??
+    control.querySelector('b')?.textContent ??
+    control.textContent;
+  if (control.dataset.fort || control.closest('.queues')) return name;
+  const fort = document.querySelector('[data-fort][aria-pressed=true]')?.dataset.fort;
+  const letter = name.startsWith('Write') ? '' : document.querySelector('article')?.textContent;
+  return [name.replace(/^Resend/, 'Send'), fort, letter].join(' | ');
+}
+
+const controls = () => enabled().map((element) => ({ element, place: placeOf(element), meaning: meaningOf(element) }));
+
+/** Taps at random, and compares the controls around each turn of the rest of the world. */
+async function playAmid(dice, turns, world) {
+  let compared = 0;
+  for (let turn = 0; turn < turns; turn += 1) {
+    await settled();
+    const stamps = enabled().filter((one) => !one.dataset.fort || dice.below(12) === 0);
+    if (stamps.length > 0 && dice.below(3) === 0) await tap(dice.pick(stamps));
+    const before = controls();
+    await world();
+    await settled();
+    for (const { element, place, meaning } of controls()) {
+      const slot = (text) => text.replace(/(, \d+) of \d+$/, '$1');
+      for (const earlier of before.filter((one) => one.element === element || slot(one.place) === slot(place))) {
+        expect({ turn, place, meaning }).toEqual({ turn, place: earlier.place, meaning: earlier.meaning });
+        compared += 1;
+      }
+    }
+  }
+  expect(compared).toBeGreaterThan(0);
+}
+
+describe.each(['P1', 'A2'])('seat %s', (seat) => {
+  test.each(seedsFrom(1, 30))('on the march, seed %i', async (seed) => {
+    const dice = new Dice(`march ${seed}`);
+    const night = new Night(['storm', 'raids', 'first', 'road'][seed % 4], {
+      seed: String(seed),
+      armies: 3 + (seed % 3),
+    });
+    const { wait } = sit(night, seat);
+    await playAmid(dice, 90, () => {
+      for (const other of night.seats.filter((one) => one !== seat && dice.below(2) === 0)) {
+        const move = nextMove(night.views[other], night.game.now(), { ...USUAL, takeOver: 5000 });
+        if (move !== null) night.act(other, move);
+      }
+      return wait(1000);
+    });
+  });
+
+  describe.each([
+    ['Paxos', paxos, (view, now) => (view.seat.startsWith('A') ? generalBot(view) : adviceForOfficer(view, now))],
+    ['two-phase commit', twoPhaseCommit, (view, now) => commitMove(view, now, 1500)],
+  ])('in %s', (_, newGame, think) => {
+    test.each(seedsFrom(1, 60))('seed %i', async (seed) => {
+      const dice = new Dice(`game ${seed}`);
+      const game = await newGame(seat, { level: ['exam', 'coached', 'guided'][seed % 3] }).sit(
+        seed % 2 ? { ondawn() {} } : {},
+      );
+      const others = Object.keys(game.views).filter((one) => one !== seat);
+      await playAmid(dice, 60, () => {
+        for (const other of others.filter(() => dice.below(3) === 0)) {
+          const move = think(game.views[other], game.now);
+          if (move !== null) game.by(other, move);
+        }
+        if (dice.below(80) === 0 && game.play.view.ends === null) game.by('host', { type: 'dawn', within: 60_000 });
+        game.wait();
+        vi.advanceTimersByTime(250);
+      });
+    });
+  });
+});

@@ -1,0 +1,148 @@
+/** The core path's pages on who knows the outcome and on the replicated log. */
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { tabMemory } from '../../../../client/platform/browser/storage.ts';
+import Opening from '../../../../client/learning/course/Opening.svelte';
+import { progress } from '../../../../client/learning/lessons/progress.svelte.ts';
+import {
+  accept,
+  chosenIn,
+  commit,
+  EMPTY_LOG,
+  firstOpen,
+  prepare,
+  REPLICAS,
+  reportedIn,
+} from '../../../../client/protocols/paxos/course/log.ts';
+import ReplicatedLog from '../../../../client/protocols/paxos/course/ReplicatedLog.svelte';
+import {
+  deliver,
+  NOTHING_DELIVERED,
+  sceneOf,
+  type Delivered,
+} from '../../../../client/protocols/paxos/course/who-knows.ts';
+import WhoKnows from '../../../../client/protocols/paxos/course/WhoKnows.svelte';
+import WhyHighest from '../../../../client/protocols/paxos/course/WhyHighest.svelte';
+
+beforeEach(() => {
+  localStorage.clear();
+  sessionStorage.clear();
+  progress.clear();
+});
+afterEach(cleanup);
+
+async function press(...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) await fireEvent.click(screen.getByRole('button', { name }));
+}
+const caption = (): string => document.querySelector('.caption')?.textContent ?? '';
+
+describe('a page that is opened again', () => {
+  test.each([
+    ['the opening', Opening, ['Write 06:00 to all three', /replica 2$/]],
+    ['who knows', WhoKnows, [/to general 3$/, /to general 1$/]],
+    ['the log', ReplicatedLog, ['Scout', 'March', 'Let officer 1 outbid']],
+    ['the proof', WhyHighest, ['#3, 06:00', 'Continue', 'Ask general 1']],
+  ])('keeps its place: %s', async (_, Page, moves) => {
+    const place = () =>
+      [...document.querySelectorAll('h1, .caption, [data-seat], table')].map((one) => one.textContent);
+    render(Page);
+    const start = place();
+    await press(...moves);
+    const left = place();
+    expect(left).not.toEqual(start);
+    cleanup();
+    render(Page);
+    expect(place()).toEqual(left);
+  });
+
+  test('starts afresh if it was left at its end, or if its place is damaged', async () => {
+    render(Opening);
+    await press(/^Write/, /replica 2$/, 'Enter the valley', /general 1/, /general 2/);
+    cleanup();
+    render(Opening);
+    expect(caption()).toContain('Don’t miss your flight');
+    cleanup();
+    tabMemory.remember('place:replicas', '{');
+    render(Opening);
+    expect(caption()).toContain('Don’t miss your flight');
+  });
+});
+
+describe('who knows', () => {
+  /** Every way to play on, as the seats that know after each move. */
+  function plays(delivered: Delivered): readonly (readonly string[])[] {
+    const { far, near, campOf, stops } = sceneOf(delivered);
+    const knowing = [...near, ...far].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
+    const rests = stops.flatMap(({ letter }) => (letter ? plays(deliver(delivered, Number(letter.id))) : []));
+    return rests.length === 0 ? [[knowing]] : rests.map((rest) => [knowing, ...rest]);
+  }
+
+  test('in any order, an officer knows only after two witnesses, and a general only once told', () => {
+    const courses = plays(NOTHING_DELIVERED).map((play) => play.map((seats) => seats.replaceAll(/A\d/g, 'A')));
+    const told = ['P1,P2', 'P1,P2,A', 'P1,P2,A,A', 'P1,P2,A,A,A'];
+    expect(new Set(courses.map((play) => play.join(' ')))).toEqual(
+      new Set([['', '', '', '', 'P1', 'P1', ...told].join(' '), ['', '', '', '', 'P1', 'P1', 'P1', ...told].join(' ')]),
+    );
+  });
+
+  test('the page explains an empty report, and is finished when everyone knows', async () => {
+    render(WhoKnows);
+    await press(/to general 3$/, /to general 1$/);
+    expect(caption()).toMatch(/^Help officer 1.*no general can tell/);
+    await press(/from general 1/, /from general 3/, /to general 2$/);
+    expect(caption()).toMatch(/^Now help officer 2.*General 2 has nothing to report/);
+    await press(/to general 1$/, /to general 3$/, /to general 1$/, /to general 2$/);
+    expect(progress.isDone('who-knows')).toBe(false);
+    await press(/to general 3$/);
+    expect(caption()).toContain('or get an announcement');
+    expect(progress.isDone('who-knows')).toBe(true);
+  });
+});
+
+describe('the replicated log', () => {
+  const leader = { n: 1, reach: REPLICAS };
+  const successor = { n: 2, reach: [2, 3] };
+
+  test('a leader pays for phase 1 once', () => {
+    const log = [0, 1, 2].reduce((before, slot) => commit(before, leader, slot, 'a'), prepare(EMPTY_LOG, leader, 0));
+    expect(log.map(({ trips }) => trips)).toEqual([[1, 2], [2], [2], [], []]);
+    expect(log.at(-1)?.notebooks.map(({ promised }) => promised)).toEqual([1, 1, 1]);
+  });
+
+  test('a new leader finds a command that was chosen but never learned, and the old leader can’t choose another', () => {
+    const crashed = accept(prepare(EMPTY_LOG, leader, 0), { ...leader, reach: [1, 2] }, 0, 'a');
+    expect([crashed.map(chosenIn)[0], firstOpen(crashed)]).toEqual(['a', 0]);
+    const elected = prepare(crashed, successor, 0);
+    expect([0, 1].map((slot) => reportedIn(elected, successor, slot))).toEqual(['a', null]);
+    const stale = commit(elected, leader, 1, 'b');
+    expect([stale.map(chosenIn)[1], stale[1]?.learned]).toEqual([null, [null, null, null]]);
+  });
+
+  test('the page counts round trips, stalls in a duel, and recovers the interrupted page before the new leader’s order', async () => {
+    const row = (general: number): string =>
+      screen.getAllByRole('row')[general]?.textContent.replaceAll(/chosen|\s/g, '') ?? '';
+    const trips = (): number => screen.getAllByRole('img', { name: 'One round trip' }).length;
+    render(ReplicatedLog);
+    await press('Scout');
+    expect(trips()).toBe(2);
+    expect(screen.getByRole('rowheader', { name: 'Round trips' })).toBeTruthy();
+    for (const [at, name] of ['March', 'Let officer 1 outbid', 'Let officer 2 outbid'].entries()) {
+      await press(name);
+      for (const general of REPLICAS) expect(row(general)).toContain(`Scout#${[2, 4, 5][at]}promisedempty`);
+    }
+    await press('Let officer 1 prepare every page');
+    const before = trips();
+    await press('Camp');
+    expect(trips()).toBe(before + 1);
+    await press('Raid the leader', 'Take over with #8');
+    expect(row(1)).not.toContain('Attack');
+    await press('Put Rest on page 4');
+    expect(caption()).toContain('It may be chosen already');
+    await press('Put Rest on page 5', 'Let the letters through');
+    expect(row(2)).toMatch(/ScoutMarchCampAttackRest$/);
+    expect(progress.isDone('replicated-log')).toBe(false);
+    await press('Leave the valley');
+    expect(screen.getByText(/Spanner/)).toBeTruthy();
+    expect(progress.isDone('replicated-log')).toBe(true);
+  });
+});

@@ -1,0 +1,136 @@
+/** The course, read in order: what it says before a term or a condition has been taught, and what the glossary covers. */
+import { cleanup, paxos, render, twoPhaseCommit } from '../../support/render.ts';
+import { afterEach, describe, expect, test } from 'vitest';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import GlossaryPage from '../../../../client/pages/GlossaryPage.svelte';
+import en from '../../../../messages/en.json' with { type: 'json' };
+import { FIRST_TRACK, trackWith, type Item } from '../../../../shared/learning/course/course.ts';
+import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
+
+afterEach(cleanup);
+
+/** Raft's track has terms of its own. */
+const ITEMS = [...FIRST_TRACK.items, ...trackWith('two-phase-commit').items];
+
+/** How the keys of each page's messages begin. */
+const KEYS = {
+  replicas: 'replicas_',
+  'who-knows': 'knows_',
+  'why-highest': 'highest_',
+  'replicated-log': 'log_',
+  exam: 'exam_',
+  'side-by-side': 'compare_',
+  workshop: 'workshop_',
+  sandbox: 'sandbox_',
+};
+
+const englishIn = (part): string[] =>
+  typeof part !== 'object' || part === null ? [] : 'en' in part ? [part.en] : Object.values(part).flatMap(englishIn);
+
+function puzzleTexts(id: string): string[] {
+  const { puzzleKit: kit } = [paxos, twoPhaseCommit].find(({ outline }) => outline.puzzles.includes(id));
+  const puzzle = kit.model.puzzle(id);
+  const { brief, headStart, hint, why, question, earned, takeaway } = kit.puzzleWords(id);
+  const linesOf = (plan) => kit.planOf(plan).flatMap(({ lines }) => lines.map(({ text }) => text));
+  const repairs = (puzzle.flaw?.repairs ?? []).flatMap((repair) => linesOf(kit.model.repaired(puzzle, repair)));
+  return [headStart ?? brief, ...linesOf(puzzle), hint, why, question, ...repairs, takeaway, earned];
+}
+
+/** What an item says, in the order in which a student meets it. */
+function textsOf({ kind, id }: Item): string[] {
+  if (kind === 'puzzle') return puzzleTexts(id);
+  if (kind !== 'lesson') return Object.entries(en).flatMap(([key, text]) => (key.startsWith(KEYS[id]) ? [text] : []));
+  const { before, scene, after, idea, cards } = ALL_LESSONS.find((lesson) => lesson.id === id);
+  return englishIn([before, scene, after, idea, cards]);
+}
+
+function read(items: readonly Item[]): { id: string; text: string }[] {
+  language.choose('en');
+  return items.flatMap((item) => textsOf(item).map((text) => ({ id: item.id, text })));
+}
+
+/** Each term, and the gist of a sentence that introduces it. */
+const TERMS = [
+  [/\breplicas\b/, /called replicas/],
+  [/\bconsensus\b/, /called consensus/],
+  [/\bquorum/, /majority \(a quorum\)/],
+  [/\bsafety\b/, /called safety/],
+  [/\bdeadlock/, /That’s a deadlock/],
+  [/\bballot/, /round \(a ballot\)/],
+  [/\bprepare\b/, /ask what the generals have accepted, in a prepare/],
+  [/\brounds?\b/, /Each number starts a round/],
+  [/\bphases?\b/, /prepare letter \(phase 1\).*propose \(phase 2\)/],
+  [/\bcop(y|ies|ied)\b/, /lost, late or copied/],
+  [/\bpromis/, /To promise n is to refuse/],
+  [/\bnotebook/, /notebook survives a raid|remember only what you write in your notebook/],
+  [/\braid/, /its general forgets everything|red army raided the camp/],
+  [/\bstable storage/, /That is stable storage/],
+  [/\blivelock/, /That’s a livelock/],
+  [/\bliveness/, /called liveness/],
+  [/\bMulti-Paxos/, /This is Multi-Paxos/],
+  [/\babort/, /abort \(go home\)/],
+] as const;
+
+describe.each([
+  ['the core path', FIRST_TRACK.items.filter(({ core }) => core)],
+  ['the whole course', ITEMS],
+])('%s', (_, items) => {
+  test('introduces each term where it first uses it', () => {
+    const texts = read(items);
+    const early = TERMS.flatMap(([term, introduction]) => {
+      const first = texts.find(({ text }) => new RegExp(term, 'i').test(text));
+      return first === undefined || introduction.test(first.text) ? [] : [{ term, ...first }];
+    });
+    expect(early).toEqual([]);
+  });
+
+  test('says what n stands for before a line of the plan uses it', () => {
+    expect(read(items).find(({ text }) => /\bn\b/.test(text))?.text).toContain('a number, n');
+  });
+
+  test.each([
+    ['a letter can be copied', /messages are lost, late or copied/],
+    ['accepting raises the promise', /Accepting n raises the promise to n/],
+    ['a raid can reset an officer’s number', /Officers store their numbers too, or a raid would reset them/],
+  ])('teaches that %s before the workshop tests it', (_, sentence) => {
+    const before = items.slice(
+      0,
+      items.findIndex(({ id }) => id === 'workshop'),
+    );
+    expect(read(before).filter(({ text }) => sentence.test(text))).not.toEqual([]);
+  });
+
+  test('never defines “chosen” without its condition, unless it says that one is to come', () => {
+    const definitions = read(items).filter(({ text }) =>
+      /is chosen once|(majority|two of the three)[^.]* accept[^.]*(it’s|is) chosen/i.test(text),
+    );
+    expect(definitions.map(({ id }) => id)).toEqual(expect.arrayContaining(['replicas', 'accept-everything']));
+    const qualified = /number|#|add a condition later|For now|In this plan/;
+    expect(definitions.filter(({ text }) => !qualified.test(text))).toEqual([]);
+  });
+});
+
+test('a plan’s lines are tagged with the two phases that the course teaches', () => {
+  const { puzzleKit: kit } = paxos;
+  const tags = kit.planOf(kit.model.puzzle('paxos')).flatMap(({ lines }) => lines.map(({ term }) => term));
+  expect(tags.filter((tag) => tag.startsWith('phase'))).toEqual(['phase 1', 'phase 2', 'phase 1', 'phase 2']);
+});
+
+test('“Almost chosen” opens by asking whether different numbers count', () => {
+  language.choose('en');
+  expect(puzzleTexts('same-number')[0]).toContain('Should that count as chosen?');
+});
+
+test('the glossary has an entry for each term that the course teaches, and explains each system that it names', () => {
+  const names = read(ITEMS).flatMap(({ id, text }) =>
+    /log|side/.test(id) ? (text.match(/(?<=\w )[A-Z][\w-]+/g) ?? []) : [],
+  );
+  expect(names).toEqual(expect.arrayContaining(['Multi-Paxos', 'Spanner', 'ZooKeeper']));
+  const { container } = render(GlossaryPage);
+  const headings = [...container.querySelectorAll('.name')].map(({ textContent }) => textContent).join('\n');
+  for (const name of ['Raft', 'etcd', 'Multi-Paxos', 'Zab', 'Flexible Paxos']) expect(headings).toContain(name);
+  // The log's orders have capitals too.
+  const orders = Object.entries(en).flatMap(([key, text]) => (key.startsWith('log_order_') ? [text] : []));
+  expect(names.filter((name) => !orders.includes(name) && !container.textContent.includes(name))).toEqual([]);
+  expect(TERMS.filter(([term]) => !new RegExp(term, 'i').test(container.textContent))).toEqual([]);
+});

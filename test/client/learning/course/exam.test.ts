@@ -1,0 +1,230 @@
+/** The course's exam: what it may ask, and its page. */
+import { createHash } from 'node:crypto';
+import { drawExam } from '../../../../client/protocols/paxos/course/exam.ts';
+import PaxosExam from '../../../../client/protocols/paxos/course/PaxosExam.svelte';
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { recall, remember } from '../../../../client/platform/browser/storage.ts';
+import { progress } from '../../../../client/learning/lessons/progress.svelte.ts';
+import { examQuestions, itemTeaching, TAUGHT } from '../../../../client/protocols/paxos/course/exam-questions.ts';
+import { attemptIn } from '../../../../client/learning/course/exam.ts';
+import { explanationWords, questionWords } from '../../../../client/protocols/paxos/questions/words.ts';
+import { ITEMS } from '../../../../shared/learning/course/course.ts';
+import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
+import type { Question } from '../../../../shared/protocols/paxos/questions/question.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+
+const longExam = (seed: string) => drawExam(seed, false).map(({ question }) => question as Question);
+const IDS: readonly string[] = ITEMS.map(({ id }) => id);
+
+describe('the questions', () => {
+  const exams = seedsFrom(1, 1000).map((seed) => examQuestions(String(seed)));
+  const all = exams.flat();
+  const withForm = (form: string): readonly Question[] => all.filter(({ prompt }) => prompt.form === form);
+  const keyOf = ({ options, key }: Question) => options.find(({ id }) => id === key);
+  const lettersOf = <Kind extends Letter['kind']>({ position }: Question, kind: Kind) =>
+    position.letters.filter((letter): letter is Extract<Letter, { kind: Kind }> => letter.kind === kind);
+  const reportsOf = (question: Question) => lettersOf(question, 'promise').flatMap(({ accepted }) => accepted ?? []);
+
+  test('every form that comes up is taught by a core item before the exam', () => {
+    expect(new Set(all.map((question) => `${question.prompt.form}: ${itemTeaching(question)}`))).toEqual(
+      new Set([
+        'promises-needed: one-reply',
+        'overlap: one-reply',
+        'must-reject: no-promise',
+        'answer-accept: no-promise',
+        'allowed-times: first-report',
+        'proven-time: same-number',
+        'is-chosen: who-knows',
+        'notebook-before-promise: memory-only',
+      ]),
+    );
+    const before = ITEMS.slice(0, IDS.indexOf('exam')).flatMap(({ id, core }) => (core ? [id] : []));
+    for (const [form, { item, draw }] of Object.entries(TAUGHT)) {
+      expect(withForm(form).length > 0, form).toBe(draw !== null);
+      expect(draw === null ? [...IDS, null] : before, form).toContain(item);
+    }
+  });
+
+  test('every exam covers six ideas, and offers at least three options for each', () => {
+    expect(new Set(exams.map((exam) => exam.map(itemTeaching).join(' ')))).toEqual(
+      new Set(['one-reply no-promise first-report same-number who-knows memory-only']),
+    );
+    expect(all.filter(({ options }) => options.length < 3)).toEqual([]);
+  });
+
+  test('no position has five generals, a copy, a refusal or a letter of an old round', () => {
+    for (const { position } of all) {
+      const { armies, letters } = position;
+      expect(armies).toBe(3);
+      expect(new Set(letters.map(({ id }) => id)).size).toBe(letters.length);
+      expect(letters.filter(({ kind }) => kind === 'reject' || kind === 'announce')).toEqual([]);
+      expect(new Set(letters.map((letter) => 'n' in letter && letter.n)).size).toBeLessThanOrEqual(1);
+    }
+  });
+
+  test('no general accepts above its promise, in a position or in an option', () => {
+    for (const question of all) {
+      const promisers = lettersOf(question, 'promise').map(({ from }) => from);
+      for (const { from } of lettersOf(question, 'accepted')) expect(promisers).toContain(from);
+      const { notebook } = question.position;
+      if (notebook === null) continue;
+      for (const { n } of lettersOf(question, 'accept')) expect(n).toBeLessThanOrEqual(notebook.promised);
+      for (const option of question.options) {
+        if (option.kind === 'request' && option.value !== null) expect(option.n).toBeLessThanOrEqual(notebook.promised);
+        if ('notebook' in option) expect(option.notebook.accepted?.n ?? 0).toBeLessThanOrEqual(notebook.promised);
+      }
+    }
+  });
+
+  test('the promise is asked about a lower accept, and the reply alone decides the answer', () => {
+    for (const question of withForm('must-reject')) {
+      expect(keyOf(question)).toMatchObject({ value: expect.any(String) });
+    }
+    for (const { options, key } of withForm('answer-accept')) {
+      const refusals = options.filter((option) => option.kind === 'move' && option.reply.kind === 'reject');
+      expect(refusals.map(({ id }) => id)).toEqual([key]);
+    }
+  });
+
+  test('two reports disagree, or agree under different numbers, where that is the point', () => {
+    for (const question of withForm('allowed-times')) {
+      const [lower, higher] = reportsOf(question).toSorted((a, b) => a.n - b.n);
+      expect(lower?.value).not.toBe(higher?.value);
+      expect(keyOf(question)).toMatchObject({ value: higher?.value });
+    }
+    for (const question of withForm('proven-time')) {
+      const reports = reportsOf(question);
+      expect([new Set(reports.map(({ value }) => value)).size, new Set(reports.map(({ n }) => n)).size]).toEqual([
+        2, 3,
+      ]);
+      expect(question.key).toBe('no-time');
+    }
+  });
+
+  test('a general can’t tell that a time is chosen, and an officer with two acceptances can', () => {
+    const cases = withForm('is-chosen').map(
+      (question) => `${question.position.seat[0]} ${lettersOf(question, 'accepted').length} ${question.key}`,
+    );
+    expect(new Set(cases)).toEqual(new Set(['A 1 unknown', 'P 2 yes']));
+  });
+
+  test('the generator still gives classes and longer attempts the questions that it gave in a release', () => {
+    const text = JSON.stringify(['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => longExam(seed)));
+    expect(createHash('sha256').update(text).digest('hex').slice(0, 16)).toBe('a462389e066ccd79');
+  });
+});
+
+describe('the page', () => {
+  beforeEach(() => {
+    localStorage.clear();
+    progress.clear();
+  });
+  afterEach(() => {
+    cleanup();
+    vi.useRealTimers();
+  });
+
+  const stored = () => attemptIn(drawExam, recall('exam'));
+  const text = (): string => document.body.textContent;
+  const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+  const pick = (id?: string) => fireEvent.click(document.querySelector(`[data-option="${id}"]`) ?? document.body);
+  const wrongIn = ({ options, key }: Question) => options.find(({ id }) => id !== key)?.id;
+  const links = () => [...document.querySelectorAll('li a')].map((link) => link.getAttribute('href'));
+
+  async function open(): Promise<void> {
+    cleanup();
+    vi.useRealTimers();
+    render(PaxosExam);
+    await screen.findByRole('heading', { level: 1 });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  }
+
+  async function answerRight({ key }: Question): Promise<void> {
+    await pick(key);
+    vi.runOnlyPendingTimers();
+    await tick();
+  }
+
+  test.each([null, 'null', '{', '{"seed":1,"answers":[]}', '{"seed":"1","answers":["no such option"]}'])(
+    'ignores the stored attempt %s',
+    (given) => {
+      expect(attemptIn(drawExam, given)).toBeNull();
+    },
+  );
+
+  test('opens with its title and its rules, above the first question', async () => {
+    await open();
+    const [first] = examQuestions(stored()?.seed ?? '');
+    expect(text().trim()).toMatch(/^Final exam\s+6 questions. Your first tap counts/);
+    expect(questionWords(first)).toMatch(/^(You have promises|How many more promises)/);
+  });
+
+  test('takes one press for each right answer, in the puzzles’ words, and starts afresh', async () => {
+    await open();
+    const seed = stored()?.seed ?? '';
+    for (const question of examQuestions(seed)) {
+      expect(screen.getByRole('heading').textContent).toBe(questionWords(question));
+      expect(text()).toMatch(/You are (officer \d \(proposer\)|general \d \(acceptor\))/);
+      expect(`${text()} ${explanationWords(question)}`).not.toMatch(/\boks?\b|reject/i);
+      await answerRight(question);
+    }
+    expect(text()).toContain('You got 6 of 6 right.');
+    expect([...document.querySelectorAll('a')].at(-1)?.getAttribute('href')).toBe('/course/workshop');
+    await press('Take a new exam');
+    expect(stored()).toMatchObject({ answers: [], submitted: false });
+    expect(stored()?.seed).not.toBe(seed);
+  });
+
+  test('explains each miss below the score and Next, links to its moment, and counts once however often it reopens', async () => {
+    await open();
+    const questions = examQuestions(stored()?.seed ?? '');
+    for (const [at, question] of questions.entries()) {
+      if (question.concept !== 'promising' && question.concept !== 'knowing') await answerRight(question);
+      else {
+        await pick(wrongIn(question));
+        await pick(question.key);
+        expect(screen.getByRole('status').textContent).toContain(explanationWords(question));
+        await press('Next question');
+      }
+      if (at === 2) await open();
+    }
+    await open();
+    expect(text()).toMatch(/You got 4 of 6 right.*Next: .*2 ideas are worth another look.*You promised #/s);
+    expect(links()).toEqual(['/puzzles/no-promise?at=summary&from=exam', '/course/who-knows?from=exam']);
+    expect(progress.kept.concepts).toMatchObject({
+      promising: { asked: 1, recent: [false] },
+      chosen: { asked: 1, recent: [true] },
+    });
+    expect(progress.finished('exam')).toEqual({ best: 4, goals: 6 });
+  });
+
+  describe('an attempt of nine questions from a release', () => {
+    const questions = longExam('0.25');
+    const store = (answers: readonly unknown[], submitted: boolean) =>
+      remember('exam', JSON.stringify({ seed: '0.25', answers, submitted }));
+
+    test('shows its result, and a better share of a shorter exam replaces its score', async () => {
+      store([...questions.slice(0, 2).map(wrongIn), ...questions.slice(2).map(({ key }) => key)], true);
+      progress.finish('exam', { best: 7, goals: 9 });
+      await open();
+      expect([text(), links().length]).toEqual([expect.stringContaining('You got 7 of 9 right.'), 2]);
+      expect(progress.kept.concepts).toBeUndefined();
+      await press('Take a new exam');
+      for (const question of examQuestions(stored()?.seed ?? '')) await answerRight(question);
+      expect(progress.finished('exam')).toEqual({ best: 6, goals: 6 });
+    });
+
+    test.each([0, 6, 9])('can be finished after %i answers', async (count) => {
+      store(
+        questions.slice(0, count).map(({ key }) => key),
+        false,
+      );
+      await open();
+      for (const question of questions.slice(count)) await answerRight(question);
+      expect(text()).toContain('You got 9 of 9 right.');
+      expect(progress.finished('exam')).toEqual({ best: 9, goals: 9 });
+    });
+  });
+});

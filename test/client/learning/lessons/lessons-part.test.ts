@@ -1,0 +1,213 @@
+/** A seat's part of a lesson, as its player is told it, and the rules that come with it. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { m } from '../../../../client/platform/i18n/generated/messages.js';
+import { cast } from '../../../../client/protocols/paxos/words/cast.ts';
+import { nextStepFor } from '../../../../client/protocols/paxos/lessons/next-step.ts';
+import { LessonContext } from '../../../../client/protocols/paxos/lessons/lesson-context.svelte.ts';
+import { hasCome, timesSeen } from '../../../../shared/compat/lessons/questions.ts';
+import { actOf, scriptedStep } from '../../../../client/compat/lessons/script.ts';
+import { rulesOf } from '../../../../client/protocols/paxos/lessons/rule-cards.ts';
+import type { Cue } from '../../../../shared/compat/lessons/script.ts';
+import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
+import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
+import type { PartView } from '../../../../shared/engine/room/hosting.ts';
+import { accept, GENERALS, paxos, prepare, promised, type SeatedGame } from '../../support/seated-game.ts';
+
+beforeEach(() => {
+  localStorage.clear();
+  language.choose('en');
+});
+
+const part = (cues: readonly Cue[], rest: Partial<PartView> = {}): PartView => ({
+  cues,
+  done: 0,
+  due: true,
+  rests: false,
+  breaks: null,
+  ...rest,
+});
+const PREPARE: Cue = { when: null, do: { type: 'prepare', to: ['A1', 'A2'], n: 1 } };
+const COMMIT: Cue = {
+  when: { type: 'delivered', kind: 'promise', n: 1, to: 'P1', times: 2 },
+  do: { type: 'accept', to: ['A1', 'A2'], n: 1, value: '06:00' },
+};
+
+describe('the next step', () => {
+  function stepIn(
+    { play: { view } }: SeatedGame,
+    given: PartView | null,
+    { decisions = [] as Decision[], company = false, letter = null } = {},
+  ) {
+    const here = new LessonContext(
+      () => given,
+      () => decisions,
+      () => company,
+    );
+    return scriptedStep(here, view, letter, nextStepFor(here, view, letter, view.at, cast));
+  }
+
+  test('is the cue that is due, with help except at the exam level', () => {
+    const words = 'Ask generals 1 and 2 to promise number 1.';
+    expect(stepIn(paxos('P1', { level: 'guided' }), part([PREPARE]))).toMatchObject({
+      words,
+      move: PREPARE.do,
+      help: [],
+    });
+    expect(stepIn(paxos('P1'), part([PREPARE]))).toMatchObject({ words, help: null });
+  });
+
+  test('is the player’s own at the exam level', () => {
+    for (const none of [null, part([])])
+      expect(stepIn(paxos('P1'), none)).toEqual({
+        words: m.lesson_free(),
+        move: null,
+        help: null,
+        waits: false,
+        isFree: false,
+      });
+    expect(stepIn(promised(paxos('P1')), null).isFree).toBe(true);
+  });
+
+  test('reveals nothing of a cue that isn’t due', () => {
+    const later = part([PREPARE, COMMIT], { done: 1, due: false });
+    expect(stepIn(paxos('P1'), later)).toMatchObject({
+      words: m.lesson_turn_later(),
+      move: null,
+      waits: true,
+      isFree: false,
+    });
+  });
+
+  test('between a general’s cues is to answer the letter', () => {
+    const game = paxos('A2').by('P1', prepare(1)).wait();
+    const [{ letter }] = game.play.view.received.values();
+    const later: Cue = { when: { type: 'sent', from: 'P3' }, do: { type: 'write', entry: { accepted: null } } };
+    const step = stepIn(game, part([later], { due: false }), { letter });
+    expect([step.words, step.scripted]).toEqual([m.desk_asks({ who: 'officer 1' }), undefined]);
+  });
+
+  test('is asked, not named, if the lesson leaves it to the player', () => {
+    const game = promised(paxos('P1', { level: 'guided' }));
+    const due = part([PREPARE, COMMIT], { done: 1 });
+    const step = stepIn(game, due, { decisions: [{ by: 'P1', act: 'accept' }] });
+    expect(step).toMatchObject({ words: m.decide_accept({ n: 1 }), move: COMMIT.do, help: { length: 2 } });
+    expect(step.words + step.help.join(' ')).not.toContain('06:00');
+    expect(stepIn(game, due, { decisions: [{ by: 'P1', act: 'accept', n: 2 }] }).words).toContain('06:00');
+  });
+
+  test('for a coached officer who has asked is to wait or try again', () => {
+    const game = paxos('P1', { level: 'coached' }).by('P1', prepare(1));
+    expect(stepIn(game, null)).toMatchObject({ words: m.lesson_wait_or_retry(), waits: true });
+  });
+
+  test('for a guided officer who was refused among people is to let the other finish', () => {
+    const game = paxos('P1', { level: 'guided' })
+      .by('P2', prepare(2))
+      .answer(...GENERALS);
+    game.by('P1', prepare(1)).answer(...GENERALS);
+    expect(stepIn(game, null, { company: true }).words).toBe(m.lesson_other_first());
+  });
+
+  test('for a seat that rests is to watch, or to end the night', () => {
+    const rests = { due: false, rests: true };
+    expect(stepIn(paxos('P1'), part([PREPARE], { done: 1, ...rests }))).toMatchObject({
+      words: m.lesson_rests(),
+      isFree: true,
+    });
+    expect(stepIn(paxos('P1'), part([], rests)).words).toBe(m.lesson_watches());
+  });
+
+  test('for a guided general who has the announcement is to step in for the officer', () => {
+    const game = promised(paxos('A3', { level: 'guided' }))
+      .by('P1', accept(1, '06:00'))
+      .answer(...GENERALS);
+    game.by('P1', { type: 'announce', to: ['A3'], value: '06:00' }).wait();
+    const move = { type: 'order', value: '06:00' };
+    expect(stepIn(game, null)).toMatchObject({ words: m.general_advice_order({ time: '06:00' }), move });
+  });
+});
+
+describe('actOf', () => {
+  test('a claim brings the letters that prove it; what is not due asks for nothing', () => {
+    const seat = paxos('P1');
+    seat.by('P1', { type: 'prepare', to: ['A1', 'A2'], n: 1 });
+    seat.answer('A1', 'A2');
+    const promises = [...seat.play.view.received.keys()];
+    seat.by('P1', { type: 'accept', to: ['A1', 'A2'], n: 1, value: '06:00' });
+    seat.answer('A1', 'A2');
+    const claim: Cue = { when: null, do: { type: 'claim', n: 1, value: '06:00' } };
+    const evidence = [...seat.play.view.received.keys()].filter((id) => !promises.includes(id));
+    expect([promises.length, evidence.length]).toEqual([2, 2]);
+    expect(actOf(part([claim]), seat.play.view)).toEqual({ type: 'claim', n: 1, value: '06:00', evidence });
+    expect(actOf(part([claim], { due: false }), seat.play.view)).toBeNull();
+    expect(actOf(part([claim], { done: 1 }), seat.play.view)).toBeNull();
+  });
+
+  test('an answer finds its letter, once it is there', () => {
+    const seat = paxos('A2');
+    const reply = { kind: 'promise', accepted: null } as const;
+    const cue: Cue = {
+      when: null,
+      do: { type: 'answer', letter: { kind: 'prepare', n: 2 }, entry: { promised: 2 }, reply },
+    };
+    seat.by('P1', prepare(1)).wait();
+    expect(actOf(part([cue]), seat.play.view)).toBeNull();
+    const [, re] = seat.by('P2', prepare(2)).wait().play.view.received.keys();
+    expect(actOf(part([cue]), seat.play.view)).toEqual({ type: 'answer', re, entry: { promised: 2 }, reply });
+  });
+});
+
+describe('the rule card', () => {
+  const idsOf = (table: Parameters<typeof rulesOf>[0]) => rulesOf(table).flatMap(({ ids }) => ids);
+  const met = ({ play: { view } }: SeatedGame) =>
+    rulesOf(view).flatMap(({ ids, isMet }) => (isMet(view) ? [ids[0]] : []));
+
+  test('every rule that can be broken on purpose is on the card of a general or of an officer', () => {
+    const { header } = paxos('A2').play;
+    const [general, officer] = [idsOf({ seat: 'A1', header }), idsOf({ seat: 'P1', header })];
+    const all = new Set([...general, ...officer]);
+    expect(RULES.filter(({ id, severity }) => severity !== 'odd' && !all.has(id))).toEqual([]);
+    expect(general.some((rule) => rule.startsWith('O') && rule !== 'O8')).toBe(false);
+    expect(officer.some((rule) => rule.startsWith('G'))).toBe(false);
+    // Among announcements alone nobody proposes, and nobody can prove a time.
+    expect(idsOf({ seat: 'P1', header: { ...header, letters: 'announcements' } })).toEqual(['X1']);
+  });
+
+  test('a general’s rules come one by one, as their letters do, and none goes again', () => {
+    const game = paxos('A2');
+    const after = (officer: string, move) => met(game.by(officer, move).answer('A2'));
+    expect(met(game)).toEqual([]);
+    expect(after('P1', prepare(1))).toEqual(['G2', 'G4']);
+    expect(after('P1', accept(1, '06:00'))).toEqual(['G2', 'G4', 'G8']);
+    expect(after('P2', prepare(2))).toEqual(['G2', 'G4', 'G8']);
+    expect(after('P1', accept(1, '06:00'))).toEqual(['G2', 'G4', 'G8', 'G3']);
+    expect(after('P3', prepare(2))).toEqual(['G2', 'G4', 'G8', 'G3', 'G11']);
+  });
+
+  test('an officer starts with its numbers, and learns the rest as it goes', () => {
+    const seat = paxos('P1');
+    expect(met(seat)).toEqual(['O6']);
+    seat.by('P1', { type: 'prepare', to: ['A1', 'A2'], n: 1 });
+    expect(met(seat)).toEqual(['O6', 'O1']);
+    seat.answer('A1', 'A2');
+    expect(met(seat)).toEqual(['O6', 'O1', 'O3']);
+  });
+});
+
+describe('moments', () => {
+  test('own letters are sent, others’ arrive, and an answer is to a letter', () => {
+    const seat = paxos('A2');
+    seat.by('P1', prepare(1)).wait();
+    const arrived = { type: 'delivered', kind: 'prepare', to: 'A2' } as const;
+    const { view } = seat.play;
+    expect(timesSeen(view, arrived)).toBe(1);
+    expect(timesSeen(view, { ...arrived, n: 2 })).toBe(0);
+    const answered = { type: 'answered', kind: 'prepare', n: 1 } as const;
+    expect(hasCome(view, answered)).toBe(false);
+    seat.reply('A2');
+    expect(hasCome(view, answered)).toBe(true);
+    expect(hasCome(view, { ...answered, times: 2 })).toBe(false);
+    expect(hasCome(view, { type: 'sent', kind: 'promise' })).toBe(true);
+  });
+});

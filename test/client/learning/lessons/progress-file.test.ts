@@ -1,0 +1,31 @@
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { afterEach, expect, test } from 'vitest';
+import ProgressFile from '../../../../client/learning/lessons/ProgressFile.svelte';
+import { progress } from '../../../../client/learning/lessons/progress.svelte.ts';
+import { NO_PROGRESS } from '../../../../client/learning/lessons/stored-progress.ts';
+
+afterEach(() => {
+  cleanup();
+  progress.clear();
+});
+
+const SAVED = JSON.stringify({ ...NO_PROGRESS, rules: ['G1'] });
+
+test.each([
+  ['in UTF-16 is imported', Buffer.from(`\uFEFF${SAVED}`, 'utf16le'), /has been added/, ['G1']],
+  [
+    'in another encoding is refused',
+    Buffer.from(SAVED.replace('{', '{"é":1,'), 'latin1'),
+    /isn’t encoded in UTF-8/,
+    [],
+  ],
+  ['over the limit is refused', SAVED.padEnd(1_000_001), /over the limit of 1 MB/, []],
+])('a progress file %s', async (_, content, message, rules) => {
+  progress.clear();
+  render(ProgressFile);
+  const input = screen.getByLabelText('Import');
+  Object.defineProperty(input, 'files', { value: [new File([content], 'progress.json')] });
+  await fireEvent.change(input);
+  await screen.findByText(message);
+  expect(progress.kept.rules).toEqual(rules);
+});

@@ -1,0 +1,319 @@
+/** From a won attack to the summary: the choice of a repair, its trial, and what the browser remembers. */
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { progress } from '../../../../client/learning/lessons/progress.svelte.ts';
+import paxosKit from '../../../../client/protocols/paxos/puzzles/kit.ts';
+import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
+import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
+import PuzzleStages from '../../../../client/learning/puzzles/PuzzleStages.svelte';
+import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
+import {
+  protocolOfPuzzle,
+  allPuzzles,
+  shortestSolution,
+  type PuzzleId,
+} from '../../../../shared/learning/puzzles/puzzles.ts';
+import { analyse, finish } from '../../../../shared/learning/puzzles/search.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { tap } from '../../support/desk.ts';
+
+afterEach(() => {
+  cleanup();
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  progress.clear();
+  localStorage.clear();
+});
+
+const kitOf = (id: PuzzleId) =>
+  (protocolOfPuzzle(PROTOCOLS, id).outline.id === 'paxos' ? paxosKit : commitKit) as unknown as Kit;
+const press = (name: string | RegExp) => tap(screen.getByRole('button', { name }));
+const text = () => document.body.textContent;
+const ATTACK = 's10.d11.d12.s20.d21.d22';
+
+function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
+  // There is no worker here.
+  vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge) {
+    this.result = finish(analyse(kitOf(id).model, challenge, []));
+    return () => undefined;
+  });
+  localStorage.setItem(`puzzle:${id}`, stored);
+  const run = new PuzzleRun(kitOf(id), id, atSummary);
+  render(PuzzleStages, { run, search: new Search(run.kit) });
+  return run;
+}
+
+const FLAWED = allPuzzles(PROTOCOLS).filter((id) => kitOf(id).model.puzzle(id).flaw !== null);
+
+describe.each(FLAWED)('%s', (id) => {
+  const kit = kitOf(id);
+  const puzzle = kit.model.puzzle(id);
+  const { line = '', repairs = [], right = '' } = puzzle.flaw ?? {};
+
+  test('each repair gives the faulty line a new text, and each wrong one has its reason', () => {
+    const texts = [puzzle, ...repairs.map((repair) => kit.model.repaired(puzzle, repair))].map(
+      (challenge) =>
+        kit
+          .planOf(challenge)
+          .flatMap(({ lines }) => lines)
+          .find((one) => one.id === line)?.text,
+    );
+    expect(texts).not.toContain(undefined);
+    expect(new Set(texts).size).toBe(repairs.length + 1);
+    expect(repairs.filter((repair) => kit.failureWords(repair) === '')).toEqual([right]);
+  });
+
+  test.each(['en', 'zh'] as const)('its repairs are about equally long in %s', (code) => {
+    language.choose(code);
+    const lengths = repairs.map((repair) => {
+      const lines = kit.planOf(kit.model.repaired(puzzle, repair)).flatMap((section) => section.lines);
+      return lines.find((one) => one.id === line)?.text.length ?? 0;
+    });
+    language.choose('en');
+    expect(Math.max(...lengths) / Math.min(...lengths)).toBeLessThanOrEqual(1.25);
+  });
+});
+
+test.each([
+  ['accept-everything', 'General 1 refuses 07:00'],
+  ['first-order-wins', '07:00 is chosen'],
+  ['no-report', 'Officer 2 adopts 06:00'],
+  ['one-reply', 'Officer 2 adopts 06:00'],
+  ['no-promise', 'General 2 refuses #1 06:00'],
+  ['first-report', 'Officer 3 adopts 07:00'],
+  ['same-number', '07:00 is chosen'],
+  ['memory-only', 'Officer 2 adopts 06:00'],
+  ['majority-commit', 'That isn’t enough to commit yet'],
+  ['leave-after-yes', 'It stays prepared and waits'],
+] as const)('the summary of %s can be read unsolved, at the move that fails, and stores nothing', (id, caption) => {
+  open(id, 'attack s10 ', true).save();
+  expect(text()).toContain(caption);
+  expect(text()).toContain(kitOf(id).puzzleWords(id).takeaway);
+  expect(screen.getByRole('link', { name: 'Play this puzzle' }).getAttribute('href')).toBe(`/puzzles/${id}`);
+  expect([progress.isDone(id), localStorage.getItem(`puzzle:${id}`)]).toEqual([false, 'attack s10 ']);
+});
+
+test('the right repair runs to the move that fails, and waits there for the student', async () => {
+  vi.useFakeTimers();
+  open('accept-everything', `choose ${ATTACK} `);
+  await press(/hold one already/);
+  await press('Refuse');
+  expect(progress.isDone('accept-everything')).toBe(true);
+  await vi.advanceTimersByTimeAsync(2500);
+  expect(text()).toContain('Replaying the attack');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(text()).toContain('General 1 refuses 07:00');
+  expect(document.querySelector('.added')?.textContent).toContain('hold one already');
+  await press('Play on');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(screen.queryByRole('button', { name: 'Play on' })).toBeNull();
+  expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
+});
+
+describe('before a repair is replayed', () => {
+  const won = (id: PuzzleId) => `choose ${shortestSolution(PROTOCOLS, id).join('.')} `;
+  const choose = (repair: string) => tap(document.querySelector(`[data-choice=${repair}]`));
+
+  function runOf(id: PuzzleId): PuzzleRun {
+    localStorage.setItem(`puzzle:${id}`, won(id));
+    return new PuzzleRun(kitOf(id), id);
+  }
+
+  test.each(FLAWED)('every repair of %s offers two or three options, and one comes true', (id) => {
+    const run = runOf(id);
+    for (const repair of run.puzzle.flaw.repairs) {
+      const { options, answer } = run.prediction(repair);
+      expect(options).toContain(answer);
+      expect([2, 3]).toContain(new Set(options).size);
+    }
+  });
+
+  test.each([
+    ['no-report', 'ask', '06:00', 'You predicted it! Officer 2 adopts 06:00.'],
+    ['no-report', 'ask', '07:00', 'Not as predicted. Officer 2 adopts 06:00.'],
+    ['no-report', 'ask_latest', '07:00', 'You predicted it! Officer 2 proposes 07:00.'],
+    ['first-order-wins', 'same_time', 'It’s stopped', 'Not as predicted. The attack still works.'],
+    [
+      'majority-commit',
+      'quiet_majority',
+      'Commit',
+      'Not as predicted. The officer gets yes from general 2. That isn’t enough',
+    ],
+  ])(
+    '%s, %s: the student taps “%s”, and the replay marks it, with the task in view',
+    async (id, repair, option, mark) => {
+      const { kit } = open(id, won(id));
+      for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
+        expect(text()).toContain(`Red army’s goal: ${kit.taskWords(id)}`);
+        for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
+        await next();
+      }
+      expect(text()).toContain(kit.taskWords(id));
+      expect(text()).toContain(mark);
+    },
+  );
+
+  test.each([
+    ['accept-everything', 'first_only', 'What will general 1 do with 07:00?', 'Refuse'],
+    ['accept-everything', 'later_time', 'What will general 2 do with 07:00?', 'Accept'],
+    ['first-order-wins', 'numbers', 'What will general 1 do with #2 07:00?', 'Accept'],
+    ['first-order-wins', 'same_time', 'Will the same attack still work?', 'It still works'],
+    ['one-reply', 'ask_majority', 'what will officer 2 propose?', '06:00'],
+    ['first-report', 'highest_report', 'what will officer 3 propose?', '07:00'],
+    ['first-report', 'commonest_report', 'what will officer 3 propose?', '08:00'],
+    ['paxos-stall', 'leader', 'do with #3 06:00?', 'Accept'],
+    ['late-promise', 'count_generals', 'what will officer 1 propose?', 'Nothing yet'],
+    ['leave-after-yes', 'attack_anyway', 'do after timing out?', 'Attack'],
+    ['leave-after-yes', 'keep_waiting', 'do after timing out?', 'Keep waiting'],
+  ])('%s, %s: the answer to “%s” is “%s”', (id, repair, question, answer) => {
+    expect(runOf(id).prediction(repair)).toMatchObject({ question: expect.stringContaining(question), answer });
+  });
+
+  test('the board outlines the letter in question', async () => {
+    open('accept-everything', `choose ${ATTACK} `);
+    await choose('first_only');
+    expect([...document.querySelectorAll('.hinted')].map((one) => one.textContent)).toEqual([
+      expect.stringContaining('07:00'),
+    ]);
+  });
+
+  test('the question follows the student’s own attack', () => {
+    const run = open('accept-everything', 'choose s20.d23.d22.s10.d13.d11 ');
+    expect(run.prediction('first_only').question).toBe('What will general 3 do with 06:00?');
+    expect(run.prediction('later_time').answer).toBe('Refuse');
+  });
+
+  test('nothing is marked as tried or done, and a reload returns to the choice', async () => {
+    const run = open('accept-everything', `choose ${ATTACK} `);
+    await choose('first_only');
+    run.save();
+    expect(progress.isDone('accept-everything')).toBe(false);
+    expect(new PuzzleRun(run.kit, run.id)).toMatchObject({ stage: 'choose', tried: [] });
+  });
+});
+
+test.each(allPuzzles(PROTOCOLS))('the task of %s is its own, and stays after a move and a hint', async (id) => {
+  const run = open(id, 'attack  ');
+  const task = run.kit.taskWords(id);
+  await tap(document.querySelector('[data-move]'));
+  if (!run.puzzle.isImpossible) await press('Hint');
+  expect(screen.getByRole('heading', { name: `Goal: ${task}` })).toBeTruthy();
+  expect(allPuzzles(PROTOCOLS).filter((other) => kitOf(other).taskWords(other) === task)).toEqual([id]);
+});
+
+test('a wrong repair that stops the attack falls to a new one, shown or found by hand', async () => {
+  open('accept-everything', `choose ${ATTACK} `);
+  const tryEarlier = async () => {
+    await press(/an earlier time/);
+    await press('Refuse');
+    await press('Skip to the result');
+  };
+  await tryEarlier();
+  await press('Show me');
+  await press('Skip to the result');
+  expect(text()).toContain('This repair fails.');
+  await press('Try another repair');
+  expect(screen.getByRole('button', { name: /an earlier time/ }).textContent).toContain('Failed');
+
+  await tryEarlier();
+  await press('Let me find it');
+  for (const id of 's20 d21 d22 s10 d11 d12'.split(' ')) await tap(document.querySelector(`[data-move=${id}]`));
+  expect(screen.queryByRole('heading', { name: 'You broke the repair' })).not.toBeNull();
+  expect(progress.isDone('accept-everything')).toBe(false);
+});
+
+test.each([
+  ['their own first attack', 's10.d13.d12.s20.d22.d23', 's10.d13.d12.s20.d22.d23'],
+  ['the shortest, if numbers stop theirs', 's20.d21.d22.s10.d11.d12', ATTACK],
+])('no-report replays %s', (_, first, replayed) => {
+  localStorage.setItem('puzzle:accept-everything', `end ${first} first_only`);
+  const { stage, attack, kit } = open('no-report', '');
+  expect([stage, attack.map(kit.model.moveId).join('.')]).toEqual(['old-attack', replayed]);
+});
+
+const move = async (ids: string) => {
+  for (const id of ids.split(' ')) await tap(document.querySelector(`[data-move=${id}]`));
+};
+
+test('first-report begins half set up, returns there, and can still be won on par', async () => {
+  const { attempt, kit, puzzle } = open('first-report', '');
+  expect(text()).toContain('06:00 has reached only general 1');
+  await press('Undo');
+  expect(attempt.saved).toBe('s10.d11.d12.d11');
+  const rest = 's20 d22 d23 d22 d23 s30 d31 d32 d31 d32'.split(' ');
+  for (const one of kit.model.movesNamed(puzzle, rest, attempt.position)) attempt.play(one);
+  expect(attempt.stars(14)).toEqual({ solved: true, par: true, unaided: true });
+});
+
+test.each([
+  ['first-report', 14, 's20 d22 d23 d22 d23 s30 d31 d32 d31 d32'],
+  ['memory-only', 11, 'r01 s20 d21 d23 d21 d23'],
+] as const)('%s counts only the student’s moves, and stores the whole game’s', async (id, shortest, ids) => {
+  const run = open(id, '');
+  const own = ids.split(' ').length;
+  expect([run.attempt.spent, run.attempt.par(shortest)]).toEqual([0, own]);
+  await move(ids);
+  expect([run.attempt.spent, run.attempt.stars(shortest).par]).toEqual([own, true]);
+  run.markDone();
+  expect(progress.kept.items[id]).toEqual({ fewest: shortest });
+});
+
+test('a game that was stored without the head start goes on, and restarts with it', async () => {
+  const { attempt } = open('first-report', 'attack s20.d21 ');
+  await press('Undo');
+  expect([attempt.moveIds, attempt.spent, attempt.par(14)]).toEqual([['s20'], 2, 14]);
+  await press('Restart');
+  expect(attempt.saved).toBe('s10.d11.d12.d11');
+});
+
+test.each([[[1, 2]], [[1, 3]], [[1, 2, 3]]])('asking generals %j never brings 06:00 back', async (generals) => {
+  progress.finish('first-report');
+  open('first-report', 'end  highest_report');
+  for (const n of [3, 4]) {
+    await press('Continue');
+    expect(screen.queryByRole('link', { name: /^Next: / })).toBeNull();
+    for (const general of generals) await press(`Ask general ${general}`);
+    expect(screen.getAllByRole('button', { pressed: true })).toHaveLength(2);
+    expect(text()).toContain(`#${n} must carry 07:00.`);
+  }
+  expect(screen.getByRole('link', { name: 'See the full proof' }).getAttribute('href')).toBe('/course/why-highest');
+  expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
+});
+
+test('the way on from one-reply appears once the student has picked a majority of five', async () => {
+  progress.finish('one-reply');
+  open('one-reply', 'end  ask_majority');
+  await press('Continue');
+  for (const general of [5, 4, 3]) {
+    expect(document.querySelector('.next')).toBeNull();
+    await fireEvent.click(screen.getByRole('button', { name: new RegExp(`^General ${general}`) }));
+  }
+  expect(document.querySelector('.next a.primary')).not.toBeNull();
+});
+
+test('same-number offers nothing but the retry, and its first hint is a goal', async () => {
+  open('same-number', '');
+  expect([...document.querySelectorAll('[data-move]')].map((one) => one.getAttribute('data-move'))).toEqual(['s20']);
+  await press('Hint');
+  expect(text()).toContain('Keep it from hearing of #3.');
+});
+
+test('the first prepare that a student delivers says that replies come straight back', async () => {
+  open('one-reply', '');
+  await move('s10 d11');
+  expect(text()).toContain('come straight back');
+  await move('d11');
+  expect(text()).not.toContain('come straight back');
+});
+
+test('what an earlier release stored still opens', () => {
+  expect(open('accept-everything', `choose ${ATTACK} unanimous.later_time`)).toMatchObject({
+    stage: 'choose',
+    tried: ['later_time'],
+  });
+  progress.finish('no-report');
+  expect(open('no-report', `end ${ATTACK} lower_wins.ask`)).toMatchObject({ stage: 'end', isRepaired: true });
+  expect(open('one-reply', 'interlude s10 ask_majority')).toMatchObject({ stage: 'attack', tried: [] });
+});

@@ -1,0 +1,266 @@
+/** How a puzzle's game ends: the charge, the stars, the hint in a lost position, and the pace of a film. */
+import { cleanup, fireEvent, OFFERED, render, screen } from '../../support/render.ts';
+import { createRawSnippet, flushSync } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
+import AttackScreen from '../../../../client/learning/puzzles/AttackScreen.svelte';
+import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import { endingOf } from '../../../../client/learning/puzzles/ending.ts';
+import FilmScreen from '../../../../client/learning/puzzles/FilmScreen.svelte';
+import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
+import { readingTime } from '../../../../client/learning/puzzles/pace.ts';
+import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
+import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { judgeText } from '../../../../shared/engine/judge/judge.ts';
+import { timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
+import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { allPuzzles } from '../../../../shared/learning/puzzles/puzzles.ts';
+import { analyse, search } from '../../../../shared/learning/puzzles/search.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { finish, randomGameOf, randomWin, shortestWin } from '../../../support/puzzles.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+import { fakeMotion } from '../../support/stand-ins.ts';
+
+const motion = fakeMotion();
+const FIRST = PUZZLES['accept-everything'];
+const WIN = 's10 d11 d12 s20 d22 d23';
+const nothing = createRawSnippet(() => ({ render: () => '<i></i>' }));
+
+const after = (challenge: object, ids: string, using: Kit = kit) => Attempt.after(using, challenge, ids.split(/[ .]/));
+const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const count = (selector: string) => document.querySelectorAll(selector).length;
+
+function play(attempt: Attempt, ids: string): void {
+  for (const move of kit.model.movesNamed(attempt.challenge, ids.split(' '), attempt.position)) attempt.play(move);
+}
+
+function wait(ms: number): void {
+  flushSync();
+  vi.advanceTimersByTime(ms);
+  flushSync();
+}
+
+function attack(attempt: Attempt): void {
+  const won = { heading: 'Won', words: 'Why', stars: attempt.stars(6) };
+  render(AttackScreen, { attempt, intro: 'Intro', won, onward: nothing });
+}
+
+// The search answers at once, without a worker.
+beforeEach(() => {
+  vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge, moves) {
+    this.result = finish(analyse(kit.model, challenge, kit.model.positionsOf(challenge, moves)));
+    return () => this.stop();
+  });
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  cleanup();
+  vi.useRealTimers();
+});
+
+describe('at dawn', () => {
+  const dawnOf = ({ kit: using, challenge, positions }: Attempt) => endingOf(OFFERED, using, challenge, positions);
+  const ordersOf = (attempt: Attempt) =>
+    dawnOf(attempt).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
+
+  test.each([WIN, 's10 d11 d12 s20 d21 d22'])('after %s, each officer sends its own army, and dawn says so', (ids) => {
+    expect(ordersOf(after(FIRST, ids))).toEqual(['06:00 repelled', '07:00 repelled', 'stays in camp stays']);
+    vi.useFakeTimers();
+    attack(after(FIRST, ids));
+    wait(1000);
+    const labels = [...document.querySelectorAll('.order')].map((one) =>
+      one.textContent.replaceAll(/\s+/g, ' ').trim(),
+    );
+    expect(labels).toEqual(['officer 1 orders 06:00', 'officer 2 orders 07:00', 'stays in camp']);
+  });
+
+  test.each(allPuzzles(PROTOCOLS))('%s agrees with the judge and the board, in wins and in unfinished games', (id) => {
+    const using = id in PUZZLES ? kit : commitKit;
+    const { model } = using;
+    const puzzle = model.puzzle(id);
+    const games = seedsFrom(1, 50).map((seed) => randomGameOf(model, puzzle, seed, 8 * (1 + (seed % 5))));
+    if (!puzzle.isImpossible) games.push(finish(search(model, puzzle)).moves);
+    if (using === kit && !puzzle.isImpossible) games.push(...seedsFrom(1, 20).map((seed) => randomWin(puzzle, seed)));
+    for (const moves of games) {
+      const attempt = new Attempt(using, puzzle, moves);
+      const { verdict } = judgeText(PROTOCOLS, writeRecord(model.recordOf(puzzle, attempt.positions, id)));
+      const { won, orders, words, reason } = dawnOf(attempt);
+      if (using === commitKit) {
+        const onCards = attempt.position.camps.slice(1).map(({ state }) => state === 'committed');
+        expect(orders.map(({ fate }) => fate !== 'stays')).toEqual(onCards);
+        expect(orders.map(({ seat }) => verdict.decided[seat]?.value === 'commit')).toEqual(onCards);
+        expect(won).toBe(verdict.outcome === 'committed');
+        continue;
+      }
+      const times = timesChosen(attempt.position);
+      expect([...new Set(verdict.chosen.map(({ value }) => value))]).toEqual(times);
+      expect(orders.map(({ hour }) => hour ?? null)).toEqual(verdict.battle.armies.map(({ value }) => value));
+      expect([won, verdict.battle.earned]).toEqual([times.length === 1, times.length === 1]);
+      expect(verdict.violations.filter(({ rule }) => rule === 'X1' || rule === 'O8')).toEqual([]);
+      for (const time of times) expect(words).toContain(time);
+      for (const { hour } of orders) if (hour !== undefined && times.length === 1) expect(reason).toContain(hour);
+    }
+  });
+
+  test('the film of every Paxos repair is a valid record, and the right one ends in a victory', () => {
+    for (const puzzle of Object.values(PUZZLES).filter(({ flaw }) => flaw !== null)) {
+      const { allMoves } = new Attempt(kit, puzzle, shortestWin(puzzle));
+      for (const repair of puzzle.flaw.repairs) {
+        const challenge = kit.model.repaired(puzzle, repair);
+        const { positions } = kit.model.rematch(puzzle, allMoves, challenge);
+        const { verdict } = judgeText(PROTOCOLS, writeRecord(kit.model.recordOf(challenge, positions, repair)));
+        expect(
+          verdict.chosen.map(({ value }) => value),
+          repair,
+        ).toEqual(positions.at(-1).chosen.map(({ value }) => value));
+        if (repair === puzzle.flaw.right)
+          expect(endingOf(OFFERED, kit, challenge, positions), repair).toMatchObject({
+            won: true,
+            words: `${verdict.chosen[0].value} was chosen`,
+          });
+      }
+    }
+  });
+
+  test('an army whose general is cut off stays behind', () => {
+    const cut = after({ ...FIRST, cast: { ...FIRST.cast, powers: { cut: 1 } } }, 'x03 s10 d11 d12');
+    expect(ordersOf(cut)).toEqual(['06:00 attacks', '06:00 attacks', 'stays in camp stays']);
+  });
+
+  test('a design with its own idea of “chosen” is told only by what the armies did', () => {
+    const lax = after({ ...FIRST, plan: { ...FIRST.plan, chosen: 'one' } }, 's10 d11 s20 d22');
+    expect(dawnOf(lax).words).toMatch(/attacked .*06:00.*07:00/);
+  });
+
+  test('one chosen time is a victory, and a deadlock moves nobody', () => {
+    expect(new Set(ordersOf(after(FIRST, 's10 d11 d12')))).toEqual(new Set(['06:00 attacks']));
+    const deadlock = after(PUZZLES['first-order-wins'], 's10 d11 s20 d22 s30 d33');
+    expect(new Set(ordersOf(deadlock))).toEqual(new Set(['stays in camp stays']));
+  });
+
+  test('in two-phase commit, one army attacks while another goes home', () => {
+    const split = after(commitKit.model.puzzle('leave-after-yes'), 'd1 d2 d3 v1 v2 v3 d1 r0 r1 t2', commitKit);
+    expect(ordersOf(split)).toEqual(['attacks repelled', 'goes home stays', 'in doubt stays']);
+  });
+
+  test('the armies fall one hour after the other, and then come the stars', () => {
+    vi.useFakeTimers();
+    attack(after(FIRST, WIN));
+    expect(
+      screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 attacks at 07:00 and army 3 stays in camp/),
+    ).toBeTruthy();
+    const seen = new Set<string>();
+    for (let ms = 0; ms < 4200; ms += 50) {
+      wait(50);
+      seen.add(`${count('.arrow')} out, ${count('.cross')} beaten, ${count('.awarded')} stars`);
+    }
+    expect([...seen]).toEqual([
+      '0 out, 0 beaten, 0 stars',
+      '1 out, 0 beaten, 0 stars',
+      '1 out, 1 beaten, 0 stars',
+      '2 out, 1 beaten, 0 stars',
+      '2 out, 2 beaten, 0 stars',
+      '2 out, 2 beaten, 3 stars',
+    ]);
+  });
+});
+
+describe('stars', () => {
+  test('undone moves count against par, even after a reload, until the attack starts again', () => {
+    const before = after(FIRST, 's10 d13');
+    before.undo();
+    const attempt = after(FIRST, before.saved);
+    play(attempt, 'd11 d12 s20 d22 d23');
+    expect(attempt.stars(6)).toEqual({ solved: true, par: false, unaided: true });
+    attempt.undo(6);
+    play(attempt, WIN);
+    expect(attempt.stars(6).par).toBe(true);
+  });
+
+  test('a hint outlasts a restart and a reload, but not a win', async () => {
+    const before = after(FIRST, 's10');
+    attack(before);
+    await press('Hint');
+    await press('Restart');
+    const attempt = after(FIRST, before.saved);
+    play(attempt, WIN);
+    expect(attempt.stars(6)).toEqual({ solved: true, par: true, unaided: false });
+    attempt.undo(6);
+    play(attempt, WIN);
+    expect(attempt.stars(6).unaided).toBe(true);
+  });
+});
+
+describe('a lost position', () => {
+  const isInviting = () => screen.getByRole('button', { name: 'Hint' }).classList.contains('primary');
+
+  test('looks like any other until a hint is asked for, which offers the way back', async () => {
+    const attempt = after(FIRST, 's10 d11 d12 s20 d21');
+    const lost = after(PUZZLES['first-report'], 's20 d21 d22');
+    attack(attempt);
+    const labels = () => [...document.querySelectorAll('.actions button')].map((one) => one.outerHTML);
+    const winnable = labels();
+    cleanup();
+    attack(lost);
+    expect([labels(), screen.queryByText('You can’t win from here.')]).toEqual([winnable, null]);
+    await press('Hint');
+    expect(screen.getByText('You can’t win from here.')).toBeTruthy();
+    await press('Go back 1 move');
+    expect([lost.moveIds, lost.isAided]).toEqual([['s20', 'd21'], true]);
+  });
+
+  test.each([
+    ['no move is left', 'no-report', 's20 d21 d22 d23 s10 d11 d12 d13'],
+    ['the student has made many moves', 'no-report', 's10 undone=23'],
+    ['a time is chosen, and none should be', 'first-order-wins', 's10 d11 d12'],
+  ] as const)('invites a hint once %s', (_, id, ids) => {
+    attack(after(PUZZLES[id], ids));
+    expect(isInviting()).toBe(true);
+  });
+});
+
+describe('a film', () => {
+  const film = (attempt: Attempt, more = {}) =>
+    render(FilmScreen, {
+      kit,
+      heading: 'Film',
+      setup: attempt.challenge,
+      positions: attempt.positions,
+      intro: 'The red army has found an attack in 14 moves.',
+      verdict: nothing,
+      onward: nothing,
+      ...more,
+    });
+  const caption = () => document.querySelector('.say')?.textContent.trim() ?? '';
+
+  test('of 14 moves takes about 12 seconds, and every caption can be read', () => {
+    vi.useFakeTimers();
+    film(new Attempt(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])));
+    const shown = new Map<string, number>();
+    for (wait(0); caption() !== ''; wait(50)) shown.set(caption(), (shown.get(caption()) ?? 0) + 50);
+    expect(shown.size).toBeGreaterThan(3);
+    for (const [text, ms] of shown) expect(ms, text).toBeGreaterThanOrEqual(readingTime(text));
+    expect([...shown.values()].reduce((sum, ms) => sum + ms)).toBeLessThan(13_000);
+    expect(screen.getByText(/^At dawn, army 1 stays in camp, army 2 attacks at 07:00/)).toBeTruthy();
+  });
+
+  test('that is narrated leaves its introduction by the third move, and every caption can be read', () => {
+    vi.useFakeTimers();
+    film(new Attempt(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])), { isNarrated: true });
+    const shown = new Map<string, number>();
+    for (wait(0); caption() !== ''; wait(50)) shown.set(caption(), (shown.get(caption()) ?? 0) + 50);
+    expect([...shown.keys()][1]).toMatch(/^General \d promises #1 /);
+    for (const [text, ms] of shown) expect(ms, text).toBeGreaterThanOrEqual(readingTime(text));
+  });
+
+  test('tells each move in full when it is stepped, and can end with a victory', async () => {
+    motion.isReduced = true;
+    film(after(FIRST, 's10 d11 d12'), { dawn: true });
+    await press('Next move');
+    expect(caption()).toBe('Officer 1 proposes 06:00.');
+    await press('Skip to the result');
+    expect([count('.arrow'), count('.cross'), count('.sunrise')]).toEqual([3, 0, 1]);
+  });
+});

@@ -1,0 +1,91 @@
+/** Every question's position is drawn on the board, and its options are stamps. */
+import { cleanup, render } from '../../support/render.ts';
+import { afterEach, expect, test } from 'vitest';
+import QuestionCard from '../../../../client/learning/questions/QuestionCard.svelte';
+import { allConcepts } from '../../../../shared/learning/questions/concepts.ts';
+import { generateQuestion, type Question } from '../../../../shared/learning/questions/question.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import InCast from '../../support/InCast.svelte';
+
+afterEach(cleanup);
+
+const QUESTIONS = allConcepts(PROTOCOLS).flatMap((concept) =>
+  Array.from({ length: 60 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed))),
+);
+const formOf = ({ position, prompt }: Question): string => `${'history' in position ? '2PC' : 'Paxos'} ${prompt.form}`;
+const FORMS = new Map(
+  [...new Set(QUESTIONS.map(formOf))].map((form) => [form, QUESTIONS.filter((one) => formOf(one) === form)]),
+);
+
+const all = (selector: string, root: ParentNode = document): readonly Element[] => [...root.querySelectorAll(selector)];
+const textOf = (element: Element): string => element.textContent.replaceAll(/\s+/g, ' ').trim();
+const show = (question: Question) => render(QuestionCard, { question, answer: null, onanswer: () => undefined });
+
+/** The cards under each seat's name, newest first. */
+function pinned(): Readonly<Record<string, readonly Element[]>> {
+  const gates = all('.gates > div');
+  return Object.fromEntries(
+    all('.board [data-seat]').map((camp, index) => [
+      camp.getAttribute('data-seat'),
+      [camp, gates[index]].flatMap((place) => all('p.face:not(.blank)', place)),
+    ]),
+  );
+}
+
+function received({ position }: Question): readonly { from: string; kind: string; n?: number }[] {
+  if ('history' in position) return position.history.filter(({ type }) => type === 'received');
+  return position.letters.filter(({ to }) => to === position.seat);
+}
+
+test('the sample has every form that needs no game', () => {
+  expect(FORMS.size).toBe(30);
+});
+
+test.each([...FORMS])('%s: each letter is pinned under its sender, in order, and read aloud', (_, questions) => {
+  for (const question of questions.slice(0, 3)) {
+    show(question);
+    const cards = pinned();
+    const letters = received(question);
+    expect(Object.values(cards).flat()).toHaveLength(letters.length);
+    for (const [seat, under] of Object.entries(cards)) {
+      const expected = letters.filter(({ from }) => from === seat).map(({ kind, n }) => (n ? `#${n}` : kind));
+      expect(under.map(textOf).toReversed()).toEqual(expected.map((text) => expect.stringContaining(text)));
+    }
+    expect(all('.position ol li')).toHaveLength(letters.length + all('.cards .face').length);
+    expect(all('.papers section')).toHaveLength(question.position.notebook === null ? 0 : 1);
+    expect(all('.stamp').map((stamp) => stamp.getAttribute('data-option'))).toEqual(
+      question.options.map(({ id }) => id),
+    );
+    cleanup();
+  }
+});
+
+test('a general has the letter open beside the notebook, and each move is a stamp with its page', () => {
+  const [question] = FORMS.get('Paxos answer-accept');
+  show(question);
+  const [{ n, value }] = question.position.letters;
+  expect(all('.papers article').map(textOf)).toEqual([expect.stringContaining(`accept #${n} ${value}:`)]);
+  expect(all('.stamp > b').map(textOf).toSorted()).toEqual(['Accept', 'Accept', 'Refuse', 'Refuse']);
+  expect(all('.stamp dl')).toHaveLength(4);
+  expect(all('.stamp').map((stamp) => stamp.getAttribute('aria-label'))).toContainEqual(
+    `Notebook: promised #${question.position.notebook.promised}, accepted #${n}\u00a0${value}. Accept`,
+  );
+});
+
+test('a raid has its place in the story, and the letters before it are burnt', () => {
+  const question = FORMS.get('2PC officer-may').find(({ position: { history } }) => {
+    return history.some(({ type }) => type === 'raid') && history.at(-1).type === 'received';
+  });
+  show(question);
+  const raid = question.position.history.findIndex(({ type }) => type === 'raid');
+  expect(textOf(all('.position ol li')[raid])).toBe('You are raided your letters burn');
+  expect(all('.cards .face').map(textOf)).toContainEqual(expect.stringMatching(`^${raid + 1}\\w\\w You are raided`));
+  expect(all('.face.burnt')).toHaveLength(raid - 1);
+});
+
+test.each([true, false])('the players are named only in a position from their own game: %s', (own) => {
+  const [question] = FORMS.get('Paxos promises-needed');
+  const props = { question, own, answer: null, onanswer: () => undefined };
+  render(InCast, { names: new Map([['A1', 'Ann']]), Component: QuestionCard, props });
+  expect(document.body.textContent.includes('Ann')).toBe(own);
+});

@@ -1,0 +1,246 @@
+/** The workshop's tasks, and the words for whatever design a student makes. */
+import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { highlight } from '../../../../client/protocols/paxos/puzzles/film.ts';
+import { sceneOf } from '../../../../client/protocols/paxos/puzzles/scene.ts';
+import { linesRun, turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
+import { planLines } from '../../../../client/protocols/paxos/words/plan.ts';
+import { kit, TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
+import Workshop from '../../../../client/protocols/paxos/workshop/PaxosWorkshop.svelte';
+import { Bench } from '../../../../client/learning/workshop/bench.svelte.ts';
+import { faultWords } from '../../../../client/learning/workshop/kit.ts';
+import { blankWork } from '../../../../client/learning/workshop/stored-work.ts';
+import SearchStatus from '../../../../client/learning/puzzles/SearchStatus.svelte';
+import { progress } from '../../../../client/learning/lessons/progress.svelte.ts';
+import {
+  attackOn,
+  CHOICES,
+  LINE_IDS,
+  outageOf,
+  planOf,
+  SANDBOX_CHOICES,
+  TEXTBOOK,
+} from '../../../../shared/protocols/paxos/puzzles/design.ts';
+import { legalMoves, moveId, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+import { challengeOf } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
+import { prngOf } from '../../../support/prng.ts';
+import { randomMoves, solve } from '../../../support/puzzles.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+import { tap } from '../../support/desk.ts';
+
+beforeEach(() => {
+  localStorage.clear();
+  progress.clear();
+});
+
+afterEach(() => {
+  cleanup();
+  language.choose('en');
+});
+
+/** Null if the design wins. */
+function battle(design, down) {
+  for (const challenge of [attackOn(design), outageOf(attackOn(design), down)]) {
+    const found = solve(challenge);
+    if (found.kind !== 'none')
+      return { line: kit.lineAtFault(design, challenge, found.moves ?? []), goal: challenge.goal.kind };
+  }
+  return null;
+}
+
+const IDS = Object.keys(TASKS);
+const benchFor = (id, isDone = false) => new Bench(kit, id, TASKS[id], isDone);
+
+function fill(bench, changes = {}) {
+  for (const line of bench.blanks) bench.write(line, { ...TEXTBOOK, ...changes }[line]);
+  return bench;
+}
+
+test.each(IDS)('%s starts blank, and every answer that a hint draws on wins', (id) => {
+  const { locked, answers, down } = TASKS[id];
+  expect(benchFor(id).blanks).toEqual(Object.keys(CHOICES).filter((line) => !(line in locked)));
+  for (const changes of answers) expect(battle({ ...TEXTBOOK, ...locked, ...changes }, down)).toBeNull();
+});
+
+test.each([
+  ['workshop', { numbers: 'shared', ask: '3', value: 'own', raise: 'no' }, ['ask', 'numbers', 'raise', 'value']],
+  ['workshop', { accept: 'exactly', raise: 'no', store: 'memory' }, ['store']],
+  ['one-acceptance', {}, ['ask']],
+  ['never-raise', {}, ['accept']],
+  ['trust-first', {}, ['quorum']],
+  ['trust-first', { ask: '3', report: 'nothing' }, ['report']],
+])('in %s, a hint after each defeat repairs %o and leaves the sound lines alone', (id, changes, repaired) => {
+  const bench = fill(benchFor(id), changes);
+  for (let fault; (fault = battle(bench.design, TASKS[id].down));) {
+    expect(bench.hasHint).toBe(false);
+    bench.face();
+    bench.lose(fault);
+    expect(bench.hasHint).toBe(true);
+    bench.hint();
+  }
+  expect(bench.work.hinted.toSorted()).toEqual(repaired);
+});
+
+test.each(['en', 'zh'])('in %s, the right choice doesn’t stand out by its length', (locale) => {
+  language.choose(locale);
+  for (const [line, choices] of Object.entries(CHOICES)) {
+    const [right, ...wrong] = choices.map(
+      (choice) =>
+        planLines(planOf({ ...TEXTBOOK, [line]: choice })).find(({ id }) => id === LINE_IDS[line]).gap.words.length,
+    );
+    expect(right, line).toBeLessThanOrEqual(1.2 * Math.max(...wrong));
+    expect(right, line).toBeGreaterThanOrEqual(0.8 * Math.min(...wrong));
+  }
+});
+
+test('every choice reads differently, and every defeat by one changed line has a reason', () => {
+  for (const [line, choices] of Object.entries(SANDBOX_CHOICES)) {
+    const designs = choices.map((choice) => ({ ...TEXTBOOK, [line]: choice }));
+    const texts = designs.map((design) => planLines(planOf(design)).find(({ id }) => id === LINE_IDS[line])?.text);
+    expect(new Set(texts.filter(Boolean)).size).toBe(choices.length);
+    for (const design of designs.slice(1).filter(({ accept }) => accept !== 'exactly')) {
+      const fault = battle(design, 1);
+      expect([fault.line, faultWords(kit, design, fault)]).toEqual([line, expect.stringMatching(/\.$/)]);
+    }
+  }
+});
+
+test('under any design, every move is told and every legal move is on the board', () => {
+  for (const seed of seedsFrom(1, 1000)) {
+    const random = prngOf(seed);
+    const lines = Object.entries(SANDBOX_CHOICES).map(([line, choices]) => [line, random.pickFrom(choices)]);
+    const attack = challengeOf({ design: Object.fromEntries(lines), generals: 3, officers: 2 });
+    const ids = planLines(attack.plan).map(({ id }) => id);
+    const positions = positionsOf(attack, randomMoves(attack, seed, 20));
+    for (const [index, position] of [...positions.entries()].slice(1)) {
+      const game = positions.slice(0, index + 1);
+      expect(`${turnWords(attack, game)} ${highlight(attack, game) ?? ''}`, `seed ${seed}`).not.toMatch(
+        /undefined|null|NaN|(eneral|fficer) 0/,
+      );
+      if (ids.includes('number')) expect(ids, `seed ${seed}`).toContain(linesRun(attack.plan, position.last).at(-1));
+      const { far, near, campOf, stops } = sceneOf(attack, game);
+      const offered = [
+        ...[...far, ...near].map(campOf).flatMap(({ start, powers = [] }) => [start, ...powers]),
+        ...stops.flatMap(({ letter, straggler, power }) => [letter, straggler, letter ? undefined : power]),
+      ].map((action) => action?.id);
+      expect(offered, `seed ${seed}`).toEqual(expect.arrayContaining(legalMoves(attack, position).map(moveId)));
+    }
+  }
+});
+
+describe('coming back', () => {
+  test('a reload keeps the blanks, the hints, the order of the choices and the last defeat', () => {
+    const bench = benchFor('workshop');
+    bench.write('value', 'own');
+    bench.hint('store');
+    expect(benchFor('workshop').work).toEqual(bench.work);
+    expect(benchFor('workshop').blanks).toHaveLength(7);
+
+    fill(bench).face();
+    bench.lose(battle(bench.design, 1));
+    const again = benchFor('workshop');
+    expect(again.defeatWords).toContain('proposed its own anyway');
+    again.face();
+    expect([again.work.battles, again.hint(), again.stars.unaided]).toEqual([1, 'value', false]);
+  });
+
+  test.each([
+    ['workshop', '0.5 0 - numbers=shared,ask=3,value=own,raise=no'],
+    ['never-raise', '0.5 0 - raise=no'],
+    ['never-raise', 'x'],
+    ['never-raise', '1 1 - raise=maybe'],
+    ['never-raise', '1 1 - ask=3'],
+    ['never-raise', JSON.stringify({ ...blankWork(), draft: { raise: 'yes' } })],
+    ['workshop', JSON.stringify({ ...blankWork(), draft: { ask: '0' } })],
+    ['workshop', JSON.stringify({ ...blankWork(), draft: { ask: '2' }, isWon: true })],
+  ])('%s starts blank if it was only looked at, damaged or erased from the course: %s', (id, stored) => {
+    localStorage.setItem(`workshop:${id}`, stored);
+    expect(benchFor(id).work).toMatchObject({ battles: 0, isWon: false });
+    expect(benchFor(id).work.draft).toEqual({});
+  });
+
+  test('work that an earlier release stored opens whole, finished or not', () => {
+    localStorage.setItem('workshop:workshop', '0.5 2 aided ask=3,raise=no');
+    const bench = benchFor('workshop');
+    expect([bench.design, bench.blanks]).toEqual([{ ...TEXTBOOK, ask: '3', raise: 'no' }, []]);
+    expect(bench.work).toMatchObject({ battles: 2, isAided: true, isWon: false });
+    localStorage.setItem('workshop:workshop', '0.5 5 - ');
+    expect(benchFor('workshop', true).work).toMatchObject({ battles: 5, isAided: false, isWon: true });
+  });
+});
+
+describe('the page', () => {
+  const button = (name) => screen.getByRole('button', { name });
+  const blanks = () => screen.queryAllByRole('button', { name: /\(blank\)/ });
+  const offered = () => within(screen.getByRole('group')).getAllByRole('button');
+
+  test('shows the task and blank lines, with nothing that fills them', async () => {
+    render(Workshop, { id: 'workshop' });
+    screen.getByText(/^Never let two different attack times be chosen/);
+    screen.getByText('Win within 5 battles for a star.');
+    expect(blanks()).toHaveLength(9);
+    expect(document.querySelector('.editor').textContent).not.toMatch(/majority|quorum|highest|notebook|storage/);
+    await tap(button(/^Wait for replies/));
+    expect(offered().map((choice) => choice.getAttribute('aria-current'))).toEqual([null, null, null]);
+    await tap(button('one general'));
+    expect(document.activeElement).toBe(screen.getByRole('button', { name: /^Count/, expanded: true }));
+    button('Wait for replies from one general');
+    // The second half of a double tap.
+    await fireEvent.click(offered()[0], { detail: 2 });
+    expect(blanks()).toHaveLength(8);
+  });
+
+  test('the right choice has no fixed place', async () => {
+    const places = new Set();
+    for (let seed = 0; seed < 12; seed += 1) {
+      localStorage.setItem('workshop:workshop', JSON.stringify({ ...blankWork(), seed: `${seed}` }));
+      render(Workshop, { id: 'workshop' });
+      await tap(document.querySelector('.editor button'));
+      places.add(
+        [...document.querySelectorAll('[data-choice]')].findIndex(({ dataset }) => dataset.choice === 'unique'),
+      );
+      cleanup();
+    }
+    expect(places).toEqual(new Set([0, 1, 2]));
+  });
+
+  test('a battle doesn’t start with a blank line, which is named and opened', async () => {
+    render(Workshop, { id: 'never-raise' });
+    await tap(button('Hint'));
+    await tap(button('Face the red army'));
+    expect(screen.getByRole('alert').textContent).toBe(
+      '7 lines are still blank, starting with “Wait for replies from …”',
+    );
+    expect(document.activeElement).toBe(screen.getByRole('button', { name: /^Wait/, expanded: true }));
+    expect(benchFor('never-raise').work.battles).toBe(0);
+  });
+
+  test('a hint fills the open line, which is marked until the student rewrites it', async () => {
+    render(Workshop, { id: 'workshop' });
+    await tap(button(/^Before you reply/));
+    await tap(button('Hint'));
+    expect(blanks()).toHaveLength(8);
+    await tap(button(/in your notebook.*From a hint/));
+    await tap(button(/to memory/));
+    expect(screen.queryByText('From a hint')).toBeNull();
+    expect(benchFor('workshop').stars.unaided).toBe(false);
+  });
+
+  test('a student who has won returns to their result, and starts over from blank lines', async () => {
+    const bench = fill(benchFor('workshop'));
+    bench.face();
+    bench.win();
+    progress.finish('workshop', { stars: bench.stars });
+    render(Workshop, { id: 'workshop' });
+    screen.getByText('You have built Paxos, line for line.');
+    await tap(button('Start over'));
+    expect([blanks().length, progress.isDone('workshop')]).toEqual([9, true]);
+  });
+
+  test('a search that found no attack shows no figure without its words', () => {
+    const result = { found: solve(attackOn({ ...TEXTBOOK, ask: '3' })) };
+    const { container } = render(SearchStatus, { search: { progress: null, failed: false, result } });
+    expect(container.textContent.trim()).toMatch(/^The red army tried every attack, in [\d,]+ positions, \D+$/);
+  });
+});

@@ -1,0 +1,367 @@
+import { cleanup, fireEvent, render, screen, within } from '../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { explanationWords, questionWords } from '../../../client/learning/questions/words.ts';
+import type { StudentDiscussion } from '../../../shared/class/questions/discussion-views.ts';
+import type { PlayerEvent } from '../../../shared/protocols/paxos/play/redact.ts';
+import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
+import { refused } from '../../../shared/wire/refusal.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { StudentView } from '../../../shared/wire/class-view.ts';
+import { seatedView, studentDiscussion, studentView } from '../support/classes.ts';
+import { canTap, stamps, tap } from '../support/desk.ts';
+import { FakeLine, settled } from '../support/fake-socket.ts';
+import { gameView, roomView } from '../support/rooms.ts';
+import InClass from '../../../client/pages/InClass.svelte';
+import { classCredentials, signOut } from '../../../client/platform/net/student-credentials.ts';
+import { OFFERED } from '../../../client/protocols/registry.ts';
+import { fakeLines, fakeWays } from '../support/stand-ins.ts';
+
+const lines = fakeLines();
+const { goHome } = fakeWays();
+
+const CODE = 'CLASS2';
+const PLACE = { code: CODE, token: 't'.repeat(32) };
+const ROOM = 'ROOM22';
+
+const line = (): FakeLine => {
+  const last = lines.at(-1);
+  if (!last) throw new Error('no line');
+  return last;
+};
+const button = (name: RegExp | string) => screen.getByRole('button', { name });
+const press = (element: Element) => fireEvent.click(element);
+
+async function flush(): Promise<void> {
+  await line().flush();
+  await tick();
+}
+
+async function show(view: StudentView): Promise<void> {
+  line().send('class', view);
+  await flush();
+}
+
+const inRoom = (shape: Parameters<typeof roomView>[0] = {}): RoomView =>
+  roomView({ ...shape, rest: { code: ROOM, class: CODE, ...shape.rest } });
+
+async function come(view: StudentView): Promise<void> {
+  render(InClass, { place: PLACE, onsignout: () => signOut(PLACE) });
+  line().open();
+  await settled();
+  line().take('enterClass').answer({ ok: true, class: view });
+  await flush();
+}
+
+async function sit(room: RoomView, ...events: readonly PlayerEvent[]): Promise<void> {
+  const log = room.game === null ? null : { session: room.game.session, from: 0, events };
+  line().take('enter').answer({ ok: true, room, log, verdict: null });
+  await flush();
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.stubGlobal('scrollTo', vi.fn());
+  classCredentials.remember(PLACE);
+});
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  sessionStorage.clear();
+  vi.clearAllMocks();
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
+
+test('an exit ticket says what a wrong answer costs, and sends only the first answer', async () => {
+  const { concept, prompt, position, options } = generateQuestion('progress', 'a seed');
+  const current = { id: 'ticket-1-s1-1', question: { concept, prompt, position, options }, answer: null };
+  await come(
+    studentView({
+      activity: { kind: 'ticket', games: 'none' },
+      quiz: { purpose: 'ticket', size: 5, answered: 0, right: 0, current },
+    }),
+  );
+  await vi.dynamicImportSettled();
+  await flush();
+  expect(screen.getByText(/a wrong or missing one costs a third/)).toBeTruthy();
+  for (const option of document.querySelectorAll('[data-option]')) await press(option);
+  await flush();
+  const sent = line().take('study');
+  expect(sent.request.command).toEqual({ type: 'pick', question: current.id, option: options[0]?.id });
+  sent.answer({ ok: true });
+  await flush();
+  expect(() => line().take('study')).toThrow('study');
+});
+
+test('the wrap-up shows the ticket’s mark and explains its last answer, instead of the last game', async () => {
+  const question = generateQuestion('progress', 'a seed');
+  const graded = { size: 5, answered: 5, right: 4 };
+  const marks = { ...studentView().marks, understanding: 73, graded, activities: { done: 1, offered: 1 } };
+  await come(seatedView(ROOM, { activity: { kind: 'end', games: 'none' }, marks }));
+  await sit(inRoom({ session: null, phase: 'over' }));
+  await vi.dynamicImportSettled();
+  await flush();
+  const source = { kind: 'question', answered: { question, option: question.key } } as const;
+  const evidence = [{ concept: 'progress', outcome: 'right', graded: true, misconception: null, source }] as const;
+  line().take('evidence').answer({ ok: true, marks, evidence });
+  await flush();
+  expect(screen.getByText('73')).toBeTruthy();
+  expect(screen.getByText(explanationWords(OFFERED, question)).closest('details')?.open).toBe(true);
+  expect(screen.queryByText(/Your instructor will start the next game/)).toBeNull();
+});
+
+describe('waiting and being seated', () => {
+  test('whose place was opened elsewhere is told so, not that they were removed', async () => {
+    await come(studentView());
+    line().send('outOfClass', 'elsewhere');
+    await flush();
+    expect(screen.getByRole('heading', { name: 'You’ve joined from another browser' })).toBeTruthy();
+    expect(screen.queryByText(/removed/)).toBeNull();
+  });
+
+  test('whoever waits sees how many wait, and moves on alone when seated', async () => {
+    await come(studentView({ waiting: 4 }));
+    expect(screen.getByRole('heading', { name: 'You’re in' })).toBeTruthy();
+    expect(screen.getByText(/^4 people are waiting for a seat, including you/)).toBeTruthy();
+    await show(seatedView(ROOM));
+    await sit(inRoom({ session: null, phase: 'lobby' }));
+    expect(screen.queryByRole('heading', { name: 'You’re in' })).toBeNull();
+    expect(screen.getByText('You’re playing officer 1 in room 1.')).toBeTruthy();
+    expect(screen.getByText(/Your instructor will start the game/)).toBeTruthy();
+  });
+
+  test('in a class nobody seats themselves, nor leaves the room', async () => {
+    await come(seatedView(ROOM));
+    await sit(inRoom({ session: null, phase: 'lobby' }));
+    expect(screen.queryByRole('button', { name: /Sit here|Leave seat|Take any seat|Leave room/ })).toBeNull();
+  });
+
+  test('whoever the room has no place for can ask the class again, and enters when it has', async () => {
+    await come(seatedView(ROOM));
+    line().take('enter').answer(refused('bad-token'));
+    await flush();
+    await press(button('Try again'));
+    line()
+      .take('enterClass')
+      .answer({ ok: true, class: seatedView(ROOM) });
+    await flush();
+    await sit(inRoom({ session: null, phase: 'lobby' }));
+    expect(screen.getByText(/Your instructor will start the game/)).toBeTruthy();
+  });
+
+  test('a seat without a person is called a bot, as on the wall', async () => {
+    await come(seatedView(ROOM));
+    const seats = roomView().seats.map((one) => ({ ...one, bot: false }));
+    await sit(inRoom({ session: null, phase: 'lobby', rest: { seats } }));
+    expect(screen.getAllByText('bot')).toHaveLength(5);
+    expect(document.body.textContent).toContain('5 of 6 seats played by bots');
+    expect(document.body.textContent).not.toMatch(/empty|free seat/i);
+  });
+
+  test('a new seat is said first, until its player has acted', async () => {
+    await come(studentView());
+    await show(seatedView(ROOM));
+    await sit(inRoom());
+    expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
+    await tap('Ask with #4');
+    await flush();
+    expect(screen.queryByText('You’re now officer 1.')).toBeNull();
+  });
+
+  test('whoever takes a seat over in the middle of a game is told that others played there before', async () => {
+    await come(studentView());
+    await show(seatedView(ROOM));
+    const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
+    await sit(inRoom({ seat: 'P1' }), { seq: 1, at: 0, type: 'sent', letter } as unknown as PlayerEvent);
+    expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
+    expect(screen.getByText(/^You’re taking over this seat/)).toBeTruthy();
+    await tap('Ask with #4');
+    line()
+      .take('act')
+      .answer({ ok: true, log: { session: 'g1', from: 1, events: [] } });
+    await flush();
+    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
+  });
+
+  test('that is still said after a reload, until it is closed', async () => {
+    const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
+    const before = { seq: 1, at: 0, type: 'sent', letter } as unknown as PlayerEvent;
+    const reload = async (): Promise<void> => {
+      cleanup();
+      await come(seatedView(ROOM));
+      await sit(inRoom({ seat: 'P1' }), before);
+    };
+    await come(studentView());
+    await show(seatedView(ROOM));
+    await sit(inRoom({ seat: 'P1' }), before);
+    await reload();
+    expect(screen.getByText(/^You’re taking over this seat/)).toBeTruthy();
+    await press(button('Dismiss'));
+    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
+    await reload();
+    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
+  });
+
+  test('in a guided game without a lesson, whether to promise is for the general to decide', async () => {
+    await come(seatedView(ROOM, { place: { room: ROOM, seat: 'A1', role: 'player' } }));
+    const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
+    const { header } = gameView('g1', 'A1');
+    await sit(inRoom({ seat: 'A1', game: { header: { ...header, level: 'guided' } } }), {
+      ...{ seq: 1, at: 0, type: 'delivered', letter, copy: 1 },
+    } as unknown as PlayerEvent);
+    expect(['Promise', 'Hint', 'Show me'].map(canTap)).toEqual([true, true, false]);
+  });
+
+  test('a seat that the student already had is not announced', async () => {
+    await come(seatedView(ROOM));
+    await sit(inRoom());
+    expect(screen.queryByText(/You’re now/)).toBeNull();
+  });
+
+  test('after a game it says what comes next', async () => {
+    await come(seatedView(ROOM));
+    await sit(inRoom({ session: null, phase: 'over' }));
+    expect(screen.getByText(/Your instructor will start the next game/)).toBeTruthy();
+    await show(seatedView(ROOM, { more: false }));
+    expect(screen.queryByText(/next game/)).toBeNull();
+    expect(screen.getByText(/This game is over/)).toBeTruthy();
+  });
+
+  test.each([false, true])(
+    'leaving is asked twice, and gives the place up; deletion is requested: %s',
+    async (asks) => {
+      await come(studentView());
+      if (asks) await press(screen.getByLabelText(/^Also ask my instructor to delete/));
+      await press(button('Leave class'));
+      expect(line().asked).toEqual([]);
+      await press(button('Yes, leave'));
+      const { request, answer } = line().take('study');
+      expect(request.command).toEqual(asks ? { type: 'leave' } : { type: 'leave', keep: true });
+      answer({ ok: true });
+      await flush();
+      expect(classCredentials.recall(CODE)).toBeNull();
+      expect(goHome).toHaveBeenCalledOnce();
+    },
+  );
+
+  test('signing out sends nothing', async () => {
+    await come(studentView());
+    await press(button('Sign out'));
+    await press(button('Yes, sign out'));
+    expect([line().asked, classCredentials.all(CODE)]).toEqual([[], []]);
+  });
+});
+
+describe('while a game is on', () => {
+  test('going back puts the board away and says why, until the class returns', async () => {
+    await come(seatedView(ROOM, { activity: { kind: 'brief', games: 'paused' } }));
+    await sit(inRoom());
+    expect(screen.getByText(/so your game is paused/).closest('[role=status]')).toBeTruthy();
+    expect(screen.queryByRole('button', { name: 'Ask with #4' })).toBeNull();
+    await show(seatedView(ROOM, { activity: { kind: 'missions', games: 'on' } }));
+    expect(screen.queryByText(/so your game is paused/)).toBeNull();
+    expect(canTap('Ask with #4')).toBe(true);
+  });
+
+  test('a nudge is said in a live region until it is heeded, and the next one is said again', async () => {
+    await come(seatedView(ROOM));
+    await sit(inRoom());
+    expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
+    line().send('nudged');
+    await flush();
+    expect(screen.getByText(/A reminder from your instructor/).closest('[role=status]')).toBeTruthy();
+    await press(button('Got it'));
+    expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
+    line().send('nudged');
+    await flush();
+    expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
+  });
+
+  test('a nudge goes once its student acts', async () => {
+    await come(seatedView(ROOM));
+    await sit(inRoom({ seat: 'A1' }));
+    line().send('nudged');
+    await flush();
+    await tap('Order');
+    expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
+    await tap('Stay in camp');
+    await flush();
+    expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
+  });
+
+  test('a partner reads the desk, is told who plays, and can make no move', async () => {
+    await come(seatedView(ROOM, { place: { room: ROOM, seat: 'A1', role: 'partner' } }));
+    const room = inRoom({ seat: 'A1', role: 'partner' });
+    const seats = room.seats.map((one) => (one.seat === 'A1' ? { ...one, name: 'Bea', member: 'm7' } : one));
+    const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
+    await sit({ ...room, seats }, { at: 0, type: 'delivered', letter });
+    expect(screen.getByText(/You’re helping Bea/)).toBeTruthy();
+    expect([button('Refuse').textContent.trim(), stamps()]).toEqual(['Refuse', []]);
+    await tap('Order');
+    await press(button('Stay in camp'));
+    expect(line().asked).toEqual([]);
+  });
+
+  test('a seat that a bot keeps is taken back by its player, not by the partner', async () => {
+    await come(seatedView(ROOM));
+    const kept = (role: 'player' | 'partner'): RoomView => {
+      const room = inRoom({ seat: 'A1', role });
+      return { ...room, seats: room.seats.map((one) => ({ ...one, bot: one.bot || one.seat === 'A1' })) };
+    };
+    await sit(kept('partner'));
+    expect(screen.queryByRole('button', { name: 'Take my seat back' })).toBeNull();
+    line().send('room', kept('player'));
+    await flush();
+    expect(button('Take my seat back')).toBeTruthy();
+  });
+});
+
+describe('during a discussion', () => {
+  const question = generateQuestion('choosing', 'seed');
+  const [first, second] = question.options;
+  const discussing = (rest: Partial<StudentDiscussion> = {}): StudentView =>
+    seatedView(ROOM, { activity: { kind: 'discuss', games: 'none' }, discussion: studentDiscussion(question, rest) });
+
+  test('the question takes the focus, and the room leaves the page', async () => {
+    await come(seatedView(ROOM));
+    await sit(inRoom({ phase: 'lobby' }));
+    expect(screen.getByRole('heading', { level: 1 }).textContent).toContain('Room');
+    await show(discussing());
+    expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1, hidden: true }));
+    expect(document.activeElement?.textContent).toBe(questionWords(OFFERED, question));
+    expect(document.body.textContent).not.toContain(explanationWords(OFFERED, question));
+  });
+
+  test('one press votes, and there is no vote while students talk', async () => {
+    await come(discussing());
+    await sit(inRoom());
+    await press(button(/^B/));
+    expect(line().take('study').request.command).toEqual({ type: 'vote', discussion: 1, option: second?.id });
+    await show(discussing({ stage: 'talk', first: second?.id ?? null }));
+    const stamps = within(screen.getByRole('list', { name: 'Answers' })).getAllByRole('button');
+    expect(new Set(stamps.map((stamp) => stamp.getAttribute('aria-disabled')))).toEqual(new Set(['true']));
+  });
+
+  test('the second vote starts blank, and recalls the first', async () => {
+    await come(discussing({ stage: 'second-vote', first: first?.id ?? null }));
+    expect(screen.queryByRole('button', { pressed: true })).toBeNull();
+    expect(screen.getByText('Your first vote was A.')).toBeTruthy();
+  });
+
+  test('the answer comes with its explanation and both tallies', async () => {
+    const outcome = { question, first: { [question.key]: 7 }, second: { [question.key]: 19 }, origin: null };
+    await come(discussing({ stage: 'revealed', outcome }));
+    expect(screen.getByText(explanationWords(OFFERED, question))).toBeTruthy();
+    expect(button(/\(right answer\)$/).closest('li')?.textContent).toMatch(/1st vote\s*7\s*2nd vote\s*19/);
+  });
+});
+
+test.each([
+  [{ guestOf: 'Tuesday' }, /sitting in on Tuesday/],
+  [{ earlierTicket: true }, /first one counts/],
+  [{ earlierTicket: true, absent: true }, /first one counts/],
+])('a student with %j is told which marks count', async (fields, words) => {
+  await come({ ...studentView(), ...fields });
+  expect(screen.getAllByText(words)).toHaveLength(1);
+});

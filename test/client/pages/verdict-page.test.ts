@@ -1,0 +1,215 @@
+import { cleanup, fireEvent, render, screen, waitFor, OFFERED } from '../support/render.ts';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
+import { judge } from '../../../shared/engine/judge/judge.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
+import { Connection } from '../../../client/platform/net/connection.svelte.ts';
+import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
+import { exampleText } from '../../support/example-text.ts';
+import { FakeLine, settled } from '../support/fake-socket.ts';
+import { roomView } from '../support/rooms.ts';
+import VerdictPage from '../../../client/pages/VerdictPage.svelte';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { fakeMotion, fakeWays } from '../support/stand-ins.ts';
+
+const motion = fakeMotion();
+const { goToReplay, goToTour } = fakeWays();
+
+const text = exampleText('story-stubborn');
+/** A page remembers the films that it has shown, so each test plays a game of its own. */
+let games = 0;
+let model: RoomModel;
+
+afterEach(() => {
+  cleanup();
+  model.close();
+  vi.useRealTimers();
+  localStorage.clear();
+  sessionStorage.clear();
+});
+
+/** The game is over in which officer 1 broke O4 with event 48. */
+async function over(shape: RoomView, seated: RoomView['seats'] = [], onresult = undefined): Promise<FakeLine> {
+  const session = `g${(games += 1)}`;
+  const room = JSON.parse(JSON.stringify(shape).replaceAll('"g1"', `"${session}"`));
+  const line = new FakeLine();
+  model = new RoomModel(OFFERED, new Connection(line), { code: room.code, token: 't'.repeat(32) });
+  line.open();
+  await settled();
+  const judged = judge(PROTOCOLS, readRecord(text));
+  if (!judged.ok) throw new Error(judged.flaw.code);
+  const { verdict, extent } = judged;
+  const log = { session, from: 0, events: [] };
+  line.take('enter').answer({ ok: true, room, log, verdict: { session, verdict, extent } });
+  await line.flush();
+  model.seated = seated;
+  render(VerdictPage, { model, view: room, onresult });
+  await waitFor(() => expect(document.querySelector('.ending')).not.toBeNull());
+  return line;
+}
+
+async function giveRecord(line: FakeLine): Promise<void> {
+  while (line.asked.includes('record')) line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
+  await line.flush();
+}
+
+const HEADLINE = 'Consensus broken: 07:00 and 06:00 were both chosen';
+const result = () => screen.queryByRole('heading', { name: HEADLINE });
+const film = () => screen.queryByRole('region', { name: 'Dawn' });
+const caption = () => film()?.querySelector('.caption')?.textContent.trim();
+
+test('whoever may have the record is led from an event of the verdict to its place in the replay', async () => {
+  const line = await over(roomView({ seat: null, role: 'instructor', phase: 'over', rest: { record: true } }));
+  // For the player.
+  line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
+  await line.flush();
+  const [event] = screen.getAllByRole('button', { name: 'event 48' });
+  if (event !== undefined) await fireEvent.click(event);
+  await waitFor(async () => {
+    await giveRecord(line);
+    expect(goToReplay).toHaveBeenCalledExactlyOnceWith(expect.any(String), 48);
+  });
+});
+
+test('a player without the record reads of an own violation once, and is led nowhere', async () => {
+  await over(roomView({ seat: 'P1', phase: 'over' }));
+  expect(screen.queryByRole('button', { name: 'event 48' })).toBeNull();
+  expect(screen.getAllByText(/but not the one with the highest number/)).toHaveLength(1);
+  expect(screen.getAllByText('1 mistake')).toHaveLength(2);
+});
+
+test('without the record the game ends as the verdict says, in sentences', async () => {
+  await over(roomView({ seat: 'P2', phase: 'over' }));
+  expect(result()).toBeTruthy();
+  expect(document.querySelector('.cause')?.textContent).toContain(
+    'Officer 1 broke the rule “Use the reported time with the highest number”.',
+  );
+  const stars = screen.getByRole('list', { name: 'The team’s stars: 0 of 3' });
+  expect(stars.textContent).toContain('More than one attack time was chosen.');
+});
+
+test('without the record the board shows the battle, and no notebook', async () => {
+  await over(roomView({ seat: 'P2', phase: 'over' }));
+  await waitFor(() => expect(document.querySelector('[data-seat=P1]')?.textContent).toContain('stays in camp'));
+  expect(document.querySelector('.board')?.textContent).not.toMatch(/#\d/);
+});
+
+describe('the film', () => {
+  const room = roomView({ seat: 'P2', phase: 'over', rest: { record: true } });
+  const tick = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+  const withClock = () => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  const night = (sinceDawn: number | null, rest = {}): RoomView => ({
+    ...room,
+    campaign: {
+      ...{ round: 1, night: 1, length: 5, ready: [], reactions: {}, next: null, sinceDawn },
+      nights: [],
+      ...rest,
+    },
+  });
+  const opened = () => waitFor(() => expect(document.querySelector('.ending ol')).not.toBeNull());
+
+  test('lifts the fog, plays the turning points and the charge, and only then gives the result', async () => {
+    withClock();
+    const said = vi.fn();
+    await giveRecord(await over(room, room.seats, said));
+    await opened();
+    const captions = [];
+    for (let second = 0; second < 24; second += 1) {
+      expect([result(), screen.queryByRole('list', { name: /stars/ }), said.mock.calls]).toEqual([null, null, []]);
+      captions.push(caption());
+      await tick(1000);
+    }
+    expect([...new Set(captions)]).toEqual([
+      'The fog is lifting. What really happened?',
+      ...[...document.querySelectorAll('.ending ol li')].map((point) => point.textContent),
+      'No army attacked.',
+    ]);
+    expect(film()).toBeNull();
+    expect(result()).toBeTruthy();
+    expect(said).toHaveBeenLastCalledWith(HEADLINE);
+  });
+
+  test('can be skipped, and doesn’t play again', async () => {
+    await over(room, room.seats);
+    await fireEvent.click(screen.getByRole('button', { name: 'Skip to the result' }));
+    expect([film(), result() !== null]).toEqual([null, true]);
+    cleanup();
+    render(VerdictPage, { model, view: model.view });
+    await waitFor(() => expect(result()).toBeTruthy());
+    expect(film()).toBeNull();
+  });
+
+  test('gives way to a list if motion is reduced', async () => {
+    motion.isReduced = true;
+    await giveRecord(await over(room, room.seats));
+    expect(film()).toBeNull();
+    expect(result()).toBeTruthy();
+    expect((await screen.findByRole('region', { name: 'Turning points' })).querySelectorAll('li')).toHaveLength(6);
+  });
+
+  test('is joined in step by a page that loads late, and is over for one that loads later', async () => {
+    withClock();
+    await giveRecord(await over(night(20_500)));
+    await opened();
+    expect(caption()).toBe('No army attacked.');
+    cleanup();
+    model.close();
+    await over(night(26_000));
+    expect(result()).toBeTruthy();
+  });
+
+  test('shows only the charge if a class withholds the record', async () => {
+    withClock();
+    await over({ ...room, record: false, class: 'CLASS' }, room.seats);
+    await tick(2500);
+    expect([caption(), result()]).toEqual(['No army attacked.', null]);
+    await tick(4000);
+    expect(result()).toBeTruthy();
+  });
+
+  test('in a campaign, leads to the night’s names, even after a reload', async () => {
+    const players = [{ member: 'm9', name: 'Cy', place: 'P1' }];
+    await over(night(null, { nights: [{ session: 'g1', number: 1, stars: null, open: true, players }] }));
+    expect(document.querySelector('.cause')?.textContent).toMatch(/Cy/);
+  });
+});
+
+test.each([
+  ['shares the record by itself', null, 1],
+  ['in a class, leaves the record closed', 'CLASS', 0],
+])('the host’s page %s', async (_, ofClass, count) => {
+  const room = roomView({ seat: 'P1', phase: 'over', rest: { record: true, class: ofClass } });
+  const line = await over({ ...room, you: { ...room.you, host: true } });
+  await line.flush();
+  expect(line.asked.filter((name) => name === 'arrange')).toHaveLength(count);
+  while (line.asked[0] === 'record') line.take('record');
+  if (count > 0) expect(line.take('arrange').request).toMatchObject({ command: { type: 'release' } });
+});
+
+test('the verdict names the players, and shows no rule id', async () => {
+  const room = roomView({ seat: 'P2', phase: 'over' });
+  const seats = room.seats.map((one) => (one.seat === 'P1' ? { ...one, member: 'm3', name: 'bo', bot: false } : one));
+  await over({ ...room, seats });
+  model.seated = seats;
+  expect(await screen.findByText(/^bo broke the rule/, { selector: '.cause' })).toBeTruthy();
+  expect(screen.getByText(/^bo broke the rule/, { selector: 'li b' })).toBeTruthy();
+  expect(document.body.innerHTML).not.toMatch(/\bO4\b|claim/);
+});
+
+test('the replay is one press away', async () => {
+  const line = await over(roomView({ seat: 'P1', phase: 'over', rest: { record: true } }));
+  line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
+  await line.flush();
+  const button = screen.getByRole('button', { name: 'Replay the game' });
+  expect(button.closest('details')).toBeNull();
+  await fireEvent.click(button);
+  await waitFor(async () => {
+    await giveRecord(line);
+    expect(goToTour).toHaveBeenCalledOnce();
+  });
+});
+
+test('the red army reads its own result', async () => {
+  await over(roomView({ seat: null, role: 'red', phase: 'over' }));
+  expect(screen.getByRole('heading', { name: 'You win: their agreement broke' })).toBeTruthy();
+});

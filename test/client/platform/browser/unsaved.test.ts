@@ -1,0 +1,155 @@
+/** Full or blocked storage: the warning, the downloads that it offers, and reloading after a server upgrade. */
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { forget, recall, remember, tabMemory } from '../../../../client/platform/browser/storage.ts';
+import { Unsaved, unsaved } from '../../../../client/platform/browser/unsaved.svelte.ts';
+import { reloadIfUpgraded, update } from '../../../../client/platform/browser/update.svelte.ts';
+import { ownLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
+import { LearnerProgress, progress } from '../../../../client/learning/lessons/progress.svelte.ts';
+import ProgressFile from '../../../../client/learning/lessons/ProgressFile.svelte';
+import { NO_PROGRESS } from '../../../../client/learning/lessons/stored-progress.ts';
+import { recallOwnClass, rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
+import { outboxStorage } from '../../../../client/platform/net/outbox-storage.ts';
+import PageNotices from '../../../../client/PageNotices.svelte';
+
+let isFull = false;
+let files: Blob[] = [];
+const stored = new Map<string, string>();
+const failed = new Set<string>();
+
+beforeEach(() => {
+  [isFull, files] = [true, []];
+  stored.clear();
+  const area = {
+    getItem: (key: string) => stored.get(key) ?? null,
+    removeItem: (key: string) => stored.delete(key),
+    setItem: (key: string, value: string) => {
+      if (!isFull) return void stored.set(key, value);
+      failed.add(key);
+      throw new DOMException('full', 'QuotaExceededError');
+    },
+  };
+  vi.stubGlobal('localStorage', area);
+  vi.stubGlobal('sessionStorage', area);
+  vi.spyOn(URL, 'createObjectURL').mockImplementation((file) => `blob:${files.push(file as Blob)}`);
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+});
+
+afterEach(() => {
+  cleanup();
+  progress.clear();
+  for (const key of failed) for (const drop of [forget, tabMemory.forget]) drop(key);
+  update.isAvailable = false;
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+async function download(name: string): Promise<string> {
+  render(PageNotices);
+  expect(screen.getByRole('alert').textContent).toContain('couldn’t save your latest changes');
+  await fireEvent.click(screen.getByRole('button', { name }));
+  return (await files.at(-1)?.text()) ?? '';
+}
+
+describe('with full storage', () => {
+  test('imported progress is not called added, and can be downloaded', async () => {
+    const lessons = { duel: { times: 1, best: 2, goals: 2 } };
+    const { container } = render(ProgressFile);
+    const file = new File([JSON.stringify({ ...NO_PROGRESS, lessons })], 'progress.json');
+    await fireEvent.change(container.querySelector('input') as Element, { target: { files: [file] } });
+    await screen.findByText(/couldn’t save the progress in that file/);
+    expect(JSON.parse(await download('Download progress'))).toMatchObject({ lessons });
+  });
+
+  test('a replaced instructor link works in this page, and can be downloaded', async () => {
+    stored.set('desk/K7Q4MX', 'old');
+    rememberOwnClass({ code: 'K7Q4MX', token: 'new' });
+    expect(recallOwnClass('K7Q4MX')?.token).toBe('new');
+    expect(await download('Download instructor link')).toMatch(/\/desk\/K7Q4MX#new\n$/);
+  });
+
+  test('the latest text of a lesson can be downloaded', async () => {
+    const key = ownLessons.add('{"id":"a"}');
+    ownLessons.change(key, '{"id":"b"}');
+    expect(await download('Download lessons')).toBe('{"id":"b"}\n');
+    ownLessons.remove(key);
+    expect(unsaved.has(`own-lesson/${key}`)).toBe(false);
+  });
+
+  test('a queued command is stored with the next one, once there is room', () => {
+    const outbox = outboxStorage({ code: 'K7Q4MX', token: 't' });
+    outbox.put({ kind: 'act', id: 'a', session: null, command: {} });
+    expect(unsaved.has('outbox/K7Q4MX/t')).toBe(true);
+    isFull = false;
+    outbox.put({ kind: 'act', id: 'b', session: null, command: {} });
+    expect(JSON.parse(stored.get('outbox/K7Q4MX/t') ?? '')).toMatchObject([{ id: 'a' }, { id: 'b' }]);
+    expect(unsaved.has('outbox/K7Q4MX/t')).toBe(false);
+  });
+
+  test('a value gives way to one that another tab stores later', () => {
+    expect([remember('name', 'Ada'), recall('name')]).toEqual([false, 'Ada']);
+    stored.set('name', 'Bo');
+    expect(recall('name')).toBe('Bo');
+  });
+
+  test('unsaved progress is merged with the progress of another tab', () => {
+    const own = new LearnerProgress();
+    own.showed(['O4']);
+    stored.set('progress', JSON.stringify({ ...NO_PROGRESS, streaks: { open: 1 } }));
+    isFull = false;
+    own.practised('order', true);
+    expect(JSON.parse(stored.get('progress') ?? '')).toMatchObject({ rules: ['O4'], streaks: { open: 1, order: 1 } });
+  });
+});
+
+test('progress follows another tab, so an export includes it', () => {
+  stored.set('progress', JSON.stringify({ ...NO_PROGRESS, rules: ['O4'] }));
+  dispatchEvent(Object.assign(new Event('storage'), { key: 'progress' }));
+  expect(JSON.parse(progress.text())).toMatchObject({ rules: ['O4'] });
+});
+
+test('a dismissed warning returns only for new data that can be downloaded', () => {
+  const own = new Unsaved();
+  const shownAfter = (...report: Parameters<Unsaved['report']>): boolean => {
+    own.isShown = false;
+    own.report(...report);
+    return own.isShown;
+  };
+  const rescue = { kind: 'link', download: vi.fn() } as const;
+  expect([shownAfter('a', true), shownAfter('a', false), shownAfter('b', false)]).toEqual([false, true, false]);
+  expect([shownAfter('c', false, rescue), shownAfter('c', false, rescue)]).toEqual([true, false]);
+});
+
+describe('after connecting to a server', () => {
+  const pageOf = (build: string): string => `<script type="module" src="./assets/index-${build}.js"></script>`;
+
+  /** Connects a page of the build `old`, and returns how often it reloaded. */
+  async function reloads(served: string, { hasUnsaved = false, times = 1 } = {}): Promise<number> {
+    const reload = vi.fn();
+    vi.stubGlobal('location', { reload });
+    vi.stubGlobal('fetch', () => Promise.resolve(new Response(served)));
+    vi.spyOn(document, 'querySelector').mockReturnValue({ outerHTML: pageOf('old') } as Element);
+    vi.spyOn(unsaved, 'any', 'get').mockReturnValue(hasUnsaved);
+    for (let i = 0; i < times; i += 1) await reloadIfUpgraded('K7Q4MX');
+    return reload.mock.calls.length;
+  }
+
+  test.each([pageOf('old'), '<h1>Bad gateway</h1>'])('the page stays if the server sends %s', async (served) => {
+    isFull = false;
+    expect([await reloads(served), update.isAvailable]).toEqual([0, false]);
+  });
+
+  test('another build reloads the page once, even if the old page comes back', async () => {
+    isFull = false;
+    expect([await reloads(pageOf('new'), { times: 3 }), update.isAvailable]).toEqual([1, true]);
+  });
+
+  test('the user is asked instead if a reload would lose something', async () => {
+    isFull = false;
+    expect([await reloads(pageOf('new'), { hasUnsaved: true }), update.isAvailable]).toEqual([0, true]);
+  });
+
+  test('the user is asked instead if nothing would stop a reload loop', async () => {
+    expect([await reloads(pageOf('new')), update.isAvailable]).toEqual([0, true]);
+  });
+});

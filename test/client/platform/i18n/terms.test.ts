@@ -1,0 +1,152 @@
+/** The textbook's terms, beside the story's or alone, and the line of pseudocode at the table and in the replay. */
+import { cleanup, render, screen } from '../../support/render.ts';
+import { tick } from 'svelte';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { pseudocode } from '../../../../client/platform/browser/pseudocode.svelte.ts';
+import { textbook } from '../../../../client/platform/i18n/catalogues.ts';
+import { m } from '../../../../client/platform/i18n/generated/messages.js';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { terms } from '../../../../client/platform/i18n/terms.svelte.ts';
+import { TERMS } from '../../../../client/protocols/paxos/words/glossary.ts';
+import { progress } from '../../../../client/learning/lessons/progress.svelte.ts';
+import HeaderBar from '../../../../client/ui/parts/HeaderBar.svelte';
+import { localized } from '../../../../client/ui/words/lesson-texts.ts';
+import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { linesAt } from '../../../../client/protocols/paxos/words/plan-steps.ts';
+import { builtIn } from '../../support/lessons.ts';
+import { page, tap } from '../../support/desk.ts';
+import { exampleSession } from '../../support/replays.ts';
+import { quiet, soloLesson } from '../../support/solo-lesson.ts';
+
+afterEach(() => {
+  cleanup();
+  progress.clear();
+  language.choose('en');
+  terms.choose(false);
+  pseudocode.shown = false;
+});
+
+const toggle = () => screen.getByRole('button', { name: 'Textbook terms' });
+
+describe('the switch', () => {
+  test('rewrites messages and built-in lessons in both languages, and is remembered', async () => {
+    render(HeaderBar);
+    await tap(toggle());
+    expect([toggle().getAttribute('aria-pressed'), localStorage.getItem('terms')]).toEqual(['true', 'textbook']);
+    expect([m.seat_general({ army: 2 }), localized(builtIn('one-officer').title)]).toEqual([
+      'acceptor 2',
+      'One proposer',
+    ]);
+    language.choose('zh');
+    expect([m.seat_general({ army: 2 }), localized(builtIn('one-officer').title)]).toEqual(['接受者2', '一个提议者']);
+  });
+
+  test('leaves alone what people typed, and the glossary', () => {
+    terms.choose(true);
+    expect(m.letter_arrived({ who: 'General Lee', letter: 'ok' })).toBe('Message from General Lee: ok.');
+    expect(['Officers', 'constructor'].map((en) => localized({ en }))).toEqual(['Officers', 'constructor']);
+    expect(m.term_general()).toBe('general');
+  });
+
+  test('reports a failed download, keeps the story’s words, and tries again at the next press', async () => {
+    const saved = { ...textbook };
+    delete textbook.en;
+    const fetched = vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('offline'));
+    render(HeaderBar);
+    await tap(toggle());
+    expect((await screen.findByRole('alert')).textContent).toContain('couldn’t be loaded');
+    expect(m.lobby_officer()).toBe('officer');
+
+    fetched.mockResolvedValue(Response.json(saved));
+    await tap(toggle());
+    await expect.poll(() => m.lobby_officer()).toBe('proposer');
+    expect(screen.queryByRole('alert')).toBeNull();
+  });
+
+  test('leaves none of the story’s words on a desk', async () => {
+    await soloLesson('one-general', 'A2');
+    expect(page()).toMatch(/notebook/i);
+    terms.choose(true);
+    await tick();
+    expect(page()).not.toMatch(/general|officer|letter|notebook/i);
+  });
+});
+
+test('the glossary never translates a word of the game with the same word', () => {
+  const wordsOf = (text: string): readonly string[] => text.match(/\w{3,}/g) ?? [];
+  const repeated = TERMS.flatMap(({ army, paxos }) =>
+    wordsOf(army()).filter((word) => wordsOf(paxos()).includes(word)),
+  );
+  expect(repeated).toEqual([]);
+});
+
+describe('pseudocode at the table', () => {
+  const lines = () => document.querySelector('.pseudocode summary')?.textContent ?? null;
+
+  test('appears on request, and follows the open letter', async () => {
+    await soloLesson('one-general', 'A2');
+    expect(lines()).toBeNull();
+    await tap('More', /^Rules/);
+    await tap(screen.getByRole('checkbox', { name: /line of the plan/ }));
+    await tap('Close');
+    await expect.poll(lines).toContain(m.pseudocode_promise());
+  });
+
+  test('is withheld while a marked decision is due', async () => {
+    pseudocode.shown = true;
+    const game = await soloLesson('five-armies', 'P2');
+    const send = async (): Promise<void> => {
+      const command = moveAsked(game.view());
+      expect(command && (await game.model().act(command))).toBeNull();
+      await quiet();
+    };
+    await expect.poll(lines).toContain(m.pseudocode_prepare());
+    await send();
+    expect(lines()).toContain(m.pseudocode_wait_majority());
+    await game.wait();
+    expect([lines(), page()]).toEqual([null, expect.stringContaining(m.line_withheld())]);
+    await send();
+    expect(lines()).toContain(m.pseudocode_pick_highest());
+  });
+
+  test('is not shown at the exam level', async () => {
+    pseudocode.shown = true;
+    await soloLesson('one-officer', 'P1', { level: 'exam' });
+    expect(lines()).toBeNull();
+  });
+});
+
+describe('pseudocode in the replay', () => {
+  function linesIn(example: string) {
+    const session = exampleSession(example);
+    return session.index.seen.map(({ event }) => ({ event, ...linesAt(session.index, event.seq) }));
+  }
+
+  test('a game that follows the rules runs through every line, and breaks none', () => {
+    const all = linesIn('story-crossing');
+    expect(new Set(all.flatMap(({ active }) => active)).size).toBe(10);
+    expect(all.flatMap(({ faulty }) => faulty)).toEqual([]);
+    expect(all.filter(({ event }) => event.type === 'captured').flatMap(({ active }) => active)).toEqual([]);
+  });
+
+  test.each([
+    ['break-g1', 'promise'],
+    ['break-g2', 'store'],
+    ['break-g3', 'accept'],
+    ['break-o1', 'wait'],
+    ['break-o3', 'pick'],
+    ['break-o5', 'propose'],
+    ['claim-unproven', 'chosen'],
+  ])('%s first breaks the line “%s”', (example, line) => {
+    const first = linesIn(example).find(({ faulty }) => faulty.length > 0);
+    expect(first?.faulty).toEqual([line]);
+    expect(first?.active).toContain(line);
+  });
+
+  test('every letter of a wrong move marks the line, because a step stops at the last of them', () => {
+    const wrong = linesIn('story-stubborn').filter(
+      ({ event }) => event.type === 'sent' && event.letter.kind === 'accept' && event.letter.n === 3,
+    );
+    expect(wrong.map(({ faulty }) => faulty)).toEqual([['pick'], ['pick']]);
+  });
+});

@@ -1,0 +1,29 @@
+/** The line to the games of this browser: what the page asks comes to their worker once. */
+import { expect, test, vi } from 'vitest';
+import { aloneSocket } from '../../../../client/platform/net/alone-worker-socket.ts';
+import type { WorkerRequest, WorkerConnect } from '../../../../client/platform/net/alone-worker-messages.ts';
+import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
+
+test('what is asked before the line is there is asked once', async () => {
+  const asked: string[] = [];
+  const answer = { ok: true, code: '0ABCDEF', token: 'token' };
+  vi.stubGlobal(
+    'Worker',
+    class extends EventTarget {
+      postMessage({ port }: WorkerConnect): void {
+        port.onmessage = ({ data }: MessageEvent<WorkerRequest | null>) => {
+          if (data === null) return;
+          asked.push(data.name);
+          if (data.name === 'record') port.postMessage({ id: data.id, answer });
+        };
+      }
+    },
+  );
+  const connection = new Connection(aloneSocket());
+  void connection.request('open', { name: 'Ann' });
+  // Messages of a line come in their order.
+  await connection.request('record', {});
+  expect(asked).toEqual(['open', 'record']);
+  connection.close();
+  vi.unstubAllGlobals();
+});

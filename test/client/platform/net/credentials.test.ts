@@ -1,0 +1,78 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import {
+  type Credential,
+  codeFrom,
+  credentialsIn,
+  forgetPlace,
+  recallPlace,
+  rememberPlace,
+  formatCode,
+} from '../../../../client/platform/net/credentials.ts';
+
+const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
+
+beforeEach(() => {
+  localStorage.clear();
+});
+
+test.each([
+  ['K7Q4MX', 'K7Q4MX'],
+  [' k7q 4mx ', 'K7Q4MX'],
+  ['k7q-4mx', 'K7Q4MX'],
+  ['K7Q4M', null],
+  ['K7Q4MX/..', null],
+  ['将军将军将军', null],
+  ['', null],
+])('the code %j is %j', (typed, code) => {
+  expect(codeFrom(typed)).toBe(code);
+});
+
+test('a code is shown in halves', () => {
+  expect(formatCode('K7Q4MX')).toBe('K7Q 4MX');
+});
+
+test('a place is this browser’s until it is given up', async () => {
+  rememberPlace(PLACE);
+  expect([recallPlace('K7Q4MX'), recallPlace('ABCDEF')]).toEqual([PLACE, null]);
+  // As after a reload: only what is stored is left.
+  vi.resetModules();
+  const reloaded = await import('../../../../client/platform/net/credentials.ts');
+  expect(reloaded.recallPlace('K7Q4MX')).toEqual(PLACE);
+  reloaded.forgetPlace('K7Q4MX');
+  expect(reloaded.recallPlace('K7Q4MX')).toBeNull();
+});
+
+test('where nothing may be stored, a place lasts as long as the page', () => {
+  const forbidden = (): never => {
+    throw new DOMException('forbidden');
+  };
+  vi.stubGlobal('localStorage', { getItem: forbidden, setItem: forbidden, removeItem: forbidden });
+  rememberPlace(PLACE);
+  expect(recallPlace('K7Q4MX')).toEqual(PLACE);
+  forgetPlace('K7Q4MX');
+  expect(recallPlace('K7Q4MX')).toBeNull();
+  vi.unstubAllGlobals();
+});
+
+test('a shared computer returns as the last one who joined, asks whether that is right, and can switch', () => {
+  const [first, second] = ['a', 'b'].map((letter) => ({ code: 'SHARED', token: letter.repeat(32) })) as [
+    Credential,
+    Credential,
+  ];
+  const newTab = () => {
+    sessionStorage.clear();
+    return credentialsIn('class');
+  };
+  newTab().remember(first, 'Ann');
+  const joined = newTab();
+  joined.remember(second, 'Bo');
+  expect(joined.isResumed('SHARED')).toBe(false);
+
+  const reopened = newTab();
+  expect([reopened.recall('SHARED'), reopened.isResumed('SHARED')]).toEqual([second, true]);
+  reopened.release('SHARED');
+  expect(credentialsIn('class').recall('SHARED')).toBeNull();
+  expect(reopened.all('SHARED').map(({ name }) => name)).toEqual(['Ann', 'Bo']);
+  reopened.remember(first, 'Ann');
+  expect(newTab().recall('SHARED')).toEqual(first);
+});

@@ -1,0 +1,154 @@
+/** What a Paxos desk says at each level of help, and what it reports about the help that a player needed. */
+import { cleanup } from '@testing-library/svelte';
+import { afterEach, describe, expect, test } from 'vitest';
+import { stumbles } from '../../../../../client/class/student/stumbles.ts';
+import { m } from '../../../../../client/platform/i18n/generated/messages.js';
+import { progress } from '../../../../../client/learning/lessons/progress.svelte.ts';
+import { canTap, page, prompt, settled, showMe, shown, tap, warning } from '../../../support/desk.ts';
+import { accept, crossing, paxos, prepare, type SeatedGame } from '../../../support/seated-game.ts';
+
+afterEach(() => {
+  cleanup();
+  progress.clear();
+});
+
+const write = (n: number) => `Write down #${n} as promised`;
+const asked = (level: string) => paxos('A2', { level }).by('P1', prepare(1)).wait();
+
+describe('a warning', () => {
+  test('can be dismissed, and goes by itself once a letter makes it untrue', async () => {
+    const game = await paxos('P1', { level: 'coached' }).by('P1', prepare(1)).answer('A1').sit();
+    await tap('Propose 06:00', 'Dismiss');
+    expect(warning()).toBe('');
+    await tap('Propose 06:00');
+    expect(warning()).toContain('only 1 promise');
+    game.answer('A2');
+    await settled();
+    expect([warning(), game.moves]).toEqual(['', []]);
+  });
+
+  test('asks for no report that the desk lacks, even after a slip in the notebook', async () => {
+    const game = crossing(paxos('A2', { level: 'coached' }));
+    game.by('A2', { type: 'write', entry: { accepted: { n: 1, value: '06:00' } } });
+    await game.by('P1', prepare(7)).wait().sit();
+    await tap(write(7), 'Report #2 07:00', 'Promise');
+    expect([warning(), game.moves[0]?.reply.accepted]).toEqual(['', { n: 2, value: '07:00' }]);
+  });
+
+  test('gives the facts, and goes as soon as the player changes anything', async () => {
+    const game = await crossing(paxos('P1', { level: 'coached' })).sit();
+    await tap('Propose 06:00');
+    expect(warning()).toContain('The highest-numbered report is 07:00 under number 2.');
+    await tap('Propose');
+    expect(canTap(m.letter_anyway())).toBe(false);
+    await tap('Propose 07:00');
+    expect([game.tried, game.moves]).toEqual([[accept(4, '06:00'), accept(4, '07:00')], [accept(4, '07:00')]]);
+    expect([game.objections, game.aids]).toEqual([['O4', null], [{ type: 'stopped', command: accept(4, '06:00') }]]);
+  });
+
+  test('doesn’t follow the player to another letter', async () => {
+    await asked('coached').by('P2', prepare(2)).wait().sit();
+    await tap('Refuse');
+    expect(warning()).toContain(m.rule_L1_name());
+    await tap('prepare #2, from officer 2');
+    expect(warning()).toBe('');
+  });
+
+  test('reaches the instructor the third time in a row, and so does the right move that follows', async () => {
+    const told = [];
+    const game = await asked('guided').sit();
+    game.play.objected = stumbles(
+      'g',
+      () => 1000,
+      (on) => told.push(on),
+    );
+    await tap('Refuse', 'Refuse');
+    expect(told).toEqual([]);
+    await tap('Refuse', write(1), 'Promise');
+    expect(told).toEqual([{ session: 'g', rule: 'L1', since: 1000 }, null]);
+  });
+});
+
+describe('hints', () => {
+  test('say where to look, then the rule, and at the guided level point at the taps without making them', async () => {
+    const game = await asked('guided').sit();
+    await tap(m.help_button());
+    expect(page()).toContain(m.help_answer_prepare_look());
+    await tap(m.help_more());
+    expect([page(), shown()]).toEqual([expect.stringContaining(m.help_answer_prepare_rule()), []]);
+    await tap(m.help_show());
+    expect([shown().length, game.moves]).toEqual([2, []]);
+    await tap(...shown());
+    expect([game.aids, game.objections]).toEqual([[{ type: 'helped', re: game.moves[0].re }], [null]]);
+  });
+
+  test('stop at the rule at the coached level, and aren’t offered at the exam level', async () => {
+    await asked('coached').sit();
+    await tap(m.help_button(), m.help_more());
+    expect(canTap(m.help_show())).toBe(false);
+    cleanup();
+    await asked('exam').sit();
+    expect([canTap(m.help_button()), canTap(m.help_show())]).toEqual([false, false]);
+  });
+
+  test('lead a guided officer from the first letter to the order', async () => {
+    const game = await paxos('P1', { level: 'guided' }).sit();
+    for (const words of ['#1', 'Propose 06:00', 'accepted #1, 06:00', 'attack at 06:00']) {
+      expect(prompt()).toContain(words);
+      await showMe();
+      await tap(...shown());
+      game.answer('A1', 'A3');
+      await settled();
+    }
+    expect(game.moves.map(({ type }) => type)).toEqual(['prepare', 'accept', 'claim', 'announce', 'order']);
+    expect([prompt(), game.broken()]).toEqual([m.officer_advice_done(), []]);
+  });
+});
+
+describe('at the guided level, help fades', () => {
+  async function promises(game: SeatedGame, ...numbers: readonly number[]): Promise<void> {
+    for (const n of numbers) {
+      game.by('P1', prepare(n)).wait();
+      await tap(write(n), 'Promise');
+    }
+  }
+  const general = (level = 'guided') => paxos('A2', { level }).sit();
+
+  test('after two right answers in a row, for that kind of move alone', async () => {
+    const game = await general();
+    await promises(game, 1);
+    expect(progress.can('answer-prepare')).toBe(false);
+    await promises(game, 4);
+    expect([progress.can('answer-prepare'), progress.can('answer-accept')]).toEqual([true, false]);
+  });
+
+  test('but not after an answer that was shown, or at another level', async () => {
+    const game = await general();
+    await promises(game, 1);
+    game.by('P1', prepare(4)).wait();
+    await showMe();
+    await tap(...shown());
+    expect(game.moves).toHaveLength(2);
+    cleanup();
+    await promises(await general('coached'), 1, 4);
+    expect(progress.can('answer-prepare')).toBe(false);
+  });
+
+  test('and comes back after a mistake', async () => {
+    const game = await general();
+    await promises(game, 1, 4);
+    game.by('P1', prepare(7)).wait();
+    await tap('Promise', write(7), 'Promise');
+    expect([game.moves.length, progress.can('answer-prepare')]).toEqual([3, false]);
+  });
+
+  test('so an officer who has learnt a move is no longer told it, but may ask', async () => {
+    progress.practised('prepare', true);
+    progress.practised('prepare', true);
+    const game = await paxos('P1', { level: 'guided' }).sit();
+    expect(prompt()).toBe(m.table_what_now());
+    await showMe();
+    await tap(...shown());
+    expect(game.moves).toEqual([prepare(1)]);
+  });
+});

@@ -1,0 +1,190 @@
+/** A lesson's seat: its task, the controls that it offers, the camps on its board, and a move that is half made. */
+import { cleanup, screen, within } from '@testing-library/svelte';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { m } from '../../../../../client/platform/i18n/generated/messages.js';
+import SeatPicture from '../../../../../client/learning/lessons/SeatPicture.svelte';
+import { lessonCard } from '../../../../../shared/host/class/assignment-views.ts';
+import { moveAsked } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { LESSONS } from '../../../../support/built-in-lessons.ts';
+import { canTap, control, notebook, settled, stamps, tap, warning } from '../../../support/desk.ts';
+import { render } from '../../../support/render.ts';
+import { soloLesson, type SoloLesson } from '../../../support/solo-lesson.ts';
+
+beforeEach(() => localStorage.clear());
+afterEach(cleanup);
+
+const drawers = () =>
+  within(screen.getByRole('navigation', { name: m.table_drawers() }))
+    .getAllByRole('button')
+    .map(({ textContent }) => textContent.trim());
+const task = () => document.querySelector('.task').textContent;
+const officers = () => [...document.querySelectorAll('[data-seat^=P]')].map(({ dataset }) => dataset.seat);
+const isPressed = (name) => control(name).getAttribute('aria-pressed') === 'true';
+
+/** Makes the move that is asked for, without the page. */
+async function moveOn(game: SoloLesson, times = 1): Promise<void> {
+  for (let i = 0; i < times; i += 1) {
+    expect(await game.model().act(moveAsked(game.view()))).toBeNull();
+    await game.wait();
+  }
+}
+
+describe('the controls', () => {
+  test('of an officer are those of the step, with its choice left open', async () => {
+    const game = await soloLesson('one-officer', 'P1');
+    expect(stamps()).toEqual(['Ask with #1', 'Ask with #2', 'Ask with #3']);
+    await moveOn(game, 2);
+    expect([stamps(), drawers(), canTap('Hint')]).toEqual([['06:00 is chosen'], ['More'], false]);
+    cleanup();
+    await moveOn(await soloLesson('vanished', 'P2'));
+    expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00']);
+  });
+
+  test('that are put away are one tap away', async () => {
+    await moveOn(await soloLesson('one-officer', 'P1'), 2);
+    await tap('More');
+    expect([canTap('Ask'), canTap('Hint')]).toEqual([true, true]);
+    expect(drawers()).toEqual(expect.arrayContaining(['Goal', 'Rules', 'Order', 'Write freely']));
+    await tap('Less');
+    expect(canTap('Ask')).toBe(false);
+  });
+
+  test('include a hint once a tap has gone wrong', async () => {
+    await soloLesson('one-general', 'A2');
+    expect(canTap('Hint')).toBe(false);
+    await tap('Promise');
+    expect([warning(), canTap('Hint')]).toEqual([expect.stringContaining(m.rule_G2_name()), true]);
+  });
+
+  test('include every kind of move where choosing it is the point', async () => {
+    await moveOn(await soloLesson('one-after-another', 'P2'));
+    for (const [step, stamp] of Object.entries({
+      Ask: 'Ask with #4',
+      Propose: 'Propose 06:00',
+      Announce: '06:00 is chosen',
+    })) {
+      await tap(step);
+      expect(stamps()).toContain(stamp);
+    }
+  });
+
+  test('of a general leave the reply to the player', async () => {
+    await soloLesson('one-general', 'A2');
+    expect(stamps().slice(-2)).toEqual(['Promise', 'Refuse']);
+  });
+
+  test.each([
+    ['one-general', 'A2', false],
+    ['one-officer', 'A2', true],
+    ['retry', 'P1', true],
+    ['yes-is-a-promise', 'A2', false],
+    ['one-raid', 'A2', true],
+  ])('of %s as %s include the rules only if an earlier lesson taught the role some', async (id, seat, isTaught) => {
+    await soloLesson(id, seat);
+    expect([drawers().includes('Rules'), drawers().includes('Write freely')]).toEqual([isTaught, false]);
+  });
+
+  test('of two-phase commit are those of the vote, or of telling the decision', async () => {
+    await soloLesson('yes-is-a-promise', 'A2');
+    expect(stamps().join()).toMatch(/^Write “prepared”,Write “aborted”,yes[^,]*,no[^,]*$/);
+    cleanup();
+    const game = await soloLesson('all-or-none', 'P1');
+    for (const stamp of [/^prepare/, 'Write “aborted”']) {
+      await tap(stamp);
+      await game.wait();
+    }
+    expect(stamps()).toEqual([expect.stringMatching(/^commit/), expect.stringMatching(/^abort/)]);
+  });
+});
+
+describe('the task', () => {
+  test('stays on screen from the first move to the last', async () => {
+    const game = await soloLesson('one-officer', 'P1');
+    for (let i = 0; i < 4; i += 1) {
+      expect(task()).toContain(m.task_officer());
+      await moveOn(game);
+    }
+    expect([game.view().cue.task, task()]).toEqual(['obey', expect.stringContaining(m.task_officer())]);
+  });
+
+  test.each([
+    ['one-general', 'A2', m.task_general_choose],
+    ['lost-notebook', 'A2', m.task_general],
+    ['two-armies', 'P1', m.task_two_armies],
+    ['stubborn-officer', 'P1', m.task_saboteur_officer],
+    ['all-or-none', 'P1', m.tpc_task_officer],
+    ['one-raid', 'A2', m.tpc_task_general],
+  ])('of %s is that of %s', async (id, seat, words) => {
+    await soloLesson(id, seat);
+    expect(task()).toContain(words());
+  });
+});
+
+describe('the officers on the board', () => {
+  test('are those of the scene, at the desk and at dawn', async () => {
+    const game = await soloLesson('one-general', 'A2');
+    expect(officers()).toEqual(['P1', 'P2']);
+    await moveOn(game, 5);
+    await screen.findByText(m.question_closing());
+    document.querySelector('.closing').remove();
+    expect(new Set(officers())).toEqual(new Set(['P1', 'P2']));
+  });
+
+  test.each(LESSONS.map((lesson) => [lesson.id, lesson]))(
+    'are those of the scene in the picture of %s',
+    (_, lesson) => {
+      for (const setting of [lesson, lessonCard(lesson).lesson]) {
+        render(SeatPicture, { setting, role: 'A1' });
+        expect(officers()).toEqual(lesson.scene.officers.toSorted());
+        cleanup();
+      }
+    },
+  );
+});
+
+describe('a move that is half made', () => {
+  const WRITE = 'Write down #1 as promised';
+
+  test('survives a reload, and can then be stamped', async () => {
+    const game = await soloLesson('one-general', 'A2');
+    await tap(WRITE);
+    await game.reload();
+    expect([notebook(), isPressed(WRITE)]).toEqual([expect.stringContaining('#1'), true]);
+    await tap('Promise');
+    await game.wait();
+    expect([game.view().notebook.promised, isPressed(/^Write/)]).toEqual([1, false]);
+  });
+
+  test('survives a reload in two-phase commit', async () => {
+    const game = await soloLesson('yes-is-a-promise', 'A2');
+    await tap('Write “prepared”');
+    await game.reload();
+    expect(isPressed('Write “prepared”')).toBe(true);
+  });
+
+  test('follows another tab', async () => {
+    await soloLesson('one-general', 'A2');
+    await tap(WRITE);
+    const written = localStorage.getItem('unsent');
+    await tap(WRITE);
+    localStorage.setItem('unsent', written);
+    dispatchEvent(new StorageEvent('storage', { key: 'unsent' }));
+    await settled();
+    expect(isPressed(WRITE)).toBe(true);
+  });
+
+  test('is not shown in another game in the same seat', async () => {
+    const game = await soloLesson('one-general', 'A2');
+    await tap(WRITE);
+    // Every game of the test's host has the same id.
+    localStorage.setItem('unsent', localStorage.getItem('unsent').replace(game.view().header.id, 'an-earlier-game'));
+    await game.reload();
+    expect(isPressed(WRITE)).toBe(false);
+  });
+
+  test.each(['{', '[null]', '[{"values":null}]', '7'])('is blank if storage holds %s', async (stored) => {
+    localStorage.setItem('unsent', stored);
+    await soloLesson('one-general', 'A2');
+    expect(isPressed(WRITE)).toBe(false);
+  });
+});

@@ -1,0 +1,405 @@
+/** A seat's desk in Paxos: what it shows, and what its taps send. */
+import { cleanup, fireEvent, screen } from '@testing-library/svelte';
+import { afterEach, describe, expect, test } from 'vitest';
+import { m } from '../../../../../client/platform/i18n/generated/messages.js';
+import { language } from '../../../../../client/platform/i18n/language.svelte.ts';
+import { refused } from '../../../../../shared/wire/refusal.ts';
+import {
+  canTap,
+  control,
+  heard,
+  letters,
+  notebook,
+  page,
+  prompt,
+  settled,
+  stamps,
+  tap,
+  warning,
+} from '../../../support/desk.ts';
+import {
+  accept,
+  chosen,
+  crossing,
+  GENERALS,
+  paxos,
+  prepare,
+  promised,
+  proposedTo,
+} from '../../../support/seated-game.ts';
+
+afterEach(() => {
+  cleanup();
+  language.choose('en');
+  localStorage.clear();
+});
+
+const write = (n: number) => `Write down #${n} as promised`;
+const promise = (n: number) => [write(n), 'Promise'];
+const pressed = () => screen.queryAllByRole('button', { pressed: true });
+
+const asked = (settings = {}) => paxos('A2', settings).by('P1', prepare(1)).wait();
+const askedTwice = () => asked().by('P2', prepare(2)).wait();
+
+describe('a general', () => {
+  test('writes the number, encloses the report and promises', async () => {
+    const game = await chosen(paxos('A2')).by('P2', prepare(2)).wait().sit();
+    expect(pressed()).toEqual([]);
+    await tap(write(2), 'Report #1 06:00', 'Promise');
+    const reply = { kind: 'promise', accepted: { n: 1, value: '06:00' } };
+    expect(game.moves).toEqual([{ type: 'answer', re: expect.any(String), entry: { promised: 2 }, reply }]);
+    expect(notebook()).toMatch(/crossed out: #1.*#2/);
+    expect(prompt()).toBe(m.lesson_free());
+  });
+
+  test('has to choose what to enclose', async () => {
+    const game = await chosen(paxos('A2')).by('P2', prepare(2)).wait().sit();
+    await tap(write(2), 'Promise');
+    expect([warning(), game.moves]).toEqual([m.desk_enclose_first(), []]);
+    await tap('Report nothing');
+    expect(warning()).toBe('');
+  });
+
+  test('takes an entry back with a second tap', async () => {
+    const game = await proposedTo(paxos('A2')).sit();
+    await tap(write(1), 'Write down #1 06:00 as accepted', write(1));
+    expect(notebook()).toContain('#1 06:00');
+    await tap('Accept');
+    expect(game.moves[0].entry).toEqual({ accepted: { n: 1, value: '06:00' } });
+  });
+
+  test('gets one letter at a time, oldest first, and each starts blank', async () => {
+    await askedTwice().sit({ names: { P1: 'Ann', P2: 'Bo' } });
+    expect([prompt(), letters()]).toEqual([m.desk_asks({ who: 'Ann' }), ['prepare #2, from Bo']]);
+    await tap(write(1), 'prepare #2, from Bo');
+    expect([prompt(), pressed()]).toEqual([m.desk_asks({ who: 'Bo' }), []]);
+    await tap(...promise(2));
+    expect([prompt(), pressed()]).toEqual([m.desk_asks({ who: 'Ann' }), []]);
+  });
+
+  test('keeps what is written while another letter arrives', async () => {
+    const game = await asked().sit();
+    await tap(write(1));
+    game.by('P2', prepare(2)).wait();
+    await tap('Promise');
+    expect(game.moves).toMatchObject([{ entry: { promised: 1 }, reply: { kind: 'promise' } }]);
+  });
+
+  test('can leave a letter without a reply, and take it up again', async () => {
+    const game = await asked().sit();
+    await tap('No reply');
+    expect([canTap('Promise'), game.moves]).toEqual([false, []]);
+    await tap('prepare #1, from officer 1', ...promise(1));
+    expect(game.moves).toHaveLength(1);
+  });
+
+  test('can answer again from the history, which marks a copy', async () => {
+    const game = await paxos('A2').by('P1', prepare(1)).copy().wait(60_000).sit();
+    await tap(...promise(1));
+    expect(page()).toContain('from officer 1, arrived twice');
+    await tap('Letters', 'Reply to officer 1: prepare #1', 'Promise');
+    expect(game.moves.map(({ entry }) => entry)).toEqual([{ promised: 1 }, {}]);
+    expect(canTap('Promise')).toBe(false);
+  });
+
+  test('doesn’t answer an announcement, but orders the attack', async () => {
+    const game = await paxos('A2')
+      .by('P3', { type: 'announce', to: ['A2'], value: '08:00' })
+      .wait()
+      .sit();
+    expect(stamps()).toEqual(['Attack at 08:00', 'Stay in camp']);
+    await tap('Attack at 08:00');
+    expect(page()).toContain(m.order_standing_attack({ value: '08:00' }));
+    await tap('Order', 'Stay in camp');
+    expect([page(), screen.queryByRole('dialog')]).toEqual([expect.stringContaining(m.order_standing_hold()), null]);
+    expect(game.moves.map(({ value }) => value)).toEqual(['08:00', null]);
+  });
+
+  test('finds the keyboard at the prompt after a move', async () => {
+    await asked().sit();
+    control('Refuse').focus();
+    await tap('Refuse');
+    expect(document.activeElement).toBe(screen.getByRole('heading', { name: prompt() }));
+  });
+});
+
+describe('an officer', () => {
+  test('asks, proposes, announces and orders in one tap each', async () => {
+    const game = await paxos('P1').sit();
+    expect(stamps()).toEqual(['Ask with #1', 'Ask with #4', 'Ask with #7']);
+    await tap('Ask with #1');
+    game.answer('A1', 'A2');
+    await tap('Propose 06:00');
+    game.answer('A1', 'A2');
+    await tap('Announce 06:00', 'Attack at 06:00');
+    const evidence = game.views.A1.sent.concat(game.views.A2.sent).filter(({ kind }) => kind === 'accepted');
+    expect(game.moves).toEqual([
+      prepare(1),
+      accept(1, '06:00'),
+      { type: 'claim', n: 1, value: '06:00', evidence: evidence.map(({ id }) => id) },
+      { type: 'announce', to: expect.toSatisfy((to) => to.length === 5), value: '06:00' },
+      { type: 'order', value: '06:00' },
+    ]);
+    expect(game.broken()).toEqual([]);
+  });
+
+  test('resends in one tap, on the hill of a general who hasn’t answered', async () => {
+    const game = await paxos('P1').by('P1', prepare(1)).answer('A1').sit();
+    await tap('Resend prepare #1 to general 3');
+    game.answer('A2').by('P1', accept(1, '06:00')).answer('A2');
+    await tap('Resend accept #1, 06:00 to general 3');
+    expect(game.moves).toEqual([prepare(1, ['A3']), accept(1, '06:00', ['A3'])]);
+  });
+
+  test('is offered numbers and times that give nothing away', async () => {
+    await crossing(paxos('P1', { level: 'guided' })).sit();
+    expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00']);
+    await tap('Ask');
+    expect(stamps()).toEqual(['Ask with #4', 'Ask with #7', 'Ask with #10']);
+  });
+
+  test('can prove a time with the reports in promises', async () => {
+    const game = await chosen(paxos('P2')).by('P2', prepare(2)).answer('A1', 'A2').sit();
+    await tap('Announce 06:00');
+    expect(game.moves).toMatchObject([{ type: 'claim', n: 1, value: '06:00' }, { type: 'announce' }]);
+    expect(game.broken()).toEqual([]);
+  });
+
+  test('keeps a proof on the board, however many replies follow it', async () => {
+    const game = chosen(paxos('P1'));
+    game.by('P2', prepare(20)).answer(...GENERALS);
+    for (const n of [4, 7, 10]) game.by('P1', prepare(n)).answer('A1', 'A2');
+    await game.sit();
+    await tap('Announce 06:00');
+    expect(game.play.view.claims).toEqual([{ n: 1, value: '06:00' }]);
+  });
+
+  test('with five armies needs three promises', async () => {
+    const all = [...GENERALS, 'A4', 'A5'];
+    const game = await paxos('P1', { armies: 5, level: 'guided' }).sit();
+    await tap('Ask with #6');
+    game.answer('A1', 'A5');
+    await tap('Propose 06:00');
+    expect(warning()).toContain(m.rule_O1_name());
+    game.answer('A4');
+    await tap('Propose 06:00');
+    expect(game.moves).toEqual([prepare(6, all), accept(6, '06:00', all)]);
+  });
+
+  test('is told what it knows, and what it can’t know', async () => {
+    const game = await paxos('P1')
+      .by('P1', prepare(1))
+      .answer('A3')
+      .sit({ names: { A1: 'Ann', A3: 'Cy' } });
+    expect(page()).toContain(m.wait_have_promised({ n: 1, who: 'Cy' }));
+    expect(page()).toContain(m.wait_silent({ who: 'Ann and general 2' }));
+    game.by('P2', { type: 'announce', to: ['P1'], value: '07:00' }).wait();
+    await tap('Attack');
+    expect([page(), canTap('Attack at 07:00')]).toEqual([
+      expect.stringContaining('we attack at 07:00, from officer 2'),
+      true,
+    ]);
+  });
+
+  test('with announcements only, confirms twice and then has to give an order', async () => {
+    const game = await paxos('P1', { armies: 2, letters: 'announcements', level: 'coached' }).sit();
+    for (const words of [m.lesson_name_time(), m.lesson_confirm()]) {
+      expect([prompt(), stamps()]).toEqual([words, ['we attack at 06:00']]);
+      await tap('we attack at 06:00');
+      expect(prompt()).toBe(m.lesson_no_word());
+      game
+        .wait()
+        .by('P2', { type: 'announce', to: ['P1'], value: '06:00' })
+        .wait();
+      await settled();
+    }
+    expect(prompt()).toBe(m.lesson_order_enough());
+    await tap('Attack at 06:00');
+    expect([prompt(), game.moves[0].to]).toEqual([m.officer_advice_done(), ['P2']]);
+  });
+});
+
+describe('a move', () => {
+  test('waits while the page is offline, and is sent once', async () => {
+    const game = askedTwice();
+    let reconnect;
+    game.answerWith = new Promise((resolve) => (reconnect = resolve));
+    await game.sit({ connected: false });
+    await tap(...promise(1), 'Promise', write(1), 'Refuse', 'No reply');
+    expect([page(), pressed().length]).toEqual([expect.stringContaining(m.letter_kept()), 1]);
+    reconnect(null);
+    await settled();
+    expect([game.moves.length, game.play.view.sent.length]).toEqual([1, 1]);
+    expect(page()).not.toContain(m.letter_kept());
+    expect([canTap(write(2)), pressed()]).toEqual([true, []]);
+  });
+
+  test('that the server refuses is explained, and what was written stays', async () => {
+    const game = await asked().sit();
+    game.answerWith = refused('bot-plays');
+    await tap(...promise(1));
+    expect(warning()).toBe('A bot is playing for you. Take your seat back first.');
+    game.answerWith = null;
+    await tap('Promise');
+    expect([warning(), game.play.view.notebook.promised]).toEqual(['', 1]);
+  });
+
+  test('can’t be made in a pause, or by a partner, who can still read', async () => {
+    await asked({ level: 'guided' }).sit({ paused: true });
+    expect([stamps(), canTap(m.help_button())]).toEqual([[], false]);
+    expect(page()).toContain(m.letter_prepare_means());
+    await tap('Order');
+    expect(canTap('Stay in camp')).toBe(false);
+    await tap('Close', 'Write freely');
+    expect([await screen.findByRole('form'), canTap(m.free_send())]).toEqual([expect.anything(), false]);
+  });
+
+  test('can’t be made after the end', async () => {
+    const game = await crossing(paxos('P1')).sit();
+    game.by('host', { type: 'end' });
+    await settled();
+    expect([prompt(), screen.queryAllByRole('button').filter((one) => !one.closest('[disabled]'))]).toEqual([
+      m.general_over(),
+      [],
+    ]);
+  });
+});
+
+describe('at dawn', () => {
+  test('the last order comes before any further letter, with the time that is left', async () => {
+    const game = await proposedTo(paxos('A2')).sit();
+    game.by('host', { type: 'dawn', within: 60_000 });
+    await settled();
+    expect(screen.getByRole('timer').textContent).toBe('60 s');
+    game.by('P2', prepare(2)).wait();
+    await tap('No reply');
+    expect([prompt(), stamps()]).toEqual([m.order_dawn(), ['Attack at 06:00', 'Stay in camp']]);
+    await tap('Stay in camp');
+    expect([game.moves, canTap('Promise')]).toEqual([[{ type: 'order', value: null }], true]);
+  });
+
+  test('a solo player who is done can call it', async () => {
+    const calls = [];
+    await paxos('P1').sit({ ondawn: (done) => calls.push(done) });
+    expect(canTap(m.lesson_dawn())).toBe(false);
+    await tap('Order', 'Stay in camp', m.lesson_dawn());
+    expect(calls).toEqual([true]);
+  });
+});
+
+describe('a raid', () => {
+  test('burns an officer’s letters, and nothing can be stamped until the camp recovers', async () => {
+    const game = await promised(paxos('P1')).sit();
+    game.by('host', { type: 'raid', seat: 'P1' });
+    await settled();
+    expect([letters(), stamps(), page()]).toEqual([[], [], expect.stringContaining(m.table_raided())]);
+    game.by('host', { type: 'recover', seat: 'P1' });
+    await settled();
+    expect(page()).toContain(m.table_recovered());
+    await tap('Ask with #4');
+    expect(page()).not.toContain(m.table_recovered());
+  });
+
+  test('leaves a general’s notebook, and a late copy of a burnt letter is answered afresh', async () => {
+    const game = paxos('A2')
+      .by('P1', prepare(1, ['A2']))
+      .copy();
+    const { letter, copy } = [...game.state.messengers.values()].at(-1);
+    await game.by('host', { type: 'delay', letter, copy, by: 30_000 }).wait().sit();
+    await tap(...promise(1));
+    game.by('host', { type: 'raid', seat: 'A2' }).by('host', { type: 'recover', seat: 'A2' }).wait(90_000);
+    await settled();
+    expect([canTap('Promise'), notebook()]).toEqual([true, expect.stringContaining('#1')]);
+  });
+});
+
+describe('the fog', () => {
+  test('makes a captured, a delayed and an unanswered letter look the same', async () => {
+    const pages = [];
+    for (const fate of ['capture', 'hold', null]) {
+      const game = await paxos('P1', { id: 'fog' }).sit();
+      await tap('Ask with #1');
+      for (const { letter, copy } of fate === null ? [] : [...game.state.messengers.values()])
+        game.by('host', { type: fate, letter, copy });
+      game.wait();
+      await settled();
+      pages.push(document.body.innerHTML.replaceAll(/\bc\d+\b/g, ''));
+      cleanup();
+    }
+    expect(pages[0]).toContain(m.desk_no_reply());
+    expect(pages).toEqual([pages[0], pages[0], pages[0]]);
+  });
+
+  test('keeps other players’ letters and wishes out of the page', async () => {
+    const game = await paxos('A3', { level: 'guided' }).sit();
+    const before = document.body.innerHTML;
+    game
+      .by('P2', prepare(2, ['A1', 'A2']))
+      .answer('A1', 'A2')
+      .by('P2', accept(2, '07:00', ['A1', 'A2']))
+      .answer('A1', 'A2');
+    game.by('P2', accept(2, '07:00', ['A3']));
+    await settled();
+    expect(document.body.innerHTML).toBe(before);
+    expect(before).not.toMatch(/0[678]:00/);
+  });
+});
+
+test('a screen reader hears each letter and each copy, by name, but not those from before', async () => {
+  const game = await asked().sit({ names: { P2: '<b>Bo</b>' } });
+  expect(heard()).toEqual([]);
+  game.by('P2', prepare(2, ['A2'])).copy();
+  const { letter, copy } = [...game.state.messengers.values()].at(-1);
+  game.by('host', { type: 'delay', letter, copy, by: 30_000 }).wait().by('P3', prepare(3)).wait();
+  await settled();
+  game.wait(90_000);
+  await settled();
+  expect(heard()).toEqual([
+    'Letter from <b>Bo</b>: prepare #2.',
+    'Letter from officer 3: prepare #3.',
+    'A copy of an earlier letter from <b>Bo</b>: prepare #2.',
+  ]);
+});
+
+test('every word changes with the language, at once', async () => {
+  await chosen(paxos('A2')).by('P2', prepare(2)).wait().sit();
+  await tap('Promise');
+  language.choose('zh');
+  await settled();
+  expect(page()).toContain(m.desk_enclose_first());
+  expect(page().replaceAll(/prepare|commit/g, '')).not.toMatch(/[a-z]{3}/);
+});
+
+describe('a player’s notes', () => {
+  const notes = () => screen.getByLabelText<HTMLTextAreaElement>(m.table_notes(), { selector: 'textarea' });
+  async function notesOf(id: string, seat = 'P1', text?: string): Promise<string> {
+    await paxos(seat, { id }).sit();
+    await tap('Letters');
+    await tap(screen.getByRole('heading', { name: m.table_notes() }).parentElement);
+    if (text !== undefined) await fireEvent.input(notes(), { target: { value: text } });
+    const { value } = notes();
+    cleanup();
+    return value;
+  }
+
+  test('are kept for one seat of one game', async () => {
+    await notesOf('g', 'P1', '2 says: 2!');
+    expect([await notesOf('g'), await notesOf('g', 'P2'), await notesOf('h')]).toEqual(['2 says: 2!', '', '']);
+  });
+
+  test.each([
+    ['{"compose":{"n":"3"},"notes":{"text":"from the last release"}}', 'from the last release'],
+    ...['no json', 'null', '{"notes":7}', '{"notes":{"text":7}}'].map((stored) => [stored, '']),
+  ])('stored as %s read %j', async (stored, text) => {
+    localStorage.setItem('drafts/g/P1', stored);
+    expect(await notesOf('g')).toBe(text);
+  });
+
+  test('stay for the last dozen games', async () => {
+    const keys = Array.from({ length: 12 }, (_, i) => `drafts/${i}/P1`);
+    for (const key of keys) localStorage.setItem(key, '{}');
+    localStorage.setItem('drafts', keys.join(' '));
+    await notesOf('g', 'P1', 'new');
+    expect(keys.filter((key) => localStorage.getItem(key) === null)).toEqual(['drafts/11/P1']);
+  });
+});

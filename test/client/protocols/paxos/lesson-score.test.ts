@@ -1,0 +1,57 @@
+/** What the red army reads of its score. */
+import { cleanup, render, screen } from '../../support/render.ts';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import LessonScore from '../../../../client/protocols/paxos/lessons/LessonScore.svelte';
+import type { Score } from '../../../../shared/protocols/paxos/lessons/score.ts';
+
+beforeEach(() => {
+  language.choose('en');
+});
+afterEach(cleanup);
+
+const scored = (of: Score['lack']['of'], most: number): Score => ({ stopped: 7, lack: { of, most, quorum: 2 } });
+
+function words(name: RegExp, score: Score | null, best: number | null, budget: number | null = null): string {
+  render(LessonScore, { score, delay: 60_000, budget, best });
+  return screen.getByRole('group', { name }).textContent;
+}
+
+test('a score names the fewest so far, and why the delay worked', () => {
+  const said = words(/^Score: 7$/, scored('promises', 1), 5);
+  expect(said).toContain('Best so far: 5');
+  expect(said).toContain('in the first 60 seconds');
+  expect(said).toContain(
+    'an officer needs 2 promises for the same number before sending an accept letter, and no officer got more than 1.',
+  );
+});
+
+test('the best score is said to be it', () => {
+  const said = words(/^Score: 7$/, scored('votes', 1), 7);
+  expect(said).toContain('That’s your best so far.');
+  expect(said).toContain('2 generals have to accept under the same number, and no more than 1 did.');
+});
+
+test.each([
+  [6, true],
+  [7, false],
+])('with a budget of %i, a score of 7 comes with advice: %s', (budget, advised) => {
+  expect(words(/^Score: 7$/, scored('votes', 1), 7, budget).includes(`your budget was ${budget}`)).toBe(advised);
+});
+
+test('without a score there is no why, and the best of other games still stands', () => {
+  const said = words(/^No score$/, null, 5);
+  expect(said).toContain('Best so far: 5');
+  expect(said).not.toContain('Why');
+});
+
+test('where nothing was ever scored no best is made up', () => {
+  expect(words(/^No score$/, null, null)).not.toMatch(/best/i);
+});
+
+test('in Chinese as well', () => {
+  language.choose('zh');
+  const said = words(/^得分：7$/, scored('promises', 1), 7);
+  expect(said).toContain('这是你的最好成绩');
+  expect(said).toContain('2 个将军在同一编号下承诺');
+});

@@ -1,0 +1,213 @@
+/** What comes of a lesson: its goals, its end, and what is kept of it. */
+import { answers } from '../../../../client/compat/lessons/answers.ts';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { sceneAnswers } from '../../../../client/learning/lessons/choices.ts';
+import { progress } from '../../../../client/learning/lessons/progress.svelte.ts';
+import { judge } from '../../../../shared/engine/judge/judge.ts';
+import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
+import { generateQuestion } from '../../../../shared/protocols/paxos/questions/generate.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import type { RoomView } from '../../../../shared/wire/room-view.ts';
+import type { VerdictFrame } from '../../../../shared/wire/wire.ts';
+import { settled } from '../../support/fake-socket.ts';
+import { lessonRoom, lessonView } from '../../support/lessons.ts';
+import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
+import { LESSONS } from '../../../support/built-in-lessons.ts';
+import { exampleText } from '../../../support/example-text.ts';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import RoomPages from '../../../../client/pages/RoomPages.svelte';
+
+beforeEach(() => {
+  localStorage.clear();
+  progress.clear();
+  language.choose('en');
+});
+afterEach(cleanup);
+
+describe('the debrief', () => {
+  const text = exampleText('story-sequential');
+  /** A lesson whose first decision is which time officer 1 proposes. */
+  const CROSSING = { id: 'crossing', own: null, played: 'crossing', saboteurs: [] };
+  /** The first choice there. */
+  const chose = (right: boolean) => localStorage.setItem('choices', JSON.stringify([['g1', [{ index: 0, right }]]]));
+  const answered = (right: boolean) => sceneAnswers.keep('g1', { index: 3, right, concept: 'majorities' });
+  beforeEach(() => {
+    chose(true);
+    answered(true);
+  });
+
+  function verdict(): VerdictFrame {
+    const judged = judge(PROTOCOLS, readRecord(text));
+    if (!judged.ok) throw new Error(judged.flaw.code);
+    return { session: 'g1', verdict: judged.verdict, extent: judged.extent };
+  }
+
+  const PLAYED: readonly PlayerEvent[] = [
+    { at: 1, type: 'sent', letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } },
+    { at: 2, type: 'ended' },
+  ];
+
+  async function over(
+    rest: Partial<RoomView> = {},
+    shape: Parameters<typeof lessonView>[0] = {},
+    events: readonly PlayerEvent[] = PLAYED,
+  ) {
+    const room = lessonView({ phase: 'over', ...shape }, { record: true, ...rest });
+    const made = await lessonRoom(room, events, verdict());
+    render(RoomPages, { model: made.model });
+    await settled();
+    await tick();
+    // The host's page shares the record, and fetches it if it has been released.
+    for (const name of [...made.line.asked]) made.line.take(name).answer({ ok: true, name: 'g1.jsonl', text });
+    if (rest.record !== false) {
+      await made.line.flush();
+      await screen.findByRole('heading', { name: 'Turning points' });
+    } else await screen.findByRole('heading', { name: 'Verdict' });
+    return made;
+  }
+
+  test('says which goals were reached, tells the end of the story, and leads on', async () => {
+    await over();
+    const card = screen.getByRole('region', { name: 'All goals reached' });
+    expect(card.textContent).toContain('In each phase, two of the three generals were enough.');
+    expect(screen.getByText('What this shows').closest('details')).toBeNull();
+    expect(
+      within(card)
+        .getByRole('link', { name: 'Get promises from a majority before sending accept letters' })
+        .getAttribute('href'),
+    ).toBe('/glossary#O1');
+    expect(within(card).getByRole('link', { name: 'Chosen' }).getAttribute('href')).toBe('/glossary#chosen');
+    expect(within(card).getByRole('link', { name: 'Next: The stubborn officer' }).getAttribute('href')).toBe(
+      '/lessons/stubborn-officer',
+    );
+    expect(progress.climbed('one-officer')).toMatchObject({ times: 1, best: 4, goals: 4 });
+  });
+
+  test('tells its story as what was meant to happen if the game went otherwise', async () => {
+    await over({ lesson: { id: 'ghost-letter', own: null, played: 'ghost-letter', saboteurs: [] } });
+    expect(screen.queryByText('What this shows')).toBeNull();
+    expect(screen.getByText('How this story is meant to go')).toBeTruthy();
+    expect(
+      screen.getByText('General 1 and general 2 accepted #1 06:00, and so it was chosen.', { selector: 'li' }),
+    ).toBeTruthy();
+  });
+
+  test('describes the battle in the folded verdict, and leaves winning and losing to the goals', async () => {
+    await over();
+    const sheet = screen.getByText('Everyone').closest('details');
+    expect(sheet?.textContent).toContain('No army attacked.');
+    expect(sheet?.textContent).not.toMatch(/stalemate|defeat/i);
+  });
+
+  test('whoever did nothing has reached nothing', async () => {
+    localStorage.removeItem('choices');
+    await over({ lesson: CROSSING }, {}, [{ at: 2, type: 'ended' }]);
+    expect(screen.getByRole('region', { name: /^0 of 4 goals reached/ })).toBeTruthy();
+    expect(screen.getByRole('heading', { name: 'You didn’t make a move' })).toBeTruthy();
+  });
+
+  test.each(LESSONS.map(({ id }) => id))('%s: a player who made no move is not told of any mistake', async (id) => {
+    await over({ lesson: { id, own: null, played: id, saboteurs: [] } }, {}, [{ at: 2, type: 'ended' }]);
+    const goals = screen.getByRole('heading', { name: /^0 of \d goals? reached/ }).parentElement;
+    expect(goals?.textContent).toContain('You didn’t make any moves');
+    expect(goals?.textContent).not.toMatch(/You (broke|missed|didn’t get)/);
+  });
+
+  test.each([
+    ['decision', 'choosing', chose],
+    ['answer', 'majorities', answered],
+  ] as const)('a wrong %s is made up for by two right answers in a row', async (_, concept, slip) => {
+    vi.spyOn(Math, 'random').mockReturnValue(0.5);
+    const { key, options } = generateQuestion(concept, '0.5');
+    const wrong = options.find(({ id }) => id !== key)?.id;
+    slip(false);
+    await over({ lesson: CROSSING });
+    for (const option of [key, wrong, key, key]) {
+      expect(screen.getByRole('heading', { name: /^3 of 4 goals reached/ })).toBeTruthy();
+      const again = await screen.findByRole('region', { name: /^Another chance/ });
+      await fireEvent.click(again.querySelector(`[data-option="${option}"]`) ?? again);
+      await fireEvent.click(within(again).getByRole('button', { name: 'Continue' }));
+    }
+    expect(screen.getByRole('region', { name: 'All goals reached' }).textContent).toContain('two in a row');
+    expect(progress.climbed('crossing')).toMatchObject({ times: 1, best: 4 });
+  });
+
+  test('gives the idea before it judges a miss, and draws no large cross', async () => {
+    answered(false);
+    await over({ lesson: CROSSING });
+    const judgement = screen.getByRole('heading', { name: 'Consensus reached: 06:00' });
+    expect(judgement.previousElementSibling?.textContent).toContain('A general who has promised a number refuses');
+    expect(document.querySelector('.ending .mark')).toBeNull();
+  });
+
+  test('as homework, two right answers are practice and leave the goals as the server scored them', async () => {
+    vi.spyOn(Math, 'random').mockReturnValue(0.5);
+    const { key } = generateQuestion('choosing', '0.5');
+    chose(false);
+    await over({ lesson: CROSSING, attempt: { assignment: 1 } });
+    for (const option of [key, key]) {
+      const again = await screen.findByRole('region', { name: /^Practise this next/ });
+      expect(again.textContent).toContain('doesn’t change your result');
+      await fireEvent.click(again.querySelector(`[data-option="${option}"]`) ?? again);
+      await fireEvent.click(within(again).getByRole('button', { name: 'Continue' }));
+    }
+    expect(screen.getByRole('region', { name: /^3 of 4 goals reached/ }).textContent).toContain('That’s two in a row');
+  });
+
+  test('is counted once, however often it is looked at', async () => {
+    await over();
+    cleanup();
+    await over();
+    expect(progress.climbed('one-officer')?.times).toBe(1);
+  });
+
+  test('counts once the record is there where it takes it, and never for a host who only looks on', async () => {
+    const red = { id: 'red-army', own: null, played: 'red-army', saboteurs: [] };
+    const host = { seat: null, role: 'instructor' } as const;
+    await over({ lesson: red, record: false }, host);
+    expect(progress.climbed('red-army')).toBeNull();
+    cleanup();
+    await over({ lesson: red }, host);
+    expect(progress.climbed('red-army')?.times).toBe(1);
+    cleanup();
+    await over({}, host);
+    expect(screen.getByRole('region', { name: 'End of lesson' })).toBeTruthy();
+    expect(progress.climbed('one-officer')).toBeNull();
+  });
+
+  test('fetches the record when it is released later', async () => {
+    const { line } = await over({ record: false });
+    expect(line.asked).toEqual([]);
+    line.send('room', lessonView({ phase: 'over' }, { record: true }));
+    await line.flush();
+    await tick();
+    await settled();
+    expect(line.asked).toEqual(['record']);
+  });
+
+  test('has the answers, and which were right', async () => {
+    answers.keep('g1', { index: 0, ask: 'chosen', answer: true, right: false });
+    await over();
+    const card = screen.getByRole('region', { name: 'All goals reached' });
+    expect(card.textContent).toContain('Your answers');
+    expect(card.textContent).toContain('Not quite');
+  });
+
+  test('names who had a secret order', async () => {
+    await over({
+      lesson: { id: 'one-officer', own: null, played: 'one-officer', saboteurs: [{ seat: 'A3', rule: 'G4' }] },
+    });
+    const card = screen.getByRole('region', { name: 'All goals reached' });
+    expect(card.textContent).toMatch(/general 3\s+had a secret/);
+    expect(card.textContent).toContain('had a secret order to break the rule “Report the time you’ve accepted”');
+  });
+
+  test('is no other lesson than the one that was played, whatever the room is set to by now', async () => {
+    await over({ lesson: { id: 'crossing', own: null, played: 'one-officer', saboteurs: [] } });
+    expect(screen.queryByRole('region', { name: /goals/ })).toBeNull();
+    expect(screen.queryByText('Two officers at the same time')).toBeNull();
+    expect([progress.climbed('crossing'), progress.climbed('one-officer')]).toEqual([null, null]);
+  });
+});

@@ -1,0 +1,199 @@
+/** What dawn says about a night of the march. */
+import { afterEach, describe, expect, test } from 'vitest';
+import { storyOf } from '../../../../../client/protocols/paxos/march/dawn/story.ts';
+import { countMistakes } from '../../../../../client/replay/viewer/story.ts';
+import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
+import { ScriptedNight } from '../../../../shared/protocols/paxos/march/scripted-night.ts';
+import { castOf, cleanup, march, render } from '../../../support/render.ts';
+
+afterEach(cleanup);
+
+const cast = namedCast(
+  castOf({}),
+  new Map(Object.entries({ P1: 'Ann', P2: 'Bob', P3: 'Cem', A1: 'Dee', A2: 'Eve', A3: 'Fay' })),
+);
+const [LEFT, RIGHT] = [
+  ['A1', 'A2'],
+  ['A2', 'A3'],
+];
+const FIRST_EDITION = { rules: { edition: undefined } };
+
+const nightAt = (fort, ...options) => Object.assign(new ScriptedNight(...options), { fort });
+const storyAt = (night) => storyOf(night.dawn(), { cast });
+const pageOf = (night) =>
+  render(march.road.Ending, { story: storyAt(night) }, march).container.textContent.replaceAll(/\s+/g, ' ');
+
+describe('an order on reports under different numbers', () => {
+  function hastyOrder(night) {
+    night.ask('P1', 1, LEFT);
+    night.propose('P1', 1, '05:00', ['A1']);
+    night.ask('P3', 3, LEFT);
+    night.propose('P3', 3, '05:00', ['A2']);
+    night.ask('P2', 5, LEFT);
+    night.attack('P2', 3, '05:00');
+    return night;
+  }
+
+  test('is told with its letters, the armies’ refusal and the rescue', () => {
+    const night = hastyOrder(nightAt(4));
+    night.take('P1', 7);
+    expect(pageOf(night)).toMatch(
+      /1 mistake\. Citadel: Bob .* #1 05:00 and #3 05:00 are different numbers.* stayed in camp\. Ann then rescued the fort/,
+    );
+  });
+
+  test('is one mistake in the first edition too, where the armies obeyed it and won by luck', () => {
+    const page = pageOf(hastyOrder(nightAt(1, 'first', FIRST_EDITION)));
+    expect(page).toMatch(/0 of 4 forts.*attacked together at 05:00.*won that fight, but by luck.*1 mistake\./);
+    expect(page).not.toMatch(/routed|too late|stayed in camp/i);
+  });
+});
+
+describe('a split fort', () => {
+  function split(night, orders) {
+    night.ask('P1', 10, LEFT);
+    const value = night.safeTime('P1', 10);
+    night.propose('P1', 10, value, LEFT);
+    night.propose('P2', 11, '11:00', RIGHT);
+    if (orders > 0) night.attack('P1', 10, value);
+    if (orders > 1) night.attack('P2', 11, '11:00');
+    return pageOf(night);
+  }
+
+  test('is named as the reason for an early dawn', () => {
+    expect(split(nightAt(1), 1)).toMatch(
+      /ended early, because Ash had split and the army could go no further.*won that fight/,
+    );
+    expect(split(nightAt(4), 2)).toContain('ended early, because Citadel had split and got two conflicting orders');
+  });
+
+  test('is still told if the night ran on', () => {
+    for (const page of [split(nightAt(4), 1), split(nightAt(4, 'first', FIRST_EDITION), 2)]) {
+      expect(page).toContain('Further on, Citadel split');
+      expect(page).not.toContain('ended early');
+    }
+  });
+
+  test('is shown as what could have followed a harmless mistake', () => {
+    const night = nightAt(4);
+    night.propose('P2', 2, '06:00', LEFT);
+    expect(pageOf(night)).toMatch(/This could have split Citadel.*Ann gets promises for #1.*and 06:00 are both chosen/);
+  });
+});
+
+describe('a missing reply', () => {
+  function afterFlood(wait) {
+    const night = nightAt(1, 'storm', { floods: [{ seat: 'A2', at: 0, until: 12_000 }] });
+    night.ask('P1', 22, ['A1']);
+    night.move('P1', { type: 'prepare', n: 22, to: ['A2'] });
+    night.move('P1', { type: 'prepare', n: 22, to: ['A2'] }, wait);
+    return storyAt(night).why.join(' ');
+  }
+
+  test('is the storm’s doing if the copy that got through came just before dawn', () => {
+    expect(afterFlood(3000)).toMatch(/The storm took .* from Ann to Eve\. The last letter reached Eve too late/);
+  });
+
+  test('is the general’s doing if there was time to answer', () => {
+    expect(afterFlood(40_000)).toMatch(/Eve left .* unanswered/);
+  });
+
+  test('is not held against a general whose first answer was lost', () => {
+    const night = nightAt(1, 'storm', { floods: [{ seat: 'A2', at: 2200, until: 5000 }] });
+    night.ask('P1', 22, LEFT);
+    night.move('P1', { type: 'prepare', n: 22, to: ['A2'] }, 40_000);
+    expect(storyAt(night).why.at(-1)).toMatch(/^The storm took .* from Eve to Ann/);
+  });
+});
+
+test('an officer is not blamed for promises that came just before dawn', () => {
+  const night = nightAt(1);
+  night.ask('P1', 10, LEFT);
+  expect(storyAt(night).why.at(-1)).toBe('The last letter reached Ann too late to act on.');
+});
+
+test('people are credited beyond the gap, and bots are left out', () => {
+  const night = nightAt(2);
+  night.take('P2', 11);
+  const account = night.dawn();
+  const seatings = account.seatings.map((one) => (one.seat === 'P2' ? one : { ...one, player: null }));
+  expect(storyOf({ ...account, seatings }, { cast }).credits).toMatchObject([{ who: 'Bob', words: 'took Birch' }]);
+});
+
+describe('long letters', () => {
+  function lead(proposed, meddle = () => {}) {
+    const night = nightAt(1, 'raids');
+    night.askLong('P1', 22, [1, 4, 7, 10], LEFT);
+    meddle(night);
+    for (night.fort of proposed) night.propose('P1', 22, night.safeTime('P1', 22), LEFT);
+    return pageOf(night);
+  }
+
+  test('save letters only where a page led to a proposal', () => {
+    expect(lead([1, 4, 7])).toMatch(/You just ran Multi-Paxos.*saved 8 letters.*Ann led at Ash, Dale and Glen/);
+    expect(lead([1])).toContain('saved nothing');
+    expect(lead([])).toMatch(/The long letter is Multi-Paxos.*saved nothing/);
+  });
+
+  test('are told as a duel if one got another’s proposals refused', () => {
+    expect(lead([1, 4], (night) => night.askLong('P2', 23, [1, 4], LEFT))).toMatch(
+      /A duel cost.*Bob and Ann duelled over Ash and Dale, and 2 rounds were refused/,
+    );
+  });
+
+  test('show what they could have saved, but only on a night that has them', () => {
+    expect(pageOf(nightAt(1, 'raids'))).toContain('could have saved 36 letters');
+    expect(pageOf(nightAt(1, 'turncoat'))).not.toContain('Multi-Paxos');
+    for (const night of [nightAt(1, 'storm'), nightAt(1, 'raids', FIRST_EDITION)])
+      expect(pageOf(night)).not.toMatch(/long letter/i);
+  });
+
+  test('count the same slip on several pages of one answer once', () => {
+    const night = nightAt(1, 'raids');
+    const slips = { A1: (fort) => (fort === 4 ? {} : { entry: {} }) };
+    night.askLong('P1', 22, [1, 4, 7, 10], LEFT, slips);
+    night.askLong('P2', 23, [2, 5], LEFT, slips);
+    const { charges, stars } = storyAt(night);
+    expect(countMistakes(charges)).toBe(2);
+    expect(stars.clean.miss).toBe('2 mistakes.');
+    expect(charges[0].words).toMatch(/^Ash, Glen and Jay: Dee/);
+  });
+});
+
+describe('the turncoat', () => {
+  function treason(votes) {
+    const night = nightAt(1, 'turncoat', { turncoat: { seat: 'P2', at: 0 } });
+    night.ask('P1', 22, LEFT);
+    night.ask('P2', 23, LEFT);
+    night.propose('P1', 22, night.safeTime('P1', 22), LEFT);
+    night.fort = 2;
+    night.ask('P2', 23, ['A3']);
+    night.wait(75_000);
+    for (const [by, seat] of votes) night.move(by, { type: 'accuse', seat });
+    return night;
+  }
+  const honoured = (night, type) => night.dawn().deeds.flatMap((deed) => (deed.type === type ? [deed.seat] : []));
+
+  test('is shown with what they did, and wins if the team falls short without finding them out', () => {
+    const night = treason([
+      ['A1', 'P2'],
+      ['P2', 'P3'],
+    ]);
+    expect(pageOf(night)).toMatch(
+      /was Bob!.*Outbid Ann at Ash.*too few generals at Birch.*Never wrote about Elm.*Dee voted to accuse Bob\. Bob voted to accuse Cem.*too few votes.*The turncoat wins.*can delay Paxos/,
+    );
+    expect(honoured(night, 'betrayed')).toEqual(['P2']);
+  });
+
+  test('loses to a right accusation, for which everyone who voted for it is honoured', () => {
+    const night = treason([
+      ['A1', 'P3'],
+      ['A3', 'P1'],
+      ['A1', 'P2'],
+      ['A2', 'P2'],
+      ['P1', 'P2'],
+    ]);
+    expect(pageOf(night)).toMatch(/Dee, Eve and Ann voted to accuse Bob.*The team rightly accused Bob.*The team wins/);
+    expect(['unmasked', 'betrayed'].map((type) => honoured(night, type))).toEqual([['A1', 'A2', 'P1'], []]);
+  });
+});

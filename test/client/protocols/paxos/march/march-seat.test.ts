@@ -1,0 +1,274 @@
+/** The seats of the march, over a night that runs in the engine. */
+import { cleanup, march, screen } from '../../../support/render.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { judgeText } from '../../../../../shared/engine/judge/judge.ts';
+import { ACCUSE_FROM_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
+import { Night } from '../../../../support/march.ts';
+import { canTap, letters, page, prompt, stamps, tap, warning } from '../../../support/desk.ts';
+import { sit } from '../../../support/march-seat.ts';
+
+beforeEach(() => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  vi.useRealTimers();
+});
+
+const reportedTime = (night) => new RegExp(`^Propose ${night.views.A1.pages[0].view.notebook.accepted.value}`);
+const violationsIn = (night) => judgeText([march], night.text).verdict.violations.map(({ rule }) => rule);
+
+test('an officer raises the number, writes to one more general, and runs out of messengers', async () => {
+  const { moves, wait } = sit(new Night('road'), 'P1');
+  await tap('Ask with #7', /^Send .* general 3/, /^Birch/, 'Write to general 3', /^Ask with/);
+  expect(moves).toEqual([
+    { type: 'prepare', fort: 1, n: 7, to: ['A1', 'A2'] },
+    { type: 'prepare', fort: 1, n: 7, to: ['A3'] },
+  ]);
+  expect(screen.getByRole('alert').textContent).toContain('you have 2 in camp');
+  await wait(15_000);
+  expect(screen.queryByRole('alert')).toBeNull();
+  expect(screen.getByRole('button', { name: /^Ash/ }).getAttribute('aria-label')).toContain('replies missing');
+});
+
+test.each([
+  ['guided', []],
+  ['exam', ['O1']],
+])('a proposal on one promise at the %s level leaves %j in the record', async (level, rules) => {
+  const night = new Night('first', { level });
+  const { wait } = sit(night, 'P1');
+  await tap(/^Citadel/, 'Ask with #4');
+  await wait(2000);
+  night.dutifully('A1');
+  await wait(5000);
+  await tap(/^Propose \d/);
+  expect(warning()).toContain('1 of the 2 promises');
+  await tap(/^Propose \d/);
+  expect(violationsIn(night)).toEqual(rules);
+});
+
+test('a general answers rivals in either order, and resends by horse without a mistake', async () => {
+  const night = new Night('first', { wire: 7 });
+  // An empty road, with the controls of a later night.
+  night.views.A3.header.march = { ...night.header.march, night: 'storm' };
+  const { moves, wait } = sit(night, 'A3');
+  night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1', 'A2'] });
+  await wait(2000);
+  night.dutifully('A1', 'A2');
+  await wait(5000);
+  night.act('P2', { type: 'prepare', fort: 1, n: 5, to: ['A3'] });
+  await wait(2000);
+  night.act('P1', { type: 'accept', fort: 1, n: 4, value: '06:00', to: ['A3'] });
+  await wait(2000);
+  await tap(
+    /^Ash: accept/,
+    /as promised/,
+    /as accepted/,
+    'Accept',
+    /^Write down #5/,
+    /^Report #4/,
+    'Promise',
+    /^Ash/,
+    /^Your horse/,
+    /^Resend/,
+  );
+  const promise = { kind: 'promise', accepted: { n: 4, value: '06:00' } };
+  expect(moves).toMatchObject([{ reply: { kind: 'accepted' } }, { reply: promise }, { reply: promise, horse: true }]);
+  expect(violationsIn(night)).toEqual([]);
+});
+
+test('a new letter waits while a general has turned to another fort to resend', async () => {
+  const night = new Night('first');
+  const { moves, wait } = sit(night, 'A1');
+  night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1'] });
+  await wait(2000);
+  await tap(/^Write down #4/, /^Report/, 'Promise', /^Ash/);
+  night.act('P2', { type: 'prepare', fort: 2, n: 5, to: ['A1'] });
+  await wait(2000);
+  await tap(/^Resend/);
+  expect(moves).toMatchObject([{ fort: 1 }, { fort: 1 }]);
+  expect(screen.getByRole('article').textContent).toContain('#5');
+});
+
+test('a raid is announced, and takes the open letter off the desk', async () => {
+  const night = new Night('first', { header: { raids: [{ seat: 'A1', at: 3000, until: 9000 }] } });
+  const { wait } = sit(night, 'A1');
+  night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1'] });
+  await wait(2000);
+  expect(screen.queryByRole('article')).not.toBeNull();
+  await wait(2000);
+  expect(screen.queryByRole('article')).toBeNull();
+  expect(screen.getByRole('status').textContent).toMatch(/raid/i);
+});
+
+test('the first edition’s turncoat lays ambushes and bluffs, and gets the desk back when unmasked', async () => {
+  const night = new Night('turncoat', { wire: 7, header: { turncoat: { seat: 'P2', at: 1000 } } });
+  const { moves, wait } = sit(night, 'P2');
+  await wait(ACCUSE_FROM_MS);
+  expect(screen.queryByRole('button', { name: /^Ask/ })).toBeNull();
+  await tap(/^Ash/, /^Lay an ambush/, /^Birch/, 'Signal', '“Mine”');
+  expect(moves).toEqual([
+    { type: 'ambush', fort: 1 },
+    { type: 'signal', fort: 2, say: 'mine' },
+  ]);
+  night.act('A1', { type: 'accuse', seat: 'P2' });
+  await wait(0);
+  expect(screen.getByRole('log').textContent).toContain('You have been unmasked');
+  await tap(/^Only Birch/);
+  expect(night.views.P2.pages[1].ballot).not.toBeNull();
+});
+
+test('an officer takes a fort in three taps, and an early tap is told what is missing', async () => {
+  const night = new Night('first');
+  const { moves, wait } = sit(night, 'P1');
+  const replies = async () => {
+    await wait(2000);
+    night.dutifully('A1', 'A2');
+    await wait(5000);
+  };
+  await tap('Ask with #4', /^Propose \d/);
+  expect(warning()).toContain('0 of the 2 promises');
+  await replies();
+  await tap('Attack');
+  expect(prompt()).toContain('propose first');
+  await tap(reportedTime(night), /^Attack at/);
+  expect(warning()).toContain('0 of the 2 acceptances');
+  await replies();
+  await tap(/^Attack at/);
+  expect([moves.map(({ type }) => type), violationsIn(night)]).toEqual([['prepare', 'accept', 'attack'], []]);
+  expect(prompt()).toMatch(/^Citadel/);
+});
+
+test('every letter at the gate is shown or counted, and the road opens any of them', async () => {
+  const night = new Night('first');
+  const { wait } = sit(night, 'A1');
+  for (const fort of [4, 3, 2, 1]) {
+    for (const army of [1, 2, 3]) night.act(`P${army}`, { type: 'prepare', fort, n: 3 + army, to: ['A1'] });
+    await wait(2000);
+  }
+  const piled = () =>
+    screen.queryAllByRole('img', { name: /more waiting/ }).reduce((sum, one) => sum + Number(one.textContent), 0);
+  expect([letters().length, piled(), canTap(/^Ash: prepare/)]).toEqual([6, 6, false]);
+  await tap(/^Ash/);
+  expect(prompt()).toMatch(/^Ash/);
+  await tap(/^Citadel: prepare #4/, /^Write down/, 'Promise');
+  expect(letters().length + piled()).toBe(11);
+  await expect.poll(() => canTap(/^Ash: prepare #4/)).toBe(true);
+});
+
+test('a raid counts down, and a star is announced once its last fort is heard of', async () => {
+  const raided = sit(new Night('raids', { header: { raids: [{ seat: 'P1', at: 1000, until: 9000 }] } }), 'P1');
+  await raided.wait(1000);
+  await raided.wait(3000);
+  expect(page()).toContain('Your letters are burning. 5 s');
+  cleanup();
+  const night = new Night('first');
+  const { wait } = sit(night, 'A1');
+  while (night.views.A1.pages.slice(0, 3).some(({ order }) => order === null)) {
+    expect(page()).not.toContain('a star');
+    night.dutifully(...night.seats);
+    await wait(1000);
+  }
+  expect(screen.getByRole('log').textContent).toContain('3 forts in a row: a star');
+});
+
+test('the valley looks the same whether a letter is captured, held or delivered', async () => {
+  const pages = [];
+  for (const fate of ['capture', 'hold', null]) {
+    const night = new Night('storm', { header: { floods: [] } });
+    const { wait } = sit(night, 'P1');
+    await tap(/^Ask with/);
+    for (const { id } of fate ? night.views.P1.sent.slice(-2) : [])
+      expect(night.act('host', { type: fate, letter: id, copy: 1 })).toBeNull();
+    await wait(11_000);
+    pages.push(document.body.innerHTML.replaceAll(/\bc\d+\b/g, ''));
+    cleanup();
+  }
+  expect(pages[0]).toContain('Ash?');
+  expect(pages).toEqual([pages[0], pages[0], pages[0]]);
+});
+
+test.each([
+  [true, 0],
+  [false, 1],
+])('a promise without writing, when the role is new (%s), sends %i moves', async (newToRole, count) => {
+  const night = new Night('raids');
+  const { moves, wait } = sit(night, 'A1', { view: { you: {}, campaign: { newToRole } } });
+  night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1'] });
+  await wait(2000);
+  await tap(/^Report/, 'Promise');
+  expect(moves).toHaveLength(count);
+});
+
+test('an officer asks once for all their forts, and has to ask again after a raid', async () => {
+  const night = new Night('raids', { header: { raids: [{ seat: 'P1', at: 10_000, until: 12_000 }] } });
+  const { moves, wait } = sit(night, 'P1');
+  await tap(/All yours/);
+  await wait(2000);
+  night.dutifully('A1', 'A2');
+  await wait(5000);
+  await tap(/^Dale/);
+  expect(canTap(/^Propose \d/)).toBe(true);
+  await wait(6000);
+  await tap(/^Ash/, /All yours/);
+  expect(moves).toMatchObject([4, 7].map((n) => ({ type: 'long-prepare', forts: [1, 4, 7, 10], n })));
+});
+
+test('a general writes a long letter’s number once, picks each report, and refuses a page with a higher promise', async () => {
+  const night = new Night('raids');
+  night.act('P3', { type: 'prepare', fort: 3, n: 6, to: ['A1'] });
+  night.wait(2000);
+  night.dutifully('A1');
+  const { moves, wait } = sit(night, 'A1');
+  night.act('P1', { type: 'long-prepare', forts: [1, 2, 3], n: 4, to: ['A1'] });
+  await wait(2000);
+  await tap(/^Write down #4/, /^Ash: Report/, 'Promise');
+  expect(moves).toEqual([]);
+  await tap(/^Birch: Report/, 'Promise');
+  expect(moves[0].answers.map(({ reply }) => reply.kind)).toEqual(['promise', 'promise', 'reject']);
+  expect(violationsIn(night)).toEqual([]);
+});
+
+test('apart from the sealed order, the turncoat’s screen is a loyal officer’s', async () => {
+  const pages = [];
+  for (const seat of ['P1', 'P2']) {
+    const { wait } = sit(new Night('turncoat', { header: { turncoat: { seat, at: 500 } } }), 'P1');
+    await wait(2000);
+    expect(page()).not.toContain('Secret:');
+    await tap('Break the seal');
+    pages.push(page());
+    await tap('Put it away', /All yours/);
+    pages.push(document.body.innerHTML.replaceAll(/\bc\d+\b/g, ''));
+    cleanup();
+  }
+  expect(pages[0]).not.toBe(pages[2]);
+  expect(pages[1]).toBe(pages[3]);
+});
+
+test('at the council a general has what they saw of each officer, and votes', async () => {
+  const night = new Night('turncoat', { header: { turncoat: { seat: 'P2', at: 500 } } });
+  const { wait, moves } = sit(night, 'A1');
+  night.act('P2', { type: 'long-prepare', forts: [1, 2, 3], n: 5, to: ['A1'] });
+  night.act('P3', { type: 'long-prepare', forts: [1, 2, 3], n: 6, to: ['A2'] });
+  await wait(night.header.night.at);
+  expect(prompt()).toContain('council');
+  await wait(4000);
+  expect([...page().matchAll(/cutting in\s*(\d)/g)].map(([, count]) => count)).toEqual(['0', '2', '0']);
+  await tap(/^Officer 2/);
+  expect(moves).toEqual([{ type: 'accuse', seat: 'P2' }]);
+});
+
+test('no other letter takes the place of one whose fort is taken in the middle of a reply', async () => {
+  const night = new Night('first');
+  const { wait } = sit(night, 'A3');
+  for (const fort of [1, 4]) {
+    night.act('P1', { type: 'prepare', fort, n: 4, to: fort === 1 ? ['A1', 'A2', 'A3'] : ['A3'] });
+    await wait(2000);
+  }
+  await tap(/^Write down/);
+  while (night.views.A3.pages[0].order === null) {
+    night.dutifully('A1', 'A2', 'P1');
+    await wait(1000);
+  }
+  for (let seconds = 0; seconds < 10; seconds += 1) await wait(1000);
+  expect([prompt(), stamps()]).toEqual(['Ash is taken. Tap your next letter.', []]);
+});

@@ -1,0 +1,108 @@
+/** Raft on the puzzle board, and the words around it. */
+import { cleanup, fireEvent, screen } from '@testing-library/svelte';
+import fc from 'fast-check';
+import { afterEach, expect, test } from 'vitest';
+import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
+import PuzzleBoard from '../../../../client/learning/puzzles/PuzzleBoard.svelte';
+import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
+import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { attackOn, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
+import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
+import { outline } from '../../../../shared/protocols/raft/outline.ts';
+import { isLong } from '../../../support/seeds.ts';
+import { render } from '../../support/render.ts';
+
+afterEach(cleanup);
+
+const { model } = kit;
+const control = (id) => document.querySelector(`button[data-move="${id}"]`);
+const linesOf = (challenge) => kit.planOf(challenge).flatMap(({ lines }) => lines);
+
+/** Presses each move's control, after unfolding the letters if it has to. */
+async function playOnBoard(challenge, ids) {
+  cleanup();
+  const attempt = new Attempt(kit, challenge);
+  const scene = () => kit.sceneOf(challenge, attempt.positions);
+  const onmove = (id) => attempt.play(model.legalMove(challenge, attempt.position, id));
+  const { rerender } = render(PuzzleBoard, { scene: scene(), onmove });
+  for (const id of ids) {
+    for (const more of control(id) ? [] : screen.getAllByText(/^\d+ more$/)) await fireEvent.click(more);
+    await fireEvent.click(control(id));
+    await rerender({ scene: scene() });
+    expect(kit.turnWords(challenge, attempt.positions)).toMatch(/^(?!.*(undefined|NaN| {2}))[ABC].+\.$/);
+  }
+  expect(attempt.moveIds).toEqual(ids);
+  return rerender;
+}
+
+async function expectToPart(challenge, attack) {
+  await playOnBoard(challenge, attack.map(model.moveId));
+  expect(
+    new Set([...document.querySelectorAll('.parted')].map((cell) => cell.textContent.split('went to')[1])).size,
+  ).toBe(2);
+}
+
+test('searched and stored attacks on a sample of designs play on the board', async () => {
+  const lines = Object.entries(CHOICES).map(([line, all]) => [line, fc.constantFrom(all[0], all[0], ...all)]);
+  const sample = fc.sample(fc.record(Object.fromEntries(lines)), {
+    seed: 8,
+    numRuns: isLong ? 120 : 12,
+    unbiased: true,
+  });
+  const attacks = [...sample, { ...RAFT, commit: 'any' }].map(attackOn).flatMap((challenge) => {
+    const { moves } = finish(search(model, challenge, undefined, 20_000));
+    return [moves, storedAttack(challenge)].filter(Boolean).map((attack) => [challenge, attack]);
+  });
+  expect(attacks.length).toBeGreaterThan(sample.length);
+  for (const [challenge, attack] of attacks) await expectToPart(challenge, attack);
+});
+
+test.each(outline.puzzles)('%s is won on the board, and each repair has its own line and a prediction', async (id) => {
+  const run = new PuzzleRun(kit, id);
+  const { puzzle } = run;
+  await expectToPart(puzzle, finish(search(model, puzzle)).moves);
+  const { line, repairs } = puzzle.flaw;
+  const plans = [puzzle, ...repairs.map((repair) => model.repaired(puzzle, repair))];
+  expect(new Set(plans.map((plan) => linesOf(plan).find((one) => one.id === line).text)).size).toBe(4);
+  for (const repair of repairs) expect(run.prediction(repair).at).toBeGreaterThan(puzzle.start.length);
+  expect(run.prediction(id).at).toBe(run.trial(id).stopAt);
+});
+
+test('a crowded gate folds idle letters away, until they are asked for or hinted at', async () => {
+  const crowd = 'tA vAB1 oA oA aAB1-1 aAB1-2 tB vBC2 aBA2-2 tA';
+  const rerender = await playOnBoard(attackOn(RAFT), crowd.split(' '));
+  expect([control('vAC3'), control('aBC2-1')]).not.toContain(null);
+  expect(control('aBC2-2')).toBeNull();
+  await rerender({ hinted: 'aBC2-2' });
+  expect(control('aBC2-2')).not.toBeNull();
+  await playOnBoard(attackOn(RAFT), `${crowd} aBC2-2`.split(' '));
+});
+
+test.each([
+  ['tA tB vAC1 vBC1', 'C refuses: it has already voted for A in term 1.'],
+  ['tA vAB1 oA tB aAB1-1', 'B refuses: it is in term 2, so a letter from term 1 is stale.'],
+  ['tA vAB1 oA oA aAB1-2', 'B refuses: its step 1 is empty, but A’s is from term 1.'],
+  ['tA vAB1 oA tB vBA2', 'A moves up to term 2 and steps down. A refuses: B’s log has no entries, and its own has 1.'],
+  ['tA vAB1 oA rA tA vAB2 aAB2-1', 'A doesn’t commit: the entry is from term 1, not term 2.'],
+  ['tA vAB1 oA rA tA vAB2', 'It resends its old entries'],
+  ['tA vAB1 oA tB vBC2 oB aBA2-1', 'A drops Mill: that was never committed'],
+])('the last move of %s is told with its reason', (ids, words) => {
+  const { challenge, positions } = Attempt.after(kit, attackOn(RAFT), ids.split(' '));
+  expect(kit.turnWords(challenge, positions)).toContain(words);
+});
+
+test('Figure 8 shows an old entry’s term, the loss of a committed entry, and why a new entry ends the attack', async () => {
+  const puzzle = model.puzzle('figure-8');
+  const after = (ids) => Attempt.after(kit, puzzle, `vAB3 aAB3-1 ${ids}`.split(' ')).positions;
+  await playOnBoard(puzzle, ['vAB3']);
+  expect(control('aAB3-1').textContent).toContain('1: Mill\n(term 1)\nA, term 3');
+  expect(kit.turnWords(puzzle, after('tC vCB4 aCB4-1'))).toContain('B’s log loses Mill.');
+  expect(kit.lossWords(puzzle, after('oA aAB3-2'))).toContain('A majority hold Pass');
+});
+
+test('the plan grows from puzzle to puzzle', () => {
+  expect(outline.puzzles.slice(0, 8).map((id) => linesOf(model.puzzle(id)).length)).toEqual([
+    5, 7, 8, 10, 11, 11, 11, 12,
+  ]);
+});

@@ -1,0 +1,56 @@
+import { cleanup, render, screen } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { kit, task } from '../../../../client/protocols/raft/workshop/kit.ts';
+import Workshop from '../../../../client/protocols/raft/workshop/RaftWorkshop.svelte';
+import { faultWords } from '../../../../client/learning/workshop/kit.ts';
+import { blankWork } from '../../../../client/learning/workshop/stored-work.ts';
+import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { passes, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
+import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
+import { prngOf } from '../../../support/prng.ts';
+import { isLong, seedsFrom } from '../../../support/seeds.ts';
+import { tap } from '../../support/desk.ts';
+
+afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
+});
+
+const designOf = (choose) => Object.fromEntries(Object.entries(CHOICES).map(([line, all]) => [line, choose(all)]));
+const ANSWERS = task.answers.map((changes) => writeDesign(kit, { ...RAFT, ...changes }));
+
+test('any design but an answer loses, for a stated reason, and the server refuses it too', () => {
+  for (const seed of seedsFrom(1, 1000)) {
+    const random = prngOf(seed);
+    const design = { ...RAFT, ...designOf((all) => random.pickFrom([all[0], all[0], ...all])) };
+    const [text, attack] = [writeDesign(kit, design), kit.attackOn(design)];
+    const outage = kit.outageOf(attack, 1);
+    expect(finish(search(kit.model, outage)).kind, text).toBe(text.includes('=3') ? 'win' : 'none');
+    if (ANSWERS.includes(text)) continue;
+    const win = kit.storedAttack(attack);
+    const line = kit.lineAtFault(design, win ? attack : outage, win ?? []);
+    expect(faultWords(kit, design, { line, goal: win ? 'split' : 'outage' }), text).toMatch(/\.$/);
+    expect(passes(kit, 'raft-workshop', text), text).toBe(false);
+  }
+});
+
+test.each(isLong ? ANSWERS : ['commit=or-all'])('the answer "%s" passes within the page’s limit', (text) => {
+  expect(passes(kit, 'raft-workshop', text)).toBe(true);
+});
+
+test.each([
+  ['3', true],
+  ['2', false],
+])('a capped search with need=%s is undecided, and leads on only to a defeat', async (need, leadsOn) => {
+  vi.spyOn(Search.prototype, 'start').mockImplementation(function (challenge) {
+    this.result = { found: finish(search(kit.model, challenge, undefined, 50)), undo: null };
+  });
+  const draft = { ...designOf(([first]) => first), need };
+  localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft }));
+  render(Workshop, { id: 'raft-workshop' });
+  await tap(screen.getByRole('button', { name: 'Face the red army' }));
+  screen.getByText(/^Undecided/);
+  screen.getByText(/4 terms, 2 entries/);
+  expect(screen.queryByRole('button', { name: 'Now cut off a general' }) !== null).toBe(leadsOn);
+});

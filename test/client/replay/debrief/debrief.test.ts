@@ -1,0 +1,279 @@
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { flushSync } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
+import { DebriefFollow, startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
+import LeadDebrief from '../../../../client/pages/LeadDebrief.svelte';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import type { DebriefCursor } from '../../../../shared/wire/debrief.ts';
+import { exampleText } from '../../../support/example-text.ts';
+import { FakeLine, settled } from '../../support/fake-socket.ts';
+import { exampleSession } from '../../support/replays.ts';
+import Under from '../../support/Under.svelte';
+
+const SESSION = exampleSession('story-crossing').record.header.id;
+const NAMED = 'class GR8 CAT';
+const NOBODY = { ok: true, follow: 0, wander: 0 } as const;
+
+let line: FakeLine;
+let connection: Connection;
+let led: DebriefFollow;
+
+const at = (seq: number, rest: Partial<DebriefCursor> = {}): DebriefCursor => ({ ...startOf(SESSION), seq, ...rest });
+
+/** For all who wait for time: pauses between two moves. */
+async function pass(milliseconds: number): Promise<void> {
+  await vi.advanceTimersByTimeAsync(milliseconds);
+  await settled();
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  line = new FakeLine();
+  connection = new Connection(line);
+  line.open();
+  led = new DebriefFollow((name, request) => connection.request(name, request));
+});
+
+afterEach(() => {
+  cleanup();
+  connection.close();
+  vi.useRealTimers();
+});
+
+describe('whoever leads', () => {
+  test('sends the first move at once, and of those that follow the last one', async () => {
+    led.begin(at(0));
+    for (const seq of [1, 2, 3]) led.move(at(seq));
+    const first = line.take('lead');
+    expect(first.request).toEqual({ cursor: at(0) });
+    expect(line.asked).toEqual([]);
+    first.answer({ ok: true, follow: 2, wander: 1 });
+    await line.flush();
+    expect(led.followers).toEqual({ follow: 2, wander: 1 });
+    // Counted anew, before the next move goes out.
+    led.count({ room: null, follow: 3, wander: 1 });
+    expect(line.asked).toEqual([]);
+    await pass(100);
+    expect(led.followers).toEqual({ follow: 3, wander: 1 });
+    expect(line.take('lead').request).toEqual({ cursor: at(3) });
+  });
+
+  test('a line that is lost: the last move is sent once the place is entered again', async () => {
+    led.begin(at(4));
+    line.drop();
+    await pass(100);
+    line.open();
+    led.move(at(5));
+    line.take('lead').answer(refused('not-entered'));
+    await line.flush();
+    await pass(100);
+    expect(line.asked).toEqual([]);
+    led.entered(undefined);
+    expect(line.take('lead').request).toEqual({ cursor: at(5) });
+    expect(led.leading).toBe(true);
+  });
+
+  test('a server that was started again and knows of nothing is told where it stands', async () => {
+    led.begin(at(4));
+    line.take('lead').answer(NOBODY);
+    await line.flush();
+    await pass(100);
+    led.entered(undefined);
+    expect(line.take('lead').request).toEqual({ cursor: at(4) });
+  });
+
+  test('a refusal ends it, and is said; an end that another page has sent ends it as well', async () => {
+    led.begin(at(0));
+    line.take('lead').answer(refused('game-on'));
+    await line.flush();
+    await pass(100);
+    expect(led).toMatchObject({ leading: false, refusal: { code: 'game-on' } });
+    led.begin(at(0));
+    led.take({ room: null, cursor: null });
+    expect(led).toMatchObject({ leading: false, refusal: null });
+  });
+
+  test('a move that crosses the end on its way does not bring the debrief back', () => {
+    led.begin(at(3));
+    expect(line.take('lead').request).toEqual({ cursor: at(3) });
+    led.take({ room: null, cursor: null });
+    expect(line.take('lead').request).toEqual({ cursor: null });
+  });
+
+  test('another page that moves relieves this one, which sends nothing more; its own moves do not', async () => {
+    led.begin(at(0));
+    line.take('lead').answer(NOBODY);
+    await line.flush();
+    led.take({ room: null, cursor: at(0) });
+    expect(led.leading).toBe(true);
+    led.take({ room: null, cursor: at(7) });
+    expect(led).toMatchObject({ leading: false, cursor: at(7), refusal: null });
+    led.move(at(1));
+    led.stop();
+    await pass(200);
+    expect(line.asked).toEqual([]);
+  });
+
+  test('of two pages that move at once the later move leads, and only that one', async () => {
+    led.begin(at(0));
+    const mine = line.take('lead');
+    // Shown before this page's move had come.
+    led.take({ room: null, cursor: at(7) });
+    expect(led.leading).toBe(true);
+    mine.answer(NOBODY);
+    await line.flush();
+    led.take({ room: null, cursor: at(0) });
+    expect(led.leading).toBe(true);
+  });
+
+  test('whoever finds another leader on coming back has been relieved', async () => {
+    led.begin(at(4));
+    line.take('lead').answer(NOBODY);
+    await line.flush();
+    await pass(100);
+    line.drop();
+    line.open();
+    led.entered(at(9));
+    expect(led).toMatchObject({ leading: false, cursor: at(9) });
+    await pass(100);
+    expect(line.asked).toEqual([]);
+  });
+
+  test('the page of the leader loaded again goes on where everyone is; one that another has relieved asks first', async () => {
+    led.entered(at(12));
+    render(LeadDebrief, { debrief: led, session: SESSION, name: NAMED, onleave: () => undefined });
+    flushSync();
+    expect(line.take('lead').request).toEqual({ cursor: at(12) });
+    led.take({ room: null, cursor: null });
+    flushSync();
+    expect(screen.getByText('You aren’t leading this debrief at the moment.')).toBeTruthy();
+    await fireEvent.click(screen.getByRole('button', { name: 'Lead the debrief' }));
+    expect(led.leading).toBe(true);
+  });
+});
+
+test('frames of a room are not those of the class', () => {
+  const room = new DebriefFollow((name, request) => connection.request(name, request), 'R00M01', true);
+  for (const one of [led, room]) {
+    one.take({ room: 'R00M01', cursor: at(3) });
+    one.count({ room: 'R00M01', follow: 1, wander: 0 });
+  }
+  expect(led).toMatchObject({ cursor: null, followers: { follow: 0 } });
+  expect(room).toMatchObject({ cursor: at(3), followers: { follow: 1 } });
+  room.follow('follows');
+  expect(line.take('follow').request).toEqual({ stance: 'follows', room: 'R00M01' });
+});
+
+describe('whoever is led', () => {
+  const offered = () => 'It is led.';
+  const statuses = () => screen.getAllByRole('status').map(({ textContent }) => textContent);
+
+  async function open(playing: boolean | null = false) {
+    const page = render(Under, { debrief: led, name: NAMED, playing, offered });
+    led.take({ room: null, cursor: at(10) });
+    flushSync();
+    await settled();
+    return page;
+  }
+
+  async function opened() {
+    const page = await open();
+    line.take('debrief').answer({ ok: true, session: SESSION, text: exampleText('story-crossing'), asks: [] });
+    await line.flush();
+    flushSync();
+    return page;
+  }
+
+  const stands = () => screen.getByText(/^Event \d+ of/).textContent;
+  const press = (key: string) => {
+    dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    flushSync();
+  };
+
+  test('goes along, wanders with the first move of its own, and comes back with B', async () => {
+    await opened();
+    expect(stands()).toBe('Event 10 of 57');
+    expect(line.take('follow').request).toEqual({ stance: 'follows' });
+    led.take({ room: null, cursor: at(20, { eyes: 'P1' }) });
+    flushSync();
+    expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'View as' }).value).toBe('P1');
+    led.take({ room: null, cursor: at(20) });
+    flushSync();
+    expect(stands()).toBe('Event 20 of 57');
+    expect(line.asked).toEqual([]);
+    press('Home');
+    expect(line.take('follow').request).toEqual({ stance: 'wanders' });
+    expect(screen.getByText('You’re exploring on your own.')).toBeTruthy();
+    led.take({ room: null, cursor: at(30) });
+    flushSync();
+    expect(stands()).toBe('Event 0 of 57');
+    expect(screen.getByText('Everyone else is at event 30.')).toBeTruthy();
+    press('b');
+    expect(line.take('follow').request).toEqual({ stance: 'follows' });
+    expect(stands()).toBe('Event 30 of 57');
+  });
+
+  test('a screen reader hears the beginning, the breaking away, the coming back and the end, but no move', async () => {
+    await opened();
+    expect(statuses()).toContain('The debrief has started, and you’re following along.');
+    const event = () => document.querySelector('.caption [aria-live]')?.getAttribute('aria-live');
+    expect(event()).toBe('off');
+    const before = statuses();
+    led.take({ room: null, cursor: at(11) });
+    flushSync();
+    expect(statuses()).toEqual(before);
+    press('ArrowRight');
+    expect(statuses()).toContain('You’re now exploring on your own.');
+    expect(event()).toBe('polite');
+    await fireEvent.click(screen.getByRole('button', { name: /Rejoin the group/ }));
+    expect(statuses()).toContain('You’re following along again.');
+    led.take({ room: null, cursor: null });
+    flushSync();
+    expect(statuses()).toContain('The debrief has ended.');
+    expect(screen.queryByRole('region', { name: 'Debrief' })).toBeNull();
+  });
+
+  test('in a game nobody is torn out: it is offered, and stays so when the game is over', async () => {
+    const page = await open(true);
+    expect(screen.getByText('It is led.')).toBeTruthy();
+    await page.rerender({ playing: false });
+    // The own verdict goes first.
+    expect(line.asked).toEqual([]);
+    await fireEvent.click(screen.getByRole('button', { name: 'Follow' }));
+    expect(line.asked).toEqual(['debrief']);
+    expect(screen.queryByText('It is led.')).toBeNull();
+  });
+
+  test('what is half written stays under a debrief that was joined, and a game that begins is shown at once', async () => {
+    const page = await open(true);
+    const field = document.querySelector('input');
+    if (field === null) throw new Error('no field');
+    field.value = 'prepare 4';
+    await fireEvent.click(screen.getByRole('button', { name: 'Follow' }));
+    expect(field.closest('[hidden]')).not.toBeNull();
+    await page.rerender({ playing: false });
+    expect(field.closest('[hidden]')).not.toBeNull();
+    await page.rerender({ playing: true });
+    expect(field.closest('[hidden]')).toBeNull();
+    expect(field.isConnected).toBe(true);
+    expect(field.value).toBe('prepare 4');
+  });
+
+  test('while it is not known whether a game is on, nothing is opened', async () => {
+    const page = await open(null);
+    expect(line.asked).toEqual([]);
+    await page.rerender({ playing: false });
+    await settled();
+    expect(line.asked).toEqual(['debrief']);
+  });
+
+  test('a refusal is said, and the game asked for again', async () => {
+    await open();
+    line.take('debrief').answer(refused('not-led'));
+    await line.flush();
+    expect(screen.getByRole('alert').textContent).toContain('No one is leading a debrief right now.');
+    await fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
+    expect(line.asked).toEqual(['debrief']);
+  });
+});

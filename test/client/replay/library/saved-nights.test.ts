@@ -1,0 +1,330 @@
+/** A campaign's nights are saved whole, and Past games lists them by campaign. */
+import { cleanup, fireEvent, render, screen, waitFor, within, OFFERED } from '../../support/render.ts';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { judgeText } from '../../../../shared/engine/judge/judge.ts';
+import type { NightView, RoomView } from '../../../../shared/wire/room-view.ts';
+import * as files from '../../../../client/platform/browser/save-file.ts';
+import { campaignsIn, gamesIn } from '../../../../client/replay/library/games.ts';
+import { awaitedGames } from '../../../../client/replay/library/awaited-games.ts';
+import { fetchAwaited } from '../../../../client/replay/library/fetch-game.ts';
+import { findWhole } from '../../../../client/replay/library/whole-game.ts';
+import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
+import { library } from '../../../../client/replay/library/library.ts';
+import { keepRecord, OWN_LIMIT } from '../../../../client/replay/library/store-session.ts';
+import type { SessionSummary } from '../../../../client/replay/library/stored-session.ts';
+import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
+import { rememberPlace } from '../../../../client/platform/net/credentials.ts';
+import LibraryPage from '../../../../client/pages/LibraryPage.svelte';
+import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
+import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
+import { openNight, replayOpener } from '../../../../client/game/room/open-replay.ts';
+import RoomReplay from '../../../../client/game/room/RoomReplay.svelte';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { exampleText } from '../../../support/example-text.ts';
+import { FakeLine, settled } from '../../support/fake-socket.ts';
+import { roomView } from '../../support/rooms.ts';
+import { fakeJudge, fakeLines, fakeWays } from '../../support/stand-ins.ts';
+
+fakeJudge('never');
+const ways = fakeWays({ id: 'g1' });
+
+const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
+const TWO_STARS = { agreed: true, together: true, clean: false };
+
+function recordOf(id: string): string {
+  const [header = '', ...events] = exampleText('story-crossing').split('\n');
+  return [JSON.stringify({ ...JSON.parse(header), id }), ...events].join('\n');
+}
+
+const player = (member: string, name: string | null, place: string) =>
+  ({ member, name, place }) as NightView['players'][number];
+
+/** The reader is Ada. */
+function night(number: number, rest: Partial<NightView> = {}): NightView {
+  const players = [player('m2', 'Ada', 'P1'), player('m1', 'Bo', 'A2'), player('m3', '<b>Cy</b>', 'red')];
+  return { session: `g${number}`, number, stars: TWO_STARS, open: true, players, ...rest };
+}
+
+function viewOf(nights: readonly NightView[], rest: Partial<RoomView> = {}, session = 'later'): RoomView {
+  const tonight = { ready: [], reactions: {}, next: null, sinceDawn: null };
+  const campaign = { round: 1, night: nights.length + 1, length: 5, nights, ...tonight };
+  return roomView({ session, rest: { campaign, ...rest } });
+}
+
+let line: FakeLine;
+let model: RoomModel | undefined;
+let fetched: string[];
+let offline: boolean;
+
+beforeEach(async () => {
+  for (const { id } of await library.list()) await library.remove(id);
+  fetched = [];
+  offline = false;
+  rememberPlace(PLACE);
+});
+afterEach(() => {
+  cleanup();
+  model?.close();
+});
+
+async function enter(room: RoomView, events: readonly object[] = []): Promise<RoomModel> {
+  model?.close();
+  line = new FakeLine();
+  const connection = new Connection(line);
+  const request = connection.request.bind(connection);
+  vi.spyOn(connection, 'request').mockImplementation((name, payload) => {
+    if (name !== 'record') return request(name, payload);
+    const { session } = payload as { session: string };
+    fetched.push(session);
+    const reply = offline ? { ok: false, code: 'offline', params: {} } : { ok: true, text: recordOf(session) };
+    return Promise.resolve(reply as never);
+  });
+  model = new RoomModel(OFFERED, connection, { ...PLACE, code: room.code });
+  line.open();
+  await settled();
+  line.take('enter').answer({ ok: true, room, log: { session: room.game?.session, from: 0, events }, verdict: null });
+  await line.flush();
+  await saved();
+  return model;
+}
+
+async function show(room: RoomView): Promise<void> {
+  line.send('room', room);
+  await line.flush();
+  await saved();
+}
+
+/** Saving is done in order, so everything is saved once a withheld night has been refused. */
+const saved = () => model?.games.keepNight(viewOf([]), night(9, { open: false }));
+const games = async () => gamesIn(await library.list());
+const ENDED = [{ at: 2, type: 'ended' }];
+
+describe('saving', () => {
+  test('a night is saved whole and once, with its campaign, stars, place and names', async () => {
+    await enter(viewOf([]));
+    await show(viewOf([night(1, { stars: null })]));
+    await show(viewOf([night(1)]));
+    await enter(viewOf([night(1)]));
+    expect(fetched).toEqual(['g1']);
+    expect(await library.list()).toHaveLength(1);
+    expect(await library.find('g1')).toMatchObject({
+      body: { kind: 'record', text: recordOf('g1') },
+      card: {
+        name: 'K7Q4MX',
+        place: 'P1',
+        night: { campaign: 'g1', round: 1, number: 1, id: 'rivals', length: 5, stars: TWO_STARS },
+        players: [
+          { place: 'P1', name: 'Ada' },
+          { place: 'A2', name: 'Bo' },
+          { place: 'red', name: '<b>Cy</b>' },
+        ],
+      },
+    });
+  });
+
+  test('a player who returns during a later night gets the nights that they watched or played, also as the red army', async () => {
+    const red = night(2, { players: [player('m2', 'Ada', 'red')] });
+    await enter(viewOf([night(1), red, night(3, { players: [player('m1', 'Bo', 'P1')] })]));
+    expect(fetched).toEqual(['g1', 'g2', 'g3']);
+    expect((await library.find('g2'))?.card).toMatchObject({ place: 'red', night: { id: 'lost-proposal' } });
+  });
+
+  test('a request that is lost is repeated with the next room view', async () => {
+    offline = true;
+    await enter(viewOf([night(1)]));
+    expect(await games()).toEqual([]);
+    offline = false;
+    await show(viewOf([night(1)]));
+    expect(await games()).toMatchObject([{ id: 'g1' }]);
+  });
+
+  test('while a class withholds a night only the own log is listed, and later the whole record instead', async () => {
+    const withheld = night(1, { open: false });
+    const room = await enter(viewOf([withheld], { class: 'CLASS2' }, 'g1'), ENDED);
+    expect(await openNight(room, withheld)).toMatch(/class is holding replays back/);
+    expect(fetched).toEqual([]);
+    expect(await games()).toMatchObject([{ id: 'g1.P1', night: { number: 1 } }]);
+    render(LibraryPage);
+    expect(await screen.findByText(/class may be holding replays back/)).toBeTruthy();
+    await show(viewOf([night(1)], { class: 'CLASS2' }, 'g1'));
+    expect(await games()).toMatchObject([{ id: 'g1', seat: null, ownLogs: [{ id: 'g1.P1' }] }]);
+  });
+
+  test('a night opens from the room without a second request, and is fetched again if it was deleted', async () => {
+    const room = await enter(viewOf([night(1)]));
+    expect(await openNight(room, night(1))).toBeNull();
+    expect([room.replay, ways.goToReplay.mock.calls]).toEqual([{ id: 'g1', seq: 0 }, []]);
+    expect(fetched).toEqual(['g1']);
+    await library.remove('g1');
+    await openNight(room, night(1));
+    expect(await games()).toMatchObject([{ id: 'g1' }]);
+  });
+
+  test('a replay inside the room counts down to the next night, which closes it', async () => {
+    vi.spyOn(history, 'back').mockReturnValue();
+    const between = { phase: 'over', mission: { number: 1, finished: true, nextIn: 30_000 } } as const;
+    const room = await enter(viewOf([night(1)], between, 'g1'));
+    await openNight(room, night(1));
+    render(RoomReplay, { model: room, id: 'g1', seq: 0 });
+    expect(screen.getByRole('timer').textContent).toBe('Next night in 30 s');
+    expect((await screen.findByLabelText('View as')).textContent).toContain('Bo');
+    await show(viewOf([night(1)], between, 'g1'));
+    expect(room.replay).not.toBeNull();
+    const late = replayOpener(room, ways.goToReplay);
+    await show(viewOf([night(1)]));
+    await late('g1');
+    expect(room.replay).toBeNull();
+  });
+
+  test('names outlast a friend’s leaving the room, and importing the same record', async () => {
+    await enter(viewOf([night(1)]));
+    await enter(viewOf([night(1, { players: [player('m2', 'Ada', 'P1'), player('m1', null, 'A2')] })]));
+    const judged = judgeText(PROTOCOLS, recordOf('g1'));
+    if (judged.ok) await keepRecord(library, recordOf('g1'), judged, { origin: 'file', name: 'a.jsonl', codes: [] });
+    expect(await games()).toMatchObject([{ origin: 'room', players: [{ name: 'Ada' }, { name: 'Bo' }, {}] }]);
+  });
+});
+
+describe('a single game', () => {
+  const lines = fakeLines();
+  const over = (rest: Partial<RoomView>) => roomView({ session: 'g1', rest: { phase: 'over', ...rest } });
+  const RECORD = { ok: true, text: recordOf('g1') };
+
+  /** Answers the requests on the page's next connection, in order. */
+  async function serve(number: number, answers: Record<string, object>): Promise<void> {
+    await waitFor(() => expect(lines.length).toBeGreaterThan(number));
+    lines[number].open();
+    for (const [name, answer] of Object.entries(answers)) {
+      await settled();
+      lines[number].take(name).answer(answer);
+      await lines[number].flush();
+    }
+  }
+
+  test('is saved whole without a press, and its own log’s address then opens the record', async () => {
+    await enter(over({ record: true }), ENDED);
+    await waitFor(async () => expect(await games()).toMatchObject([{ id: 'g1', place: 'P1', ownLogs: [{}] }]));
+    await show(over({ record: true }));
+    expect(fetched).toEqual(['g1']);
+    expect(await findWhole(OFFERED, 'g1.P1')).toMatchObject({ card: { id: 'g1' }, body: { kind: 'record' } });
+    expect(lines).toEqual([]);
+  });
+
+  test('shows one seat until its class releases it', async () => {
+    localStorage.clear();
+    classCredentials.remember({ code: 'CLASS2', token: 's'.repeat(32) });
+    const room = over({ class: 'CLASS2', code: 'ROOM22', record: false });
+    await enter(room, ENDED);
+    const early = findWhole(OFFERED, 'g1.P1');
+    await serve(0, { enter: { ok: true, room }, record: { ok: false, code: 'record-closed', params: {} } });
+    expect(await early).toMatchObject({ body: { kind: 'own' }, lack: 'withheld' });
+    expect([fetched, await findWhole(OFFERED, 'g1')]).toEqual([[], null]);
+    const late = findWhole(OFFERED, 'g1.P1');
+    await serve(1, { enter: { ok: true, room }, record: RECORD });
+    expect(await late).toMatchObject({ card: { origin: 'class', place: 'P1' }, body: { kind: 'record' } });
+    expect(await games()).toHaveLength(1);
+  });
+
+  test('shows nothing while it runs, and is fetched afterwards for a player who left', async () => {
+    await enter(roomView({ session: 'g1' }));
+    await Promise.all([
+      fetchAwaited(OFFERED),
+      serve(0, { look: { ok: true, home: PLACE.code, room: { phase: 'playing' } } }),
+    ]);
+    expect([fetched, await games(), await findWhole(OFFERED, 'g1.P1')]).toEqual([[], [], null]);
+    const later = fetchAwaited(OFFERED);
+    await serve(1, { look: { ok: true, home: PLACE.code, room: { phase: 'over' } } });
+    await serve(2, { enter: { ok: true, room: over({}) }, record: RECORD });
+    await later;
+    expect([await games(), awaitedGames()]).toMatchObject([[{ id: 'g1', seat: null, place: 'P1' }], []]);
+  });
+
+  test('makes room for newer ones only if it has never been opened', async () => {
+    const { verdict, extent } = judgeText(PROTOCOLS, RECORD.text);
+    for (let savedAt = 0; savedAt < OWN_LIMIT + 2; savedAt += 1) {
+      const from = { origin: 'room', name: PLACE.code, codes: [], unopened: true, savedAt } as const;
+      await keepRecord(library, '', { verdict: { ...verdict, record: `g${savedAt}` }, extent }, from);
+      if (savedAt === 0) await findWhole(OFFERED, 'g0');
+    }
+    expect((await games()).slice(-2).map(({ id }) => id)).toEqual(['g2', 'g0']);
+  });
+});
+
+describe('Past games', () => {
+  test('a campaign is one card, with friends, stars, its nights in order and the way back', async () => {
+    await enter(viewOf([night(1), night(2)]), []);
+    render(LibraryPage);
+    const heading = await screen.findByRole('heading', { name: 'With Bo and <b>Cy</b>' });
+    const card = within(heading.closest('li') as HTMLElement);
+    expect(card.getByRole('img', { name: '4 of 15 stars' })).toBeTruthy();
+    expect(card.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual([
+      '/replay/g1',
+      '/replay/g2',
+      '/room/K7Q4MX',
+    ]);
+    expect(card.getByRole('link', { name: /^Night 1: .* as officer 1/ })).toBeTruthy();
+  });
+
+  test('a solo campaign is played with bots, and deleting it deletes its nights and own logs', async () => {
+    await enter(viewOf([night(1), night(2)], { code: '0ALONE2' }, 'g2'), ENDED);
+    expect(await library.list()).toHaveLength(3);
+    render(LibraryPage);
+    await fireEvent.click(await screen.findByRole('button', { name: 'Delete: With bots' }));
+    await fireEvent.click(screen.getByRole('button', { name: 'Yes, delete permanently' }));
+    expect(await screen.findByText(/^No games yet/)).toBeTruthy();
+    expect(await library.list()).toEqual([]);
+  });
+
+  test('campaigns of one room are told apart, and the newest comes first', () => {
+    const card = (campaign: string, number: number, savedAt: number) =>
+      ({ id: `${campaign}${number}`, seat: null, savedAt, night: { campaign, number, stars: TWO_STARS } }) as never;
+    const found = campaignsIn([card('a', 2, 2), card('b', 1, 3), card('a', 1, 1)]);
+    expect(found.map(({ nights, stars }) => [nights.map(({ id }) => id), stars])).toEqual([
+      [['b1'], 2],
+      [['a1', 'a2'], 4],
+    ]);
+  });
+
+  test('entries of earlier releases are listed, each game once and without rule ids', async () => {
+    const bare = { origin: 'room', name: 'ABC234', savedAt: 1, armies: 3, events: 9, ended: true } as const;
+    const judged = { ...bare, outcome: 'victory', quadrant: 'lucky' } as const;
+    const about = { codes: ['ABC234'], times: [], rules: ['G2'], size: 9 };
+    const old: readonly SessionSummary[] = [
+      { ...judged, id: 'g1', seat: null, about },
+      { ...judged, id: 'g1.A2', seat: 'A2', about },
+      { ...judged, id: 'g2.P1', seat: 'P1', about, lesson: { en: 'The duel', zh: '对决' } },
+      { ...bare, id: 'unread', origin: 'file', name: 'a.jsonl', seat: null, outcome: null, quadrant: null },
+    ];
+    for (const card of old) await library.keep({ card, body: { kind: 'record', text: recordOf(card.id) } });
+    render(LibraryPage);
+    const list = await screen.findByRole('region', { name: 'Games and lessons' });
+    const titles = within(list).getAllByRole('heading', { level: 3 });
+    expect(titles.map((title) => title.querySelector('span')?.textContent).sort()).toEqual([
+      'Room ABC 234',
+      'The duel, as officer 1',
+      'a.jsonl',
+    ]);
+    expect(list.textContent).not.toContain('G2');
+    expect(list.querySelector('a[href="/replay/g1.A2/retry"]')).not.toBeNull();
+  });
+});
+
+test('a saved night’s replay has its name, the players and the way back, and its download has no names', async () => {
+  await enter(viewOf([night(1)]));
+  const saveFile = vi.spyOn(files, 'saveFile').mockImplementation(() => undefined);
+  render(ReplayPage);
+  expect(await screen.findByRole('heading', { level: 1, name: /Night 1: / })).toBeTruthy();
+  await waitFor(() => expect(screen.getByRole('option', { name: /Bo/ })).toBeTruthy());
+  expect(screen.getByRole('link', { name: 'Back to room K7Q 4MX' }).getAttribute('href')).toBe('/room/K7Q4MX');
+  await fireEvent.click(await screen.findByRole('button', { name: 'Download' }));
+  expect(saveFile).toHaveBeenCalledWith('K7Q4MX-1-rivals.jsonl', recordOf('g1'), 'application/jsonl');
+});
+
+test('a first night that was played again stays in its campaign, and its stars no longer count', async () => {
+  await enter(viewOf([night(4)]));
+  const again = night(4, { session: 'again', stars: { ...TWO_STARS, together: false } });
+  const view = viewOf([again]);
+  await show({ ...view, campaign: { ...view.campaign, replaced: [night(4)] } });
+  const campaigns = campaignsIn(await games());
+  expect(campaigns).toMatchObject([{ stars: 1, nights: [{ night: { first: 4 } }, { night: { first: 4 } }] }]);
+});

@@ -1,0 +1,142 @@
+import { expect, test } from 'vitest';
+import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
+import { letterTitle, markTitle } from '../../../../client/ui/diagram/picture-words.ts';
+import { NO_FILTER, filterSessions, protocolsIn } from '../../../../client/replay/library/filter.ts';
+import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { fortNames, fortSession, placeOfEvent, withFortName } from '../../../../client/replay/viewer/forts.ts';
+import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
+import { openRecord, openSession } from '../../../../client/replay/viewer/open-session.ts';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { nextAmbush } from '../../../../shared/compat/march/hosting.ts';
+import { Night } from '../../../support/march.ts';
+import { playedNight } from '../../../support/played-night.ts';
+
+const NAMES = { P1: 'Ann', P2: 'Bob', P3: 'Cem', A1: 'Dee', A2: 'Eve', A3: 'Fay' };
+const PERSON = new RegExp(`\\b(${Object.values(NAMES).join('|')}|bot)\\b`);
+const cast = namedCast(OFFERED[0].cast, new Map(Object.entries(NAMES)));
+await Promise.all(OFFERED.map(({ full }) => full.load()));
+
+async function fortsOf({ text }) {
+  const { session } = await openRecord(OFFERED, text);
+  const forts = await Promise.all(fortNames(session).map((_, i) => fortSession(OFFERED, session, i + 1)));
+  return forts.map((fort) => new ReplayedGame(fort, fort.protocol.judge(fort.record)));
+}
+
+test.each(['first', 'road', 'storm', 'raids', 'turncoat'])(
+  '%s: the vanguard’s moves and standing orders are no player’s',
+  async (id) => {
+    for (const game of await fortsOf(playedNight(id))) {
+      const { events } = game.session.index;
+      const seated = events.find(({ type }) => type === 'seated').seq;
+      if (seated === 1) continue;
+      const story = game.story(cast);
+      const { marks, posted } = game.session.index.drawing;
+      const diagram = diagramOf(game.session.protocol, cast.names);
+      const early = [
+        ...['all', 'P1', 'A2'].flatMap((as) =>
+          game
+            .track(as)
+            .seqs.filter((seq) => seq < seated)
+            .map((seq) => game.track(as).words(seq, cast)),
+        ),
+        ...game.stops('all').flatMap(({ seq, words }) => (seq < seated ? [words(cast)] : [])),
+        ...game.lines('all').flatMap((line) => (line.first < seated ? [game.words(line, 'all', cast)] : [])),
+        ...marks.flatMap((mark) => (mark.seq < seated ? [markTitle(diagram, mark)] : [])),
+        ...[...posted.values()].flatMap((one) => (one.seq < seated ? [letterTitle(diagram, one)] : [])),
+        ...story.beats.flatMap(({ seq, words }) => (seq < seated ? [words] : [])),
+        ...events.flatMap(({ seq, standing }) => (standing ? [game.track('all').words(seq, cast)] : [])),
+      ];
+      expect(early.filter((words) => PERSON.test(words))).toEqual([]);
+      for (const { seq } of events.filter(({ type, letter }) => type === 'delivered' && letter.includes('vanguard')))
+        expect(game.track('all').words(seq, cast)).toContain('from the vanguard’s');
+      expect(game.account.deeds.filter(({ seq }) => seq < seated)).toEqual([]);
+      expect(game.account.armies.filter(({ by }) => by?.startsWith('A'))).toEqual([]);
+      expect(game.session.index.drawing.vanguard).toBe(seated - 1);
+      const standing = game.part.standings(game.session.index);
+      for (const seat of ['P1', 'P2', 'P3']) expect(standing(seat, seated).title).toMatch(/^(The vanguard|no number)$/);
+    }
+  },
+);
+
+test('a fort that nobody wrote about says so, whatever the vanguard left and whoever was raided', async () => {
+  const forts = await fortsOf(playedNight('raids', { idle: ['P1', 'P2', 'P3'] }));
+  expect(new Set(forts.map(({ account }) => account.outcome))).toEqual(new Set(['undecided', 'consensus']));
+  for (const game of forts)
+    expect(game.story(cast).cause.slice(game.account.outcome === 'consensus' ? 1 : 0)).toEqual([
+      'Nobody wrote about this fort tonight.',
+    ]);
+});
+
+test('the first edition’s turncoat gets the credit for every ambush, and for no other loss', async () => {
+  const march = { ...new Night('turncoat').header.march, edition: undefined };
+  const night = new Night('turncoat', { header: { march, turncoat: { seat: 'P2', at: 1000 } } });
+  while (!night.game.ended) {
+    night.dutifully('P1', 'P3', 'A1', 'A2', 'A3');
+    const ambush = nextAmbush(night.views.P2, night.game.now());
+    if (ambush !== null) night.act('P2', ambush);
+    night.wait(4000);
+  }
+  const forts = await fortsOf(night);
+  expect(forts.flatMap(({ account }) => account.catches)).toHaveLength(night.text.match(/"byRed"/g).length);
+  const told = forts.flatMap((game) => game.story(cast).beats.map(({ words }) => words)).join(' ');
+  expect(told).toContain('the turncoat captured');
+  expect(told).not.toContain('red army');
+});
+
+test('a reply to the vanguard is not told as a letter that a player lost', async () => {
+  const forts = await fortsOf(playedNight('road'));
+  const captions = forts.flatMap((game) => game.track('all').seqs.map((seq) => game.track('all').words(seq, cast)));
+  expect(captions.join()).toContain('because the vanguard has left');
+  const lost = forts.flatMap(({ account }) =>
+    account.points.flatMap(({ type, letters }) => (type === 'stall' ? letters : [])),
+  );
+  expect(lost.filter(({ re }) => re?.includes('vanguard'))).toEqual([]);
+});
+
+test('a player’s own log of a fort is what View as shows', async () => {
+  const night = playedNight('storm');
+  const [, , crow] = await fortsOf(night);
+  for (const seat of ['P3', 'A1']) {
+    const log = { header: night.views[seat].header, seat, events: night.logs[seat] };
+    const own = await fortSession(OFFERED, (await openSession(OFFERED, { kind: 'own', log })).session, 3);
+    const letters = ({ events }) => events.filter(({ type }) => ['sent', 'delivered', 'answered'].includes(type));
+    expect(letters(own.log)).toEqual(letters(crow.track(seat).log));
+    expect(withFortName('Storm', own)).toBe('Crow · Storm');
+  }
+});
+
+test('a player’s own list of moves names the vanguard for its moves', async () => {
+  const night = playedNight('first', { idle: ['P1', 'P2', 'P3'] });
+  const lines = [];
+  for (const seat of night.seats) {
+    const log = { header: night.views[seat].header, seat, events: night.logs[seat] };
+    const game = new ReplayedGame(
+      await fortSession(OFFERED, (await openSession(OFFERED, { kind: 'own', log })).session, 1),
+    );
+    lines.push(...game.lines(seat).map((line) => game.words(line, seat, cast)));
+  }
+  expect(lines.join()).toMatch(/The vanguard’s officer \d asks/);
+  expect(lines.join()).not.toMatch(PERSON);
+});
+
+test('the list of moves marks the pages of a long letter', async () => {
+  const [ash] = await fortsOf(playedNight('raids'));
+  const lines = ash.lines('all').map((line) => ash.words(line, 'all', cast));
+  expect(lines.find((words) => words.startsWith('Ann asks'))).toContain('a page of a long letter');
+  expect(lines.filter((words) => /(proposes|accepts).*long letter/.test(words))).toEqual([]);
+});
+
+test('an event of the night is found in its fort', async () => {
+  const { session } = await openRecord(OFFERED, playedNight('road').text);
+  const claim = session.record.events.findLast(({ type }) => type === 'claimed');
+  const { fort, seq } = placeOfEvent(session, claim.seq);
+  expect((await fortSession(OFFERED, session, fort)).record.events[seq - 1]).toEqual({ ...claim, seq });
+  expect(placeOfEvent(session, session.record.events.length)).toBeNull();
+  expect(await fortSession(OFFERED, session, 13)).toBeNull();
+});
+
+test('Past games lists a night under Paxos', () => {
+  const cards = [{ id: 'night', protocol: 'march' }];
+  expect(protocolsIn(OFFERED, cards)).toEqual([OFFERED[0]]);
+  expect(filterSessions(OFFERED, cards, { ...NO_FILTER, protocol: 'paxos' })).toEqual(cards);
+});

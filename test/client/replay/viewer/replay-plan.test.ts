@@ -1,0 +1,72 @@
+/** The replay and the library card of a game in which everyone follows a plan. */
+import { cleanup, fireEvent, OFFERED, render, screen } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { library } from '../../../../client/replay/library/library.ts';
+import { storyOfGame } from '../../../../client/replay/viewer/story-of-game.ts';
+import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
+import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
+import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
+import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
+import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { startIn } from '../../../../shared/learning/puzzles/part.ts';
+import { search } from '../../../../shared/learning/puzzles/search.ts';
+import { finish } from '../../../support/puzzles.ts';
+import { fakeJudge, fakeWays } from '../../support/stand-ins.ts';
+
+fakeJudge('at once');
+fakeWays({ id: 'some' });
+afterEach(() => {
+  cleanup();
+  history.replaceState(null, '', '/');
+});
+
+/** Stores the shortest win of a puzzle under a record's id. */
+function store(using: Kit, puzzle: string, id = `puzzle-${puzzle}`) {
+  const challenge = using.model.puzzle(puzzle);
+  const { moves } = finish(search(using.model, challenge, startIn(using.model, challenge))) as never;
+  const { allMoves } = new Attempt(using, challenge, moves);
+  const positions = using.model.positionsOf(challenge, allMoves);
+  const record = using.model.recordOf(challenge, positions, id);
+  const card = { id: 'some', origin: 'puzzle', name: 'A puzzle', seat: null, protocol: record.header.protocol };
+  vi.spyOn(library, 'find').mockResolvedValue({ card, body: { kind: 'record', text: writeRecord(record) } } as never);
+  return card as never;
+}
+
+const BLAME = /breaks a rule|broke the rule|\d mistakes?|should be|luck|corrected|Unsafe|enough promises/i;
+
+test.each([
+  ['accept-everything', kit, undefined],
+  ['first-order-wins', kit, undefined],
+  ['memory-only', kit, undefined],
+  ['same-number', kit, undefined],
+  ['first-report', kit, 'workshop'],
+  ['no-promise', kit, 'sandbox'],
+  ['leave-after-yes', commitKit, undefined],
+] as const)('the replay and the card of a win in %s blame nobody', async (puzzle, using, id) => {
+  const card = store(using, puzzle, id);
+  render(ReplayPage);
+  await fireEvent.click(await screen.findByRole('tab', { name: 'Verdict' }));
+  const panel = await screen.findByText(/^Everyone followed the plan/);
+  if (id === undefined) expect(panel.textContent).toContain(using.puzzleWords(puzzle).why);
+  expect(document.body.textContent).not.toMatch(BLAME);
+  await fireEvent.click(screen.getByRole('tab', { name: 'Board' }));
+  await fireEvent.keyDown(window, { key: 'Home' });
+  for (let step = 0; step < 20; step += 1) {
+    expect(document.body.textContent).not.toMatch(BLAME);
+    await fireEvent.keyDown(window, { key: 'ArrowRight' });
+  }
+  const story = (await storyOfGame(OFFERED, card))?.();
+  expect(story?.charges).toEqual([]);
+  expect(story?.headline.words).toBe(document.querySelector('.result h2')?.textContent);
+});
+
+test('a puzzle’s replay has only its officers, and ends with the line at fault', async () => {
+  store(kit, 'accept-everything');
+  render(ReplayPage);
+  await screen.findByRole('slider');
+  expect(document.querySelector('[data-seat=P2]')).not.toBeNull();
+  expect(document.querySelector('[data-seat=P3], option[value=P3]')).toBeNull();
+  await fireEvent.keyDown(window, { key: 'End' });
+  expect(document.querySelector('.reason')?.textContent).toBe('The plan is at fault: “Accept every proposal”.');
+});

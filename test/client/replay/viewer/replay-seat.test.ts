@@ -1,0 +1,118 @@
+import { cleanup, screen } from '@testing-library/svelte';
+import { flushSync } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { Session } from '../../../../client/replay/viewer/open-session.ts';
+import type { Viewpoint } from '../../../../client/replay/viewer/track.ts';
+import { seatsOf } from '../../../../shared/engine/game/seats.ts';
+import { notebook, page, stamps } from '../../support/desk.ts';
+import { castOf } from '../../support/render.ts';
+import { exampleSession, gameOf, openDesk, ownSession } from '../../support/replays.ts';
+import { isLong } from '../../../support/seeds.ts';
+
+const crossing = exampleSession('story-crossing');
+
+beforeEach(() => localStorage.clear());
+afterEach(cleanup);
+
+const open = (session: Session, at: number, as: Viewpoint) => openDesk(session, { at, as }).head;
+
+/** A seat's turning points, other than its moves. */
+const marked = (session: Session, as: Viewpoint) =>
+  gameOf(session)
+    .stops(as)
+    .flatMap(({ icon, words }) => (icon === undefined ? [] : [words(castOf({}))]));
+
+describe('as one player saw it', () => {
+  test.each(isLong ? seatsOf(3) : (['P1', 'A2'] as const))('%s: nothing that is global, at no event', (seat) => {
+    const head = open(crossing, 0, seat);
+    for (const seq of [0, 10, 32, 46, 57]) {
+      head.seek(seq);
+      flushSync();
+      expect(screen.queryByRole('heading', { name: 'Space-time diagram' })).toBeNull();
+      expect(screen.queryByRole('button', { name: 'Diagram' })).toBeNull();
+      expect(document.querySelector('.game, .slider .diamond')).toBeNull();
+      expect(document.body.textContent).not.toMatch(/captured(?!\?)|can still be chosen|since event/i);
+      expect(document.querySelector('use[href="#lozenge"]')).toBeNull();
+    }
+  });
+
+  test('the replay has this player’s own events, under the numbers that they have in the record', () => {
+    expect(marked(crossing, 'P2')).toEqual([expect.stringMatching(/^officer 2 now knows that 07:00/)]);
+    open(crossing, 46, 'A2');
+    expect(screen.getByText(/^Event 4\d of 57$/)).toBeTruthy();
+  });
+
+  test('its own mistakes are told, and nobody else’s', () => {
+    const stubborn = exampleSession('story-stubborn');
+    expect(marked(stubborn, 'P1').join()).toContain('officer 1 breaks a rule');
+    expect(marked(stubborn, 'P2').join()).not.toContain('breaks');
+  });
+
+  test('a general: its notebook with what it struck out, and the letter of the moment', () => {
+    const head = open(crossing, 31, 'A2');
+    expect(notebook()).toMatch(/crossed out: #1.*#2 07:00/);
+    expect(screen.getByRole('article', { name: 'accept, from officer 2' }).textContent).toContain('07:00');
+    head.seek(12);
+    flushSync();
+    expect(notebook()).not.toContain('07:00');
+  });
+
+  test('an officer: the replies that had come by then', () => {
+    const head = open(crossing, 57, 'P1');
+    expect(page()).toContain('accepted #3, 07:00, from general 1');
+    head.seek(12);
+    flushSync();
+    expect(page()).not.toContain('07:00, from');
+  });
+
+  test.each(['P1', 'A2'] as const)('%s: no move can be made', (seat) => {
+    open(crossing, 30, seat);
+    expect(document.querySelector('.picture :is(form, textarea, input)')).toBeNull();
+    expect(stamps()).toEqual([]);
+    expect(screen.queryByRole('button', { name: /^(Write freely|Order|Hint)$|, from / })).toBeNull();
+  });
+
+  test.each(['P1', 'A2'] as const)('%s: the notes of the game that is on are neither read nor touched', (seat) => {
+    localStorage.setItem(`drafts/${crossing.record.header.id}/${seat}`, '{"notes":{"text":"a secret plan"}}');
+    const before = { ...localStorage };
+    const head = open(crossing, 30, seat);
+    head.seek(57);
+    flushSync();
+    head.seek(5);
+    flushSync();
+    expect(document.body.textContent).not.toContain('a secret plan');
+    expect({ ...localStorage }).toEqual(before);
+  });
+});
+
+describe('what a player kept of its own', () => {
+  test('is replayed by the numbers of its own log, with its own eyes only', () => {
+    const own = ownSession('story-crossing', 'A2');
+    const head = open(own, 0, 'A2');
+    expect(screen.queryByRole('combobox', { name: 'View as' })).toBeNull();
+    head.seek(own.log.events.length);
+    flushSync();
+    expect(screen.getByText('Event 13 of 13')).toBeTruthy();
+    expect(screen.getAllByText(/The game is over/).length).toBeGreaterThan(0);
+  });
+
+  test('shows at each place what the whole record shows with that player’s eyes', () => {
+    const own = ownSession('story-crossing', 'A2');
+    const table = () => document.querySelector('.picture')?.textContent.replaceAll(/\s+/g, ' ');
+    open(own, 10, 'A2');
+    const shown = table();
+    cleanup();
+    open(crossing, 46, 'A2');
+    expect(table()).toBe(shown);
+  });
+});
+
+test.each(['P1', 'P3', 'A3'] as const)('a finished game tells %s nothing to do', (seat) => {
+  for (const at of [0, 9, 40]) {
+    open(crossing, at, seat);
+    expect(document.body.textContent).not.toMatch(
+      /Ask the generals for a promise|asks for your promise|your army stays in camp/,
+    );
+    cleanup();
+  }
+});

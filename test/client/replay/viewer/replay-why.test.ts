@@ -1,0 +1,131 @@
+import { cleanup, screen, within, paxos, castOf } from '../../support/render.ts';
+import { flushSync } from 'svelte';
+import { afterEach, describe, expect, test } from 'vitest';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { sessionFrom, type FullSession } from '../../../../client/replay/viewer/open-session.ts';
+import { stopsOf, takeawayWords } from '../../../../client/protocols/paxos/replay/stop-words.ts';
+import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { TAKEAWAYS } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
+import { exampleText } from '../../../support/example-text.ts';
+import { caption, exampleSession, gameOf, openDesk, showTab } from '../../support/replays.ts';
+import { readdirSync } from 'node:fs';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+
+afterEach(() => {
+  cleanup();
+  language.choose('en');
+});
+
+function opened(name: string) {
+  const result = sessionFrom([paxos], exampleText(name));
+  if (!result.ok) throw new Error(`${name} is no record`);
+  const session: FullSession = result.session;
+  return { session, verdict: judgeRecord(session.record) };
+}
+
+function press(name: RegExp | string, where: HTMLElement = document.body): void {
+  const [button] = within(where).getAllByRole('button', { name });
+  button?.click();
+  flushSync();
+}
+
+describe('verdict and why', () => {
+  test('what it names leads to where it happened, and stops the replay', async () => {
+    const { head } = openDesk(exampleSession('story-stubborn'));
+    await showTab('Verdict');
+    head.playing = true;
+    press('event 48');
+    expect([head.seq, head.playing]).toEqual([48, false]);
+    press(/number 2, at event 32/);
+    expect(head.seq).toBe(32);
+  });
+
+  test('O4: what followed leads from the proposal over the vote to the second time', () => {
+    const { head } = openDesk(exampleSession('story-stubborn'), { at: 48 });
+    const chain = screen.getByRole('list', { name: 'What followed' });
+    expect(chain.textContent).toMatch(/^General 2 accepts #3.06:00.*07:00 and 06:00/);
+    press(/General 2/, chain);
+    expect(head.seq).toBe(53);
+  });
+
+  test('the corrected game opens where it differs, with its own result and a way back', async () => {
+    const { head } = openDesk(exampleSession('story-stubborn'), { at: 48 });
+    await showTab('Moves');
+    press('Show the corrected game');
+    screen.getByRole('heading', { name: 'Corrected game · Consensus reached: 07:00' });
+    expect(screen.getByRole('button', { current: 'step' }).textContent).toMatch(/proposes #3.07:00.*changed/);
+    press(/says that 07:00 was chosen.*changed/);
+    press('Back to the game as played');
+    screen.getByRole('heading', { name: /07:00 and 06:00/ });
+    expect(head.seq).toBe(48);
+  });
+
+  test('a move that the correction rules out stays in the list, marked as left out', async () => {
+    const session = exampleSession('break-o1');
+    openDesk(session, { at: session.protocol.judge(session.record).blame[0].seq });
+    await showTab('Moves');
+    press('Show the corrected game');
+    press(/proposes.*left out/);
+    expect(caption()).toBe('In the corrected game, this doesn’t happen.');
+  });
+
+  test('every mistake of every example can be corrected, and correcting the blamed ones restores agreement', () => {
+    const names = readdirSync('examples', { recursive: true }).filter(
+      (name) => name.endsWith('.jsonl') && !name.startsWith('puzzles'),
+    );
+    const mistakes = names.flatMap((name) => {
+      const game = gameOf(exampleSession(name.replace('.jsonl', '')));
+      return game.lines('all').flatMap((line) => (line.fault ? [{ name, game, line }] : []));
+    });
+    expect(mistakes.length).toBeGreaterThan(30);
+    for (const { name, game, line } of mistakes) {
+      const corrected = game.corrected(line);
+      const lines = corrected.lines('all');
+      const cast = namedCast(game.session.protocol.words.cast);
+      expect
+        .soft(
+          lines.find(({ change }) => change).events.map(({ seq }) => seq),
+          name,
+        )
+        .toContain(corrected.correction.from);
+      expect
+        .soft(
+          corrected.account.mistakes.map(({ seq }) => seq),
+          name,
+        )
+        .not.toContain(line.fault.seq);
+      expect
+        .soft([corrected.story(cast).outcome, ...lines.map((one) => corrected.words(one, 'all', cast))].join(), name)
+        .not.toMatch(/undefined|\{/);
+      if (game.account.blame.some(({ seq }) => seq === line.fault.seq))
+        expect.soft(corrected.verdict.outcome, name).not.toBe('broken');
+    }
+  });
+
+  test('a right move has nothing to correct', () => {
+    openDesk(exampleSession('story-crossing'), { at: 48 });
+    expect(screen.queryByText('Show the corrected game')).toBeNull();
+  });
+});
+
+describe('turning points', () => {
+  test.each(['story-sequential', 'story-stubborn', 'two-to-blame', 'duel', 'battle-luck', 'value-unconventional'])(
+    'every stop has its words in both languages: %s',
+    (name) => {
+      const { session, verdict } = opened(name);
+      const stops = stopsOf(session.index, paxos.replay.account(verdict, session.index));
+      const told = (['en', 'zh'] as const).map((tag) => {
+        language.choose(tag);
+        return stops.map(
+          (stop) => `${stop.words(namedCast(castOf({})))} ${stop.reason?.(namedCast(castOf({}))) ?? ''}`,
+        );
+      });
+      for (const words of told.flat()) expect(words).not.toMatch(/\{|undefined|^\s*$/);
+      expect(told[0]).not.toEqual(told[1]);
+    },
+  );
+
+  test('every line to take home has its words', () => {
+    expect(new Set(TAKEAWAYS.map(takeawayWords)).size).toBe(TAKEAWAYS.length);
+  });
+});

@@ -1,0 +1,173 @@
+/** Replays and verdicts of scenes: rain and raids are shown as what they are, and are nobody's moves. */
+import { cleanup, render, screen, castOf, paxos } from '../../support/render.ts';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
+import { markTitle } from '../../../../client/ui/diagram/picture-words.ts';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import VerdictSheet from '../../../../client/replay/viewer/VerdictSheet.svelte';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import replay from '../../../../client/protocols/paxos/replay/replay.ts';
+import { trackOfAll, trackOfOne, type Track } from '../../../../client/replay/viewer/track.ts';
+import OwnVerdict from '../../../../client/game/room/OwnVerdict.svelte';
+import type { RecordEvent } from '../../../../shared/engine/game/record.ts';
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import { paxos as protocol } from '../../../../shared/protocols/paxos/index.ts';
+import { beginningOf } from '../../../../shared/engine/replay/fork.ts';
+import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
+import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
+import { mistakesIn } from '../../../../shared/protocols/paxos/replay/retry.ts';
+import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import { takeawaysOf } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
+import { replayable } from '../../../../shared/engine/replay/tolerant-reader.ts';
+import { playableEvent } from '../../../../shared/protocols/paxos/room/forks.ts';
+import { playLesson } from '../../../support/lesson-play.ts';
+import { viewOf } from '../../../support/play.ts';
+import { openDesk } from '../../support/replays.ts';
+import { builtIn } from '../../support/lessons.ts';
+
+beforeEach(() => language.choose('en'));
+afterEach(cleanup);
+
+function played(id: string, person: Seat) {
+  const { play, verdict } = playLesson(builtIn(id), 1, { person });
+  const record = { header: play.header, events: play.events };
+  const log = { header: viewOf(play, person).header, seat: person, events: play.logs.get(person) ?? [] };
+  return { record, verdict, log, index: sessionIndexOf(record) };
+}
+
+const cast = namedCast(castOf({}));
+const stopWords = (stop) => stop.words(cast).replaceAll('\u00a0', ' ');
+const rowsOf = ({ seqs, words }: Track): readonly string[] => seqs.map((seq) => words(seq, cast));
+const storyFor = (verdict, index, seat) => replay.story(replay.account(verdict, index), { seat, cast });
+
+test('a scene that stops when a time is chosen ends on the choice, without a battle', () => {
+  const { verdict, index } = played('red-army', 'A1');
+  expect(replay.stops(index, replay.account(verdict, index)).at(-1)?.icon).toBe('diamond');
+  const { headline, cause, charge, battle } = storyFor(verdict, index, null);
+  expect(headline).toEqual({ words: expect.stringMatching(/^Consensus reached: \d\d:00$/), won: true });
+  expect(cause.join()).toContain('it was chosen');
+  expect(cause.join()).not.toMatch(/dawn|attack/);
+  expect([charge, battle]).toEqual([null, null]);
+});
+
+test('a lesson’s tour stops at the minority that is overtaken', () => {
+  const { verdict, index } = played('overtaken', 'P2');
+  const stops = replay.stops(index, replay.account(verdict, index));
+  expect(replay.account(verdict, index).points.map(({ type }) => type)).toEqual([
+    'minority',
+    'stall',
+    'raid',
+    'proposed',
+    'chosen',
+    'proved',
+  ]);
+  expect(stops.map(stopWords)).toContain('Only general 1 accepted #1 06:00.');
+});
+
+test('an officer who learns the time in a later round is told which round that was', () => {
+  const { verdict, index } = played('crossing', 'P1');
+  expect(storyFor(verdict, index, 'P1').insight).toMatch(
+    /^It was chosen again under number 3, and that’s when you knew/,
+  );
+});
+
+test('a replay numbers a scene’s events as the verdict does, although it skips the prompts', () => {
+  const { record, index } = played('overtaken', 'P2');
+  expect(index.seqs.length).toBeLessThan(record.events.length);
+  openDesk({ kind: 'record', text: '', protocol: paxos, record, index });
+  expect(screen.getByText(`Event 0 of ${record.events.length}`)).toBeTruthy();
+});
+
+describe('rain', () => {
+  const { record, verdict, log, index } = played('lost-notebook', 'A2');
+  const RAIN = 'Rain erases general 2’s notebook';
+
+  test('has its own mark and its own stops, in place of violations', () => {
+    expect(
+      index.drawing.marks
+        .filter(({ type }) => type === 'mishap' || type === 'violation')
+        .map((mark) => markTitle(diagramOf(paxos), mark)),
+    ).toEqual([RAIN]);
+    const stops = replay.stops(index, replay.account(verdict, index));
+    expect(stops.map(stopWords).filter((words) => /rain|rule/i.test(words))).toEqual([
+      'Rain erased general 2’s notebook.',
+      'After the rain, general 2 replied from the erased notebook.',
+    ]);
+    expect(takeawaysOf(index, replay.account(verdict, index))[0]).toBe('storage');
+  });
+
+  test('is G10 in the verdict, but is charged to no player', () => {
+    const sheet = render(VerdictSheet, { verdict, under: 2 }).container.textContent;
+    expect(sheet).toContain('G10');
+    expect(sheet).toContain('No player was to blame');
+    expect(screen.getByRole('heading', { name: 'No mistakes' })).toBeTruthy();
+    const story = storyFor(verdict, index, 'A2');
+    expect(render(OwnVerdict, { story, seat: 'A2' }).container.textContent).toContain('You followed the rules.');
+    const stopped = render(OwnVerdict, { story, seat: 'A2', stopped: 2 }).container.textContent;
+    expect(stopped).toContain('The referee warned you twice.');
+    expect(stopped).not.toContain('followed the rules');
+    expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^It wasn’t your fault/);
+  });
+
+  test('is nothing to try again, whether the general then goes by the notebook or by memory', () => {
+    expect(mistakesIn(log)).toEqual([]);
+    expect(mistakesIn(perspectiveOf(index, 'A2'))).toEqual([]);
+    const reporting = (value: string) =>
+      log.events
+        .slice(0, log.events.findLastIndex((one) => one.type === 'answered' && one.reply?.kind === 'promise') + 1)
+        .map((event) =>
+          event.type === 'answered' && event.reply?.kind === 'promise' && event.reply.n > 1
+            ? { ...event, reply: { ...event.reply, accepted: { n: 1, value } } }
+            : event,
+        );
+    expect(mistakesIn({ ...log, events: reporting('06:00') })).toEqual([]);
+    expect(mistakesIn({ ...log, events: reporting('11:11') })).toMatchObject([{ remarks: [{ rule: 'G6' }] }]);
+  });
+
+  test('doesn’t fall in the corrected game', () => {
+    const { drawing, chosen } = paxos.replay.index(repairedGame(record, new Set(verdict.blame.map(({ seq }) => seq))));
+    expect(drawing.marks.filter(({ type }) => type === 'mishap')).toEqual([]);
+    expect(chosen.values.at(-1)).toEqual(['06:00']);
+  });
+
+  test('is a step of the player’s stored log, unlike prompts and questions', () => {
+    expect(log.events.map(({ type }) => type)).toEqual(expect.arrayContaining(['narrated', 'cued', 'chose']));
+    const rows = rowsOf(trackOfOne(paxos, { ...log, seqs: log.events.map((_, i) => i + 1) }));
+    expect(rows).toContain(RAIN);
+    expect(rows).not.toContain('');
+  });
+});
+
+describe('a raid', () => {
+  const { record, verdict, index } = played('vanished', 'P2');
+  const RAID = 'The red army raids officer 1';
+
+  test('is in the diagram, the events, the tour and the raided seat’s perspective alone', () => {
+    expect(index.drawing.marks.map((mark) => markTitle(diagramOf(paxos), mark))).toContain(RAID);
+    expect(rowsOf(trackOfAll(paxos, index))).toContain(RAID);
+    expect(replay.stops(index, replay.account(verdict, index)).map(stopWords).join()).toContain(
+      'The red army raided officer 1',
+    );
+    expect(rowsOf(trackOfOne(paxos, perspectiveOf(index, 'P1')))).toContain(RAID);
+    expect(rowsOf(trackOfOne(paxos, perspectiveOf(index, 'P2')))).not.toContain(RAID);
+  });
+
+  test('is skipped if a foreign record names no seat of the game', () => {
+    const events = [{ seat: 'P9' }, { seat: 7 }, {}, { seat: 'A1' }].map((fields, i) => ({
+      seq: i + 1,
+      at: 0,
+      type: 'crashed',
+      ...fields,
+    }));
+    expect(replayable(protocol, events as readonly RecordEvent[], { armies: 3 }).map(({ seq }) => seq)).toEqual([4]);
+  });
+
+  test('doesn’t stop a fork, in which the seat plays again', () => {
+    expect(index.events.map(playableEvent)).not.toContain(null);
+    expect(beginningOf(index.events, record.header.valley, []).map(({ type }) => type)).not.toContain('crashed');
+  });
+
+  test('and the prologue around it leave no filler rows, and no bot seems to take over', () => {
+    expect(rowsOf(trackOfAll(paxos, index)).filter((row) => /^$|Something happens|takes over/.test(row))).toEqual([]);
+  });
+});

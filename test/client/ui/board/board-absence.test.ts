@@ -1,0 +1,18 @@
+/** The board's marks for friends who aren't playing their seats. */
+import { cleanup, render } from '../../support/render.ts';
+import { afterEach, expect, test } from 'vitest';
+import { friendsView } from '../../support/friends.ts';
+import LiveSeats from '../../support/LiveSeats.svelte';
+
+afterEach(cleanup);
+
+const captions = () => [...document.querySelectorAll('.name small')].map(({ textContent }) => textContent.trim());
+
+test('marks who is away and for whom a bot plays, until they are back', async () => {
+  const view = friendsView({ A1: 'Bo', A2: 'Cy', P1: 'Ada' }, 'Ada');
+  const seats = view.seats.map((one) => ({ ...one, here: one.seat === 'P1', bot: ['A2', 'A3'].includes(one.seat) }));
+  const { rerender } = render(LiveSeats, { view: { ...view, seats } });
+  expect(captions()).toEqual(['away', 'bot playing', 'officer 1']);
+  await rerender({ view });
+  expect(captions()).toEqual(['general 1', 'general 2', 'officer 1']);
+});

@@ -1,0 +1,47 @@
+import { afterEach, expect, test } from 'vitest';
+import { firstLanguage, language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { recordErrorWords } from '../../../../client/ui/words/by-id.ts';
+import { eventsWords } from '../../../../client/ui/words/events.ts';
+import { seatLabel } from '../../../../client/ui/words/seats.ts';
+
+afterEach(() => {
+  language.choose('en');
+});
+
+test('seats are named as in the game, in both languages', () => {
+  expect([seatLabel('A1'), seatLabel('P3'), seatLabel('army 2')]).toEqual(['general 1', 'officer 3', 'army 2']);
+  language.choose('zh');
+  expect([seatLabel('A1'), seatLabel('P3'), seatLabel('army 2')]).toEqual(['将军1', '参谋3', '蓝军2']);
+});
+
+test('a flaw says in words what a field should have been', () => {
+  const flaw = { line: 2, code: 'bad-field', params: { field: 'letter.n', want: 'positive-integer' } } as const;
+  expect(recordErrorWords(flaw)).toBe(
+    'The field “letter.n” must be a whole number, 1 or greater. Correct it, or download the record again.',
+  );
+  language.choose('zh');
+  expect(recordErrorWords(flaw)).toContain('正整数');
+});
+
+test('a flaw keeps a wanted thing that is not a code', () => {
+  expect(recordErrorWords({ line: 9, code: 'seq-gap', params: { want: 8, got: 9 } })).toContain(
+    'has seq 9, but 8 was expected',
+  );
+});
+
+test('a long list of events is cut, and says so', () => {
+  expect(eventsWords([4])).toBe('event 4');
+  expect(eventsWords([4, 7])).toBe('events 4, 7');
+  expect(eventsWords(Array.from({ length: 15 }, (_, i) => i + 1))).toContain('12 and 3 more');
+});
+
+test.each([
+  ['zh', ['en-GB'], 'zh'],
+  [null, ['zh-Hans-CN', 'en'], 'zh'],
+  [null, ['fr', 'de', 'zh-TW'], 'zh'],
+  [null, ['fr'], 'en'],
+  ['klingon', ['zh'], 'zh'],
+  [null, [], 'en'],
+] as const)('remembered %s, preferred %s: %s', (remembered, preferred, expected) => {
+  expect(firstLanguage(remembered, preferred)).toBe(expected);
+});

@@ -1,0 +1,110 @@
+/** `check` and the program's process, with programs that go wrong as a beginner's do. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { Program } from '../../../server/programs/program.ts';
+import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
+import { initFor } from '../../../shared/protocols/paxos/programs/lines.ts';
+import { PATIENCE_MS } from '../../support/patience.ts';
+import { CLI } from '../../support/server-process.ts';
+
+const ROOT = path.join(import.meta.dirname, '../../..');
+const SAMPLE = [process.execPath, path.join(ROOT, 'test/support/programs/paxos.mjs')];
+const cwd = mkdtempSync(path.join(tmpdir(), 'check-'));
+afterAll(() => rmSync(cwd, { recursive: true }));
+
+const shell = (script) => ['sh', '-c', script];
+
+function start(...args) {
+  const child = spawn(process.execPath, [...CLI, 'check', ...args], { cwd });
+  const output = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr']) child[name].on('data', (text) => (output[name] += text));
+  return { child, output };
+}
+
+async function check(...args) {
+  const { child, output } = start('--json', ...args);
+  const [code] = await once(child, 'close');
+  return { code, ...output, summary: JSON.parse(output.stdout.trim().split('\n').at(-1)) };
+}
+
+// This bug fails in basic play, which ends the check. grade.test.ts has a program that plays every game.
+test('a bug gives exit code 1, the rule, the messages and a record', async () => {
+  const { code, stdout, summary } = await check('acceptor', '--', ...SAMPLE, 'invents-vote', '--help');
+  expect(code).toBe(1);
+  expect(summary).toEqual({
+    ...{ passed: false, games: expect.any(Number), rules: ['G6'], record: expect.any(String) },
+    ...{ seed: '1', role: 'acceptor', remarks: [] },
+    scores: { basic: 0, rivals: 0, network: 0, crashes: 0, progress: 0 },
+  });
+  expect(stdout).toMatch(/Rule G6 is broken[^]*← prepare\(\d\) from P\d\n {2}→ store \{"promised":\d/);
+  expect(readRecord(readFileSync(summary.record, 'utf8')).ok).toBe(true);
+});
+
+test('state that outlives init is named as the cause', async () => {
+  const program = `let [promised, accepted] = [0, null];
+    require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { type, from: to, n, value } = JSON.parse(line);
+      if (type === 'init' || n < promised) return console.log('{}');
+      const reply = type === 'prepare' ? { type: 'promise', accepted } : { type: 'accepted', value };
+      [promised, accepted] = [n, type === 'accept' ? { n, value } : accepted];
+      console.log(JSON.stringify({ store: { promised, accepted }, send: [{ to, n, ...reply }] }));
+    });`;
+  const { code, stdout } = await check('acceptor', '--', process.execPath, '-e', program);
+  expect([code, stdout]).toEqual([1, expect.stringContaining('keep something from an earlier game')]);
+});
+
+test("a crash gives exit code 2, the input line and the program's stderr", async () => {
+  const { code, stderr, summary } = await check(
+    'proposer',
+    ...['--', ...shell('read a; echo {}; read a; echo Oops >&2; exit 3')],
+  );
+  expect([code, summary.passed]).toEqual([2, false]);
+  expect(stderr).toMatch(/exited with code 3[^]*Input line 2: \{"type":"timeout"\}[^]*Oops/);
+});
+
+const isAlive = (pid) => {
+  try {
+    // A killed process stays listed as a zombie until something reaps it.
+    process.kill(pid, 0);
+    return !/\) Z/.test(process.platform === 'linux' ? readFileSync(`/proc/${pid}/stat`, 'utf8') : '');
+  } catch {
+    return false;
+  }
+};
+
+test.each(['SIGINT', 'SIGKILL'])('a stubborn program and its children end with the command, on %s', async (signal) => {
+  const stubborn = shell(`trap '' INT TERM HUP; sleep 600 & echo "pids $$ $!" >&2; wait`);
+  const { child, output } = start('acceptor', '--verbose', '--', ...stubborn);
+  await expect.poll(() => output.stderr, { timeout: PATIENCE_MS }).toMatch(/pids \d+ \d+\n/);
+  const pids = /pids (\d+) (\d+)/.exec(output.stderr).slice(1).map(Number);
+  expect(pids.map(isAlive)).toEqual([true, true]);
+  child.kill(signal);
+  await expect.poll(() => pids.map(isAlive), { timeout: PATIENCE_MS }).toEqual([false, false]);
+});
+
+const PROMPT = { first: PATIENCE_MS, later: PATIENCE_MS, grace: PATIENCE_MS };
+const SECOND_LINE_LATE = { ...PROMPT, later: 50 };
+
+test.each([
+  ['is missing', ['./no-such-program'], PROMPT, /Cannot run "\.\/no-such-program": no such program/],
+  ['prints debug output', shell('read a; echo Starting; echo {}; cat'), PROMPT, /line 1[^]*Starting[^]*stderr/],
+  ['echoes its input', shell('while read a; do echo "$a"; echo {}; done'), PROMPT, /too many lines/],
+  ['never ends its line', shell('yes | tr -d "\\n"'), PROMPT, /never ends[^]*line 1/],
+  ['omits the newline', shell('read a; echo {}; read a; printf {}; sleep 600'), { ...PROMPT, later: 1000 }, /newline/],
+  ['does not flush', shell('read a; echo {}; cat >/dev/null; echo {}'), SECOND_LINE_LATE, /line 2[^]*Flush stdout/],
+  ['hangs', shell('read a; echo {}; sleep 600'), { ...SECOND_LINE_LATE, grace: 50 }, /line 2[^]*endless loop/],
+  ['exits and leaves a child', shell('sleep 600 & exit 0'), PROMPT, /exited with code 0[^]*line 1/],
+])('a program that %s is told so', async (_, command, patience, message) => {
+  const program = new Program(command, { cwd, log: () => undefined, patience });
+  const talk = async () => {
+    await program.ask(initFor('A1', 3, null));
+    await program.ask({ type: 'prepare', from: 'P1', n: 1 });
+    await program.confirmLockstep();
+  };
+  await expect(talk()).rejects.toThrow(message);
+  program.stop();
+});

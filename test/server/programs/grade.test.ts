@@ -1,0 +1,200 @@
+/** `grade` and Gradescope's file, with submissions as an LMS's download has them. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import Papa from 'papaparse';
+import { expect, test } from 'vitest';
+import { writeGradescope } from '../../../server/programs/gradescope.ts';
+import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
+import { AREAS, NO_SCORES } from '../../../shared/protocols/paxos/programs/check.ts';
+import { PATIENCE_MS } from '../../support/patience.ts';
+import { folderWith, zipOf } from '../../support/programs/uploads.ts';
+import { CLI } from '../../support/server-process.ts';
+
+const ROOT = path.join(import.meta.dirname, '../../..');
+
+const read = (...parts) => readFileSync(path.join(...parts), 'utf8');
+const shell = (script) => `#!/bin/sh\n${script}\n`;
+const sample = (trait = '') => shell(`exec "${process.execPath}" "${ROOT}/test/support/programs/paxos.mjs" ${trait}`);
+
+/** Ignores signals, and has a child in its own group and, on Linux, one in a session of its own. */
+const STUBBORN = `trap '' INT TERM HUP; sleep 600 & near=$!
+${process.platform === 'linux' ? 'setsid' : ''} sleep 600 & echo $$ $near $! >> "$PIDS"`;
+
+function start(cwd, ...args) {
+  const env = { ...process.env, PIDS: path.join(cwd, 'pids') };
+  const child = spawn(process.execPath, [...CLI, ...args], { cwd, env });
+  const output = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr']) child[name].on('data', (text) => (output[name] += text));
+  return { child, ended: once(child, 'close').then(([code]) => ({ code, ...output })) };
+}
+
+const PATIENT = [`--startup=${PATIENCE_MS / 1000}`, `--per-line=${PATIENCE_MS / 1000}`];
+const rowsIn = (cwd) => Papa.parse(read(cwd, 'grades.csv'), { header: true }).data;
+const pidsIn = (cwd) => (existsSync(path.join(cwd, 'pids')) ? read(cwd, 'pids').match(/\d+/g) : null) ?? [];
+
+function isAlive(pid) {
+  try {
+    // A killed process stays listed as a zombie until something reaps it.
+    process.kill(Number(pid), 0);
+    return !/\) Z/.test(process.platform === 'linux' ? read(`/proc/${pid}/stat`) : '');
+  } catch {
+    return false;
+  }
+}
+
+test('every kind of submission gets its row, and none is changed or left running', async () => {
+  const cwd = folderWith({
+    'in/王伟 2024/lab 3/acceptor': sample(),
+    'in/王伟 2024/__MACOSX/acceptor': '',
+    'in/=1+1/acceptor': sample('invents-vote'),
+    'in/-empty/': '',
+    'in/flood/acceptor': shell(`${STUBBORN}; touch litter; yes | head -c 1000000 >&2; yes`),
+    'in/quits/acceptor': shell('echo Oops >&2; exit 3'),
+    'in/zipped/lab.zip': '',
+    'in/late.zip': '',
+    'in/__MACOSX/quits/': '',
+    'in/index.html': '',
+  });
+  const files = () => readdirSync(path.join(cwd, 'in'), { recursive: true });
+  const before = files();
+  const { code, stderr } = await start(cwd, 'grade', 'acceptor', 'in', '--seed=7', '--jobs=2', ...PATIENT).ended;
+  expect([code, stderr]).toEqual([0, expect.stringMatching(/Skipping .*index\.html[^]*\[7\/7\]/)]);
+
+  const rows = rowsIn(cwd);
+  expect(rows.map(({ submission, total, status, reason }) => [submission, total, status, reason])).toEqual([
+    ["'-empty", '0', 'missing', 'The submission has no files.'],
+    ["'=1+1", '0', 'failed', expect.stringMatching(/G6/)],
+    ['flood', '0', 'error', expect.stringContaining('not valid')],
+    ['late.zip', '', 'unopened', expect.stringMatching(/^late.zip is not a zip.*grade again/)],
+    ['quits', '0', 'error', expect.stringContaining('exited with code 3')],
+    ['zipped', '', 'unopened', expect.stringMatching(/^lab.zip is not a zip.*grade again/)],
+    ['王伟 2024', '5', 'passed', ''],
+  ]);
+  expect(AREAS.map((area) => rows[6][`acceptor_${area}`])).toEqual(['1', '1', '1', '1', '1']);
+  expect(read(cwd, rows[6].acceptor_feedback)).toMatch(/^Passed \d+ games with seed 7/);
+  expect(read(cwd, rows[4].acceptor_feedback)).toContain('Oops');
+  expect([rows[1].rules, rows[1].seed]).toEqual(['G6', '7']);
+  expect(readRecord(read(cwd, rows[1].acceptor_record)).ok).toBe(true);
+  expect(files()).toEqual(before);
+  expect(pidsIn(cwd).map(isAlive)).toEqual([false, false, false]);
+});
+
+test('a hanging program is stopped at the time limit, and the other role still gets its turn', async () => {
+  const cwd = folderWith({ 'in/ann/hang.sh': `${STUBBORN}; wait` });
+  const commands = ['--acceptor', 'sh hang.sh', '--proposer', 'sh ./hang.sh'];
+  expect((await start(cwd, 'grade', 'in', '--time-limit=2', ...commands, ...PATIENT).ended).code).toBe(0);
+  expect(rowsIn(cwd)).toMatchObject([
+    { total: '0', max: '10', acceptor_status: 'timeout', proposer_status: 'timeout' },
+  ]);
+  expect(pidsIn(cwd).filter(isAlive)).toEqual([]);
+});
+
+test('Ctrl+C keeps the finished rows, and leaves no process', async () => {
+  const cwd = folderWith({ 'in/ann/': '', 'in/bo/lab/hang.sh': `${STUBBORN}; wait`, 'in/cy/': '' });
+  const { child, ended } = start(cwd, 'grade', 'proposer', 'in', '--jobs=1', ...PATIENT, '--', 'sh', 'hang.sh');
+  await expect.poll(() => pidsIn(cwd).map(isAlive), { timeout: PATIENCE_MS }).toEqual([true, true, true]);
+  child.kill('SIGINT');
+  expect(await ended).toMatchObject({ code: 1, stderr: expect.stringContaining('the scores of 1 of 3') });
+  expect(rowsIn(cwd).map(({ status, total }) => `${status} ${total}`)).toEqual(['missing 0', 'ungraded ', 'ungraded ']);
+  expect(pidsIn(cwd).filter(isAlive)).toEqual([]);
+});
+
+test.each([
+  ['in/ann/grades.csv', /inside the submission "ann"/],
+  ['roster.csv', /already exists/],
+  ['roster.csv/grades.csv', /Cannot write.*--out/],
+])('the output may not go to %s', async (out, message) => {
+  const cwd = folderWith({ 'in/ann/': '', 'roster.csv': 'name' });
+  expect(await start(cwd, 'grade', 'in', '--out', out).ended).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(message),
+  });
+  expect(readdirSync(cwd, { recursive: true }).sort()).toEqual(['in', 'in/ann', 'roster.csv']);
+});
+
+test("Canvas's zip file is graded as it comes, and a second run keeps a typed total", async () => {
+  const download = zipOf({
+    'holtmara_4410_99120_acceptor-1.js': 'const s = null; s.promised;',
+    'diazleo_LATE_4411_99121_lab.zip': zipOf({ 'lab\\acceptor.sh': shell('exec ruby0 a.rb').replaceAll('\n', '\r\n') }),
+    'lina_4412_link.html': '',
+  });
+  const cwd = folderWith({ 'submissions.zip': download });
+  const { code, stderr } = await start(cwd, 'grade', 'acceptor', 'submissions.zip', '--jobs=2', ...PATIENT).ended;
+  expect([code, stderr]).toEqual([0, expect.stringMatching(/3 submissions from Canvas[^]*ruby0 is not installed/)]);
+  expect(rowsIn(cwd).map(({ name, id, late, total, reason }) => [name, id, late, total, reason])).toEqual([
+    ['diazleo', '4411', 'late', '', expect.stringMatching(/^ruby0 is not installed/)],
+    [
+      'holtmara',
+      '4410',
+      '',
+      '0',
+      expect.stringMatching(
+        /TypeError: Cannot read properties of null \(.*\)\. Used holtmara_4410_99120_acceptor-1\.js /,
+      ),
+    ],
+    ['lina', '4412', '', '', expect.stringContaining('link.html')],
+  ]);
+
+  writeFileSync(path.join(cwd, 'grades.csv'), read(cwd, 'grades.csv').replace('lina_4412,,', 'lina_4412,4,'));
+  writeFileSync(path.join(cwd, 'submissions.zip'), zipOf({ 'lina_4412_link.html': '' }));
+  const { stdout } = await start(cwd, 'grade', 'acceptor', 'submissions.zip').ended;
+  expect(stdout).toMatch(/grades\.backup\.csv[^]*Kept the typed total of lina \(4412\): 4/);
+  expect(stdout).toContain("each group has one row, with one member's ID");
+  expect(rowsIn(cwd)).toMatchObject([{ total: '4', edited: 'total', computed_total: '' }]);
+});
+
+test('a program that throws after a restart loses one point, and its remarks are explained', async () => {
+  const program = `import { createInterface } from 'node:readline';
+    import { paxos } from '${ROOT}/test/support/programs/paxos.mjs';
+    const answer = paxos('strict', 'exact');
+    createInterface({ input: process.stdin }).on('line', (line) => {
+      const input = JSON.parse(line);
+      if (input.stored) throw new RangeError('Cannot restore');
+      console.log(JSON.stringify(answer(input)));
+    });`;
+  const cwd = folderWith({ 'in/ann/acceptor.mjs': program });
+  const { stdout } = await start(cwd, 'grade', 'acceptor', 'in', ...PATIENT).ended;
+  const [row] = rowsIn(cwd);
+  expect(row).toMatchObject({ total: '4', status: 'error', acceptor_crashes: '0', remarks: 'L1' });
+  expect(row.reason).toMatch(/RangeError: Cannot restore$/);
+  expect(read(cwd, row.acceptor_feedback)).toMatch(/Input line 3:[^]*shortest game[^]*crashes and restarts/);
+  expect(stdout).toContain('Harmless (L1): It sometimes rejects');
+});
+
+test('a command with a Windows path runs the program', async () => {
+  const cwd = folderWith({ 'in/ann/src/acceptor.sh': 'echo It ran >&2' });
+  await start(cwd, 'grade', 'acceptor', 'in', '--acceptor', 'sh src\\acceptor.sh', ...PATIENT).ended;
+  expect(rowsIn(cwd)).toMatchObject([{ reason: expect.stringMatching(/It ran$/) }]);
+});
+
+test('a version that was passed over is named, and a run in which nothing answers ends with a warning', async () => {
+  const cwd = folderWith({ 'in/ann/acceptor.sh': shell('exit 1'), 'in/ann/old/acceptor.sh': '' });
+  const { stdout } = await start(cwd, 'grade', 'acceptor', 'in', ...PATIENT).ended;
+  expect(stdout).toContain('Warning: every acceptor that ran failed before its first answer');
+  expect(rowsIn(cwd)).toMatchObject([{ total: '0', reason: expect.stringContaining('passed over old/acceptor.sh') }]);
+});
+
+test('on Gradescope, check finds a program in a folder, and elsewhere it names the folder', async () => {
+  const cwd = folderWith({ 'paxos-lab/acceptor.sh': 'echo It ran >&2' });
+  const check = (...args) => start(cwd, 'check', 'acceptor', ...args, ...PATIENT, '--', 'sh', 'acceptor.sh').ended;
+  const [, { stderr }] = await Promise.all([check('--gradescope=results.json'), check()]);
+  expect(JSON.parse(read(cwd, 'results.json')).tests[0].output).toMatch(/uses paxos-lab\/acceptor.sh[^]*It ran/);
+  expect(stderr).toContain('Did you mean paxos-lab/acceptor.sh?');
+});
+
+test("Gradescope's file is valid after exit code 2, and keeps the other role's tests", async () => {
+  const cwd = folderWith({ 'results.json': 'not JSON' });
+  const file = path.join(cwd, 'results.json');
+  writeGradescope(file, 'proposer', { ...NO_SCORES, basic: 1 }, 'Rule O3 is broken.');
+  writeGradescope(file, 'acceptor', { ...NO_SCORES, basic: 1 }, 'From an earlier run.');
+  expect((await start(cwd, 'check', 'acceptor', '--gradescope', 'results.json', '--', './none').ended).code).toBe(2);
+  const { tests } = JSON.parse(read(file));
+  expect(tests.map(({ score }) => score)).toEqual([0, 0, 0, 0, 0, 1, 0, 0, 0, 0]);
+  expect([tests[0], tests[5], tests[6]]).toEqual([
+    { name: 'acceptor: basic', score: 0, max_score: 1, status: 'failed', output: expect.stringMatching(/^Cannot run/) },
+    { name: 'proposer: basic', score: 1, max_score: 1, status: 'passed', output: 'Passed.' },
+    { name: 'proposer: rivals', score: 0, max_score: 1, status: 'failed', output: 'Rule O3 is broken.' },
+  ]);
+});

@@ -1,0 +1,37 @@
+/** Correct programs in four languages pass the real command. The Python and JavaScript ones are finished starters. */
+import { execFile, spawnSync } from 'node:child_process';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { describe, expect, test } from 'vitest';
+import { PATIENCE_MS } from '../../support/patience.ts';
+import { isLong } from '../../support/seeds.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { CLI } from '../../support/server-process.ts';
+
+const ROOT = path.join(import.meta.dirname, '../../..');
+const source = (file) => path.join(ROOT, 'test/support/programs', file);
+const run = promisify(execFile);
+const works = (tool, ...args) => spawnSync(tool, args).status === 0;
+
+async function java(role, folder) {
+  await run('javac', ['-d', folder, source('java/Paxos.java')]);
+  return ['java', '-cp', folder, 'Paxos', role];
+}
+
+describe.each([
+  ['Python', works('python3', '--version'), (role) => ['python3', source(`python/${role}.py`)]],
+  ['JavaScript', true, (role) => [process.execPath, source(`javascript/${role}.mjs`)]],
+  ['Perl', works('perl', '-MJSON::PP', '-e', '1'), (role) => ['perl', source(`perl/${role}.pl`)]],
+  ['Java', works('javac', '--release', '17', '-version'), java],
+])('%s', (_, isAvailable, build) => {
+  describe.runIf(isAvailable).each(['acceptor', 'proposer'])('the %s', (role) => {
+    test.each(isLong ? [1, 2] : [1])('passes with seed %i', async (seed) => {
+      const folder = temporaryFolder();
+      const seconds = PATIENCE_MS / 1000;
+      const options = [`--seed=${seed}`, '--json', `--startup=${seconds}`, `--per-line=${seconds}`];
+      const args = [...CLI, 'check', role, ...options, '--', ...(await build(role, folder))];
+      const { stdout } = await run(process.execPath, args, { cwd: folder });
+      expect(JSON.parse(stdout.trim().split('\n').at(-1))).toMatchObject({ passed: true, seed: String(seed) });
+    });
+  });
+});

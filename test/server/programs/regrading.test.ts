@@ -1,0 +1,170 @@
+/** A second run of `grade` over files that people have edited. */
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import Papa from 'papaparse';
+import { expect, test } from 'vitest';
+import { ungraded } from '../../../server/programs/grading/grade-submission.ts';
+import { Output } from '../../../server/programs/grading/output.ts';
+import { AREAS } from '../../../shared/protocols/paxos/programs/check.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const GROUP = [
+  { name: 'Mara', id: '00123', email: '' },
+  { name: '李娜', id: '202400012345678', email: '' },
+];
+const read = (file) => readFileSync(file, 'utf8');
+const rowsIn = (file) => Papa.parse(read(file), { header: true }).data;
+const totalsIn = (file) => rowsIn(file).map(({ name, total }) => `${name} ${total}`);
+
+/** Writes what a run with these totals would write. */
+function grade(file, totals = { '007': 0, team: 1 }, role = 'acceptor') {
+  const output = new Output(file, [role], '1');
+  const results = Object.entries(totals).map(([name, total]) => {
+    const scores = Object.fromEntries(AREAS.map((area, i) => [area, i < total ? 1 : 0]));
+    const students = name === 'team' ? GROUP : [{ name: '=Bo', id: '', email: '' }];
+    const marks = [{ role, status: 'failed', scores, reason: `Has ${total}.`, feedback: `Has ${total}.\n` }];
+    return { submission: { name, students, isLate: false }, marks };
+  });
+  output.save(results.map(({ submission }) => ({ submission, marks: [ungraded(role, 'Waiting.')] })));
+  for (const result of results) output.saveFeedback(result);
+  output.save(results);
+  return output;
+}
+
+function graded() {
+  const file = path.join(temporaryFolder(), 'grades.csv');
+  grade(file);
+  return file;
+}
+
+function edit(file, change, options = {}) {
+  const rows = rowsIn(file);
+  writeFileSync(file, Papa.unparse(change(rows) ?? rows, options));
+}
+
+test('files that nobody has touched are replaced without copies', () => {
+  const file = graded();
+  expect(grade(file, { '007': 5, team: 2 }).backups).toEqual([]);
+  expect(readdirSync(path.dirname(file))).toEqual(['grades-feedback', 'grades.csv']);
+  expect(totalsIn(file)).toEqual(["'=Bo 5", 'Mara 2', '李娜 2']);
+});
+
+test('totals that a run leaves blank are kept in a copy', () => {
+  const file = graded();
+  const before = read(file);
+  const output = new Output(file, ['acceptor'], '1');
+  const marks = [ungraded('acceptor', 'Waiting.')];
+  const bo = [{ name: '=Bo', id: '', email: '' }];
+  output.save(
+    Object.entries({ '007': bo, team: GROUP }).map(([name, students]) => ({ submission: { name, students }, marks })),
+  );
+  expect(output.backups.map(read)).toEqual([before]);
+});
+
+test.each([
+  ['an unpacked archive', ['ann.zip', 'ann', ''], [['ann', 'ann', '']], ['4']],
+  [
+    'a new submission',
+    ['submission_1', 'Ann', '7'],
+    [
+      ['submission_2', 'Ann', '8'],
+      ['submission_3', 'Ann', '7'],
+    ],
+    ['', '4'],
+  ],
+  ['no namesake', ['submission_1', 'Ann', ''], [['submission_2', 'Ann', '']], ['', '4']],
+  [
+    'neither of two candidates',
+    ['a', 'Ann', '7'],
+    [
+      ['b', 'Ann', '7'],
+      ['c', 'Ann', '7'],
+    ],
+    ['', '', '4'],
+  ],
+])('a typed total moves to %s', (_, earlier, later, totals) => {
+  const file = path.join(temporaryFolder(), 'grades.csv');
+  const resultOf = ([submission, name, id]) => ({
+    submission: { name: submission, students: [{ name, id, email: '' }] },
+    marks: [ungraded('acceptor', 'Waiting.')],
+  });
+  new Output(file, ['acceptor'], '1').save([resultOf(earlier)]);
+  edit(file, (rows) => void (rows[0].total = '4'));
+  new Output(file, ['acceptor'], '1').save(later.map(resultOf));
+  expect(rowsIn(file).map(({ total }) => total)).toEqual(totals);
+});
+
+test('typed totals outlast any number of runs, until their rows are deleted', () => {
+  const file = graded();
+  edit(file, (rows) => void ([rows[0].total, rows[2].total] = ['4', '']));
+  const typed = read(file);
+  expect(grade(file).backups.map(read)).toEqual([typed]);
+  for (const total of [4, 2]) expect(grade(file, { '007': total, team: 3 }).backups).toEqual([]);
+  expect(totalsIn(file)).toEqual(["'=Bo 4", 'Mara 3', '李娜 ']);
+  expect(rowsIn(file)[0]).toMatchObject({ edited: 'total', computed_total: '2', reason: 'Has 2.' });
+  edit(file, (rows) => rows.slice(1));
+  grade(file);
+  expect(totalsIn(file)[0]).toBe("'=Bo 0");
+});
+
+test.each([
+  ['semicolons', ';', '4,5', (text) => `\uFEFFsep=;\r\n${text}\r\n;;;\r\n`],
+  ['tabs in UTF-16', '\t', '4.5', (text) => Buffer.from(`\uFEFFLab 3\n${text}`, 'utf16le')],
+])("a spreadsheet's file with %s keeps its edits, and nothing else counts as one", (_, delimiter, total, encode) => {
+  const file = graded();
+  const [bo, mara, na] = rowsIn(file);
+  const rows = [
+    { Notes: 'Saw her; "fine",\nreally', ...na, id: '2.024E+14', total },
+    { ...mara, id: '123' },
+    { Notes: '-1', ...bo, submission: '7', name: '=Bo' },
+    { submission: 'by email', name: 'Zoe', total: '3' },
+  ];
+  writeFileSync(file, encode(Papa.unparse(rows, { delimiter })));
+  for (const total of [2, 5]) grade(file, { '007': total, team: total });
+  expect(rowsIn(file).map((row) => [row.name, row.id, row.total, row.Notes])).toEqual([
+    ["'=Bo", '', '5', '-1'],
+    ['Mara', '00123', '5', ''],
+    ['李娜', '202400012345678', '4.5', 'Saw her; "fine",\nreally'],
+    ['Zoe', '', '3', ''],
+  ]);
+});
+
+test("a spreadsheet that was open during a run doesn't bring old totals back", () => {
+  const file = graded();
+  const stale = rowsIn(file);
+  grade(file, { '007': 5, team: 5 });
+  edit(file, () => [{ ...stale[0], total: '3' }, ...stale.slice(1)]);
+  grade(file, { '007': 5, team: 5 });
+  expect(totalsIn(file)).toEqual(["'=Bo 3", 'Mara 5', '李娜 5']);
+});
+
+test('a file from an earlier release is copied, and keeps a total that is not the sum of its scores', () => {
+  const file = path.join(temporaryFolder(), 'grades.csv');
+  const header = `submission,total,max,status,${AREAS.map((area) => `acceptor_${area}`).join()}`;
+  const earlier = `\uFEFF${header}\r\n007,1,5,failed,1,0,0,0,0\r\nteam,4,5,missing,0,0,0,0,0`;
+  writeFileSync(file, earlier);
+  expect(grade(file).backups.map(read)).toEqual([earlier]);
+  expect(totalsIn(file)).toEqual(["'=Bo 0", 'Mara 4', '李娜 4']);
+});
+
+test.each([
+  ['another encoding', (text) => Buffer.from(text.slice(1).replace('李娜', 'é'), 'latin1'), 'acceptor', 'CSV UTF-8'],
+  ['a total for another role', (text) => text.replace('007,0', '007,4'), 'proposer', 'typed for the acceptor'],
+])('a file with %s is refused and left alone', (_, change, role, words) => {
+  const file = graded();
+  writeFileSync(file, change(read(file)));
+  const before = readFileSync(file);
+  expect(() => grade(file, undefined, role)).toThrow(words);
+  expect(readFileSync(file)).toEqual(before);
+});
+
+test('edited feedback is copied, and added files stay', () => {
+  const file = graded();
+  const folder = path.join(path.dirname(file), 'grades-feedback/team');
+  writeFileSync(path.join(folder, 'notes.md'), 'Mine');
+  for (const note of ['First', 'Second']) {
+    appendFileSync(path.join(folder, 'acceptor.txt'), note);
+    expect(grade(file).backups.map(read)).toEqual([`Has 1.\n${note}`]);
+  }
+  expect(readdirSync(folder)).toEqual(['acceptor.backup (2).txt', 'acceptor.backup.txt', 'acceptor.txt', 'notes.md']);
+});

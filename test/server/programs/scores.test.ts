@@ -1,0 +1,44 @@
+/** A bug costs the score of the fault that it needs, and no other. */
+import { expect, test } from 'vitest';
+import { AREAS, brokenRules, check } from '../../../shared/protocols/paxos/programs/check.ts';
+import { explainFailure } from '../../../shared/protocols/paxos/programs/explain.ts';
+import { paxos } from '../../support/programs/paxos.mjs';
+import { firstFailure, sampleOf, subjectOf } from '../../support/programs/subject.ts';
+
+const run = (role, subject) => check({ role, seed: '1', randomGames: 20, subject });
+const lost = ({ scores }) => AREAS.filter((area) => scores[area] === 0).join(' ');
+
+test.each([
+  ['acceptor', 'hides-vote', 'rivals'],
+  ['acceptor', 'promise-not-raised', 'network'],
+  ['acceptor', 'amnesia', 'crashes'],
+  ['acceptor', 'promise-unstored', 'crashes'],
+  ['acceptor', 'promise-not-raised amnesia', 'network crashes'],
+  ['acceptor', 'never-accepts', AREAS.join(' ')],
+  ['proposer', 'forgets-number', 'crashes'],
+  ['proposer', 'tries-once', 'progress'],
+  ['proposer', 'first-report counts-vote-copies forgets-number', 'rivals network crashes'],
+  ['proposer', 'votes-one', AREAS.join(' ')],
+])('the %s "%s" loses "%s"', async (role, traits, areas) => {
+  const checked = await run(role, sampleOf(traits));
+  expect(lost(checked)).toBe(areas);
+  expect(checked.failed === null).toBe(areas === '');
+});
+
+test('a failure is explained with the message and the store that broke the rule', async () => {
+  expect(explainFailure(await firstFailure('acceptor', sampleOf('promise-not-raised')))).toMatch(
+    /Rule G9 is broken[^]*← accept\(\d, "\d\d:\d\d"\) from P\d\n {2}→ store \{"promised":0/,
+  );
+});
+
+test('a program that breaks a rule and later writes nonsense fails for the rule, and keeps only basic play', async () => {
+  let hasFailed = false;
+  const subject = subjectOf(() => {
+    const answer = paxos('hides-vote');
+    return (input) => (hasFailed ? 'nonsense' : answer(input));
+  });
+  const onFailure = () => Promise.resolve(void (hasFailed = true));
+  const checked = await check({ role: 'acceptor', seed: '1', randomGames: 60, subject, onFailure });
+  expect([brokenRules(checked.failed), lost(checked)]).toEqual([['G4'], 'rivals network crashes progress']);
+  expect(checked.interruption?.message).toContain('Expected one JSON object');
+});

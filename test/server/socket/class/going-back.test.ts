@@ -1,0 +1,97 @@
+/** A class of simulated students goes back and forth through its plan on a real server. */
+import { expect, onTestFinished, test } from 'vitest';
+import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
+
+const HABITS = ['correct', 'correct', 'correct', 'correct', 'correct', 'guesser'];
+
+async function classWith(kinds) {
+  const live = await openSimulatedClass(HABITS, kinds, 20);
+  onTestFinished(live.stop);
+  const seen = { room: null };
+  live.students[0].socket.on('room', (view) => (seen.room = view));
+  await live.teach({ type: 'set-steps', steps: kinds.split(' ').map((kind) => ({ kind, minutes: 3 })) });
+  await live.pass(2);
+  async function go(to, seconds = 2) {
+    await live.teach({ type: 'go', from: (await live.view()).agenda.at, to });
+    await live.pass(seconds);
+  }
+  return { ...live, seen, go };
+}
+
+test.each(['missions', 'play'])(
+  'going back from %s pauses the games, and they resume where they were',
+  async (kind) => {
+    const { go, seen, view, pass } = await classWith(`arrive brief discuss ${kind} end`);
+    await go(3, 20);
+    const { session } = seen.room.game;
+    const recordOf = async () => (await view()).played.map((game) => game.session);
+    for (const to of [2, 1, 2]) {
+      await go(to, 200);
+      expect(seen.room).toMatchObject({ phase: 'playing', frozen: true, game: { session } });
+    }
+    await go(3);
+    expect(seen.room).toMatchObject({ phase: 'playing', frozen: false, game: { session } });
+    expect(await recordOf()).toEqual([session]);
+    await pass(5);
+    await go(4);
+    expect(seen.room.phase).not.toBe('playing');
+  },
+);
+
+test('walking back to the start and forwards again starts no game, and changes no mark', async () => {
+  const { go, view, ask } = await classWith('arrive warm-up missions discuss play ticket end');
+  for (const [to, seconds] of [60, 120, 2, 60, 300, 2].entries()) await go(to + 1, seconds);
+  const outcome = async () => [(await ask('marks', { scope: { meeting: 1 } })).marks, (await view()).played];
+  const before = await outcome();
+  expect(Object.values(before[0]).map(({ graded }) => graded.answered)).toEqual(HABITS.map(() => 5));
+  for (const to of [5, 4, 3, 2, 1, 0, 1, 2, 3, 4, 5, 6]) await go(to);
+  expect(await outcome()).toEqual(before);
+});
+
+test('the missions play on with the next night when the instructor asks for it', async () => {
+  const { go, seen } = await classWith('arrive missions end');
+  await go(1, 10);
+  await go(2);
+  await go(1, 60);
+  expect(seen.room.phase).not.toBe('playing');
+  await go(1, 5);
+  expect(seen.room).toMatchObject({ phase: 'playing', campaign: { night: 2 } });
+});
+
+test('no room starts its next night while the instructor holds the nights', async () => {
+  const { go, seen, teach, pass } = await classWith('arrive missions end');
+  await go(1);
+  await teach({ type: 'hold-nights', on: true });
+  await pass(400);
+  expect(seen.room).toMatchObject({ phase: 'over', game: { header: { mission: 1 } } });
+  await teach({ type: 'hold-nights', on: false });
+  await pass(3);
+  expect(seen.room).toMatchObject({ phase: 'playing', game: { header: { mission: 2 } } });
+});
+
+test('removing the step of paused games ends them', async () => {
+  const { go, seen, view, teach, pass } = await classWith('arrive brief play end');
+  await go(2, 10);
+  await go(1);
+  await teach({ type: 'set-steps', steps: (await view()).agenda.steps.toSpliced(2, 1) });
+  await pass(2);
+  expect(seen.room).toMatchObject({ phase: 'over', frozen: false });
+});
+
+test('today’s page turns the slides of a briefing that an older client has left for the seating', async () => {
+  const { teach, view } = await classWith('arrive');
+  await teach({ type: 'plan', steps: ['arrive', 'brief', 'sit', 'play'].map((kind) => ({ kind, minutes: 3 })) });
+  await teach({ type: 'step', from: 0, to: 2 });
+  await teach({ type: 'slide', slide: 3 });
+  expect((await view()).agenda).toMatchObject({ at: 1, slide: 3 });
+});
+
+test('an older client resumes the games that today’s page has paused', async () => {
+  const { go, seen, teach, pass } = await classWith('arrive discuss play end');
+  await go(2, 5);
+  const { session } = seen.room.game;
+  await go(1);
+  await teach({ type: 'step', from: 1, to: 2 });
+  await pass(2);
+  expect(seen.room).toMatchObject({ phase: 'playing', frozen: false, game: { session } });
+});

@@ -1,0 +1,94 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { LIMITS } from '../../../../server/limits/limits.ts';
+import { newToken } from '../../../../server/system/random-ids.ts';
+import { instructorAt, LiveStudent, type LiveInstructor } from '../../../support/live-class.ts';
+import { startServer, type LiveServer } from '../../../support/live-server.ts';
+
+let server: LiveServer;
+let instructor: LiveInstructor;
+let code: string;
+
+beforeEach(async () => {
+  server = await startServer();
+  instructor = instructorAt(server);
+  code = await instructor.openClass();
+});
+afterEach(async () => {
+  await server.close();
+});
+
+/** What came of so many who ask to come in at the same moment, by the codes of the refusals. */
+async function attend(count: number, nameOf: (i: number) => string, tokenOf: () => string = newToken) {
+  const line = new LiveStudent(server.origin, 'the line of a school');
+  const asked = Array.from({ length: count }, (_, i) =>
+    line.request('attend', { code, name: nameOf(i), token: tokenOf() }),
+  );
+  const counts: Record<string, number> = {};
+  for (const answer of await Promise.all(asked)) {
+    const what = answer.ok ? 'in' : answer.code;
+    counts[what] = (counts[what] ?? 0) + 1;
+  }
+  return counts;
+}
+
+test('as many as a class holds come in at once, from one address; then it is full', async () => {
+  expect(await attend(LIMITS.students, (i) => `Student ${i}`)).toEqual({ in: LIMITS.students });
+  await instructor.until(() => instructor.desk.students.length === LIMITS.students, 'the whole class');
+  expect(await attend(1, () => 'One more')).toEqual({ 'class-full': 1 });
+});
+
+test('whoever is refused, or is in the class already, uses up nothing that others have', async () => {
+  const many = 2 * LIMITS.arrivalsPerClass;
+  const token = newToken();
+  expect(
+    await attend(
+      many,
+      () => 'Ann',
+      () => token,
+    ),
+  ).toEqual({ in: many });
+  expect(await attend(many, () => 'Ann')).toEqual({ 'name-taken': many });
+  expect(await attend(1, () => 'Bea')).toEqual({ in: 1 });
+});
+
+test('of many who ask at once with one name, one comes in; asked twice at once with one token, it is one student', async () => {
+  const many = 2 * LIMITS.arrivalsPerClass;
+  expect(await attend(many, () => 'Ann')).toEqual({ in: 1, 'name-taken': many - 1 });
+  const token = newToken();
+  expect(
+    await attend(
+      2,
+      () => 'Bea',
+      () => token,
+    ),
+  ).toEqual({ in: 2 });
+  await instructor.until(() => instructor.desk.students.length === 2, 'both');
+});
+
+test('whoever comes in and leaves, again and again, has to wait; whoever is in the class never has', async () => {
+  await server.close();
+  server = await startServer({ limits: { arrivalsPerClass: 2 } });
+  instructor = instructorAt(server);
+  code = await instructor.openClass();
+  const token = newToken();
+  expect(
+    await attend(
+      1,
+      () => 'Ann',
+      () => token,
+    ),
+  ).toEqual({ in: 1 });
+  const restless = new LiveStudent(server.origin, 'restless');
+  expect(await restless.attend(code, 'Bea')).toMatchObject({ ok: true });
+  await restless.request('study', { id: restless.newId(), command: { type: 'leave' } });
+  expect(await restless.request('attend', { code, name: 'Bea', token: newToken() })).toMatchObject({
+    code: 'too-many',
+  });
+  expect(
+    await attend(
+      1,
+      () => 'Ann',
+      () => token,
+    ),
+  ).toEqual({ in: 1 });
+});

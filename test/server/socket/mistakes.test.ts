@@ -1,0 +1,20 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { HANDLERS } from '../../../server/socket/handlers/all.ts';
+import { LivePlayer } from '../../support/live-player.ts';
+import { startServer } from '../../support/live-server.ts';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+test('a mistake that one request finds is answered, and the server serves on', async () => {
+  const server = await startServer();
+  const player = new LivePlayer(server.origin, 'Ann');
+  vi.spyOn(HANDLERS, 'follow').mockImplementation(() => {
+    throw new Error('nobody has thought of this');
+  });
+  expect(await player.request('follow', { stance: 'follows' })).toMatchObject({ ok: false, code: 'store-down' });
+  expect(await player.request('open', { name: 'Ann' })).toMatchObject({ ok: true });
+  player.close();
+  await server.close();
+});

@@ -1,0 +1,84 @@
+/** A disk that changes bytes: what it has changed is not believed, whatever it was. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { repairFile } from '../../../server/store/sqlite-repair.ts';
+import { sqliteStore } from '../../../server/store/sqlite-store.ts';
+import { DamagedStream, type Store } from '../../../shared/host/base/store.ts';
+import { prngOf } from '../../support/prng.ts';
+import { isLong } from '../../support/seeds.ts';
+import { openWithConnection } from '../../support/sqlite-connection.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const SEED = 20261221;
+const FLIPS = isLong ? 1000 : 30;
+const STREAMS = Array.from({ length: 12 }, (_, i) => `session/s${i}`);
+const LENGTH = 40;
+
+/** One more line for each stream, with a command. */
+async function grow(store: Store, streams: readonly string[], after: number): Promise<void> {
+  const event = { seq: after, type: 'ordered', value: `0${(after % 8) + 1}:00`, why: '进攻'.repeat(after % 9) };
+  const appends = streams.map((stream) => {
+    const lines = [JSON.stringify({ ...event, by: stream })];
+    return { stream, after, lines, commands: [`m1:${stream}:${after}`] };
+  });
+  expect(await store.commit(appends)).toEqual(appends.map(() => 'kept'));
+}
+
+/** Null where the store says that it is damaged. */
+async function textOf(store: Store, stream: string): Promise<string | null> {
+  try {
+    return JSON.stringify(await store.read(stream));
+  } catch (error) {
+    if (error instanceof DamagedStream) return null;
+    throw error;
+  }
+}
+
+test(`seed ${SEED}: a byte is changed, in ${FLIPS} places: no changed word is believed, and all else goes on`, async () => {
+  const begun = Date.now();
+  const file = path.join(temporaryFolder(), 'games.db');
+  const { store: first, db } = openWithConnection(file);
+  for (let after = 0; after < LENGTH; after += 1) await grow(first, STREAMS, after);
+  for (const stream of STREAMS) await first.setName(stream, 'm1', `Ann of ${stream}`);
+  const pagesOf = db.prepare<[string], number>('SELECT pageno FROM dbstat WHERE name = ?').pluck();
+  const tables = ['log', 'heads', 'names'].map((table) => pagesOf.all(table));
+  const size = Number(db.pragma('page_size', { simple: true }));
+  const whole = new Map<string, string | null>();
+  for (const stream of STREAMS) whole.set(stream, await textOf(first, stream));
+  await first.close();
+  const bytes = readFileSync(file);
+
+  // Most of a small table's page is empty.
+  const places = tables.map((pages) =>
+    pages
+      .flatMap((page) => Array.from({ length: size }, (_, i) => (page - 1) * size + i))
+      .filter((at) => bytes[at] !== 0),
+  );
+
+  const chance = prngOf(SEED);
+  for (let flip = 0; flip < FLIPS; flip += 1) {
+    const place = chance.pickFrom(places[flip % places.length] ?? []) ?? 0;
+    const changed = Buffer.from(bytes);
+    changed[place] = (changed[place] ?? 0) ^ chance.between(1, 255);
+    writeFileSync(file, changed);
+
+    const repair = repairFile(file);
+    if (repair !== null) rmSync(repair.original);
+    const store = sqliteStore(file);
+    const sound: string[] = [];
+    for (const stream of STREAMS) {
+      for (const name of await store.names(stream)) expect(name, `byte ${place}`).toEqual(['m1', `Ann of ${stream}`]);
+      expect(await store.lastAt(stream), `byte ${place}`).toBeGreaterThanOrEqual(begun);
+      const text = await textOf(store, stream);
+      if (text === null) continue;
+      expect(text, `byte ${place}`).toBe(whole.get(stream));
+      sound.push(stream);
+    }
+    // One byte is of one game at most, even where it hides others.
+    expect(sound.length, `byte ${place}`).toBeGreaterThanOrEqual(STREAMS.length - 1);
+    await grow(store, sound, LENGTH);
+    for (const stream of sound) expect(await store.read(stream, LENGTH), `byte ${place}`).toHaveLength(1);
+    await store.close();
+  }
+});

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { workForVersion } from '../../../shared/compat/wire/own-questions.ts';
+import { workView } from '../../../shared/wire/marks-view.ts';
+import { withEvent } from '../../support/class-state.ts';
+
+const MEETING = { meeting: 1 };
+const offered = (activity, done, who = ['s1'], scope = MEETING) => ({
+  type: 'participated',
+  scope,
+  who,
+  activity,
+  done,
+});
+const EVENTS = [
+  offered('warm-up', false),
+  { type: 'played', room: 'R', session: 'g', at: 7, scope: MEETING },
+  offered('game g', true),
+  offered('vote 1', false, ['s1', 's2']),
+  offered('ticket', true),
+];
+const workOf = (events, who = 's1', scope = MEETING) =>
+  workView(PROTOCOLS, events.reduce(withEvent, NO_CLASS), scope, who);
+const ended = (marks) => ({ type: 'meeting-ended', meeting: 1, marks, steps: [] });
+
+test('the evidence lists what was missed beside what was done, and adds up to the mark', () => {
+  expect(workOf(EVENTS)).toMatchObject({
+    marks: { participation: 50 },
+    activities: [
+      { kind: 'warm-up', done: false },
+      { kind: 'game', done: true, at: 7 },
+      { kind: 'vote', done: false },
+      { kind: 'ticket', done: true },
+    ],
+  });
+});
+
+test('an absent student has missed everything', () => {
+  const { activities } = workOf(EVENTS, 's3');
+  expect(activities.map(({ kind, done }) => [kind, done])).toEqual(
+    ['warm-up', 'game', 'vote', 'ticket'].map((kind) => [kind, false]),
+  );
+});
+
+test('a game that was marked after its meeting had ended is left out, as it is from the mark', () => {
+  const events = [
+    ...EVENTS,
+    ended({ s1: { participation: 50, understanding: 0 } }),
+    offered('game late', true, ['s1', 's3']),
+  ];
+  expect(workOf(events).activities).toHaveLength(4);
+  expect(workOf(events, 's3').activities.some(({ done }) => done)).toBe(false);
+});
+
+test('homework lists its start and its end, even if it was never begun', () => {
+  const scope = { assignment: 1 };
+  const events = [offered('homework', true, ['p1'], scope), offered('homework end', false, ['p1'], scope)];
+  expect(workOf(events, 'p1', scope).activities).toEqual([
+    { kind: 'homework', done: true },
+    { kind: 'homework end', done: false },
+  ]);
+  expect(workOf(events, 'p2', scope).activities.map(({ done }) => done)).toEqual([false, false]);
+});
+
+test('only clients from version 5 on are sent the activities', () => {
+  expect([4, 5].map((version) => 'activities' in workForVersion(workOf(EVENTS), version))).toEqual([false, true]);
+});

@@ -1,0 +1,115 @@
+import { describe, expect, test } from 'vitest';
+import { evolvePortfolio } from '../../../shared/class/state/evolve.ts';
+import { workIn } from '../../../shared/class/model/evidence.ts';
+import { evidenceIn } from '../../../shared/class/marks/game-evidence.ts';
+import { marksOf } from '../../../shared/class/marks/marks.ts';
+import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { moveAsked } from '../../../shared/protocols/paxos/play/scene/moves.ts';
+import { examOf } from '../../../shared/learning/lessons/lesson.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { LESSONS } from '../../support/built-in-lessons.ts';
+import { accept, prepare } from '../../../shared/protocols/paxos/lessons/ladder/notation.ts';
+import type { Aid, Aided } from '../../../shared/engine/room/events.ts';
+import { lessonHeader, sceneHeader, SceneTable } from '../../support/scene-table.ts';
+
+const scope = { meeting: 1 };
+
+function found({ play }: SceneTable, aids: readonly Aided[] = []) {
+  const people = evidenceIn(paxos, play, aids, []);
+  const { evidence = [], leftEarly = false } = people.get('m1') ?? {};
+  const work = workIn(evolvePortfolio(new Map(), { type: 'observed', scope, who: 's1', evidence }), scope).get('s1');
+  return { people: [...people.keys()], evidence: work?.evidence ?? [], marks: marksOf(PROTOCOLS, work), leftEarly };
+}
+
+const now = ({ play }: SceneTable, aid: Aid): Aided => ({ member: 'm1', aid, seq: play.state.seq });
+
+const HOMEWORK = LESSONS.flatMap((lesson) =>
+  'scene' in lesson ? lesson.seats.flatMap((seat) => (seat === 'red' ? [] : [{ id: lesson.id, lesson, seat }])) : [],
+);
+
+test.each(HOMEWORK)(
+  'a model student makes no mistake in $id as $seat, and bots count for nobody',
+  ({ lesson, seat }) => {
+    const { evidence, people, leftEarly } = found(new SceneTable(lessonHeader(examOf(lesson)), seat).follow());
+    expect(evidence.filter(({ right }) => !right)).toEqual([]);
+    expect(people.filter((member) => member !== 'm1')).toEqual([]);
+    expect(leftEarly).toBe(false);
+  },
+);
+
+test("the same moves earn nothing if a student's program makes them", () => {
+  const scene = { officers: ['P1'], steps: [prepare('P1'), accept('P1')] } as const;
+  const table = new SceneTable(sceneHeader(scene, { level: 'coached' }), 'A2').follow();
+  expect(found(table).evidence).not.toEqual([]);
+  const events = table.play.events.map((event) => (event.type === 'seated' ? { ...event, program: true } : event));
+  expect(evidenceIn(paxos, { header: table.play.header, events }, [], []).size).toBe(0);
+});
+
+describe('an officer who is told of an earlier vote', () => {
+  const scene = {
+    officers: ['P1', 'P2'],
+    prologue: [prepare('P1'), accept('P1')],
+    steps: [prepare('P2'), accept('P2')],
+  } as const;
+
+  function atTheDecision() {
+    const table = new SceneTable(sceneHeader(scene, { level: 'coached' }), 'P2');
+    table.follow(() => table.view.cue?.task === 'accept');
+    const right = moveAsked(table.view);
+    if (right?.type !== 'accept') throw new Error('no proposal is asked');
+    return { table, wrong: { ...right, value: '23:00' } };
+  }
+
+  test('earns the mark with one right proposal, however many generals it goes to', () => {
+    const { evidence, marks } = found(atTheDecision().table.follow());
+    expect(evidence).toMatchObject([{ concept: 'choosing', right: true, helped: false }]);
+    expect(marks.understanding).toBe(100);
+  });
+
+  test('is marked on a stopped move, and not on its correction', () => {
+    const { table, wrong } = atTheDecision();
+    const aids = [now(table, { type: 'stopped', command: wrong }), now(table, { type: 'helped', re: null })];
+    expect(found(table.follow(), aids).evidence).toMatchObject([
+      { right: false, helped: false, source: { rule: 'O3', stopped: true, command: wrong } },
+    ]);
+  });
+
+  test('earns nothing after a hint', () => {
+    const { table } = atTheDecision();
+    const aids = [now(table, { type: 'helped', re: null })];
+    expect(found(table.follow(), aids).marks).toMatchObject({
+      understanding: 0,
+      byConcept: { choosing: { helped: 1 } },
+    });
+  });
+
+  test('is marked on a wrong move that was sent', () => {
+    const { table, wrong } = atTheDecision();
+    table.do(wrong);
+    expect(found(table).evidence).toMatchObject([{ right: false, source: { rule: 'O3', stopped: false } }]);
+  });
+
+  test('is shown to have sent a move despite the warning, with the promises that they held', () => {
+    const { table, wrong } = atTheDecision();
+    const aid = now(table, { type: 'stopped', command: wrong });
+    table.do(wrong);
+    const [{ source }] = found(table, [aid]).evidence;
+    expect(source).toMatchObject({ rule: 'O3', stopped: false, warned: true, seq: aid.seq + 1 });
+    expect(source.held.letters).toContainEqual({
+      kind: 'promise',
+      from: 'A1',
+      n: 2,
+      accepted: { n: 1, value: '06:00' },
+    });
+  });
+
+  test('has left early if the game ends before the proposal', () => {
+    expect(found(atTheDecision().table)).toMatchObject({ evidence: [], leftEarly: true });
+  });
+});
+
+test('a general’s routine moves count once, and every report of a vote counts', () => {
+  const steps = (['P1', 'P2', 'P1'] as const).flatMap((by) => [prepare(by), accept(by)]);
+  const { byConcept } = found(new SceneTable(sceneHeader({ officers: ['P1', 'P2'], steps }), 'A3').follow()).marks;
+  expect(byConcept).toMatchObject({ promising: { asked: 1 }, accepting: { asked: 1 }, reporting: { asked: 2 } });
+});

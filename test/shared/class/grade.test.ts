@@ -1,0 +1,91 @@
+import { describe, expect, test } from 'vitest';
+import type { StudentActivity } from '../../../shared/class/marks/activity-by-person.ts';
+import { assignmentGrade, classGrade, type Asked, type GradedGame } from '../../../shared/compat/grades/grade.ts';
+import type { Guess, GroundTruth } from '../../../shared/compat/poll/model.ts';
+import type { Result } from '../../../shared/learning/lessons/result.ts';
+import { answerOf } from '../../support/guesses.ts';
+
+const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame => ({
+  round,
+  activity: [{ student: 's1', acted: true, broken: 0, lasted: 60_000, ...rest }],
+});
+const TRUTH: GroundTruth = { chosen: ['06:00'], open: false, known: ['P1'] };
+const RIGHT: Guess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
+const ask = (guess: Guess | null, on = false): Asked => ({
+  on,
+  asked: [{ student: 's1' }],
+  guesses: [answerOf('s2', RIGHT, TRUTH), ...(guess === null ? [] : [answerOf('s1', guess, TRUTH)])],
+});
+
+describe('of a class', () => {
+  test('who acted in every round, answered rightly and broke no rule has 100', () => {
+    const { grade, parts, standing, lasted } = classGrade('s1', [game(1), game(2)], [ask(RIGHT)]);
+    expect([grade, standing, lasted]).toEqual([100, 'active', 120_000]);
+    expect(parts.map(({ points }) => points)).toEqual([40, 40, 20]);
+  });
+
+  test.each([
+    ['one of two rounds', [game(1), game(2, { acted: false })], [ask(RIGHT)], [20, 40, 20]],
+    ['two games in one round are one round', [game(1), game(1, { acted: false })], [ask(RIGHT)], [40, 40, 20]],
+    ['half of the answers', [game(1)], [ask({ ...RIGHT, value: '07:00', open: true })], [40, 20, 20]],
+    ['who answers nothing has the two wrong that everybody is asked', [game(1)], [ask(RIGHT), ask(null)], [40, 27, 20]],
+    ['what nobody answered does not count', [game(1)], [ask(RIGHT), { ...ask(null), guesses: [] }], [40, 40, 20]],
+    ['what only happens to be true counts for nothing', [game(1)], [ask({ ...RIGHT, chosen: false })], [40, 20, 20]],
+    ['one that is still asked does not count', [game(1)], [ask(RIGHT), ask(null, true)], [40, 40, 20]],
+    ['each broken rule costs a quarter', [game(1, { broken: 1 })], [ask(RIGHT)], [40, 40, 15]],
+    ['never less than nothing', [game(1, { broken: 9 })], [ask(RIGHT)], [40, 40, 0]],
+    ['nothing was asked', [game(1), game(2, { acted: false })], [], [33, 0, 33]],
+  ])('%s', (_, games, asks, points) => {
+    const { grade, parts } = classGrade('s1', games, asks);
+    expect(parts.map((part) => part.points)).toEqual(points);
+    expect(grade).toBe(points.reduce((one, other) => one + other));
+  });
+
+  test('nothing asked, and all done: 100', () => {
+    expect(classGrade('s1', [game(1)], []).grade).toBe(100);
+  });
+
+  test('who did nothing has 0, whatever else; so have those who had no seat, or never came, each told apart', () => {
+    expect(classGrade('s1', [game(1, { acted: false })], [ask(RIGHT)])).toMatchObject({ grade: 0, standing: 'idle' });
+    expect(classGrade('s2', [game(1)], [ask(RIGHT)])).toMatchObject({ grade: 0, standing: 'unseated' });
+    expect(classGrade(null, [game(1)], [ask(RIGHT)])).toMatchObject({ grade: 0, standing: 'absent' });
+  });
+});
+
+describe('of an assignment', () => {
+  const result = (rest: Partial<Result> = {}): Result => ({
+    ...{
+      ended: 0,
+      lasted: 60_000,
+      outcome: 'consensus',
+      goals: [true, true],
+      broken: [],
+      answers: ['right'],
+      acted: true,
+    },
+    ...rest,
+  });
+  const grade = (best: Result | null, attempts = 1) => assignmentGrade(attempts, best, 1, 0);
+
+  test('goals reached and answers right, of all there are', () => {
+    expect(grade(result()).grade).toBe(100);
+    expect(grade(result({ goals: [true, false] }))).toMatchObject({
+      grade: 67,
+      parts: [
+        { what: 'goals', count: 1, all: 2, points: 33 },
+        { what: 'answers', count: 1, all: 1, points: 34 },
+      ],
+    });
+    expect(grade(result({ goals: [false, false], answers: [null] })).grade).toBe(0);
+  });
+
+  test('who did nothing has 0, whatever was answered; so have those who finished none, or never tried', () => {
+    const idle = result({ goals: [false, false], acted: false });
+    expect(grade(idle)).toMatchObject({ grade: 0, standing: 'idle' });
+    // An older result does not say.
+    const { ended, lasted, outcome, goals, broken, answers } = idle;
+    expect(grade({ ended, lasted, outcome, goals, broken, answers })).toMatchObject({ grade: 0, standing: 'idle' });
+    expect(grade(null)).toMatchObject({ grade: 0, standing: 'open' });
+    expect(grade(null, 0)).toMatchObject({ grade: 0, standing: 'absent' });
+  });
+});

@@ -1,0 +1,222 @@
+import { describe, expect, test } from 'vitest';
+import { questionSet } from '../../../shared/class/state/assignments.ts';
+import { blueprint, coveringBlueprint } from '../../../shared/class/questions/blueprint.ts';
+import type { ClassEvent } from '../../../shared/class/model/events.ts';
+import { meetingsOf, marksFor } from '../../../shared/class/marks/scope-marks.ts';
+import { quizAtStep } from '../../../shared/class/questions/quiz.ts';
+import { decideClassInternal, decideClass, decideStudent } from '../../../shared/compat/class/decide.ts';
+import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { decideWorksheet } from '../../../shared/class/questions/worksheets.ts';
+import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import { conceptsOf, isCore, allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
+import { generateQuestion, type Question } from '../../../shared/learning/questions/question.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { workView } from '../../../shared/wire/marks-view.ts';
+
+const PAXOS = conceptsOf(protocolIn(PROTOCOLS, {}).outline);
+const COMMIT = conceptsOf(protocolIn(PROTOCOLS, { protocol: 'two-phase-commit' }).outline);
+const STEPS = (['arrive', 'missions', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 6 }));
+const OPENING = { code: 'K7Q4MX', link: 'link', passphrase: '', settings: CLASS_DEFAULTS };
+const scope = { meeting: 1 };
+
+/** A class of three without a server. `earlier`: the log of an earlier release, instead of a new class. */
+class Course {
+  state = NO_CLASS;
+  now = 0;
+
+  constructor(earlier?: readonly ClassEvent[]) {
+    if (earlier) this.log({ type: 'opened', ...OPENING }, { type: 'planned', steps: STEPS }, ...earlier);
+    else this.#take(decideClassInternal(PROTOCOLS, NO_CLASS, { type: 'open', ...OPENING, plan: STEPS }, 9));
+    this.log(...['s1', 's2', 's3'].map((student) => ({ type: 'arrived', student, token: student }) as const));
+  }
+
+  get meeting() {
+    return meetingsOf(PROTOCOLS, this.state).at(-1);
+  }
+
+  log(...events: ClassEvent[]): void {
+    this.state = events.reduce(withEvent, this.state);
+  }
+
+  teach(command): void {
+    const context = { fresh: [], playing: new Set<string>(), truths: {}, moments: {}, now: this.now };
+    this.#take(decideClass(PROTOCOLS, this.state, command, context));
+  }
+
+  step(kind: string): void {
+    this.teach({
+      type: 'step',
+      from: this.state.plan.at,
+      to: this.state.plan.steps.findIndex((one) => one.kind === kind),
+    });
+  }
+
+  /** Answers one question for each letter: r is right, and w is wrong. A person does the first homework. */
+  answer(who: string, results: string): readonly Question[] {
+    const isHomework = who.startsWith('p');
+    const sheet = { assignment: 1, person: who };
+    if (isHomework) this.log({ type: 'worksheet-begun', ...sheet, token: who, at: 0 });
+    const send = (command) =>
+      isHomework
+        ? decideWorksheet(PROTOCOLS, this.state, sheet, command, { student: null, now: this.now })
+        : decideStudent(PROTOCOLS, this.state, command, who, this.now);
+    return [...results].map((result) => {
+      const [{ quiz, concept, seed }] = this.#take(send({ type: 'pose' }));
+      const question = generateQuestion(PROTOCOLS, concept, seed);
+      const option = question.options.find(({ id }) => (id === question.key) === (result === 'r'))?.id;
+      this.#take(send({ type: 'pick', question: `${quiz}-${this.state.quizzes.get(quiz)?.length}`, option }));
+      return question;
+    });
+  }
+
+  slip(who: string): void {
+    const source = { kind: 'move', session: 'game', decision: 'move 1', rule: 'O3', stopped: false };
+    const evidence = [{ concept: 'choosing', right: false, helped: false, source }];
+    this.log({ type: 'observed', scope: { meeting: this.state.meeting }, who, evidence });
+  }
+
+  assign(concepts: readonly Concept[], count: number): void {
+    this.teach({ type: 'assign', task: { kind: 'questions', concepts, count }, title: null, until: null });
+  }
+
+  #take(decision) {
+    if (!decision.ok) throw new Error(decision.code);
+    this.log(...decision.events);
+    return decision.events;
+  }
+}
+
+const conceptsIn = (questions: readonly Question[]) => questions.map(({ concept }) => concept);
+
+describe('a meeting', () => {
+  test('is graded by its ticket alone, and its moves only diagnose', () => {
+    const course = new Course();
+    for (const who of ['s1', 's3']) course.slip(who);
+    expect(course.meeting).toMatchObject({ ticket: 'none', marks: { s1: { understanding: 0 } } });
+    expect(course.meeting?.marks['s1']).not.toHaveProperty('incomplete');
+    course.step('ticket');
+    const [own, other] = [course.answer('s1', 'rrrrrrrr'), course.answer('s2', 'rrwrrrrw')];
+    expect(conceptsIn(own)).toEqual(conceptsIn(other));
+    expect(own).not.toEqual(other);
+    expect(course.meeting?.ticket).toBe('open');
+    course.step('end');
+    course.teach({ type: 'next-meeting', from: 1 });
+    expect(meetingsOf(PROTOCOLS, course.state)[0]).toMatchObject({
+      ticket: 'closed',
+      marks: { s1: { understanding: 100 }, s2: { understanding: 67 }, s3: { understanding: 0, incomplete: true } },
+    });
+    const { marks, evidence } = workView(PROTOCOLS, course.state, scope, 's1');
+    expect(marks).toMatchObject({ understanding: 100, weakest: ['choosing'], graded: { size: 8, right: 8 } });
+    expect(evidence.filter(({ graded }) => !graded)).toMatchObject([{ source: { kind: 'move' } }]);
+  });
+
+  test('needs four answers, and stopping after them pays no more than getting the rest wrong', () => {
+    const course = new Course();
+    course.step('ticket');
+    for (const [who, results] of Object.entries({ s1: 'rrr', s2: 'rrrr', s3: 'rrrrwwww' })) course.answer(who, results);
+    expect(course.meeting?.marks).toEqual({
+      s1: { participation: 100, understanding: 0, incomplete: true },
+      s2: { participation: 100, understanding: 33 },
+      s3: { participation: 100, understanding: 33 },
+    });
+  });
+
+  test('lets those who ran out of time finish early in the wrap-up, but lets nobody begin', () => {
+    const course = new Course();
+    course.step('ticket');
+    for (const who of ['s1', 's2']) course.answer(who, 'rr');
+    course.step('end');
+    course.answer('s1', 'rrrrrr');
+    expect(course.meeting?.marks['s1']?.understanding).toBe(100);
+    expect(quizAtStep(paxos.outline, course.state, 's3', course.now)).toBeNull();
+    expect(quizAtStep(paxos.outline, course.state, 's2', course.now + 10 * 60_000)).toBeNull();
+  });
+
+  test('has one ticket of one size, even if its step is changed and entered again', () => {
+    const course = new Course();
+    course.step('ticket');
+    course.answer('s1', 'wwrrrrrr');
+    course.step('end');
+    course.teach({ type: 'plan', steps: STEPS.map((step) => ({ ...step, minutes: 1 })) });
+    course.step('ticket');
+    expect(decideStudent(PROTOCOLS, course.state, { type: 'pose' }, 's1', 0)).toEqual({ ok: true, events: [] });
+    expect(quizAtStep(paxos.outline, course.state, 's2', 0)?.size).toBe(8);
+    expect(course.meeting?.marks['s1']?.understanding).toBe(67);
+  });
+});
+
+describe('after an upgrade', () => {
+  test.each<ClassEvent>([
+    { type: 'stepped', step: 1, at: 5 },
+    { type: 'played', room: 'R1', session: 'game', scope },
+  ])('a meeting that has $type keeps its rule, and the next one has the new rule', (begun) => {
+    const course = new Course([begun]);
+    course.step('ticket');
+    course.slip('s1');
+    course.answer('s1', 'rr');
+    expect(course.meeting?.marks).toEqual({ s1: { participation: 100, understanding: 56 } });
+    course.teach({ type: 'next-meeting', from: 1 });
+    expect(meetingsOf(PROTOCOLS, course.state).map(({ ticket }) => ticket)).toEqual([undefined, 'none']);
+    expect(marksFor(PROTOCOLS, course.state, scope, 's1').understanding).toBe(56);
+  });
+
+  test('a meeting that has not begun has the new rule', () => {
+    const course = new Course([]);
+    course.step('ticket');
+    course.answer('s1', 'rr');
+    expect(course.meeting?.marks['s1']?.incomplete).toBe(true);
+  });
+
+  test('homework that was assigned before keeps its rule', () => {
+    const task = { kind: 'questions', concepts: ['choosing'], count: 4 } as const;
+    const [before, after] = [
+      new Course([{ type: 'assigned', assignment: 1, task, title: null, until: null }]),
+      new Course([]),
+    ];
+    after.assign(task.concepts, task.count);
+    const marks = [before, after].map((course) => {
+      course.answer('p1', 'rr');
+      return marksFor(PROTOCOLS, course.state, { assignment: 1 }, 'p1').understanding;
+    });
+    expect(marks).toEqual([50, 33]);
+  });
+});
+
+describe('a graded set', () => {
+  test.each([5, 6, 7, 8, 18, 25, 40])('of %i questions is mostly about the core concepts', (size) => {
+    for (const concepts of [PAXOS, COMMIT]) {
+      const planned = blueprint(PROTOCOLS, concepts, size, size);
+      expect(planned).toHaveLength(size);
+      expect(planned.filter((concept) => isCore(PROTOCOLS, concept)).length).toBeGreaterThan(size / 2);
+    }
+  });
+
+  test('covers every concept over three tickets, and in any homework that has room', () => {
+    expect(new Set([0, 1, 2].flatMap((turn) => blueprint(PROTOCOLS, PAXOS, 5, turn)))).toEqual(new Set(PAXOS));
+    for (const concepts of [PAXOS, COMMIT, PAXOS.slice(4), PAXOS.slice(5), PAXOS.slice(1, 3)]) {
+      for (const size of [concepts.length, concepts.length + 2, questionSet(concepts).count]) {
+        expect(new Set(coveringBlueprint(PROTOCOLS, concepts, size, 1))).toEqual(new Set(concepts));
+      }
+    }
+  });
+
+  test('as homework has the same concepts for a weak and a strong student', () => {
+    const course = new Course();
+    course.assign(PAXOS, 12);
+    expect(conceptsIn(course.answer('p1', 'w'.repeat(12)))).toEqual(conceptsIn(course.answer('p2', 'r'.repeat(12))));
+  });
+
+  test.each([...allConcepts(PROTOCOLS).map((concept) => [[concept]]), [COMMIT]])(
+    'of 40 on %s repeats no question',
+    (concepts) => {
+      const course = new Course();
+      course.assign(concepts, 40);
+      const asked = course
+        .answer('p1', 'r'.repeat(40))
+        .map(({ prompt, position }) => JSON.stringify([prompt, position]));
+      expect(new Set(asked).size).toBe(40);
+    },
+  );
+});

@@ -1,0 +1,108 @@
+/** Which campaign a class's missions are, and how the march seats a class. */
+import { beforeEach, expect, test } from 'vitest';
+import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { outlineInPlay } from '../../../shared/class/steps/missions.ts';
+import { decideClass, decideClassInternal, newRoomsFor } from '../../../shared/compat/class/decide.ts';
+import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+
+const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
+const steps = ['arrive', 'missions', 'discuss', 'missions'].map((kind) => ({ kind, minutes: null }));
+const OLD = { oldCampaign: true };
+
+let state;
+
+function apply(decision) {
+  if (decision.ok) state = decision.events.reduce(withEvent, state);
+  return decision.code;
+}
+function teach(command) {
+  const fresh = Array.from({ length: newRoomsFor(PROTOCOLS, state, command, IDLE) }, (_, i) => `R${i + 1}`);
+  return apply(decideClass(PROTOCOLS, state, command, { ...IDLE, fresh }));
+}
+const internal = (command) => apply(decideClassInternal(PROTOCOLS, state, command, 100));
+const go = (to, marks = {}) => teach({ type: 'go', from: state.plan.at, to, ...marks });
+const settle = (room) => teach({ type: 'settle', settings: { ...CLASS_DEFAULTS, room } });
+const inPlay = () => outlineInPlay(PROTOCOLS, state).id;
+function nextNight(room, after = null) {
+  internal({ type: 'next-mission', room, after, present: [...state.students.keys()] });
+  return state.missions.get(room);
+}
+
+beforeEach(() => {
+  state = { ...NO_CLASS, link: 'secret' };
+  settle(CLASS_DEFAULTS.room);
+  teach({ type: 'set-steps', steps });
+  for (let i = 0; i < 12; i += 1) internal({ type: 'arrive', token: `t${i}` });
+});
+
+test('a meeting that has begun the old campaign carries on with it, and the next one marches', () => {
+  go(1, OLD);
+  nextNight('R1');
+  for (const to of [0, 1, 2, 3]) go(to);
+  expect([inPlay(), nextNight('R1', 'first').number]).toEqual(['paxos', 2]);
+  teach({ type: 'next-meeting', from: 1 });
+  go(1);
+  expect(inPlay()).toBe('march');
+});
+
+test('an older client resumes a paused march, but starts the old campaign from its first night', () => {
+  go(1);
+  nextNight('R1');
+  for (const to of [0, 1]) go(to, OLD);
+  expect(inPlay()).toBe('march');
+  go(3, OLD);
+  expect([inPlay(), nextNight('R1', 'first').number]).toEqual(['paxos', 1]);
+});
+
+test('a new instructor’s link doesn’t change the road', () => {
+  go(1);
+  const { road } = nextNight('R1');
+  internal({ type: 'relink', link: 'another' });
+  go(3);
+  expect(nextNight('R2').road).toBe(road);
+});
+
+test('the march takes at least three armies', () => {
+  const room = { ...CLASS_DEFAULTS.room, armies: 2 };
+  settle(room);
+  teach({ type: 'seat', all: true });
+  go(1);
+  nextNight('R1');
+  expect(state.settings.room.armies).toBe(3);
+  for (const { place } of state.students.values()) expect(march.seats(3)).toContain(place.seat);
+  expect(settle(room)).toBe('not-offered');
+});
+
+test('the red army’s commander gets a seat, and nobody can take their place', () => {
+  const toRed = { type: 'move', student: 's1', place: { room: 'R1', seat: null, role: 'red' } };
+  teach({ type: 'seat', all: true });
+  expect(teach(toRed)).toBeUndefined();
+  go(1);
+  nextNight('R1');
+  expect(state.students.get('s1').place.role).toBe('player');
+  expect(teach(toRed)).toBe('no-such-seat');
+});
+
+test('no meeting is about the march', () => {
+  expect(settle(campaignSettings(march))).toBe('not-offered');
+  expect(teach({ type: 'set-steps', steps, protocol: 'march' })).toBe('not-offered');
+});
+
+test('a step’s first night is played once, on one road, wherever each room had got to', () => {
+  teach({ type: 'set-steps', steps: steps.with(3, { ...steps[3], firstNight: 4 }) });
+  go(1);
+  nextNight('R1');
+  go(3);
+  const { number, road } = nextNight('R1', 'a');
+  expect([number, nextNight('R1', 'b').number, nextNight('R1', 'c').number]).toEqual([4, 5, 6]);
+  expect(nextNight('R2')).toMatchObject({ number, road });
+});
+
+test('the old campaign ignores a step’s first night', () => {
+  teach({ type: 'set-steps', steps: steps.with(1, { ...steps[1], firstNight: 4 }) });
+  go(1, OLD);
+  expect(nextNight('R1').number).toBe(1);
+});

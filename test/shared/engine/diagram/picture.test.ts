@@ -1,0 +1,184 @@
+import { describe, expect, test } from 'vitest';
+import { numbersIn } from '../../../../shared/engine/diagram/filter.ts';
+import { crosses, overlap, placeLabels, type Box } from '../../../../shared/engine/diagram/labels.ts';
+import { pictureOf, type Picture } from '../../../../shared/engine/diagram/picture.ts';
+import type { Words } from '../../../../shared/engine/diagram/picture-labels.ts';
+import { wholeOf } from '../../../../shared/engine/diagram/viewport.ts';
+import { randomGame } from '../../../support/random-game.ts';
+import { drawn, exampleGame, witnessed, type WitnessedGame } from '../../../support/witnessed-game.ts';
+
+const WORDS: Words = {
+  letter: (letter) => [`${letter.kind} ${'n' in letter ? letter.n : letter.value}`],
+  captured: 'captured',
+  rule: (id) => `rule ${id}`,
+  mark: ({ type, n, value }) =>
+    type === 'chosen' ? `chosen: ${n}, ${value}` : type === 'knows' ? `knows ${value}` : (value ?? 'hold'),
+};
+
+function pictureAt(game: WitnessedGame, turned = false): Picture {
+  const state = drawn(game);
+  return pictureOf(state, { moment: state.at, viewport: wholeOf(state.time), turned }, WORDS);
+}
+
+const CROSSING = exampleGame('story-crossing');
+
+describe('the crossing scene in full', () => {
+  const picture = pictureAt(CROSSING);
+  const shapeOf = (id: string) => picture.letters.find(({ letter }) => letter.id === id);
+  const lane = (seat: string) => picture.lanes.find((each) => each.seat === seat)?.at ?? NaN;
+
+  test('a letter starts at its act and ends before the lane that it reached', () => {
+    const along = (time: number) => picture.frame.start + time * picture.frame.scale;
+    const round = (value: number) => Math.round(value * 10) / 10;
+    expect(shapeOf('L1')?.shaft).toMatch(new RegExp(`^M${round(along(1000))} ${lane('P1')}L`));
+    expect(shapeOf('L1')?.head).toMatch(new RegExp(`^M[0-9.]+ ${lane('A1') - 2}L`));
+  });
+
+  test('a captured one ends at 80 % of its way, with no head', () => {
+    const { head, end, fate } = shapeOf('L3') ?? {};
+    expect([head, fate]).toEqual(['', 'captured']);
+    expect(end?.y).toBeCloseTo(lane('P1') + 0.8 * (lane('A3') - lane('P1')));
+  });
+
+  test('a stamp ends where the act is, and the thread joins the quorum', () => {
+    const vote = picture.marks.find(({ mark }) => mark.type === 'vote' && mark.n === 2);
+    expect((vote?.point.x ?? 0) - (vote?.centre.x ?? 0)).toBe(29);
+    expect(picture.threads.map(({ points }) => points.length)).toEqual([2, 2]);
+    expect(picture.threads[0]?.points[0]).toEqual(vote?.centre);
+  });
+
+  test('an officer’s letters leave with one label, a reply has its own', () => {
+    const said = picture.labels.filter(({ kind }) => kind === 'letter').map(({ lines }) => lines[0]);
+    expect(said.filter((words) => words === 'prepare 1')).toHaveLength(1);
+    expect(said.filter((words) => words === 'accepted 2')).toHaveLength(2);
+  });
+
+  test('nearly every word finds a place', () => {
+    const wanted = 4 + 3 + 11 + 2 + 2; // fans, captured, replies, chosen, knows
+    expect(picture.labels.length).toBeGreaterThanOrEqual(wanted - 4);
+  });
+});
+
+/** The two ends of a shaft, as it is drawn. */
+function shaftOf(d: string) {
+  const [x1 = NaN, y1 = NaN, x2 = NaN, y2 = NaN] = d.slice(1).split(/[ L]/).map(Number);
+  return { start: { x: x1, y: y1 }, end: { x: x2, y: y2 } };
+}
+
+const smaller = ({ x, y, width, height }: Box) => ({
+  x: x + 0.2,
+  y: y + 0.2,
+  width: width - 0.4,
+  height: height - 0.4,
+});
+
+test.each([false, true])('no label lies on a label, and only one with a leader on a letter (turned: %s)', (turned) => {
+  const games = [CROSSING, exampleGame('duel'), exampleGame('five-armies'), exampleGame('copies')];
+  for (let seed = 1; seed <= 10; seed += 1) {
+    const { header, events } = randomGame(seed);
+    games.push(witnessed(header, events));
+  }
+  let labels = 0;
+  for (const game of games) {
+    const picture = pictureAt(game, turned);
+    labels += picture.labels.length;
+    picture.labels.forEach(({ box, leader }, i) => {
+      expect(picture.labels.slice(i + 1).filter((other) => overlap(box, other.box))).toEqual([]);
+      if (leader === undefined)
+        expect(picture.letters.filter(({ shaft }) => crosses(shaftOf(shaft), smaller(box)))).toEqual([]);
+    });
+  }
+  expect(labels).toBeGreaterThan(100);
+});
+
+test('time runs down where the picture is turned, and lanes stand side by side', () => {
+  const { lanes, letters, width, height } = pictureAt(CROSSING, true);
+  expect(height).toBeGreaterThan(width);
+  const { start } = shaftOf(letters.find(({ letter }) => letter.id === 'L1')?.shaft ?? '');
+  expect(start.x).toBe(lanes[0]?.at);
+});
+
+describe('a label', () => {
+  const within = { x: 0, y: 0, width: 200, height: 100 };
+  const place = (x: number) => ({ at: { x, y: 50 }, anchor: 'start' as const });
+
+  test('takes the first place that is free', () => {
+    const boxes = [{ x: 0, y: 40, width: 60, height: 20 }];
+    const [label] = placeLabels([{ key: 'a', lines: ['ok 1'], places: [place(10), place(80)] }], {
+      ...{ within, boxes, lines: [] },
+    });
+    expect(label?.at.x).toBe(80);
+  });
+
+  test('is shortened where only its short form fits', () => {
+    const linesAt = (x: number) =>
+      placeLabels([{ key: 'a', lines: ['promise #1'], short: 'promise', places: [place(x)] }], {
+        ...{ within, boxes: [], lines: [] },
+      }).map(({ lines }) => lines);
+    expect([10, 130, 190].map(linesAt)).toEqual([[['promise #1']], [['promise']], []]);
+  });
+
+  test('is left out where it would lie on a letter, or reach out of the picture', () => {
+    const line = { start: { x: 0, y: 0 }, end: { x: 100, y: 90 } };
+    const wanted = [{ key: 'a', lines: ['ok 1'], places: [place(40), place(190)] }];
+    expect(placeLabels(wanted, { within, boxes: [], lines: [line] })).toEqual([]);
+  });
+});
+
+describe('a stretch of a long game', () => {
+  const { header, events } = randomGame(3, { armies: 3, length: 1500 });
+  const state = drawn(witnessed(header, events));
+  const look = { moment: state.at, turned: false };
+  const middle = { start: state.time / 2, length: 60_000 };
+
+  test('holds what reaches into it, and no more', () => {
+    const { letters, marks, edge, width } = pictureOf(state, { ...look, viewport: middle }, WORDS);
+    expect(letters.length).toBeGreaterThan(10);
+    expect(letters.length).toBeLessThan(state.flights.done.length / 4);
+    for (const { start, end, fate } of letters) {
+      if (fate !== 'walking') expect(end.x).toBeGreaterThanOrEqual(edge);
+      expect(start.x).toBeLessThanOrEqual(width);
+    }
+    for (const { point } of marks) expect(point.x).toBeGreaterThanOrEqual(edge);
+  });
+
+  test('has stamps from near by, small ones from farther away, and squares where there are too many', () => {
+    const details = [20_000, 160_000, state.time].map((length) => {
+      return pictureOf(state, { ...look, viewport: { start: 0, length } }, WORDS).detail;
+    });
+    expect(details).toEqual(['full', 'less', 'least']);
+  });
+
+  test('in squares is a few paths, however many letters there are, and each can still be found', () => {
+    const { small, letters } = pictureOf(state, { ...look, viewport: wholeOf(state.time) }, WORDS);
+    expect(letters.length).toBe(state.flights.done.length + state.flights.open.size);
+    expect(small.flatMap(({ strokes }) => strokes).length).toBeLessThan(2 * 3 * 9);
+  });
+});
+
+describe('a filter', () => {
+  const state = drawn(CROSSING);
+  const shown = (n: number | null, seat: 'A2' | null) => {
+    const look = { moment: state.at, viewport: wholeOf(state.time), turned: false, filter: { n, seat } };
+    return pictureOf(state, look, WORDS);
+  };
+
+  test('by number leaves that number’s letters, marks and words', () => {
+    const { letters, marks, labels } = shown(2, null);
+    const bright = letters.filter(({ pale }) => !pale);
+    expect(bright.map(({ letter }) => 'n' in letter && letter.n)).toEqual(Array.from(bright, () => 2));
+    expect([bright.length, letters.length]).toEqual([9, 27]);
+    expect(marks.filter(({ pale, mark }) => !pale && mark.type === 'vote')).toHaveLength(2);
+    expect(labels.flatMap(({ lines }) => lines).filter((line) => /\d/.test(line) && !line.includes('2'))).toEqual([]);
+  });
+
+  test('by seat leaves what it sent and got', () => {
+    const bright = shown(null, 'A2').letters.filter(({ pale }) => !pale);
+    expect(bright.length).toBeGreaterThan(8);
+    for (const { letter } of bright) expect([letter.from, letter.to]).toContain('A2');
+  });
+
+  test('its numbers are those that letters bear', () => {
+    expect(numbersIn(state)).toEqual([1, 2, 3]);
+  });
+});

@@ -1,0 +1,180 @@
+import { describe, expect, test } from 'vitest';
+import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
+import { isProtocolEvent, readRecord, type SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { chainsOf } from '../../../../shared/protocols/paxos/replay/causes.ts';
+import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
+import { TAKEAWAYS, takeawaysOf } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
+import { exampleText } from '../../../support/example-text.ts';
+import { randomGame } from '../../../support/random-game.ts';
+import { seedsFrom, shareOf } from '../../../support/seeds.ts';
+
+function example(name: string): SessionRecord {
+  const read = readRecord(exampleText(name));
+  if (!read.ok) throw new Error(`${name} is no record`);
+  return read.record;
+}
+
+function random(seed: number): SessionRecord {
+  const { header, events } = randomGame(seed, { slips: 0.3 });
+  return { header: { format: 'three-armies.record/1', ...header }, events };
+}
+
+const SEEDS = seedsFrom(1, 260);
+const BROKEN = SEEDS.map(random).filter((record) => judgeRecord(record).outcome === 'broken');
+
+describe('the chain of blame', () => {
+  test.each([
+    ['G1', 'break-g1', '06:00', [22, 18, 14]],
+    ['G2', 'break-g2', '06:00', [22, 13]],
+    ['G3', 'break-g3', '06:00', [22]],
+    ['G4', 'break-g4', '07:00', [28, 24, 19]],
+    ['G7', 'break-g7', '07:00', [28, 24, 20, 6]],
+    ['G8', 'break-g8', '07:00', [28, 24, 19, 14]],
+    ['G9', 'break-g9', '06:00', [39, 31, 25, 21]],
+    ['G10', 'break-g10', '06:00', [28, 21]],
+    ['O3', 'break-o3', '07:00', [28, 24]],
+    ['O4', 'story-stubborn', '06:00', [53, 49]],
+    ['O5', 'vote-changed', '07:00', [27, 16]],
+    ['O6', 'break-g11-o6', '07:00', [39, 31, 23, 18, 14]],
+  ])('%s: from a vote back over what it rested on to the act (%s)', (rule, name, value, acts) => {
+    const record = example(name);
+    const chains = chainsOf(sessionIndexOf(record), judgeRecord(record));
+    expect(chains.map(({ blamed, pair, acts }) => [blamed.rule, pair.value, acts])).toEqual([[rule, value, acts]]);
+  });
+
+  test('each act to blame has one', () => {
+    const record = example('two-to-blame');
+    const chains = chainsOf(sessionIndexOf(record), judgeRecord(record));
+    expect(chains.map(({ acts }) => acts.at(-1))).toEqual([16, 22]);
+  });
+
+  test('by chance: it begins with a vote for a chosen pair, runs back through the very letters that were answered, and ends at the act', () => {
+    expect(BROKEN.length).toBeGreaterThanOrEqual(shareOf(20));
+    for (const record of BROKEN) {
+      const verdict = judgeRecord(record);
+      const index = sessionIndexOf(record);
+      const chains = chainsOf(index, verdict);
+      expect(chains.map(({ blamed }) => blamed)).toEqual(verdict.blame);
+      for (const { acts, blamed } of chains) {
+        const events = acts.map((seq) => record.events.find((one) => one.seq === seq));
+        // The referee charges only the first of an officer's equal letters.
+        const moveOf = ({ letter, seq }) => (letter ? [letter.from, letter.kind, letter.n, letter.value] : seq);
+        expect(moveOf(events.at(-1))).toEqual(moveOf(record.events.find(({ seq }) => seq === blamed.seq)));
+        for (const [i, { type, letter }] of events.entries())
+          if (i > 0 && type === 'sent') expect(events[i - 1].re).toBe(letter.id);
+        expect([...acts].sort((a, b) => b - a)).toEqual(acts);
+      }
+    }
+  });
+});
+
+describe('the game mended', () => {
+  test('the stubborn officer commits the reported time, and both generals vote for that', () => {
+    const { index, changes } = corrected(example('story-stubborn'), new Set([48]));
+    const told = changes.map(({ seq, was, now }) => `${seq} ${was.type}${now === null ? ' gone' : ''}`);
+    expect(told).toEqual(['48 sent', '49 sent', '52 answered', '53 answered', '56 claimed']);
+    expect(index.chosen.values.at(-1)).toEqual(['07:00']);
+  });
+
+  test('by chance: with what is to blame mended agreement holds, and what does not change is not said to', () => {
+    for (const record of BROKEN) {
+      const seqs = new Set(judgeRecord(record).blame.map(({ seq }) => seq));
+      const { index, changes } = corrected(record, seqs);
+      expect(new Set(index.chosen.values.at(-1)).size).toBeLessThan(2);
+      const changed = new Set(changes.map(({ seq }) => seq));
+      const asItWas = record.events.filter((event) => isProtocolEvent(event) && !changed.has(event.seq));
+      const kept = index.events.filter(({ seq, type }) => isProtocolEvent({ type }) && !changed.has(seq));
+      expect(kept.map(({ seq }) => seq)).toEqual(asItWas.map(({ seq }) => seq));
+    }
+  });
+});
+
+test('a corrected game has no guess that the game as played didn’t have', () => {
+  for (const record of BROKEN) {
+    const { blame, violations } = judgeRecord(record);
+    const after = judgeRecord(repairedGame(record, new Set(blame.map(({ seq }) => seq))));
+    const guessers = (found) =>
+      found.filter(({ severity }) => severity === 'belief').map(({ by, rule }) => `${by} ${rule}`);
+    expect(guessers(violations)).toEqual(expect.arrayContaining(guessers(after.violations)));
+  }
+});
+
+function corrected(record, seqs) {
+  const repaired = repairedGame(record, seqs);
+  const changes = record.events
+    .filter(isProtocolEvent)
+    .map((was) => ({ seq: was.seq, was, now: repaired.events.find(({ seq }) => seq === was.seq) ?? null }))
+    .filter(({ was, now }) => JSON.stringify(was) !== JSON.stringify(now));
+  return { index: sessionIndexOf(repaired), changes };
+}
+
+function accounted(record) {
+  const index = sessionIndexOf(record);
+  return [index, accountOf(judgeRecord(record), index)];
+}
+
+describe('the turning points', () => {
+  test.each([
+    ['story-crossing', '23 minority, 24 outbid, 27 proposed, 32 chosen, 34 proved, 48 proposed'],
+    ['story-stubborn', '23 minority, 24 outbid, 27 proposed, 32 chosen, 48 mistake, 53 chosen'],
+    ['break-o3', '9 proposed, 14 chosen, 23 mistake, 28 chosen'],
+  ])('of %s', (name, expected) => {
+    const [, { points }] = accounted(example(name));
+    expect(points.map(({ seq, type }) => `${seq} ${type}`).join(', ')).toBe(expected);
+  });
+
+  test('of random games are few, are in order as a success’s cause is, and agree with the verdict', () => {
+    for (const seed of SEEDS) {
+      const record = random(seed);
+      const verdict = judgeRecord(record);
+      const [, { points, cause, won }] = accounted(record);
+      expect(points.length).toBeLessThanOrEqual(6);
+      for (const list of [points, won ? cause : []])
+        expect(
+          list.toSorted((a, b) => a.seq - b.seq),
+          `seed ${seed}`,
+        ).toEqual(list);
+      for (const { type, seq, mistake, proof, pair } of points) {
+        if (type === 'mistake')
+          expect(verdict.violations).toContainEqual(expect.objectContaining({ seq, rule: mistake.rule }));
+        if (type === 'proved') expect(verdict.knows[proof.officer]).toEqual({ value: proof.pair.value, seq });
+        if (type === 'minority') expect(verdict.chosen).not.toContainEqual(expect.objectContaining(pair));
+      }
+      expect(points.some(({ before }) => before)).toBe(verdict.outcome === 'broken');
+    }
+  });
+});
+
+describe('three lines to take home', () => {
+  test.each([
+    ['story-sequential', ['unknowing', 'chosen-before-known', 'carried-on']],
+    ['story-crossing', ['unknowing', 'chosen-before-known', 'carried-on']],
+    ['story-stubborn', ['one-slip', 'unknowing', 'chosen-before-known']],
+    ['two-to-blame', ['several-slips', 'unknowing', 'chosen-before-known']],
+    ['duel', ['duel', 'undecided', 'overtaken']],
+    ['lucky-report', ['luck', 'unknowing', 'chosen-before-known']],
+  ])('%s', (name, lines) => {
+    const record = example(name);
+    expect(takeawaysOf(...accounted(record))).toEqual(lines);
+  });
+
+  test('by chance: where agreement broke, nothing is told as if it had held', () => {
+    for (const record of BROKEN) {
+      const lines = takeawaysOf(...accounted(record));
+      expect(lines[0]).toMatch(/slip/);
+      expect(lines).not.toContain('carried-on');
+      expect(lines).not.toContain('lost-letters');
+    }
+  });
+
+  test('by chance: always three, each once', () => {
+    for (const seed of SEEDS) {
+      const record = random(seed);
+      const lines = takeawaysOf(...accounted(record));
+      expect(new Set(lines).size).toBe(3);
+      for (const line of lines) expect(TAKEAWAYS).toContain(line);
+    }
+  });
+});

@@ -1,0 +1,120 @@
+/** A setting of a room has to be known in several places. Those that the compiler does not check are checked here. */
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { playerHeader, type PlayerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
+import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
+import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
+import { gameHeader, tableOf } from '../../../../shared/engine/room/settings.ts';
+import { WIRE_VERSION } from '../../../../shared/wire/wire.ts';
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+
+const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../../../..', file), 'utf8');
+const names = [...Object.keys(tableOf(paxos.outline)), 'stage'];
+/** No host chooses these one by one: the kind of game sets them, or the whole valley has a form of its own. */
+const WITHOUT_CHOICE = [
+  'valley',
+  'wishes',
+  'pace',
+  'night',
+  'letters',
+  'mission',
+  'campaign',
+  'lesson',
+  'scene',
+  'stage',
+  'battle',
+  'story',
+];
+
+describe.each(names)('the setting %s', (name) => {
+  test('is described in docs/reference/protocol.md and docs/instructors/lessons.md', () => {
+    const section = textOf('docs/reference/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
+    expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
+    const fields = textOf('docs/instructors/lessons.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
+    if (!['lesson', 'mission', 'campaign', 'battle', 'story'].includes(name))
+      expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
+  });
+});
+
+test.each(names.filter((name) => !WITHOUT_CHOICE.includes(name)))('the host can choose the setting %s', (name) => {
+  expect(tableOf(paxos.outline)[name].label).toBeDefined();
+});
+
+test('a lesson passes on every setting that a room has by default', () => {
+  expect(Object.keys(settingsOf(paxos, oneOfficer, false))).toEqual(expect.arrayContaining(Object.keys(ROOM_DEFAULTS)));
+});
+
+test('a player is given every field of PlayerHeader, the optional ones included', () => {
+  const header = gameHeader(
+    paxos.outline,
+    { ...ROOM_DEFAULTS, letters: 'announcements', scene: oneOfficer.scene, mission: 2 },
+    'game',
+    'seed',
+  );
+  const all: Required<PlayerHeader> = {
+    format: header.format,
+    id: 'game',
+    armies: 3,
+    acceptRule: 'textbook',
+    tent: 'separate',
+    letters: 'announcements',
+    level: 'coached',
+    wish: '06:00',
+    alone: true,
+    officers: ['P1'],
+    mission: 2,
+    campaign: { ends: 1000 },
+  };
+  expect(playerHeader({ ...header, campaign: { ends: 1000 }, raid: 'A1' }, 'P1')).toEqual(all);
+});
+
+/** How many settings each version of the wire knows. Add a version; never change one. */
+const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = {
+  1: 12,
+  2: 13,
+  3: 14,
+  4: 15,
+  5: 15,
+  6: 15,
+  7: 15,
+  8: 17,
+};
+
+test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {
+  const advice = `Raise WIRE_VERSION, and add the new version to SETTINGS_BY_VERSION with ${names.length}.`;
+  expect(SETTINGS_BY_VERSION[WIRE_VERSION], advice).toBe(names.length);
+});
+
+test('the handshake in docs/reference/protocol.md has the current WIRE_VERSION', () => {
+  expect(/auth: \{"version": (\d+)\}/.exec(textOf('docs/reference/protocol.md'))?.[1]).toBe(String(WIRE_VERSION));
+});
+
+describe('what players are told of a room', () => {
+  const view = textOf('shared/wire/room-view.ts').split('interface RoomView {')[1] ?? '';
+  const fields = view.match(/(?<=^ {2}readonly )\w+/gm) ?? [];
+  const page = readdirSync(path.join(import.meta.dirname, '../../../../client'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.(svelte|ts)$/.test(file))
+    .map((file) => textOf(`client/${file}`))
+    .join('\n');
+
+  test('is described in docs/reference/protocol.md', () => {
+    const frame =
+      textOf('docs/reference/protocol.md')
+        .split('\n\n')
+        .find((part) => part.includes('"watchers":')) ?? '';
+    expect(fields).toContain('phase');
+    expect(fields.filter((name) => !frame.includes(`"${name}":`))).toEqual([]);
+  });
+
+  test('has no optional field, which the host could forget', () => {
+    expect(view.match(/(?<=^ {2}readonly )\w+(?=\?)/gm)).toBeNull();
+  });
+
+  test('is read by the page', () => {
+    // The red army's commander is told for programs.
+    const shown = fields.filter((name) => name !== 'red');
+    expect(shown.filter((name) => !new RegExp(`\\b(view|room)\\??\\.${name}\\b`).test(page))).toEqual([]);
+  });
+});

@@ -1,0 +1,314 @@
+import * as v from 'valibot';
+import { describe, expect, it } from 'vitest';
+import { Friend, gather, pass } from '../../../bench/support/friend.ts';
+import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { isAcceptor, isProposer, seatsOf } from '../../../shared/engine/game/seats.ts';
+import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
+import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
+import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
+import { causesIn } from '../../../shared/engine/replay/account.ts';
+import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
+import { repairedGame } from '../../../shared/protocols/paxos/replay/repaired-game.ts';
+import { outline } from '../../../shared/protocols/paxos/outline.ts';
+import { generalBot } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
+import { moveAsked } from '../../../shared/protocols/paxos/play/scene/moves.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { battleSettings, storySettings } from '../../../shared/engine/room/battle.ts';
+import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';
+import { roomSettings } from '../../../shared/engine/room/settings-schema.ts';
+import { evolveRoom } from '../../../shared/engine/room/state.ts';
+import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
+import { exampleText } from '../../support/example-text.ts';
+import { prngOf } from '../../support/prng.ts';
+import { isLong, seedsFrom } from '../../support/seeds.ts';
+import { lettersIn, storyLetters } from '../../support/story-letters.ts';
+
+const BATTLE = battleSettings(outline);
+
+/** People in these seats do what their desks advise. With a number, that many take the seats that they are given. */
+async function table(seats, { settings = BATTLE, seed = 'seed', pace = [4000, 12_000], twist = (move) => move } = {}) {
+  const world = new SimulatedHost(seed);
+  let room = await world.host.rooms.open(settings);
+  const places = () => friends.map(({ view }) => view?.you.seat);
+  const choose = (view, now) => {
+    if (settings.story) return twist(moveAsked(view), view);
+    const hasRival = places().some((seat) => seat && seat !== view.seat && isProposer(seat));
+    return twist(isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, now, hasRival), view);
+  };
+  const friends = await gather(world, room, seats.length ?? seats, { pace, choose });
+  if (Array.isArray(seats)) {
+    for (const friend of friends) friend.arrange({ type: 'stand' });
+    seats.forEach((seat, i) => seat && friends[i].arrange({ type: 'sit', seat }));
+  }
+  const wait = (seconds, until) => pass(world, friends, seconds, until);
+  const record = () => world.host.verdicts.record(room.state.session);
+  return {
+    ...{ world, friends, wait, places, record },
+    state: () => room.state,
+    start: async (more = {}) => {
+      friends[0].arrange({ type: 'start', ...more });
+      await wait(0.5);
+    },
+    finish: async (most = 900) => {
+      const seconds = await wait(most, () => room.state.phase === 'over');
+      expect(room.state.phase).toBe('over');
+      expect(world.errors).toEqual([]);
+      const events = (await record())
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line));
+      return { seconds, events, verdict: (await world.host.verdicts.on(room.state.session)).verdict };
+    },
+    enter: (friend) => friend.enter(room),
+    async restart() {
+      await world.restart();
+      room = await world.host.rooms.find(room.code);
+      for (const friend of friends) friend.enter(room);
+    },
+  };
+}
+
+describe('a battle', () => {
+  const companies = ['P1', 'P2', 'P3', 'A1', 'A3', 'P1 A1', 'P2 A3', 'A1 A2', 'P1 A1 A2'];
+  const paces = [
+    [2500, 4000],
+    [4000, 12_000],
+    [20_000, 25_000],
+  ];
+
+  it.each(companies.flatMap((seats) => paces.map((pace) => [seats, pace])))(
+    'makes numbers and reports matter to %s at a pace of %j ms',
+    async (seats, pace) => {
+      const people = seats.split(' ');
+      const { start, finish } = await table(people, { seed: [seats, pace[0]].join(' '), pace });
+      await start();
+      const { events, verdict, seconds } = await finish();
+      const [{ rival, wishes }] = events;
+      const replies = events.flatMap(({ reply }) => reply ?? []);
+      const met = replies.filter(({ from, to }) => people.includes(from) || people.includes(to));
+      expect(met.some(({ kind }) => kind === 'reject')).toBe(true);
+      expect(met.some(({ accepted }) => accepted?.value === wishes[rival])).toBe(true);
+      expect(verdict).toMatchObject({ quadrant: 'sound', battle: { outcome: 'victory', value: wishes[rival] } });
+      expect(events.find(({ type }) => type === 'claimed').by).toBe(people.find(isProposer) ?? 'P1');
+      expect(seconds).toBeLessThan(40 + (13 * pace[1]) / 1000);
+    },
+  );
+
+  it.each([
+    ['P1', 'ignores the report', (move) => (move?.type === 'accept' ? { ...move, value: '06:00' } : move)],
+    [
+      'A2',
+      'reports nothing',
+      (move) => (move?.reply?.accepted ? { ...move, reply: { kind: 'promise', accepted: null } } : move),
+    ],
+  ])('breaks if %s %s, and its corrected game ends in victory', async (seat, _, twist) => {
+    const { start, finish } = await table([seat], { twist });
+    await start();
+    const {
+      verdict,
+      events: [header, ...events],
+    } = await finish();
+    expect(verdict).toMatchObject({ outcome: 'broken', blame: [{ by: seat }] });
+    const corrected = judgeRecord(repairedGame({ header, events }, new Set([verdict.blame[0].seq])));
+    expect(corrected).toMatchObject({ violations: [], battle: { outcome: 'victory', value: '07:00', earned: true } });
+  });
+
+  it('names both players if it took a mistake of each to break it', async () => {
+    const twist = (move, { seat, sent, received }) => {
+      if (seat === 'P1')
+        return sent.length === 3 && received.size === 1
+          ? { type: 'accept', to: ['A1', 'A2', 'A3'], n: 1, value: '06:00' }
+          : move;
+      const entry = { accepted: { n: 1, value: '06:00' } };
+      if (move?.reply?.kind === 'reject') return { ...move, entry, reply: { kind: 'accepted' } };
+      return move?.reply?.accepted ? { ...move, reply: { kind: 'promise', ...entry } } : move;
+    };
+    const { start, finish, friends, wait } = await table(['P1', 'A2'], { twist, pace: [8000, 8000] });
+    friends[1].idle = true;
+    await start();
+    await wait(30);
+    friends[1].idle = false;
+    const {
+      verdict,
+      events: [header, ...events],
+    } = await finish();
+    const account = accountOf(verdict, sessionIndexOf({ header, events }));
+    expect(causesIn(account).map(({ by, rule }) => `${by} ${rule}`)).toEqual(['P1 O1', 'A2 G3']);
+  });
+
+  it.each([1, 2, 3, 4, 5, 6, 7, 10])('seats %i people, and ends within seconds of the last order', async (count) => {
+    const { start, finish, friends } = await table(count);
+    await start();
+    const { events, verdict, seconds } = await finish();
+    expect(verdict.quadrant).toBe('sound');
+    expect(events.at(-1).at - events.findLast(({ type }) => type === 'ordered').at).toBeLessThan(3000);
+    expect(friends.map(({ moves }) => moves)).not.toContain(0);
+    expect(seconds).toBeLessThan(360);
+  });
+
+  it.each(seedsFrom(1, 200))(
+    'ends in consensus in any valley, with any company and a restart (seed %i)',
+    async (seed) => {
+      const chance = prngOf(seed);
+      const armies = chance.pick([2, 3, 3, 5]);
+      const [capture, delay, copy] = [chance.pick([0, 0.15]), chance.pick([0, 0.4]), chance.pick([0, 0.4])];
+      const valley = {
+        ...BATTLE.valley,
+        capture,
+        delay,
+        copy,
+        walk: chance.pick([
+          [0, 0],
+          [4000, 8000],
+        ]),
+      };
+      const people = seatsOf(armies).filter(() => chance.chance(0.3));
+      const game = await table([null, ...people], { seed: String(seed), settings: { ...BATTLE, armies, valley } });
+      await game.start();
+      await game.wait(chance.between(1, 8));
+      await game.restart();
+      expect((await game.finish(3000)).verdict).toMatchObject({ outcome: 'consensus', battle: { outcome: 'victory' } });
+    },
+  );
+
+  it.each(['announce', 'order'])('ends although the officer never sends the %s', async (skipped) => {
+    const order = (move, view) =>
+      move.type === 'announce' && view.order === undefined ? { type: 'order', value: move.value } : null;
+    const { start, finish } = await table(['P1'], {
+      twist: (move, view) => (move?.type === skipped ? order(move, view) : move),
+    });
+    await start();
+    expect((await finish(180)).verdict.battle.armies.map(({ value }) => value)).toEqual(['07:00', '07:00', '07:00']);
+  });
+
+  it('ends without consensus if every army is ordered to stay', async () => {
+    const twist = (_, { order }) => (order === undefined ? { type: 'order', value: null } : null);
+    const { start, finish } = await table(['P1', 'P2', 'P3'], { twist });
+    await start();
+    expect((await finish(20)).verdict.outcome).toBe('undecided');
+  });
+
+  it('waits for an officer who is reading, and covers for one who has gone', async () => {
+    const { start, wait, finish, friends, record } = await table(['A1', 'P1']);
+    friends[1].idle = true;
+    await start();
+    await wait(300);
+    expect(lettersIn(await record())).toEqual([]);
+    friends[1].leave();
+    expect((await finish(200)).verdict.outcome).toBe('consensus');
+  });
+
+  it('waits while everyone is offline, and gives a covered seat back on return', async () => {
+    const { start, wait, friends, state, enter } = await table(['P1', 'A1']);
+    const covered = () => ['P1', 'A1'].filter((seat) => state().chairs.get(seat).bot);
+    await start();
+    for (const friend of friends) friend.leave();
+    await wait(120);
+    expect(covered()).toEqual([]);
+    enter(friends[0]);
+    await wait(40);
+    expect(covered()).toEqual(['A1']);
+    enter(friends[1]);
+    await wait(1);
+    expect(covered()).toEqual([]);
+  });
+
+  it('swaps roles only on request, and never a program’s', async () => {
+    const { start, finish, places, friends } = await table(['P1', 'A1', 'P2', 'A2']);
+    friends[3].arrange({ type: 'sit', seat: 'A2', program: true });
+    await start();
+    await finish();
+    await start();
+    expect(places()).toEqual(['P1', 'A1', 'P2', 'A2']);
+    await finish();
+    await start({ swap: true });
+    expect(places()).toEqual(['A1', 'P1', 'A3', 'A2']);
+    await finish();
+  });
+
+  it('opens its record to those who were there, from its end and through later games', async () => {
+    const { start, finish, friends, state, wait } = await table(2);
+    await start();
+    const { session } = state();
+    expect([friends[1].view.record, mayOpenGame(state(), 'm2', session)]).toEqual([false, false]);
+    await finish();
+    await wait(1);
+    expect(friends[1].view.record).toBe(true);
+    await start();
+    expect(['m2', 'm3'].map((member) => mayOpenGame(state(), member, session))).toEqual([true, false]);
+    expect(mayOpenGame(state(), 'm1', state().session)).toBe(false);
+  });
+
+  it('leaves the release of its record to a class', async () => {
+    const { start, state } = await table(2);
+    await start();
+    const isOpenIn = (room) => mayOpenGame(evolveRoom(PROTOCOLS, room, { type: 'over' }), 'm2', room.session);
+    expect([state(), { ...state(), class: 'K7Q4MX' }].map(isOpenIn)).toEqual([true, false]);
+  });
+
+  it('tells players nothing of its plot', async () => {
+    const { start, friends } = await table(2);
+    await start();
+    for (const { view } of friends) expect(JSON.stringify(view)).not.toMatch(/rival|"match"/);
+  });
+
+  it('fills the seats of two-phase commit too', async () => {
+    const { start, finish } = await table([null], { settings: battleSettings(twoPhaseCommit) });
+    await start();
+    expect((await finish(60)).verdict.violations).toEqual([]);
+  });
+
+  it.each([
+    [{ battle: true }, 'over'],
+    [{}, 'playing'],
+  ])('is forked with %j, and later is %s', async (kind, phase) => {
+    const world = new SimulatedHost('fork');
+    const text = exampleText('story-crossing').split('\n').slice(0, 25).join('\n');
+    const opening = world.host.forks.open({ name: 'Ann', seat: null, token: 'token', text, ...kind });
+    await pass(world, [], 2);
+    const room = await world.host.rooms.find((await opening).code);
+    new Friend(world, room, 'm1', {}).act({ type: 'resume' });
+    await pass(world, [], 300);
+    expect([room.state.phase, room.game.state.referee.orders.size]).toEqual([phase, 3]);
+  });
+
+  it.each([
+    { ...BATTLE, campaign: true },
+    { ...BATTLE, mission: 1 },
+    { ...BATTLE, letters: 'announcements' },
+    { ...BATTLE, story: 'another' },
+    { ...BATTLE, story: 'crossing', armies: 5 },
+    { ...battleSettings(twoPhaseCommit), story: 'crossing' },
+    { ...battleSettings(march), campaign: true },
+  ])('can’t be combined with another plot (%#)', (settings) => {
+    expect([BATTLE, settings].map((one) => v.is(roomSettings(PROTOCOLS), one))).toEqual([true, false]);
+  });
+});
+
+describe.each(outline.story.scenes)('the story’s scene %s', (scene) => {
+  const { seats } = outline.story;
+  const casts = Array.from({ length: 32 }, (_, bits) => seats.filter((_seat, i) => bits & (1 << i)));
+  const isStubborn = scene === 'stubborn-officer';
+  const twist = (move, { seat }) =>
+    isStubborn && seat === 'P1' && move?.type === 'accept' ? { ...move, value: '06:00' } : move;
+  // The host's own settings change nothing.
+  const settings = { ...storySettings(outline, scene), wishes: ['23:00'], valley: { ...BATTLE.valley, capture: 0.4 } };
+
+  it.each(casts.filter(({ length }) => isLong || length <= 2 || length === 5).map((cast) => [cast]))(
+    'has exactly the story’s letters and captures with people in %j',
+    async (cast) => {
+      const { start, finish, record } = await table([null, ...cast], { settings, twist, pace: [500, 5000] });
+      await start();
+      expect((await finish()).verdict.outcome).toBe(isStubborn ? 'broken' : 'consensus');
+      expect(lettersIn(await record())).toEqual(storyLetters(scene));
+    },
+  );
+
+  it('gives officer 3 a part, unless all five are taken', async () => {
+    const [few, many] = [await table(['P3', 'P1'], { settings }), await table(7, { settings })];
+    await Promise.all([few.start(), many.start()]);
+    expect(few.places()).toEqual(['P2', 'P1']);
+    expect(many.places()).toEqual(['P1', 'A2', 'A3', 'P2', 'A1', 'P3', null]);
+  });
+});

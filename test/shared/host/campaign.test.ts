@@ -1,0 +1,342 @@
+import { describe, expect, it } from 'vitest';
+import { gather, pass, type Friend, type Habits } from '../../../bench/support/friend.ts';
+import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { MOST_HUNCHES } from '../../../shared/compat/campaign/hunches.ts';
+import { oldCampaignSettings } from '../../../shared/compat/campaign/settings.ts';
+import { countStars } from '../../../shared/engine/game/verdict.ts';
+import { campaignSettings, FIRST_READY_MS, READY_MS } from '../../../shared/engine/room/campaign.ts';
+import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';
+import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
+import { sightOf } from '../../../shared/engine/room/state.ts';
+import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
+import { isLong } from '../../support/seeds.ts';
+
+const HABITS: Habits = { pace: [4000, 12_000], catches: 'majority' };
+
+async function company(count: number, { mission = 1, seed = 'seed' } = {}) {
+  const world = new SimulatedHost(seed);
+  let room = await world.host.rooms.open(oldCampaignSettings(3, mission));
+  const friends = await gather(world, room, count, HABITS);
+  const [host] = friends as [Friend];
+  const wait = (seconds: number, until?: () => boolean) => pass(world, friends, seconds, until);
+  const isOn = () => room.state.phase === 'playing';
+  const events = async () =>
+    (await world.host.verdicts.record(room.state.session))
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+  return {
+    ...{ world, friends, host, wait, isOn, events },
+    room: () => room,
+    at: (seat: string) => friends.find(({ view }) => view?.you.seat === seat),
+    start: async () => {
+      host.arrange({ type: 'start' });
+      await wait(1);
+    },
+    untilDawn: async () => {
+      await wait(600, () => !isOn());
+      await wait(1);
+    },
+    allReady: async () => {
+      for (const friend of friends) friend.arrange({ type: 'ready', on: true });
+      await wait(1);
+    },
+    restart: async () => {
+      await world.restart();
+      room = await world.host.rooms.find(room.code);
+      for (const friend of friends) friend.enter(room);
+      await world.settle();
+    },
+  };
+}
+
+const codesOf = (friend: Friend) => friend.refusals.map(({ code }) => code);
+
+describe('a whole campaign', () => {
+  it.each(isLong ? [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : [1, 3, 4, 10])(
+    'gives each of %i people a place and work in all five nights',
+    async (count) => {
+      const { world, friends, host, room, start, untilDawn, allReady } = await company(count);
+      await start();
+      const roles = friends.map(() => new Set<string>());
+      for (let night = 1; night <= 5; night += 1) {
+        expect(room().game?.header.level).toBe(night === 1 ? 'guided' : 'exam');
+        expect(room().state.red !== null).toBe(night === 5 && count >= 4);
+        const places = friends.map(({ view }) => view?.you.seat ?? view?.you.role);
+        expect(new Set(places).size).toBe(count);
+        expect(places).not.toContain('spectator');
+        await untilDawn();
+        for (const [i, { play, moves }] of friends.entries()) {
+          if (play === null) continue;
+          roles[i]?.add(play.seat[0]);
+          expect(moves, `${play.seat} in night ${night}`).toBeGreaterThan(0);
+        }
+        const { nights } = host.view.campaign;
+        expect(nights.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5].slice(0, night));
+        if (room().state.red === null) expect(countStars(nights.at(-1).stars), `night ${night}`).toBe(3);
+        const promised = friends.map(({ view }) => view?.campaign?.next);
+        await allReady();
+        expect(friends.map(({ view }) => view?.you.seat ?? 'red')).toEqual(promised);
+      }
+      expect(roles.map(({ size }) => size)).toEqual(friends.map(() => 2));
+      expect(host.view?.campaign).toMatchObject({ round: 2, night: 1, nights: [] });
+      expect(room().game?.header.level).toBe('exam');
+      expect(room().state.red).toBeNull();
+      expect(world.errors).toEqual([]);
+    },
+  );
+
+  it('of two-phase commit has four nights, and bots can finish them', async () => {
+    const world = new SimulatedHost('commit');
+    const room = await world.host.rooms.open(campaignSettings(twoPhaseCommit.outline));
+    room.members.add('Ann', 'token', () => undefined);
+    for (let night = 1; night <= 4; night += 1) {
+      room.arrange('m1', world.id(), { type: 'start' }, () => undefined);
+      await pass(world, [], 1);
+      await pass(world, [], 300, () => Boolean(room.state.nights.at(night - 1)?.score));
+      expect(room.state.nights.at(-1)?.score?.stars).toEqual({ agreed: true, together: true, clean: true });
+      expect((await world.host.verdicts.record(room.state.session)).includes('"crashed"')).toBe(night % 2 === 0);
+    }
+    expect(room.viewFor({ member: 'm1', atServer: false }).campaign).toMatchObject({ night: 4, length: 4 });
+  });
+
+  it('deals each night from its seed, and tells the host nothing of it', async () => {
+    const plots = new Set<string>();
+    for (const seed of ['a', 'b', 'c', 'd']) {
+      const { host, room, start } = await company(6, { mission: 4, seed });
+      await start();
+      const { valley, wishes, raid } = room().game.header;
+      plots.add(JSON.stringify([valley.script, wishes, raid]));
+      expect(host.view?.settings).toEqual(oldCampaignSettings(3, 4));
+      expect(JSON.stringify(host.view)).not.toContain('"raid"');
+    }
+    expect(plots.size).toBe(4);
+  });
+
+  it.each([1, 6])('raids one of %i people on the fourth night, and not again after a restart', async (count) => {
+    const { friends, start, wait, restart, untilDawn, events } = await company(count, { mission: 4 });
+    await start();
+    await wait(200, () => friends.some(({ play }) => play?.down));
+    await restart();
+    await untilDawn();
+    expect((await events()).filter(({ type }) => type === 'crashed')).toHaveLength(1);
+  });
+
+  it('keeps its score and who is ready across a restart', async () => {
+    const { host, start, untilDawn, wait, restart, isOn } = await company(3);
+    await start();
+    await untilDawn();
+    host.arrange({ type: 'ready', on: true });
+    await wait(1);
+    const { nights, ready } = host.view.campaign;
+    await restart();
+    expect(host.view?.campaign).toMatchObject({ nights, ready, sinceDawn: null });
+    expect(await wait(200, isOn)).toBeCloseTo(FIRST_READY_MS / 1000, -1);
+  });
+});
+
+describe('seats', () => {
+  it('three friends who take any seat are not all officers, in any room', async () => {
+    for (const settings of [oldCampaignSettings(), ROOM_DEFAULTS]) {
+      const world = new SimulatedHost('seats');
+      const friends = await gather(world, await world.host.rooms.open(settings), 3, HABITS);
+      expect(friends.map(({ view }) => view?.you.seat)).toEqual(['P1', 'A1', 'A2']);
+    }
+  });
+
+  it('an eleventh person watches, and the game shrinks when people leave', async () => {
+    const { friends, room, start, untilDawn, host, wait } = await company(11);
+    expect(codesOf(friends[10])).toEqual(['no-free-seat']);
+    await start();
+    await untilDawn();
+    for (const friend of friends.slice(1, 7)) friend.arrange({ type: 'leave' });
+    host.arrange({ type: 'start' });
+    await wait(1);
+    expect(room().state.settings.armies).toBe(3);
+    expect([...room().state.chairs.values()].filter(({ bot }) => !bot)).toHaveLength(4);
+  });
+
+  it('a red army from the lobby takes an officer’s place every night, and passes from friend to friend', async () => {
+    const { at, room, start, untilDawn, allReady } = await company(6);
+    at('P2').arrange({ type: 'command' });
+    await start();
+    const commanders = new Set();
+    for (let night = 1; night <= 6; night += 1) {
+      commanders.add(room().state.red);
+      expect([...room().state.chairs].filter(([, { bot }]) => bot).map(([seat]) => seat[0])).toEqual(['P']);
+      expect(room().game?.header.campaign?.backOff?.starts.filter((at) => at !== null)).toEqual([0, 30_000]);
+      await untilDawn();
+      await allReady();
+    }
+    expect(commanders.size).toBe(6);
+  });
+});
+
+it.each(isLong ? ['a', 'b', 'c', 'd', 'e', 'f'] : ['a', 'b'])(
+  'whatever the friends do between nights, each night is fully seated (%s)',
+  async (seed) => {
+    const { world, friends, host, room, wait } = await company(9, { seed });
+    const seats = ['P1', 'P3', 'A2', 'A5', 'needed', 'needed'];
+    for (let night = 1; night <= 12; night += 1) {
+      for (let turn = 0; turn < 4; turn += 1) {
+        const sit = { type: 'sit', seat: world.dice.pick(seats) };
+        world.dice.pick(friends).arrange(world.dice.pick([sit, sit, { type: 'stand' }, { type: 'command' }]));
+      }
+      await world.settle();
+      const playing = () => [...room().state.members.keys()].filter((member) => sightOf(room().state, member) !== null);
+      const before = playing();
+      host.arrange({ type: 'start' });
+      await wait(1);
+      const { chairs, settings } = room().state;
+      expect(settings.mission).toBe(night);
+      expect(playing()).toEqual(before);
+      expect([...chairs.values()].filter(({ member, bot }) => (member === null) !== bot)).toEqual([]);
+      host.act({ type: 'end' });
+      await wait(1);
+    }
+    expect(world.errors).toEqual([]);
+  },
+);
+
+describe('moving on', () => {
+  it('waits for as long as nobody is ready, and then only for a while', async () => {
+    const { host, start, untilDawn, wait, isOn } = await company(3);
+    await start();
+    await untilDawn();
+    host.arrange({ type: 'linger' });
+    expect(await wait(300, isOn)).toBe(300);
+    host.arrange({ type: 'ready', on: true });
+    await wait(5);
+    host.arrange({ type: 'ready', on: false });
+    expect(await wait(100, isOn)).toBe(100);
+    host.arrange({ type: 'ready', on: true });
+    expect(await wait(200, isOn)).toBeCloseTo(FIRST_READY_MS / 1000, -1);
+  });
+
+  it('starts sooner once half are ready, but still waits for a friend who has only just disconnected', async () => {
+    const { host, friends, start, untilDawn, wait, isOn } = await company(3);
+    await start();
+    await untilDawn();
+    host.leave();
+    for (const friend of friends.slice(1)) friend.arrange({ type: 'ready', on: true });
+    expect(await wait(100, isOn)).toBeCloseTo(READY_MS / 1000, -1);
+  });
+
+  it('does not wait for a host who has gone, and a bot plays their seat', async () => {
+    const { host, friends, start, untilDawn, wait, isOn } = await company(3);
+    await start();
+    await wait(20);
+    host.leave();
+    await untilDawn();
+    for (const friend of friends.slice(1)) friend.arrange({ type: 'ready', on: true });
+    expect(await wait(100, isOn)).toBeLessThan(1);
+    await untilDawn();
+    expect(friends[1]?.view?.campaign?.nights[1]?.stars?.agreed).toBe(true);
+  });
+
+  it('a pause among friends ends by itself', async () => {
+    const { host, friends, start, wait } = await company(2);
+    await start();
+    host.act({ type: 'pause' });
+    await wait(1);
+    expect(await wait(300, () => friends[1]?.view?.game?.running === true)).toBeCloseTo(125, -1);
+  });
+
+  it('no bot takes the seat of a person who plays alone', async () => {
+    const { host, room, start, wait } = await company(1);
+    host.idle = true;
+    await start();
+    await wait(100);
+    expect(room().state.chairs.get('P1')?.bot).toBe(false);
+  });
+});
+
+describe('during a night', () => {
+  async function idleCompany(mission: number) {
+    const table = await company(6, { mission });
+    for (const friend of table.friends) friend.idle = true;
+    await table.start();
+    return table;
+  }
+  const to = ['A1', 'A2', 'A3'];
+
+  it('officers start in turn, and a retry or a resend has to wait', async () => {
+    const { at, wait } = await idleCompany(1);
+    const [first, second] = [at('P1'), at('P2')];
+    for (const command of [1, 1, 4].map((n) => ({ type: 'prepare', to, n }))) first.act(command);
+    second.act({ type: 'prepare', to, n: 2 });
+    await wait(26);
+    expect(first.refusals.map(({ params }) => params['seconds'])).toEqual([25, 75]);
+    expect(codesOf(second)).toEqual(['too-soon']);
+    first.act({ type: 'prepare', to, n: 1 });
+    second.act({ type: 'prepare', to, n: 2 });
+    await wait(1);
+    expect([first, second].map(({ play }) => play?.sent.length)).toEqual([6, 3]);
+  });
+
+  it.each([
+    [1, ['blocked']],
+    [2, []],
+  ])('in night %i, a proposal without promises gets the refusals %j', async (mission, codes) => {
+    const { at, wait } = await idleCompany(mission);
+    at('P3').act({ type: 'accept', to, n: 3, value: '06:00' });
+    await wait(1);
+    expect(codesOf(at('P3'))).toEqual(codes);
+  });
+
+  it('a hunch sends nothing to the others, and is scored only at dawn', async () => {
+    const { at, friends, room, start, wait, untilDawn } = await company(6);
+    await start();
+    const guesser = at('P3');
+    const views = friends.map(({ view }) => view);
+    for (let i = 0; i <= MOST_HUNCHES; i += 1) guesser.arrange({ type: 'hunch', yes: i === 0 });
+    guesser.arrange({ type: 'react', with: 'cheer' });
+    await wait(1);
+    expect(friends.filter(({ view }, i) => view !== views[i])).toEqual([]);
+    expect(codesOf(guesser)).toEqual(['no-question', 'game-on']);
+    const { hunches } = room().viewFor({ member: guesser.member, atServer: false }).campaign;
+    expect(hunches.map(({ right }) => right)).toEqual([null, null, null]);
+    await untilDawn();
+    expect(guesser.view?.campaign?.hunches.map(({ right }) => right)).toEqual([false, true, true]);
+  });
+
+  it('the red army can only catch, and only a few times', async () => {
+    const { friends, room, start, untilDawn, events } = await company(6, { mission: 5 });
+    await start();
+    const red = friends.find(({ view }) => view?.you.role === 'red');
+    red.act({ type: 'raid', seat: 'A1' });
+    await untilDawn();
+    const { catches } = room().game.header.campaign;
+    expect((await events()).filter(({ byRed }) => byRed)).toHaveLength(catches);
+    expect(codesOf(red)).toEqual(expect.arrayContaining(['not-your-act', 'no-catches']));
+  });
+
+  it('the red army’s clock gives a slow team more time', async () => {
+    const clocks = [];
+    for (const pace of [HABITS.pace, [10_000, 20_000] as const]) {
+      const world = new SimulatedHost('clock');
+      const room = await world.host.rooms.open(oldCampaignSettings(3, 4));
+      const friends = await gather(world, room, 6, { ...HABITS, pace });
+      friends[0]?.arrange({ type: 'start' });
+      await pass(world, friends, 400, () => Boolean(room.state.nights[0]?.score));
+      friends[0]?.arrange({ type: 'start' });
+      await world.settle();
+      clocks.push(room.game.header.campaign.ends);
+    }
+    expect(clocks[1] - clocks[0]).toBeGreaterThan(30_000);
+  });
+});
+
+it('a night’s record is open to those who were there, also during the next night, and not to a later arrival', async () => {
+  const { world, friends, room, start, untilDawn, allReady } = await company(2);
+  await start();
+  const first = room().state.session;
+  expect(mayOpenGame(room().state, 'm2', first)).toBe(false);
+  await untilDawn();
+  room().members.add('Late', 'late', () => undefined);
+  await world.settle();
+  expect(['m2', 'm3'].map((member) => room().viewFor({ member, atServer: false }).record)).toEqual([true, false]);
+  await allReady();
+  expect(friends[1]?.view).toMatchObject({ record: false, campaign: { nights: [{ session: first, open: true }] } });
+  expect(mayOpenGame(room().state, 'm3', first)).toBe(false);
+});

@@ -1,0 +1,211 @@
+import { describe, expect, it } from 'vitest';
+import { generalBot, orderAsTold } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
+import type { PlayerEvent } from '../../../shared/protocols/paxos/play/redact.ts';
+import { newView, viewEvent } from '../../../shared/protocols/paxos/play/view.ts';
+import type { Classroom } from '../../../shared/host/class/classroom.ts';
+import { seatOf } from '../../../shared/engine/room/state.ts';
+import type { Room } from '../../../shared/host/room/room.ts';
+import { eventsIn } from '../../../shared/host/room/viewer-stream.ts';
+import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
+import { RESULT_MS } from '../../../shared/host/room/mission-timers.ts';
+import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { prngOf } from '../../support/prng.ts';
+import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
+import { missionSettings } from '../../../shared/compat/rounds/ladder.ts';
+
+const nothing = (): undefined => undefined;
+
+/** A host in simulated time. Its people play correctly, at 8 to 25 seconds a move, unless they are listed as idle. */
+class World extends SimulatedHost {
+  readonly idle = new Set<string>();
+  readonly #movesAt = new Map<string, number>();
+  readonly #prng = prngOf(1);
+
+  constructor() {
+    super('missions');
+  }
+
+  /** Lets up to this many seconds pass. Returns how many it took for the condition to hold. */
+  async pass(seconds: number, until = (): boolean => false): Promise<number> {
+    let passed = 0;
+    for (; passed < seconds && !until(); passed += 1) {
+      this.clock.advance(1000);
+      for (const room of this.host.rooms) this.#play(room);
+      await this.settle();
+    }
+    return passed;
+  }
+
+  #play(room: Room): void {
+    const { game, state } = room;
+    if (game === null || state.phase !== 'playing') return;
+    for (const [seat, { member }] of state.chairs) {
+      const token = state.members.get(member ?? '');
+      if (member === null || token === undefined || this.idle.has(token)) continue;
+      const view = newView(game.view(seat).header, seat);
+      for (const event of eventsIn(game.viewers.get(seat)?.after(0) ?? [])) viewEvent(view, event as PlayerEvent);
+      const move = orderAsTold(view) ?? (isAcceptor(seat) ? generalBot(view) : adviceForOfficer(view, game.now()));
+      const at = this.#movesAt.get(token) ?? this.clock.now() + this.#prng.between(8000, 25_000);
+      if (move !== null && at > this.clock.now()) this.#movesAt.set(token, at);
+      else {
+        this.#movesAt.delete(token);
+        if (move !== null) room.act(member, this.id(), move, nothing);
+      }
+    }
+  }
+}
+
+/** The first friend is the host. Each token is its holder's first seat. */
+async function friends(seats: readonly Seat[], settings: RoomSettings = missionSettings(1), world = new World()) {
+  const room = await world.host.rooms.open(settings);
+  const arrange = async (command: RoomCommand, member = 'm1'): Promise<void> => {
+    room.arrange(member, world.id(), command, nothing);
+    await world.settle();
+  };
+  for (const [i, seat] of seats.entries()) {
+    room.members.add(seat, seat, nothing);
+    await arrange({ type: 'sit', seat }, `m${i + 1}`);
+  }
+  await arrange({ type: 'fill' });
+  await arrange({ type: 'start' });
+  const enter = (member: string): void => {
+    const frames = { log: nothing, room: nothing, verdict: nothing, led: nothing, followers: nothing, out: nothing };
+    room.presence.enter({ member, atServer: false, ...frames });
+  };
+  seats.forEach((seat, i) => {
+    if (!world.idle.has(seat)) enter(`m${i + 1}`);
+  });
+  return { world, room, arrange, enter, isOver: () => room.state.phase === 'over' };
+}
+
+const SIX: readonly Seat[] = ['P1', 'P2', 'P3', 'A1', 'A2', 'A3'];
+
+describe('a room of friends', () => {
+  it('ends its mission on agreement, shows the result, and starts the next with rotated seats', async () => {
+    const { world, room, isOver } = await friends(SIX);
+    expect(await world.pass(400, isOver)).toBeLessThan(300);
+    expect((await world.host.verdicts.on(room.state.session ?? ''))?.verdict.chosen.length).toBeGreaterThan(0);
+    expect(room.viewFor({ member: 'm2', atServer: false }).mission).toEqual({
+      number: 1,
+      finished: true,
+      nextIn: RESULT_MS,
+    });
+    expect(await world.pass(60, () => !isOver())).toBe(RESULT_MS / 1000);
+    expect(room.game?.header.mission).toBe(2);
+    expect(SIX.map((_, i) => seatOf(room.state, `m${i + 1}`))).toEqual(['A1', 'A2', 'A3', 'P2', 'P3', 'P1']);
+  });
+
+  it('stays on the result until the host starts the next mission', async () => {
+    const { world, room, arrange, isOver } = await friends(['P1', 'A2']);
+    await world.pass(400, isOver);
+    await arrange({ type: 'linger' });
+    expect(await world.pass(30, () => !isOver())).toBe(30);
+    await arrange({ type: 'start' });
+    expect([...room.state.chairs].filter(([, { bot }]) => !bot).map(([seat]) => seat)).toEqual(['P3', 'A1']);
+    expect(room.game?.header.mission).toBe(2);
+  });
+
+  it('waits for a host who has ended a mission by hand', async () => {
+    const { world, room, isOver } = await friends(['P1']);
+    room.act('m1', world.id(), { type: 'end' }, nothing);
+    await world.settle();
+    expect(await world.pass(30, () => !isOver())).toBe(30);
+  });
+
+  it('lets a bot cover for an absent player until they return, and for an idle one later', async () => {
+    const world = new World();
+    world.idle.add('P1').add('P2');
+    const { room, enter } = await friends(['P1', 'P2', 'A1'], missionSettings(2), world);
+    const isCovered = (seat: Seat): boolean => room.state.chairs.get(seat)?.bot === true;
+    enter('m2');
+    await world.pass(20);
+    expect([isCovered('P1'), isCovered('P2')]).toEqual([true, false]);
+    enter('m1');
+    await world.pass(45);
+    expect([isCovered('P1'), isCovered('P2')]).toEqual([false, true]);
+    room.act('m2', world.id(), { type: 'prepare', to: ['A1'], n: 2 }, nothing);
+    await world.settle();
+    expect(isCovered('P2')).toBe(false);
+  });
+
+  it('stops once everybody has gone', async () => {
+    const world = new World();
+    world.idle.add('P1');
+    const { isOver } = await friends(['P1'], missionSettings(1), world);
+    await world.pass(400, isOver);
+    expect(await world.pass(30, () => !isOver())).toBe(30);
+  });
+
+  it('leaves a game that is no mission running, with its seats untouched', async () => {
+    const world = new World();
+    world.idle.add('A1');
+    const { room, isOver } = await friends(['A1'], ROOM_DEFAULTS, world);
+    expect(await world.pass(120, isOver)).toBe(120);
+    expect(room.state.chairs.get('A1')?.bot).toBe(false);
+  });
+});
+
+async function classOf(size: number) {
+  const world = new World();
+  const steps = (['arrive', 'missions', 'end'] as const).map((kind) => ({ kind, minutes: null }));
+  const opened = await world.host.classes.open('link', () => Promise.resolve(''), undefined, steps);
+  if ('ok' in opened) throw new Error(opened.code);
+  const classroom = (): Classroom => [...world.host.classes][0] ?? opened;
+  const arrive = async (): Promise<void> => {
+    void classroom().enrolment.arrive({ name: `Student ${world.id()}`, record: null }, world.id());
+    await world.settle();
+  };
+  const step = async (to: number): Promise<void> => {
+    await classroom().teach(world.id(), { type: 'step', from: to - 1, to }, nothing);
+    await world.pass(1);
+  };
+  for (let i = 0; i < size; i += 1) await arrive();
+  await step(1);
+  const missions = (): readonly (number | undefined)[] =>
+    [...world.host.rooms].map(({ game, state }) => (state.phase === 'playing' ? game?.header.mission : undefined));
+  const placeOf = (student: string) => classroom().state.students.get(student)?.place;
+  return { world, classroom, arrive, step, missions, placeOf };
+}
+
+describe('a class on missions', () => {
+  it('goes on after a restart during the result, swaps every role, and stops with the step', async () => {
+    const { world, classroom, step, missions, placeOf } = await classOf(3);
+    const generals = () => ['s1', 's2', 's3'].map((student) => isAcceptor(placeOf(student)?.seat ?? ''));
+    expect([missions(), generals()]).toEqual([[1], [false, false, false]]);
+    await world.pass(400, () => missions()[0] === undefined);
+    const { code } = classroom();
+    await world.restart();
+    await (await world.host.classes.find(code))?.readRooms();
+    await world.pass(20);
+    expect([missions(), generals()]).toEqual([[2], [true, true, true]]);
+    await step(2);
+    expect(await world.pass(30, () => missions()[0] !== undefined)).toBe(30);
+    expect(classroom().state.played).toHaveLength(2);
+    expect(world.errors).toEqual([]);
+  });
+
+  it.each([5, 6])('lets a latecomer play with %i others in the next mission', async (size) => {
+    const { world, classroom, arrive, missions, placeOf } = await classOf(size);
+    await arrive();
+    const late = `s${size + 1}`;
+    expect(placeOf(late)?.role).toBe('partner');
+    await world.pass(400, () => missions()[0] === 2);
+    expect(placeOf(late)?.role).toBe('player');
+    expect(classroom().state.rooms).toHaveLength(1);
+    expect([...world.host.rooms].flatMap(({ state }) => [...state.chairs.values()].filter(({ bot }) => bot))).toEqual(
+      [],
+    );
+  });
+
+  it('opens a room for a crowd of latecomers, and starts its first mission', async () => {
+    const { world, classroom, arrive, missions, placeOf } = await classOf(6);
+    for (let i = 0; i < 5; i += 1) await arrive();
+    expect([placeOf('s8')?.role, placeOf('s9')]).toEqual(['partner', null]);
+    await classroom().teach(world.id(), { type: 'seat', all: false }, nothing);
+    await world.pass(2);
+    expect(missions()).toEqual([1, 1]);
+  });
+});

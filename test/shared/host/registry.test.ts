@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { Registry, type Running } from '../../../shared/host/base/registry.ts';
+
+/** Something that runs, and tells why it was closed. */
+function running(code: string, closed: (string | null)[], idle = 0): Running {
+  return {
+    code,
+    held: () => [],
+    outdated: () => undefined,
+    settled: () => Promise.resolve(),
+    idleFor: () => idle,
+    close: (reason) => void closed.push(reason),
+  };
+}
+
+test('what is asked for twice is read once; what is not there is looked for again', async () => {
+  const read: string[] = [];
+  const registry = new Registry((code) => {
+    read.push(code);
+    return Promise.resolve(code === 'A' ? running(code, []) : null);
+  });
+  const [first, second] = await Promise.all([registry.find('A'), registry.find('A')]);
+  expect(first).toBe(second);
+  expect([await registry.find('B'), await registry.find('B')]).toEqual([null, null]);
+  expect(read).toEqual(['A', 'B', 'B']);
+});
+
+test('what nobody has open leaves the memory after its time', () => {
+  const closed: (string | null)[] = [];
+  const registry = new Registry(() => Promise.resolve(null));
+  registry.add(running('new', closed, 60_000));
+  registry.add(running('old', closed, 60_001));
+  registry.sweep(1);
+  expect([...registry].map(({ code }) => code)).toEqual(['new']);
+  expect(closed).toEqual(['moved']);
+});
+
+test('what was still being read when the host stopped does not run', async () => {
+  const closed: (string | null)[] = [];
+  const registry = new Registry((code) => Promise.resolve(running(code, closed)));
+  const found = registry.find('A');
+  registry.stop();
+  await found;
+  expect([closed, [...registry]]).toEqual([[null], []]);
+  await expect(registry.find('B')).rejects.toThrow('the host is shutting down');
+});

@@ -1,0 +1,218 @@
+import { beforeEach, describe, expect, test } from 'vitest';
+import { classIn } from '../../../shared/host/class/snapshots.ts';
+import { LIMITS, limitsFrom } from '../../../server/limits/limits.ts';
+import { systemClock } from '../../../server/system/system-clock.ts';
+import { deleteOld, type RetentionOptions } from '../../../shared/host/retention.ts';
+import { memoryStore } from '../../../shared/host/base/memory-store.ts';
+import type { Store } from '../../../shared/host/base/store.ts';
+import type { ClassEvent } from '../../../shared/class/model/events.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { CLASS_DEFAULTS } from '../../support/class-state.ts';
+
+const DAY = 86_400_000;
+
+let now: number;
+let store: Store;
+
+beforeEach(() => {
+  now = 0;
+  store = memoryStore(() => now);
+});
+
+const lengthOf = async (stream: string) => (await store.read(stream)).flatMap(({ lines }) => lines).length;
+
+async function append(stream: string, ...events: readonly object[]): Promise<void> {
+  const lines = events.map((event) => JSON.stringify(event));
+  await store.commit([{ stream, after: await lengthOf(stream), lines, commands: [] }]);
+}
+
+/** A class with its rooms' games, all of them begun on this day. */
+async function teach(...events: readonly ClassEvent[]): Promise<void> {
+  const opened = { type: 'opened', code: 'C', link: '', passphrase: '', settings: CLASS_DEFAULTS } as const;
+  await append('class/C', opened, { type: 'roomed', room: 'R' }, ...events);
+  for (const event of events) if (event.type === 'played') await append(`session/${event.session}`, {});
+}
+
+const played = (session: string): ClassEvent => ({ type: 'played', room: 'R', session, at: 0 });
+const classNow = async () =>
+  classIn(
+    { protocols: PROTOCOLS, clock: systemClock },
+    (await store.read('class/C')).flatMap(({ lines }) => lines),
+  );
+
+/** Games whose name begins with "over" are. */
+async function deletedOn(day: number, rest: Partial<RetentionOptions> = {}): Promise<readonly string[]> {
+  now = day * DAY + 1;
+  const deleted = await deleteOld({
+    protocols: PROTOCOLS,
+    store,
+    clock: { soon: setImmediate },
+    limits: LIMITS,
+    now,
+    isOver: (session) => Promise.resolve(session.startsWith('over')),
+    inUse: () => new Set(),
+    expire: () => Promise.resolve(false),
+    legacyGrades: () => Promise.resolve({}),
+    ...rest,
+  });
+  return [...deleted].sort();
+}
+
+describe('retention', () => {
+  test('unfinished games go after 7 days, finished ones after 30, and a class after 180 with its names; what is in use stays', async () => {
+    for (const stream of ['session/open', 'session/over', 'session/used', 'room/R', 'room/free'])
+      await append(stream, {});
+    await teach();
+    await store.setName('room/R', 'm1', 'Ann');
+    await store.setName('roster/C', 'r1', 'Bo');
+    const inUse = () => new Set(['session/used']);
+    expect(await deletedOn(6, { inUse })).toEqual([]);
+    expect(await deletedOn(7, { inUse })).toEqual(['session/open']);
+    expect(await store.read('session/open')).toEqual([]);
+    expect(await deletedOn(29, { inUse })).toEqual([]);
+    expect(await deletedOn(30, { inUse })).toEqual(['room/free', 'session/over']);
+    expect(await deletedOn(179, { inUse })).toEqual([]);
+    expect(await deletedOn(180, { inUse })).toEqual(['class/C', 'room/R']);
+    expect([...(await store.names('room/R')), ...(await store.names('roster/C'))]).toEqual([]);
+    expect(await store.read('session/used')).toHaveLength(1);
+  });
+
+  test('the key of links to replays stays, however long no link was made', async () => {
+    for (const stream of ['key/links', 'session/over']) await append(stream, {});
+    expect(await deletedOn(400)).toEqual(['session/over']);
+  });
+
+  test('the room of an attempt stays as long as its class, begun or not', async () => {
+    await append('room/X', {});
+    const attempt = {
+      type: 'attempted',
+      assignment: 1,
+      person: 'p1',
+      token: 't',
+      room: 'X',
+      role: 'P1',
+      at: 0,
+    } as const;
+    await teach({ type: 'kept', days: 365 }, attempt);
+    expect(await deletedOn(364)).toEqual([]);
+    expect(await deletedOn(366)).toEqual(['class/C', 'room/X']);
+  });
+
+  test('whatever is appended to counts anew', async () => {
+    await append('room/R', {});
+    now = 20 * DAY;
+    await append('room/R', {});
+    expect(await deletedOn(40)).toEqual([]);
+    expect(await deletedOn(50)).toEqual(['room/R']);
+  });
+
+  test('a session that cannot be read is kept as long as one that is over, and stops nothing', async () => {
+    for (const stream of ['session/bad', 'session/open']) await append(stream, {});
+    const isOver = (session: string) =>
+      session === 'bad' ? Promise.reject(new Error('damaged')) : Promise.resolve(false);
+    expect(await deletedOn(8, { isOver })).toEqual(['session/open']);
+    expect(await deletedOn(31, { isOver })).toEqual(['session/bad']);
+  });
+
+  test('while a class cannot be read, nothing is deleted that might be its own and is to be kept', async () => {
+    await teach(played('over'));
+    await append('session/open', {});
+    const read = (stream: string, after?: number) =>
+      stream === 'class/C' ? Promise.reject(new Error('damaged')) : store.read(stream, after);
+    expect(await deletedOn(31, { store: { ...store, read } })).toEqual(['session/open']);
+    expect(await deletedOn(31)).toEqual(['session/over']);
+  });
+
+  test('a class that cannot be read keeps no game that was never in a class', async () => {
+    const begin = async (room: string, session: string, of: string | null) => {
+      await append(`room/${room}`, { type: 'opened', code: room, class: of }, { type: 'begun', session });
+      await append(`session/${session}`, {});
+    };
+    await teach();
+    await begin('R', 'over-in-class', 'C');
+    await begin('S', 'over-elsewhere', null);
+    const read = (stream: string, after?: number) =>
+      stream === 'class/C' ? Promise.reject(new Error('damaged')) : store.read(stream, after);
+    expect(await deletedOn(31, { store: { ...store, read } })).toEqual(['room/S', 'session/over-elsewhere']);
+  });
+});
+
+describe('retention as the instructor has chosen it', () => {
+  test.each([
+    [7, 7],
+    [90, 90],
+    [365, 365],
+  ])('over %i days: games that are over go then, unfinished ones after 7', async (days, last) => {
+    await teach({ type: 'kept', days }, played('over'), played('open'));
+    await append('session/over-elsewhere', {});
+    expect(await deletedOn(6)).toEqual([]);
+    const first = await deletedOn(7);
+    expect(first).toContain('session/open');
+    if (last > 30) expect(await deletedOn(31)).toEqual(['session/over-elsewhere']);
+    if (last > 7) expect(await deletedOn(last - 1)).toEqual([]);
+    const then = last > 7 ? await deletedOn(last) : first;
+    expect(then).toContain('session/over');
+    expect(await store.read('class/C')).toHaveLength(last > 180 ? 0 : last > 7 ? 3 : 2);
+  });
+
+  test('a server that keeps nothing for so long does not do so here either', async () => {
+    await teach({ type: 'kept', days: 365 }, played('over'));
+    const limits = limitsFrom('{"longestDays":60}');
+    expect(await deletedOn(59, { limits })).toEqual([]);
+    expect(await deletedOn(60, { limits })).toEqual(['class/C', 'session/over']);
+  });
+
+  test('the class stays as long as one of its games does, and its rooms as long as the class may', async () => {
+    await teach(played('over'));
+    await append('room/R', {});
+    now = 155 * DAY;
+    await append('session/over', {});
+    expect(await deletedOn(180)).toEqual(['room/R']);
+    expect(await deletedOn(185)).toEqual(['class/C', 'session/over']);
+  });
+
+  test('a class in which nobody is finds in its log what is gone, and is no younger for it', async () => {
+    await teach(played('open'), played('over'));
+    await deletedOn(7);
+    expect((await classNow()).played).toMatchObject([
+      { session: 'open', gone: true },
+      { session: 'over', gone: false },
+    ]);
+    const length = await lengthOf('class/C');
+    await deletedOn(8);
+    expect(await lengthOf('class/C')).toBe(length);
+    expect(await deletedOn(30)).toEqual(['session/over']);
+    expect(await deletedOn(180)).toEqual(['class/C']);
+  });
+
+  test.each([
+    ['{"students":50}', 180],
+    ['{"finishedDays":14}', 14],
+    ['{"finishedDays":14,"classDays":100}', 100],
+  ])('with the limits %s, an unused class is deleted after %i days', async (given, days) => {
+    await teach();
+    const limits = limitsFrom(given);
+    expect(await deletedOn(days - 1, { limits })).toEqual([]);
+    expect(await deletedOn(days, { limits })).toEqual(['class/C']);
+  });
+
+  test('a class that is in memory is told, and writes its log itself', async () => {
+    await teach(played('open'));
+    const told: (readonly [string, readonly string[]])[] = [];
+    const expire = (code: string, sessions: readonly string[]) => {
+      told.push([code, sessions]);
+      return Promise.resolve(true);
+    };
+    const length = await lengthOf('class/C');
+    await deletedOn(7, { expire });
+    expect(told).toEqual([['C', ['open']]]);
+    expect(await lengthOf('class/C')).toBe(length);
+  });
+
+  test('a game that went earlier without a word is told of now', async () => {
+    await teach(played('over'));
+    await store.remove('session/over');
+    await deletedOn(1);
+    expect((await classNow()).played).toMatchObject([{ session: 'over', gone: true }]);
+  });
+});

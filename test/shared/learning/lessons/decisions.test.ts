@@ -1,0 +1,55 @@
+/** Whether a player decided rightly, by the record: the first choice counts. */
+import { describe, expect, test } from 'vitest';
+import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import { decisionAt, hasActed, hasDecided } from '../../../../shared/learning/lessons/decisions.ts';
+import { actIn, isSound } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
+import { LESSONS } from '../../../support/built-in-lessons.ts';
+import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
+import { stubbornOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/stubborn-officer.ts';
+import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { playLesson } from '../../../support/lesson-play.ts';
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+
+const THIRD: readonly Decision[] = [{ by: 'P1', act: 'accept', n: 3 }];
+
+describe('hasDecided', () => {
+  test('O4: the stubborn officer erred where the crossing’s officer did not', () => {
+    const stubborn = playLesson(stubbornOfficer, 1);
+    expect(hasDecided(paxos, THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);
+    const honest = playLesson(crossing, 1);
+    expect(hasDecided(paxos, THIRD, 'P1', honest.verdict, honest.play)).toBe(true);
+  });
+
+  test('whoever had nothing to decide, or never did, decided nothing', () => {
+    const { play, verdict } = playLesson(crossing, 1);
+    expect(hasDecided(paxos, THIRD, 'P2', verdict, play)).toBe(false);
+    expect(hasDecided(paxos, [{ by: 'P1', act: 'accept', n: 9 }], 'P1', verdict, play)).toBe(false);
+    expect([hasActed(paxos, 'P1', play), hasActed(paxos, 'P3', { ...play, events: play.events.slice(0, 3) })]).toEqual([
+      true,
+      false,
+    ]);
+  });
+});
+
+test('a decision is the first act of its kind under its number or a higher one', () => {
+  const accept = (n: number): PlayerCommand => ({ type: 'accept', to: ['A1'], n, value: '06:00' });
+  const at = (n: number) => decisionAt(THIRD, 'P1', actIn(accept(n), { received: new Map() }));
+  expect([at(2), at(3), at(4)]).toEqual([-1, 0, 0]);
+  expect(decisionAt(THIRD, 'P1', actIn({ type: 'order', value: null }, { received: new Map() }))).toBe(-1);
+  const hints = [
+    [],
+    [{ severity: 'odd', certain: true }],
+    [{ severity: 'slow', certain: true }],
+    [{ severity: 'unsafe', certain: false }],
+  ] as const;
+  expect(hints.map(isSound)).toEqual([true, true, false, true]);
+});
+
+test('a lesson that asks for a decision has one for each seat that it offers', () => {
+  const without = LESSONS.filter(({ goals }) => goals.some(({ kind }) => kind === 'decide')).flatMap((lesson) =>
+    lesson.seats
+      .filter((seat) => !lesson.decisions?.some(({ by }) => by === seat))
+      .map((seat) => `${lesson.id} ${seat}`),
+  );
+  expect(without).toEqual([]);
+});

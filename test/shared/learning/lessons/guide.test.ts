@@ -1,0 +1,61 @@
+/** docs/instructors/lessons.md keeps up with the code. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
+import { DEFINITIONS } from '../../../../shared/learning/lessons/lesson.ts';
+import { ASKS } from '../../../../shared/compat/lessons/format.ts';
+import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
+import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
+import { rehearse } from '../../../../shared/protocols/paxos/lessons/files/rehearsal.ts';
+import { resultOf } from '../../../../shared/learning/lessons/result.ts';
+import { markScene } from '../../../../shared/learning/lessons/scene-questions.ts';
+import { TOPICS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
+import { TURNS } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
+import { TEMPERS } from '../../../../shared/compat/lessons/script.ts';
+import { playLesson } from '../../../support/lesson-play.ts';
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+
+const root = path.join(import.meta.dirname, '../../../..');
+const guide = readFileSync(path.join(root, 'docs/instructors/lessons.md'), 'utf8');
+const example = /```json\n([\s\S]*?)```/.exec(guide)?.[1] ?? '';
+
+function exampleLesson(): SceneLesson {
+  const checked = parseLesson(example);
+  if (!checked.ok || !('scene' in checked.lesson)) throw new Error(JSON.stringify(checked));
+  return checked.lesson;
+}
+
+test('its example has no warnings, and a student reaches every goal from each seat', () => {
+  const lesson = exampleLesson();
+  expect(rehearse(lesson)).toEqual([]);
+  for (const person of lesson.seats.filter((seat) => seat !== 'red')) {
+    for (let seed = 1; seed <= 5; seed += 1) {
+      const { play, verdict } = playLesson(lesson, seed, { person });
+      expect(isAsExpected(paxos, lesson.expect, verdict)).toBe(true);
+      expect(resultOf(paxos, lesson, person, verdict, play, markScene(paxos, play, person)).goals).toEqual([
+        true,
+        true,
+        true,
+      ]);
+    }
+  }
+});
+
+test('it lists the built-in lessons in order, with their titles', () => {
+  const table = guide.split('\n## Built-in lessons\n')[1]?.split('\n## ')[0] ?? '';
+  const rows = [...table.matchAll(/^\| ([^|]+) \| `([\w-]+)` \|/gm)];
+  expect(rows.map(([, title, id]) => [title, id])).toEqual(ALL_LESSONS.map(({ title, id }) => [title.en, id]));
+});
+
+test('its table has every field', () => {
+  const fields = guide.split('\n## Fields\n')[1]?.split('\n## ')[0] ?? '';
+  const rows = [...fields.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, cell = '']) => cell.match(/[\w-]+/g) ?? []);
+  expect(rows).toEqual(expect.arrayContaining(Object.keys(exampleLesson())));
+});
+
+test('it names every turn, topic, temper, question and definition', () => {
+  const named = [...TURNS, ...TOPICS, ...TEMPERS, ...ASKS, ...DEFINITIONS];
+  expect(named.filter((name) => !guide.includes(`\`${name}\``))).toEqual([]);
+});

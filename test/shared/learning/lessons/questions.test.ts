@@ -1,0 +1,97 @@
+/** Answers to a lesson's questions, judged by what this player has read. */
+import { describe, expect, test } from 'vitest';
+import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
+import { ASKS } from '../../../../shared/compat/lessons/format.ts';
+import { isRight, keyOf, type Answer } from '../../../../shared/compat/lessons/questions.ts';
+import type { Pair, Reply } from '../../../../shared/protocols/paxos/letters.ts';
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+
+const HEADER: PlayerView['header'] = {
+  ...{ format: 'three-armies.record/1', id: 'g', armies: 3, acceptRule: 'textbook', tent: 'separate' },
+  ...{ level: 'guided', wish: null },
+} as const;
+
+const from = (army: number, reply: Reply): PlayerEvent => ({
+  at: army,
+  type: 'delivered',
+  letter: { ...reply, id: `${reply.kind} ${army}`, from: `A${army}`, to: 'P1', re: 'r' },
+});
+const promise = (army: number, n: number, accepted: Pair | null = null) => from(army, { kind: 'promise', n, accepted });
+const accepted = (army: number) => from(army, { kind: 'accepted', n: 1, value: '06:00' });
+const sent = (army: number): PlayerEvent => ({
+  at: 0,
+  type: 'sent',
+  letter: { id: `accept ${army}`, from: 'P1', to: `A${army}`, kind: 'accept', n: 1, value: '06:00' },
+});
+
+const PROMISED = [promise(1, 1), promise(2, 1)];
+const ONE_VOTE = [...PROMISED, sent(1), sent(2), accepted(1)];
+const PROOF = [...ONE_VOTE, accepted(2)];
+
+function seen(seat: Seat, events: readonly PlayerEvent[] = [], header = HEADER): PlayerView {
+  return events.reduce(viewEvent, newView(header, seat));
+}
+
+const right = (view: PlayerView, ask: (typeof ASKS)[number]) =>
+  ([true, false, null] satisfies Answer[]).filter((answer) => isRight(view, ask, answer));
+
+describe('has a time been chosen?', () => {
+  test('silence proves nothing', () => {
+    expect(right(seen('P1', PROMISED), 'chosen')).toEqual([null]);
+  });
+
+  test('the only officer can rule it out until it has asked a majority', () => {
+    const alone = { ...HEADER, alone: true } as const;
+    expect(right(seen('P1', [...PROMISED, sent(1)], alone), 'chosen')).toEqual([false, null]);
+    expect(right(seen('P1', [...PROMISED, sent(1)], alone), 'open')).toEqual([true, null]);
+    expect(right(seen('P1', ONE_VOTE, alone), 'chosen')).toEqual([null]);
+  });
+
+  test('so can a general whose vote is needed, and everybody where letters only announce', () => {
+    expect(right(seen('A1', [], { ...HEADER, armies: 2 }), 'chosen')).toEqual([false]);
+    expect(right(seen('P1', [], { ...HEADER, letters: 'announcements' }), 'chosen')).toEqual([false]);
+  });
+
+  test('two acceptances under one number prove it', () => {
+    expect(right(seen('P1', ONE_VOTE), 'chosen')).toEqual([null]);
+    expect(right(seen('P1', PROOF), 'chosen')).toEqual([true]);
+    expect(keyOf(seen('P1', PROOF), 'chosen').reason).toMatchObject({ code: 'proven', generals: [1, 2] });
+  });
+
+  test('an announcement may be believed or doubted', () => {
+    const letter = { id: 'news', from: 'P2', to: 'P1', kind: 'announce', value: '06:00' } as const;
+    const view = seen('P1', [{ at: 1, type: 'delivered', letter }]);
+    expect(right(view, 'chosen')).toEqual([true, null]);
+    expect(right(view, 'you-know')).toEqual([true, false, null]);
+  });
+});
+
+describe('can a new time still be chosen?', () => {
+  test('one acceptance leaves it uncertain, and a proof rules it out', () => {
+    expect(right(seen('P1', ONE_VOTE), 'open')).toEqual([null]);
+    expect(right(seen('P1', PROOF), 'open')).toEqual([false]);
+  });
+
+  test('reports of two different times from a majority rule it out, although neither is known to be chosen', () => {
+    const view = seen('P1', [promise(1, 3, { n: 1, value: '06:00' }), promise(2, 3, { n: 2, value: '07:00' })]);
+    expect([right(view, 'open'), right(view, 'chosen')]).toEqual([[false], [null]]);
+    expect(keyOf(view, 'open').reason).toEqual({ code: 'closed', generals: [1, 2], values: ['06:00', '07:00'] });
+  });
+});
+
+test('everybody can tell what they know', () => {
+  expect(right(seen('P1', ONE_VOTE), 'you-know')).toEqual([false, null]);
+  expect(right(seen('P1', PROOF), 'you-know')).toEqual([true]);
+});
+
+test('who knows it: nobody is blamed for what others have read', () => {
+  const view = seen('P1', PROOF);
+  expect(isRight(view, 'known', ['P1', 'P2'])).toBe(true);
+  expect(isRight(view, 'known', ['P2'])).toBe(false);
+  expect(isRight(seen('A1'), 'known', null)).toBe(true);
+});
+
+test('no army is ever sure of the other', () => {
+  expect(right(seen('P1'), 'sure')).toEqual([false, null]);
+});

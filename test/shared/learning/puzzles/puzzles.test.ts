@@ -1,0 +1,185 @@
+/** `npm run scenes` rewrites the solutions in examples/puzzles/. */
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { hintsFor, obstaclesIn, unmatchedVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
+import { isWon, startOf, wayToAgree, type Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
+import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import { legalMoves, play, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+import { timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
+import { PUZZLE_IDS, PUZZLES, repaired, type PuzzleId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { rematch } from '../../../../shared/protocols/paxos/puzzles/rematch.ts';
+import { puzzles as model } from '../../../../shared/protocols/paxos/puzzles/model.ts';
+import { analyse, search } from '../../../../shared/learning/puzzles/search.ts';
+import {
+  endOf,
+  finish,
+  movesIn,
+  randomMoves,
+  randomWin,
+  recordAfter,
+  shortestWin,
+  solve,
+} from '../../../support/puzzles.ts';
+import { isLong, seedsFrom } from '../../../support/seeds.ts';
+
+/** Each puzzle's par, the referee's outcome for its solution, and a rule that the referee blames. */
+const SOLVED = {
+  'accept-everything': [6, 'broken', 'O1'],
+  'first-order-wins': [6, 'undecided', null],
+  'no-report': [6, 'broken', 'O1'],
+  'one-reply': [8, 'broken', 'O1'],
+  'no-promise': [10, 'broken', 'G2'],
+  'first-report': [14, 'broken', 'O4'],
+  'paxos-stall': [14, 'undecided', null],
+  'memory-only': [11, 'broken', 'G2'],
+  'count-copies': [10, 'broken', 'O1'],
+  'late-promise': [5, 'broken', 'O2'],
+  'reused-number': [5, 'broken', 'O5'],
+  'unraised-promise': [8, 'broken', 'G9'],
+} as const;
+
+/** The length of the shortest win, by a search that merges no mirror images and skips no move. */
+function plainSearch(challenge: Challenge): number | null {
+  const seen = new Set<string>();
+  let frontier = [startOf(challenge)];
+  for (let depth = 0; frontier.length > 0; depth += 1) {
+    if (frontier.some((position) => isWon(challenge, position))) return depth;
+    frontier = frontier
+      .flatMap((position) => legalMoves(challenge, position).map((move) => play(challenge, position, move)))
+      .filter((position) => {
+        const officers = position.officers.map(({ n, value, heard, held, stragglers, acceptedBy, refused }) => [
+          [n, value ?? heard, held, stragglers, acceptedBy.toSorted((a, b) => a - b)],
+          challenge.plan.refused && refused,
+        ]);
+        const spoiled = challenge.goal.kind === 'stall' && position.spoiled;
+        const key = JSON.stringify([position.generals, officers, timesChosen(position), position.powers, spoiled]);
+        return !seen.has(key) && seen.add(key);
+      });
+  }
+  return null;
+}
+
+describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
+  const puzzle = PUZZLES[id as PuzzleId];
+  const { repairs = [], right = 'promise' } = puzzle.flaw ?? {};
+  const { prologue = [] } = puzzle;
+  const solution = shortestWin(puzzle);
+
+  test(`the par is ${par}`, () => {
+    expect(solution).toHaveLength(par);
+  });
+
+  test.runIf(isLong || par < 14)('a search without shortcuts finds nothing shorter', () => {
+    expect(plainSearch(puzzle)).toBe(par);
+  });
+
+  test('the solution is the record in examples/puzzles/, and the referee agrees with the board', async () => {
+    const record = recordAfter(puzzle, [...prologue, ...solution], id);
+    const text = writeRecord(record);
+    expect(readRecord(text)).toEqual({ ok: true, record });
+    const verdict = judgeRecord(record);
+    expect(verdict.outcome).toBe(outcome);
+    if (blamed !== null) expect(verdict.blame.map(({ rule }) => rule)).toContain(blamed);
+    await expect(text).toMatchFileSnapshot(path.join(import.meta.dirname, `../../../../examples/puzzles/${id}.jsonl`));
+  });
+
+  test('the right repair defeats every attack, and the armies then agree', () => {
+    for (const attack of [solution, ...seedsFrom(1, 100).map((seed) => randomWin(puzzle, seed))]) {
+      const { isBroken, positions } = rematch(puzzle, [...prologue, ...attack], repaired(puzzle, right));
+      expect(isBroken).toBe(false);
+      expect(positions.map(timesChosen).at(-1)).toHaveLength(1);
+    }
+    // Asking one general is the exception: the next puzzle breaks it with the same officers.
+    expect(solve(repaired(puzzle, right)).kind).toBe(id === 'no-report' ? 'win' : 'none');
+  });
+
+  test.each(repairs.filter((repair) => repair !== right))('the wrong repair %s can be broken', (repair) => {
+    expect(shortestWin(repaired(puzzle, repair)).length).toBeGreaterThan(0);
+  });
+
+  test('after any opening, undoing as advised and following the last hint wins', () => {
+    for (const seed of seedsFrom(1, 20)) {
+      const positions = positionsOf(puzzle, randomMoves(puzzle, seed, 8), startOf(puzzle));
+      const { undo } = finish(analyse(model, puzzle, positions));
+      let position = positions.at(-1 - (undo ?? 0)) ?? startOf(puzzle);
+      if (undo !== null) expect(solve(puzzle, positions.at(-undo)).kind).toBe('none');
+      for (let left = shortestWin(puzzle, position).length; left > 0; left -= 1) {
+        const hint = hintsFor(puzzle, position, shortestWin(puzzle, position)).at(-1);
+        if (hint?.kind === 'move') position = play(puzzle, position, hint.move);
+      }
+      expect(isWon(puzzle, position)).toBe(true);
+    }
+  });
+});
+
+describe('Paxos', () => {
+  const { paxos } = PUZZLES;
+
+  test('is what the six repairs add up to', () => {
+    const first = PUZZLE_IDS.slice(0, 6);
+    const plans = first.map((id) => repaired(PUZZLES[id], PUZZLES[id].flaw?.right ?? 'leap').plan);
+    expect(plans).toEqual([...first.slice(1).map((id) => PUZZLES[id].plan), paxos.plan]);
+    expect({ ...paxos.plan, refused: 'retry', storage: 'both' }).toEqual(PAXOS);
+  });
+
+  test('has no break', () => {
+    expect(solve(paxos).kind).toBe('none');
+  });
+
+  test.runIf(isLong)('has no break for a search without shortcuts either', () => {
+    expect(plainSearch(paxos)).toBeNull();
+  });
+
+  test.each([
+    ['first-order-wins', 'numbers'],
+    ['one-reply', 'ask_majority'],
+    ['no-promise', 'promise'],
+  ] as const)('the right repair of %s survives the cut that stops a wrong one', (id, repair) => {
+    const { plan, cast } = repaired(PUZZLES[id], repair);
+    expect(solve({ plan, cast: { ...cast, powers: { cut: 1 } }, goal: { kind: 'deadlock' } }).kind).toBe('none');
+  });
+
+  test('the rules at work are named', () => {
+    const after = (moves: string) => endOf(paxos, movesIn(paxos, moves));
+    const chosen = 's10 d11 d12 d11 d12';
+    expect(obstaclesIn(paxos, after(chosen))).toEqual([
+      { kind: 'will-adopt', officer: 2, value: '06:00' },
+      { kind: 'will-adopt', officer: 3, value: '06:00' },
+    ]);
+    expect(obstaclesIn(paxos, after(`${chosen} s30 d33 d32`))).toEqual([
+      { kind: 'refused', officer: 2, n: 2, value: null, generals: [2, 3] },
+      { kind: 'adopted', officer: 3, value: '06:00' },
+    ]);
+  });
+
+  test('one time under two numbers is not chosen, and another can still win', () => {
+    const puzzle = PUZZLES['same-number'];
+    const start = startOf(puzzle);
+    expect(unmatchedVotes(start)).toEqual([
+      { n: 1, value: '06:00' },
+      { n: 3, value: '06:00' },
+    ]);
+    const record = recordAfter(puzzle, [...(puzzle.prologue ?? []), ...shortestWin(puzzle)], 'same-number');
+    expect(judgeRecord(record)).toMatchObject({ chosen: [{ value: '07:00' }], violations: [] });
+  });
+
+  test('the search ends although officers may retry for ever', () => {
+    const stall = PUZZLES['paxos-stall'];
+    expect(solve({ ...stall, goal: { kind: 'split' } }).kind).toBe('none');
+  });
+
+  test('a stalled game finishes once it is left alone', () => {
+    const stall = PUZZLES['paxos-stall'];
+    const end = endOf(stall, shortestWin(stall));
+    expect(wayToAgree(stall, end)?.at(-1)?.chosen).toHaveLength(1);
+  });
+});
+
+test('a search reports its progress, and stops at its limit', () => {
+  const steps = search(model, PUZZLES.paxos, startOf(PUZZLES.paxos), 1200);
+  expect(steps.next().value).toMatchObject({ searched: 1000 });
+  expect(steps.next().value).toEqual({ kind: 'limit', searched: 1200 });
+});

@@ -1,0 +1,58 @@
+import { describe, expect, test } from 'vitest';
+import { startIn } from '../../../../shared/learning/puzzles/part.ts';
+import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { RAFT } from '../../../../shared/protocols/raft/design.ts';
+import { puzzles as model, RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
+
+const FEWEST = {
+  'two-leaders': 6,
+  'march-at-once': 4,
+  'old-leader': 4,
+  patchwork: 4,
+  'empty-handed': 4,
+  'longest-log': 3,
+  'late-copy': 5,
+  'figure-8': 5,
+  'forgotten-vote': 5,
+  'cleared-vote': 5,
+  'late-vote': 6,
+  'unsaved-log': 5,
+  'blind-march': 3,
+};
+const solve = (challenge) => finish(search(model, challenge));
+
+describe.each(Object.entries(FEWEST))('%s', (id, fewest) => {
+  const puzzle = model.puzzle(id);
+  const { right, repairs } = puzzle.flaw;
+  const sound = model.repaired(puzzle, right);
+
+  test(`the shortest break has ${fewest} moves`, () => {
+    expect(solve(puzzle).moves).toHaveLength(fewest);
+  });
+
+  test('the right repair holds, and gives the next plan', () => {
+    expect(solve(sound).kind).toBe('none');
+    const next = RUNGS.includes(id) && RUNGS[RUNGS.indexOf(id) + 1];
+    expect(sound.plan).toEqual(next ? model.puzzle(next).plan : RAFT);
+  });
+
+  test('the repair stops the attack, and the armies within reach then march together', () => {
+    const { isBroken, turnsAt, positions } = model.rematch(puzzle, [...puzzle.start, ...solve(puzzle).moves], sound);
+    expect(isBroken).toBe(false);
+    expect(turnsAt).toBeGreaterThan(puzzle.start.length);
+    const routes = positions
+      .at(-1)
+      .generals.flatMap(({ route }, general) => (general === puzzle.cutOff ? [] : [route]));
+    expect(routes[0]).not.toEqual([]);
+    for (const route of routes) expect(route).toEqual(routes[0]);
+  });
+
+  test.each(repairs.filter((repair) => repair !== right))(
+    'the wrong repair %s breaks, from the same start',
+    (repair) => {
+      const challenge = model.repaired(puzzle, repair);
+      expect(startIn(model, challenge).generals).toEqual(startIn(model, puzzle).generals);
+      expect(solve(challenge).kind).toBe('win');
+    },
+  );
+});

@@ -1,0 +1,67 @@
+/** docs/reference/protocol.md keeps up with the code: whoever writes a program by it finds every request, field and refusal. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { BaseSchema, BaseIssue } from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { SHARES } from '../../../shared/wire/shares.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+
+const REQUESTS = requestSchemas(PROTOCOLS);
+
+const root = path.join(import.meta.dirname, '../../..');
+const lines = readFileSync(path.join(root, 'docs/reference/protocol.md'), 'utf8').split('\n');
+
+type Row = Readonly<Record<string, string>>;
+
+/** The rows of every table whose first column has this title, by the titles of their columns. */
+function rowsOf(title: string): readonly Row[] {
+  const cells = (line: string) => line.split('|').map((cell) => cell.trim());
+  return lines.flatMap((line, i) => {
+    if (!line.startsWith(`| ${title} |`)) return [];
+    const end = lines.findIndex((other, j) => j > i && !other.startsWith('|'));
+    const titles = cells(line);
+    return lines
+      .slice(i + 2, end)
+      .map((row) => Object.fromEntries(cells(row).map((cell, j) => [titles[j] ?? '', cell] as const)));
+  });
+}
+
+const quoted = (cell = ''): readonly string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, text = '']) => text);
+
+type Entries = Readonly<Record<string, BaseSchema<unknown, unknown, BaseIssue<unknown>>>>;
+const requests = Object.entries(REQUESTS).map(([name, { entries }]) => [name, entries as Entries] as const);
+const documented = new Map(rowsOf('Request').map((row) => [quoted(row['Request'])[0], row['Parameters']]));
+
+test('it lists the requests that are served, and no others', () => {
+  expect([...documented.keys()].sort()).toEqual(requests.map(([name]) => name).sort());
+});
+
+test.each(requests)('%s: it names every field, with "?" where it may be left out', (name, entries) => {
+  const cell = documented.get(name) ?? '';
+  for (const [field, { type }] of Object.entries(entries)) {
+    const [mark] = cell.split(`\`${field}\``).slice(1);
+    expect(mark, field).toBeDefined();
+    expect(mark?.startsWith('?'), field).toBe(type === 'exact_optional');
+  }
+});
+
+test('it lists the plain requests for links', () => {
+  const paths = rowsOf('Path').flatMap((row) => quoted(row['Path']));
+  expect(paths).toEqual(Object.keys(SHARES).map((name) => `/${name}`));
+});
+
+describe('refusals', () => {
+  const codes = rowsOf('Code').flatMap((row) => quoted(row['Code']));
+
+  test('no code stands there twice', () => {
+    expect([...new Set(codes)]).toEqual(codes);
+  });
+
+  test('every code for which the page has a sentence is there, but for what it says of its own', () => {
+    const messages = JSON.parse(readFileSync(path.join(root, 'messages/en.json'), 'utf8')) as object;
+    const known = Object.keys(messages).flatMap((key) => /^refusal_(.*)$/.exec(key)?.[1]?.replaceAll('_', '-') ?? []);
+    expect(known.length).toBeGreaterThan(50);
+    expect(known.filter((code) => !codes.includes(code))).toEqual(['offline']);
+  });
+});

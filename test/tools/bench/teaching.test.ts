@@ -1,0 +1,23 @@
+/** A small simulated class, from arrival to homework. `bench -- teaching` measures larger ones. */
+import { expect, test } from 'vitest';
+import { teachClass } from '../../../bench/support/simulated-class.ts';
+
+test('the marks tell understanding from guessing, help and idleness', async () => {
+  const students = await teachClass(['correct', 'guesser', 'help-only', 'idle', 'choosing', 'leaves'], 'small', 20);
+  const of = (habit: string) => students.find((one) => one.habit === habit);
+  expect(of('correct')?.understanding).toBeGreaterThan(80);
+  expect(of('leaves')).toMatchObject({ understanding: 0, incomplete: true });
+  expect(of('choosing')?.homework).toBeLessThan(of('correct')?.homework ?? 0);
+  expect(of('idle')?.understanding).toBe(0);
+  for (const habit of ['guesser', 'help-only']) {
+    expect(of(habit)?.understanding).toBeLessThan(of('correct')?.understanding ?? 0);
+    expect(of(habit)?.weakest.afterHomework).not.toEqual([]);
+  }
+});
+
+test('the weakest student heads the list of who needs help, and nobody who understands is on it', async () => {
+  const students = await teachClass(['guesser', 'slips', 'choosing', 'correct', 'correct', 'correct'], 'help', 20);
+  const placesOf = (habit: string) => students.filter((one) => one.habit === habit).map((one) => one.helpPlace);
+  expect(placesOf('guesser')).toMatchObject([{ arrive: -1, missions: 0, ticket: 0 }]);
+  expect(new Set(placesOf('correct').flatMap(Object.values))).toEqual(new Set([-1]));
+});

@@ -1,0 +1,63 @@
+/** The documents name files that exist, and their links lead somewhere. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { LIMITS } from '../../server/limits/limits.ts';
+
+const root = path.join(import.meta.dirname, '../..');
+const FOLDERS = ['bench', 'client', 'docs', 'examples', 'messages', 'server', 'shared', 'test', 'tools'];
+const files = FOLDERS.flatMap((folder) =>
+  readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => `/${folder}/${file}`),
+).concat(readdirSync(root).map((file) => `/${file}`));
+const documents = ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'README.md', 'README.zh.md', 'SECURITY.md', 'SPEC.md'].concat(
+  files.filter((file) => file.startsWith('/docs/') && file.endsWith('.md')),
+);
+/** `folder/file.ts`, `file.ts` or `folder/`. A name that begins with a capital may be a placeholder. */
+const NAMED = /`((?:[\w-]+\/)*[a-z][\w.-]*\.(?:ts|mjs|svelte)|(?:bench|client|server|shared|test|tools)\/[\w/-]*)`/g;
+
+test.each(documents)('%s', (document) => {
+  const names = [...readFileSync(path.join(root, document), 'utf8').matchAll(NAMED)].map(([, name = '']) => name);
+  const missing = names.filter((name) => !files.some((file) => `${file}/`.endsWith(`/${name.replace(/\/$/, '')}/`)));
+  expect(missing).toEqual([]);
+});
+
+const prose = (file: string): string => readFileSync(file, 'utf8').replaceAll(/^```[^]*?^```/gm, '');
+
+/** The anchors that GitHub gives to a file's headings. */
+const anchorsOf = (file: string): readonly string[] =>
+  [...prose(file).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+
+test.each(documents)('%s has no dead links', (document) => {
+  const file = path.join(root, document);
+  const dead = [...prose(file).matchAll(/\]\((?!\w+:)([^)#]*)(?:#([^)]*))?\)/g)].filter(([, name = '', anchor]) => {
+    const target = name === '' ? file : path.join(path.dirname(file), name);
+    return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+  });
+  expect(dead.map(([link]) => link)).toEqual([]);
+});
+
+test('SECURITY.md has the defaults of how long data is kept', () => {
+  const page = readFileSync(path.join(root, 'SECURITY.md'), 'utf8');
+  const said = [...page.matchAll(/(\d+) days[^.]*\(`(\w+Days)`\)/g)].map(([, days, name = '']) => [name, Number(days)]);
+  const { unfinishedDays, finishedDays, longestDays, classDays, linkDays } = LIMITS;
+  expect(Object.fromEntries(said)).toEqual({ unfinishedDays, finishedDays, longestDays, classDays, linkDays });
+});
+
+test('docs/reference/configuration.md has every limit with its default', () => {
+  const page = readFileSync(path.join(root, 'docs/reference/configuration.md'), 'utf8');
+  const units: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 * 1024, MB: 1_000_000 };
+  const said = [...page.matchAll(/^\| (`[a-z][^|]*) \| ([^|]*) \|/gm)].flatMap(([, keys = '', defaults = '']) => {
+    const values = defaults.split(', ').map((text) => {
+      const [digits = '', unit = ''] = text.split(' ');
+      return Number(digits.replaceAll(',', '')) * (units[unit] ?? 1);
+    });
+    return keys.split(', ').map((key, i) => [key.slice(1, -1), values[i]]);
+  });
+  // The disk budget has a section instead of a row.
+  expect({ ...Object.fromEntries(said), diskBytes: 0 }).toEqual(LIMITS);
+});

@@ -1,0 +1,141 @@
+/**
+ * The fences bite. Each file here is bad on purpose; a tool that stays silent about one of them is not watching, and
+ * silence would otherwise look like health.
+ */
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync, mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+
+const ROOT = path.join(import.meta.dirname, '../..');
+
+/** A project with our rules, and nothing in it but bad code. It lies inside the repository's ignored results folder. */
+const yard = path.join(ROOT, 'test-results', 'fences');
+let place = '';
+/** What Oxlint says, a line each: file, rule, message and help. */
+let complaints: readonly string[] = [];
+
+interface Diagnostic {
+  readonly filename: string;
+  readonly code: string;
+  readonly message: string;
+  readonly help?: string;
+}
+
+const about = (file: string): string => complaints.filter((line) => line.startsWith(file)).join('\n');
+
+const FOLDERS = ['client', 'server', 'shared'];
+const CONFIGS = [
+  ...['package.json', 'tsconfig.json', 'tsconfig.base.json', 'lint-rules.js'],
+  ...['eslint.config.js', 'oxlint.config.js'],
+  ...['shared/tsconfig.json', 'client/tsconfig.json', 'client/svelte.config.js'],
+];
+
+beforeAll(() => {
+  mkdirSync(yard, { recursive: true });
+  place = mkdtempSync(path.join(yard, 'yard-'));
+  for (const file of CONFIGS) cpSync(path.join(ROOT, file), path.join(place, file));
+  symlinkSync(path.join(ROOT, 'node_modules'), path.join(place, 'node_modules'));
+  cpSync(path.join(import.meta.dirname, 'bad'), place, { recursive: true });
+  writeFileSync(path.join(place, 'client', 'env.d.ts'), 'export {};\n');
+  // The yard lies in a folder that Git ignores.
+  const { text } = output(
+    'oxlint/bin/oxlint',
+    '--config=oxlint.config.js',
+    '--no-ignore=vcs',
+    '--format=json',
+    ...FOLDERS,
+  );
+  const { diagnostics } = JSON.parse(text) as { diagnostics: readonly Diagnostic[] };
+  complaints = diagnostics.map((one) => `${one.filename} ${one.code}: ${one.message} ${one.help ?? ''}`);
+});
+
+afterAll(() => {
+  rmSync(place, { recursive: true, force: true });
+});
+
+function output(tool: string, ...args: readonly string[]): { readonly text: string; readonly status: number | null } {
+  const run = spawnSync(process.execPath, [path.join(ROOT, 'node_modules', tool), ...args], {
+    cwd: place,
+    encoding: 'utf8',
+  });
+  return { text: run.stdout + run.stderr, status: run.status };
+}
+
+describe('oxlint keeps the core pure', () => {
+  test.each([
+    ['Date', 'shared/protocols/paxos/uses-clock.ts', "Unexpected use of 'Date'"],
+    ['Math.random', 'shared/protocols/paxos/uses-chance.ts', "'Math.random' is restricted"],
+    ['timers', 'shared/protocols/paxos/uses-timer.ts', "Unexpected use of 'setTimeout'"],
+    ['the page', 'shared/protocols/paxos/uses-page.ts', "Unexpected use of 'document'"],
+    ['console', 'shared/protocols/paxos/uses-timer.ts', "Unexpected use of 'console'"],
+    ['node modules', 'shared/protocols/paxos/uses-node.ts', 'also runs in a browser'],
+  ])('%s', (_, file, complaint) => {
+    expect(about(file)).toContain(complaint);
+  });
+});
+
+describe('oxlint keeps older browsers in', () => {
+  test.each([
+    ['methods that they lack', 'client/too-new.ts', 'Older browsers lack it'],
+    ['globals that they lack', 'client/too-new-global.ts', 'Older browsers lack it'],
+  ])('%s', (_, file, complaint) => {
+    expect(about(file)).toContain(complaint);
+  });
+});
+
+describe('oxlint keeps the direction of imports', () => {
+  test.each([
+    ['the engine must not see a protocol', 'shared/engine/game/sees-protocol.ts', 'through a registry'],
+    ['nor the host', 'shared/host/base/sees-protocol.ts', 'through a registry'],
+    ['nor the server', 'server/sees-protocol.ts', 'through a registry'],
+    ['nor the dashboard', 'client/class/dashboard/sees-protocol.ts', 'through a registry'],
+    ['nor another protocol', 'shared/protocols/two-phase-commit/index.ts', 'through a registry'],
+    [
+      'a protocol must not see the host, even lazily',
+      'shared/protocols/paxos/imports-late.ts',
+      'Against the direction',
+    ],
+    ['game must not see judge', 'shared/engine/game/sees-judge.ts', 'Against the direction'],
+    ['judge must not see diagram', 'shared/engine/judge/sees-diagram.ts', 'Against the direction'],
+    ['diagram must not see judge', 'shared/engine/diagram/sees-judge.ts', 'Against the direction'],
+    ['judge must not see server', 'shared/engine/judge/sees-server.ts', 'Against the direction'],
+    ['replay must not see room', 'shared/engine/replay/sees-room.ts', 'Against the direction'],
+    ['room must not see replay', 'shared/engine/room/sees-replay.ts', 'Against the direction'],
+    ['wire must not see host', 'shared/wire/sees-host.ts', 'Against the direction'],
+    ['host must not see server', 'shared/host/base/sees-server.ts', 'Against the direction'],
+    ['server must not see client', 'server/sees-client.ts', 'Against the direction'],
+    ['client must not see server', 'client/sees-server.ts', 'Against the direction'],
+    ['nothing composes pages', 'client/game/seat/sees-page.ts', 'Pages compose'],
+    ['parts must not see seat', 'client/ui/parts/sees-seat.ts', 'in the client: ARCHITECTURE.md'],
+    ['nothing imports test/', 'server/sees-test.ts', 'Nothing imports test/'],
+  ])('%s', (_, file, complaint) => {
+    expect(about(file)).toContain(complaint);
+  });
+});
+
+test('eslint keeps the direction of imports in components', () => {
+  expect(output('eslint/bin/eslint.js', 'client/game/seat/SeesPage.svelte').text).toContain('Pages compose');
+});
+
+describe('oxlint knows the types', () => {
+  test.each(['switch-exhaustiveness-check', 'no-floating-promises', 'no-explicit-any'])('%s', (rule) => {
+    expect(about('server/careless.ts')).toContain(`typescript(${rule})`);
+  });
+});
+
+test('tsc refuses the page and Node in shared/', () => {
+  const { text, status } = output('@typescript/native/bin/tsc', '-p', 'shared');
+  expect(status).not.toBe(0);
+  expect(text).toMatch(/uses-page\.ts.*Cannot find name 'document'/);
+  expect(text).toMatch(/uses-node\.ts.*'node:fs'/);
+});
+
+test('svelte-check reports a type error in a component', () => {
+  const { text, status } = output(
+    'svelte-check/bin/svelte-check',
+    ...['--tsconfig', 'client/tsconfig.json', '--output', 'machine'],
+  );
+  expect(status).not.toBe(0);
+  expect(text).toMatch(/ERROR .*Careless\.svelte.*not assignable to type 'number'/);
+});

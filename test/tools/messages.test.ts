@@ -1,0 +1,406 @@
+/** The catalogues: both languages complete, nothing unused, and a sentence for every id that the core can say. */
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { STEP_KINDS } from '../../shared/class/steps/table.ts';
+import type { RecordErrorCode, Want } from '../../shared/engine/game/record-error.ts';
+import { SENTENCES } from '../../shared/protocols/paxos/play/hint.ts';
+import type { LessonFaultCode, LessonWant } from '../../shared/learning/lessons/fault.ts';
+import { CHOICES as RAFT_CHOICES } from '../../shared/protocols/raft/design.ts';
+import { outline as raft } from '../../shared/protocols/raft/outline.ts';
+import { puzzles as raftPuzzles } from '../../shared/protocols/raft/puzzles.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { tableOf } from '../../shared/engine/room/settings.ts';
+import { RULES as COMMIT_RULES } from '../../shared/protocols/two-phase-commit/outline.ts';
+import type { OwnRefusal } from '../../client/platform/net/response.ts';
+import { parametersOf } from '../../tools/messages.ts';
+
+const ROOT = path.join(import.meta.dirname, '../..');
+
+type Catalogue = ReadonlyMap<string, string>;
+
+/** Pairs in the file's order: JSON.parse alone would hide a key that stands twice. */
+function catalogue(language: string): { readonly messages: Catalogue; readonly twice: readonly string[] } {
+  const text = readFileSync(path.join(ROOT, 'messages', `${language}.json`), 'utf8');
+  const keys = [...text.matchAll(/^ {2}"([^"]+)":/gm)].map(([, key = '']) => key);
+  const parsed = JSON.parse(text) as Record<string, string>;
+  return {
+    messages: new Map(Object.entries(parsed)),
+    twice: keys.filter((key, i) => keys.indexOf(key) !== i),
+  };
+}
+
+const en = catalogue('en');
+const zh = catalogue('zh');
+
+const params = (text: string): readonly string[] => [...parametersOf(text).keys()].sort();
+
+function sources(folder: string): readonly string[] {
+  return readdirSync(path.join(ROOT, folder), { withFileTypes: true, recursive: true })
+    .filter((entry) => entry.isFile() && /\.(ts|svelte)$/.test(entry.name) && !entry.parentPath.includes('generated'))
+    .map((entry) => readFileSync(path.join(entry.parentPath, entry.name), 'utf8'));
+}
+
+const underscored = (id: string): string => id.replaceAll('-', '_');
+
+/** The type makes this list complete; the values are what each sentence may use. */
+const FLAWS: Readonly<Record<RecordErrorCode, readonly string[]>> = {
+  'empty-file': [],
+  'file-too-large': ['limit'],
+  'too-many-objects': ['limit'],
+  'line-too-long': ['limit'],
+  'not-utf8': [],
+  'not-json': [],
+  'not-an-object': [],
+  'reserved-key': ['key'],
+  'unknown-format': ['got'],
+  'bad-field': ['field', 'want'],
+  'unknown-fort': ['forts'],
+  'seq-gap': ['got', 'want'],
+  'time-runs-back': ['at', 'before'],
+  'after-end': [],
+  'unknown-seat': ['armies', 'seat'],
+  'wrong-way': ['from', 'kind', 'to'],
+  'id-reused': ['id'],
+  'letter-unknown': ['id'],
+  'not-addressee': ['by', 'id', 'to'],
+  'not-own-army': ['army', 'by'],
+  'seat-down': ['seat'],
+  'seat-up': ['seat'],
+  'not-delivered': ['id'],
+  'reply-misaddressed': ['id', 'want'],
+  'reply-misnumbered': ['got', 'id', 'want'],
+  'reply-unfit': ['answers', 'kind'],
+};
+
+const WANTS: Readonly<Record<Want, true>> = {
+  text: true,
+  'positive-integer': true,
+  'whole-number': true,
+  milliseconds: true,
+  'pair-or-null': true,
+  letter: true,
+  object: true,
+  notebook: true,
+  'notebook-state': true,
+  'reply-or-null': true,
+  'letter-ids': true,
+  'value-or-null': true,
+  army: true,
+  armies: true,
+  generals: true,
+  'accept-rule': true,
+  tent: true,
+  'march-armies': true,
+  night: true,
+  forts: true,
+  goals: true,
+  list: true,
+  general: true,
+  officer: true,
+  'event-type': true,
+};
+
+/** Complete by its type; what each sentence about a lesson uses. */
+const LESSON_FAULTS: Readonly<Record<LessonFaultCode, readonly string[]>> = {
+  'not-json': ['column', 'line'],
+  'unknown-format': ['got', 'older', 'want'],
+  'too-big': ['got', 'most'],
+  missing: [],
+  'unknown-field': [],
+  'bad-field': ['want'],
+  'not-one-of': ['allowed'],
+  'too-long': ['most'],
+  'too-many': ['most'],
+  'too-few': ['least'],
+  'empty-text': [],
+  'no-language': [],
+  'language-missing': ['language'],
+  'no-such-seat': ['armies', 'seat'],
+  'wishes-count': ['armies', 'got'],
+  'wrong-way': ['from', 'kind', 'to'],
+  'never-happens': ['kind', 'type'],
+  'not-its-part': ['seat', 'what'],
+  'echo-armies': ['armies'],
+  'bad-addressees': [],
+  'reply-unfit': ['answers', 'kind'],
+  twice: ['what'],
+  contradiction: ['and', 'what'],
+  'not-an-officer': ['seat'],
+  'empty-reach': [],
+  'reach-too-small': ['got', 'least'],
+  raided: ['seat'],
+  'not-raided': ['seat'],
+  'not-in-prologue': ['what'],
+  'announcements-only': ['what'],
+  'paxos-only': ['what'],
+  'too-many-questions': ['most'],
+  'idle-seat': ['seat'],
+  'needs-night': [],
+  'saboteur-guided': [],
+  'saboteur-idle': ['seat'],
+  'goal-needs-question': ['seat'],
+  'goal-needs-decision': ['seat'],
+  'goal-needs-saboteur': ['rule', 'seat'],
+  'scene-too-long': ['most'],
+  'step-fails': ['seat', 'what'],
+  unexpected: ['got'],
+  'goal-missed': ['seat'],
+};
+
+const LESSON_WANTS: Readonly<Record<LessonWant, true>> = {
+  object: true,
+  list: true,
+  text: true,
+  'yes-no': true,
+  'positive-integer': true,
+  'whole-number': true,
+  'an-hour': true,
+  'a-second-to-an-hour': true,
+  span: true,
+  chance: true,
+  time: true,
+  armies: true,
+  seat: true,
+  'seat-or-red': true,
+  general: true,
+  minutes: true,
+  'lesson-id': true,
+};
+
+/** Complete by its type, too; the values are what the server fills in, of which a sentence may use some. */
+const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
+  offline: [],
+  'bad-request': ['at', 'request'],
+  'unknown-request': ['request'],
+  'no-answer': ['request'],
+  'not-entered': [],
+  'unknown-room': ['code'],
+  'bad-token': [],
+  'bad-name': [],
+  'ask-host': [],
+  'name-taken': ['name'],
+  'which-student': ['name'],
+  'wrong-identifier': [],
+  'roster-full': ['most'],
+  'both-listed': [],
+  'changed-meanwhile': [],
+  'bad-personal-link': [],
+  'link-required': [],
+  'not-assigned': [],
+  'log-full': [],
+  'old-version': [],
+  'older-client': [],
+  'storage-full': [],
+  'too-fast': ['seconds'],
+  'too-many': ['seconds'],
+  'store-down': [],
+  damaged: [],
+  'letter-unknown': ['id'],
+  moved: [],
+  'no-game': [],
+  'no-seat': [],
+  'bot-plays': [],
+  'record-closed': [],
+  'not-host': [],
+  'seat-taken': [],
+  'no-free-seat': [],
+  'unknown-seat': [],
+  'game-on': [],
+  'seen-too-much': [],
+  'no-record': [],
+  'seats-empty': [],
+  'room-full': [],
+  'unknown-member': [],
+  'host-stays': [],
+  'host-here': [],
+  'not-your-act': ['act'],
+  paused: [],
+  'not-paused': [],
+  'seat-down': [],
+  'dawn-called': [],
+  'number-too-high': ['most'],
+  blocked: ['rule'],
+  'bad-addressees': [],
+  'evidence-not-held': ['id'],
+  'no-messenger': ['copy', 'id'],
+  'too-soon': ['seconds'],
+  'no-catches': [],
+  'too-few-messengers': ['home'],
+  'bad-envelope': [],
+  'unknown-fort': ['forts'],
+  'class-seats': [],
+  'partner-writes': [],
+  'unknown-class': ['code'],
+  'not-instructor': [],
+  'not-permitted': [],
+  'other-section': [],
+  'still-meeting': [],
+  'unknown-section': [],
+  'too-many-sections': [],
+  'colleague-exists': ['name'],
+  'team-full': ['most'],
+  'not-student': [],
+  'wrong-password': [],
+  'wrong-passphrase': [],
+  'short-passphrase': ['least'],
+  'not-on-roster': ['name'],
+  'roster-full': ['most'],
+  'both-listed': [],
+  'bad-personal-link': [],
+  'link-required': [],
+  'not-assigned': [],
+  'unknown-session': [],
+  'not-led': [],
+  'class-locked': [],
+  'claim-over': [],
+  'class-full': [],
+  'unknown-lesson': [],
+  'unknown-step': [],
+  'current-step': [],
+  'meeting-begun': [],
+  'too-many-lessons': [],
+  'unknown-assignment': [],
+  'unknown-column': [],
+  'column-exists': [],
+  'too-many-columns': [],
+  'assignment-closed': [],
+  'too-many-assignments': [],
+  'attempts-used': [],
+  'no-question': [],
+  'unknown-student': [],
+  'not-in-class': [],
+  'place-taken': [],
+  'nobody-to-pair': [],
+  'no-such-seat': [],
+  'nobody-waits': [],
+  'nothing-runs': [],
+  frozen: [],
+  'not-frozen': [],
+  'not-asked': [],
+  'not-offered': [],
+  'not-solved': [],
+  'no-discussion': [],
+  'vote-closed': [],
+  'no-such-option': [],
+  'answer-hidden': [],
+  'not-a-record': ['line', 'reason'],
+  'not-a-picture': [],
+  'picture-damaged': [],
+  'picture-too-large': [],
+  'pictures-full': ['limit'],
+  'not-playable': ['line'],
+  'foreign-page': [],
+  'too-large': ['bytes'],
+  'bad-link': [],
+  'link-expired': [],
+  'session-gone': [],
+};
+
+/** Messages that code reaches by an id. */
+/** The messages of each setting's control. Numbers need none. */
+const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(tableOf(outline))).flatMap(
+  ({ label, is, offers = is }) => {
+    if (label === undefined) return [];
+    const options = is instanceof RegExp ? ['hint', 'wrong'] : Array.isArray(offers) ? offers : Object.keys(offers);
+    return [label, ...options.filter((one) => typeof one !== 'number').map((one) => underscored(`${label}_${one}`))];
+  },
+);
+
+const FAMILIES: readonly string[] = [
+  ...SETTING_KEYS,
+  ...PROTOCOLS.map(({ outline }) => outline)
+    .flatMap(({ rules }) => rules)
+    .flatMap(({ id }) => ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`)),
+  ...[...SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
+  ...ALL_PROTOCOLS.map(({ outline }) => outline)
+    .flatMap(({ syllabus }) => syllabus?.concepts ?? [])
+    .map((concept) => `concept_${concept}`),
+  ...ALL_PROTOCOLS.map(({ outline }) => outline)
+    .flatMap(({ puzzles = [] }) => puzzles)
+    .map((id) => `puzzle_${underscored(id)}_title`),
+  ...raft.puzzles.flatMap((id) => [
+    ...['task', 'brief', 'hint', 'why', 'question', 'earned', 'takeaway'].map(
+      (part) => `raft_puzzle_${underscored(id)}_${part}`,
+    ),
+    ...raftPuzzles
+      .puzzle(id)
+      .flaw.repairs.flatMap((fix) => (fix === id ? [] : [`raft_fix_${fix}`, `raft_fix_${fix}_verdict`])),
+  ]),
+  ...Object.entries({ ...RAFT_CHOICES, clear: ['new-term', 'any-letter'], count: ['this-term', 'any-term'] }).flatMap(
+    ([line, choices]) => choices.map((choice) => `raft_rule_${line}_${underscored(choice)}`),
+  ),
+  ...Object.entries(RAFT_CHOICES).flatMap(([line, choices]) => [
+    `raft_design_${line}`,
+    ...choices.map((choice) => `raft_design_${line}_${underscored(choice)}`),
+  ]),
+  ...PROTOCOLS.flatMap(({ outline }) => outline.story?.scenes ?? []).flatMap((scene) =>
+    ['title', 'premise', 'moral'].map((part) => `acted_${underscored(scene)}_${part}`),
+  ),
+  ...STEP_KINDS.map((kind) => `plan_${underscored(kind)}`),
+  ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
+  ...Object.keys(REFUSALS).map((code) => `refusal_${underscored(code)}`),
+  ...Object.keys(LESSON_FAULTS).map((code) => `lesson_fault_${underscored(code)}`),
+  ...Object.keys({ ...WANTS, ...LESSON_WANTS }).map((want) => `want_${underscored(want)}`),
+];
+
+describe('messages', () => {
+  test('no key stands twice', () => {
+    expect([en.twice, zh.twice]).toEqual([[], []]);
+  });
+
+  test('both languages have the same keys', () => {
+    expect([...zh.messages.keys()].sort()).toEqual([...en.messages.keys()].sort());
+  });
+
+  test('both languages take the same parameters', () => {
+    const differing = [...en.messages].filter(
+      ([key, text]) => params(text).join() !== params(zh.messages.get(key) ?? '').join(),
+    );
+    expect(differing).toEqual([]);
+  });
+
+  test('no message is empty', () => {
+    expect([...en.messages, ...zh.messages].filter(([, text]) => text.trim() === '')).toEqual([]);
+  });
+
+  test('every rule, flaw, refusal and wanted thing has its sentence', () => {
+    expect(FAMILIES.filter((key) => !en.messages.has(key))).toEqual([]);
+  });
+
+  test('every message is used', () => {
+    const used = new Set(sources('client').flatMap((text) => [...text.matchAll(/\bm\.(\w+)/g)].map(([, key]) => key)));
+    for (const key of SETTING_KEYS) used.add(`${key}_hint`);
+    const unused = [...en.messages.keys()].filter((key) => !used.has(key) && !FAMILIES.includes(key));
+    expect(unused).toEqual([]);
+  });
+
+  test('the sentence of a flaw uses all that the flaw tells', () => {
+    const told = Object.keys(FLAWS).map((code) => [code, params(en.messages.get(`flaw_${underscored(code)}`) ?? '')]);
+    expect(Object.fromEntries(told)).toEqual(FLAWS);
+  });
+
+  test('the sentence of a fault in a lesson uses all that the fault tells', () => {
+    const told = Object.keys(LESSON_FAULTS).map((code) => [
+      code,
+      params(en.messages.get(`lesson_fault_${underscored(code)}`) ?? ''),
+    ]);
+    expect(Object.fromEntries(told)).toEqual(LESSON_FAULTS);
+  });
+
+  test('the sentence of a refusal uses only what the refusal tells', () => {
+    const more = Object.entries(REFUSALS).flatMap(([code, told]) =>
+      params(en.messages.get(`refusal_${underscored(code)}`) ?? '').filter((name) => !told.includes(name)),
+    );
+    expect(more).toEqual([]);
+  });
+
+  test('no message has a straight apostrophe, which ICU may read as an escape', () => {
+    expect([...en.messages, ...zh.messages].filter(([, text]) => text.includes("'"))).toEqual([]);
+  });
+
+  test('a plural makes its parameter a number, wherever else it is used', () => {
+    const types = parametersOf('{who}: {count, plural, one {# of {all}} other {many}}, {count}');
+    expect(Object.fromEntries(types)).toEqual({ who: '{}', count: 'number', all: '{}' });
+  });
+});

@@ -1,0 +1,74 @@
+/** One word for each thing, in every message and lesson. docs/contributors/words.md has the terms. */
+import { describe, expect, test } from 'vitest';
+import en from '../../messages/en.json' with { type: 'json' };
+import zh from '../../messages/zh.json' with { type: 'json' };
+import { storyTexts } from '../../tools/messages.ts';
+
+/** Each word to use, with those that it replaces. */
+const RETIRED = {
+  en: {
+    promise: /\boks?\b/i,
+    // In quotation marks, it is the name of a letter's kind in a file.
+    refuse: /(?<![“"])\breject/i,
+    report: /\benclos|^had (nothing|…)$|previously accepted/i,
+    capture: /\b(catch(es)?(?! up)|caught)\b/i,
+    raided: /\bcamps? (fell|falls?|have fallen)\b|\bfallen\b/i,
+    announcement: /\b(for|the) news\b|spread the word/i,
+    // Only a verdict's headline says “Consensus reached: 06:00”.
+    chosen: /consensus (is |was |wasn’t )?reached(?!:)|settled? on/i,
+    'want a time': /\b(prefer(s|red)?|your wish)\b/i,
+    'cross out': /\b(strike|struck) out/i,
+    // A general holds a time, so an army can't also hold by not attacking.
+    'stay in camp':
+      /\barmy (to |will )?holds?\b|\b(ordered to|empty to|otherwise,|but) h[oe]ld\b|^holds$|^hold until|^stays$/i,
+    duel: /\bcontest\b/i,
+    night: /\bmissions?\b|\brounds? of (play|games)\b/i,
+    mistake: /\b(violations?|slips?|wrong moves?)\b/i,
+    'time out': /\bpatience\b|time-out/i,
+    'standard English': /\b(anew|whoever|mend(s|ed)?|hand(ed)? (in|out)|desk|wall|sessions?)\b/i,
+  },
+  zh: {
+    承诺: /许诺|\bok\b/,
+    接受: /Accepted|一票|几票/,
+    拒绝: /Rejected/,
+    报告: /回报|带回(?!正式)/,
+    采用: /沿用(?!旧版本|当前)/,
+    突袭: /遇袭|遭袭|失守|陷落/,
+    俘虏: /被抓|抓了|抓人/,
+    通信兵: /信使/,
+    回复: /答复/,
+    扣住: /扣留|扣下/,
+    撤兵: /撤军|(全军|全体|一起|军队|就)撤[回走]/,
+    收到通告: /被告知/,
+    席位: /座位|同席/,
+    天亮: /黎明/,
+    夜: /回合|开始任务|^任务( …)?$/,
+  },
+};
+
+/** What a reader sees: a parameter's name is not text. */
+function textsIn(language: 'en' | 'zh'): readonly string[] {
+  const texts = [...Object.values({ en, zh }[language]), ...storyTexts(language).lessons.map(([, text]) => text)];
+  return texts.map((text) => text.replaceAll(/\{\w+(?:\}|, )/g, '…'));
+}
+
+const matching = (language: 'en' | 'zh', pattern: RegExp) => textsIn(language).filter((text) => pattern.test(text));
+
+describe.each(['en', 'zh'] as const)('messages and lessons in %s', (language) => {
+  test.each(Object.entries(RETIRED[language]))('use no other word for “%s”', (_, retired) => {
+    expect(matching(language, retired)).toEqual([]);
+  });
+});
+
+test('an attack time never reads as an occasion', () => {
+  const occasion =
+    /\b(two|both) (chosen )?times\b|\b(second|another|one) time\b(?! limit)|\b(first|last) time (that|reported|accepted|you accepted)/i;
+  expect(matching('en', occasion)).toEqual([]);
+});
+
+test.each([
+  ['en', /generals? (who must |must |then )?(attacks?|orders? the attack)\b|each army orders/i],
+  ['zh', /带兵进攻的将军|将军们?下令进攻|各军随后下令/],
+] as const)('in %s, no text puts the generals in command of the attack', (language, pattern) => {
+  expect(matching(language, pattern)).toEqual([]);
+});
