@@ -1,11 +1,22 @@
 import { compileMessages } from './messages.ts';
 import { packageStep, runAll, type Step } from './command.ts';
+import { faultsIn, importsIn } from './imports.ts';
 
 /** Makes the parser treat components as TypeScript from the start. Otherwise it rebuilds its program for each one. */
 const COMPONENTS = { SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK: '1' };
 
+const IMPORTS: Step = {
+  name: 'imports',
+  run() {
+    const faults = faultsIn(importsIn('shared', 'client', 'server', 'tools', 'bench'));
+    for (const fault of faults) console.error(fault);
+    return Promise.resolve(Math.sign(faults.length));
+  },
+};
+
 /** With no files, both linters check everything. */
 export const lint = (...files: readonly string[]): readonly Step[] => [
+  IMPORTS,
   packageStep('eslint', 'eslint/bin/eslint.js', [...orAll(files), '--max-warnings=0', '--no-warn-ignored'], COMPONENTS),
   packageStep('oxlint', 'oxlint/bin/oxlint', [
     '--config=oxlint.config.js',

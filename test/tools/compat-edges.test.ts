@@ -1,9 +1,6 @@
 /** Today's code doesn't import the code that serves earlier releases, except at these edges. */
-import { readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import { expect, test } from 'vitest';
-
-const ROOT = path.join(import.meta.dirname, '../..');
+import { importsIn, isCompat } from '../../tools/imports.ts';
 
 const EDGES: Readonly<Record<string, string>> = {
   // Requests come in, and answers go out.
@@ -41,21 +38,7 @@ const EDGES: Readonly<Record<string, string>> = {
   'client/class/dashboard/term/MarksTab.svelte': 'offers stored progress sheets',
 };
 
-const isCompat = (file: string): boolean => /^(shared|client)\/compat\//.test(file);
-
-function importsCompat(file: string): boolean {
-  const text = readFileSync(path.join(ROOT, file), 'utf8');
-  return [...text.matchAll(/\b(?:from|import)\s*\(?\s*'(\.[^']+)'/g)].some(([, target = '']) =>
-    isCompat(path.posix.join(path.posix.dirname(file), target)),
-  );
-}
-
 test('only the listed edges import compat, and each of them still does', () => {
-  const sources = ['client', 'server', 'shared'].flatMap((tree) =>
-    readdirSync(path.join(ROOT, tree), { recursive: true, encoding: 'utf8' })
-      .filter((file) => /\.(ts|svelte)$/.test(file))
-      .map((file) => `${tree}/${file.replaceAll(path.sep, '/')}`),
-  );
-  const importers = sources.filter((file) => !isCompat(file) && importsCompat(file));
-  expect(importers.toSorted()).toEqual(Object.keys(EDGES).toSorted());
+  const edges = importsIn('client', 'server', 'shared').filter(([from, to]) => !isCompat(from) && isCompat(to));
+  expect(new Set(edges.map(([from]) => from))).toEqual(new Set(Object.keys(EDGES)));
 });

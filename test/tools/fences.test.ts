@@ -64,12 +64,12 @@ function output(tool: string, ...args: readonly string[]): { readonly text: stri
 
 describe('oxlint keeps the core pure', () => {
   test.each([
-    ['Date', 'shared/protocols/paxos/uses-clock.ts', "Unexpected use of 'Date'"],
-    ['Math.random', 'shared/protocols/paxos/uses-chance.ts', "'Math.random' is restricted"],
-    ['timers', 'shared/protocols/paxos/uses-timer.ts', "Unexpected use of 'setTimeout'"],
-    ['the page', 'shared/protocols/paxos/uses-page.ts', "Unexpected use of 'document'"],
-    ['console', 'shared/protocols/paxos/uses-timer.ts', "Unexpected use of 'console'"],
-    ['node modules', 'shared/protocols/paxos/uses-node.ts', 'also runs in a browser'],
+    ['Date', 'shared/uses-clock.ts', "Unexpected use of 'Date'"],
+    ['Math.random', 'shared/uses-chance.ts', "'Math.random' is restricted"],
+    ['timers', 'shared/uses-timer.ts', "Unexpected use of 'setTimeout'"],
+    ['the page', 'shared/uses-page.ts', "Unexpected use of 'document'"],
+    ['console', 'shared/uses-timer.ts', "Unexpected use of 'console'"],
+    ['node modules', 'shared/uses-node.ts', 'also runs in a browser'],
   ])('%s', (_, file, complaint) => {
     expect(about(file)).toContain(complaint);
   });
@@ -84,38 +84,8 @@ describe('oxlint keeps older browsers in', () => {
   });
 });
 
-describe('oxlint keeps the direction of imports', () => {
-  test.each([
-    ['the engine must not see a protocol', 'shared/engine/game/sees-protocol.ts', 'through a registry'],
-    ['nor the host', 'shared/host/base/sees-protocol.ts', 'through a registry'],
-    ['nor the server', 'server/sees-protocol.ts', 'through a registry'],
-    ['nor the dashboard', 'client/class/dashboard/sees-protocol.ts', 'through a registry'],
-    ['nor another protocol', 'shared/protocols/two-phase-commit/index.ts', 'through a registry'],
-    [
-      'a protocol must not see the host, even lazily',
-      'shared/protocols/paxos/imports-late.ts',
-      'Against the direction',
-    ],
-    ['game must not see judge', 'shared/engine/game/sees-judge.ts', 'Against the direction'],
-    ['judge must not see diagram', 'shared/engine/judge/sees-diagram.ts', 'Against the direction'],
-    ['diagram must not see judge', 'shared/engine/diagram/sees-judge.ts', 'Against the direction'],
-    ['judge must not see server', 'shared/engine/judge/sees-server.ts', 'Against the direction'],
-    ['replay must not see room', 'shared/engine/replay/sees-room.ts', 'Against the direction'],
-    ['room must not see replay', 'shared/engine/room/sees-replay.ts', 'Against the direction'],
-    ['wire must not see host', 'shared/wire/sees-host.ts', 'Against the direction'],
-    ['host must not see server', 'shared/host/base/sees-server.ts', 'Against the direction'],
-    ['server must not see client', 'server/sees-client.ts', 'Against the direction'],
-    ['client must not see server', 'client/sees-server.ts', 'Against the direction'],
-    ['nothing composes pages', 'client/game/seat/sees-page.ts', 'Pages compose'],
-    ['parts must not see seat', 'client/ui/parts/sees-seat.ts', 'in the client: ARCHITECTURE.md'],
-    ['nothing imports test/', 'server/sees-test.ts', 'Nothing imports test/'],
-  ])('%s', (_, file, complaint) => {
-    expect(about(file)).toContain(complaint);
-  });
-});
-
-test('eslint keeps the direction of imports in components', () => {
-  expect(output('eslint/bin/eslint.js', 'client/game/seat/SeesPage.svelte').text).toContain('Pages compose');
+test('eslint keeps Node out of components', () => {
+  expect(output('eslint/bin/eslint.js', 'client/UsesNode.svelte').text).toContain('also runs in a browser');
 });
 
 describe('oxlint knows the types', () => {

@@ -1,3 +1,3 @@
 <script lang="ts">
-  import '../pages/page.ts';
+  import 'node:fs';
 </script>

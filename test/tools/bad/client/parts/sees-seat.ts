@@ -1,3 +1,0 @@
-import { seat } from '../seat/sees-page.ts';
-
-export const part = seat;

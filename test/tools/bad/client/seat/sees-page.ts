@@ -1,3 +1,0 @@
-import { page } from '../pages/page.ts';
-
-export const seat = page;

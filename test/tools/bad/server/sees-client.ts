@@ -1,3 +1,0 @@
-import { client } from '../client/sees-server.ts';
-
-export const server = client;

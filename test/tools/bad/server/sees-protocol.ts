@@ -1,1 +1,0 @@
-export { outline } from '../shared/paxos/outline.ts';

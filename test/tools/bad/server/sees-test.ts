@@ -1,3 +1,0 @@
-import { secret } from '../test/secret.ts';
-
-export const server = secret;

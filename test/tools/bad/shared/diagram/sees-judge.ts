@@ -1,3 +1,0 @@
-import { judge } from '../judge/sees-server.ts';
-
-export const diagram = judge;

@@ -1,1 +1,0 @@
-export { outline } from '../../two-phase-commit/outline.ts';

@@ -1,3 +1,0 @@
-import { server } from '../../../server/careless.ts';
-
-export const hosted: unknown = server;

@@ -1,3 +1,0 @@
-import { diagram } from '../diagram/sees-judge.ts';
-
-export const drawn = diagram;

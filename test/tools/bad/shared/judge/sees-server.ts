@@ -1,3 +1,0 @@
-import { server } from '../../server/sees-client.ts';
-
-export const judge = server;

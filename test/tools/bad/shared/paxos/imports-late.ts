@@ -1,1 +1,0 @@
-export const later = async (): Promise<unknown> => import('../host/base/sees-server.ts');

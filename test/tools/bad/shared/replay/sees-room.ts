@@ -1,3 +1,0 @@
-import { room } from '../room/sees-replay.ts';
-
-export const replayed = room;

@@ -1,3 +1,0 @@
-import { replayed } from '../replay/sees-room.ts';
-
-export const room = replayed;

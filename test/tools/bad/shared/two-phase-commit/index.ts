@@ -1,1 +1,0 @@
-export { outline } from '../paxos/outline.ts';

@@ -1,3 +1,0 @@
-import { hosted } from '../host/base/sees-server.ts';
-
-export const wired = hosted;

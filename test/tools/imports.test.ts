@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { faultsIn, importsIn, importsOf } from '../../tools/imports.ts';
+
+const faultOf = (from, to) => faultsIn([[`${from}/a.ts`, `${to}/b.ts`]]).join();
+
+test('the source keeps to its layers, and no files import each other in a circle', () => {
+  const imports = importsIn('shared', 'client', 'server', 'tools', 'bench');
+  expect(imports.length).toBeGreaterThan(5000);
+  expect(faultsIn(imports)).toEqual([]);
+});
+
+test.each([
+  ['shared/protocols/paxos', 'shared/host/base'],
+  ['shared/engine/game', 'shared/engine/judge'],
+  ['shared/engine/judge', 'shared/engine/diagram'],
+  ['shared/engine/diagram', 'shared/engine/judge'],
+  ['shared/engine/judge', 'server'],
+  ['shared/engine/replay', 'shared/engine/room'],
+  ['shared/engine/room', 'shared/engine/replay'],
+  ['shared/wire', 'shared/host'],
+  ['shared/host/base', 'server'],
+  ['shared/compat', 'client'],
+  ['server', 'client'],
+  ['client', 'server'],
+  ['client/game/seat', 'client/pages'],
+  ['client/ui/parts', 'client/game/seat'],
+  ['client/class/steps', 'client/class/dashboard/plan'],
+  ['server', 'test'],
+])('%s may not import %s', (from, to) => {
+  expect(faultOf(from, to)).toContain('is not above');
+});
+
+test.each([
+  'shared/engine/game',
+  'shared/host/base',
+  'server',
+  'client/class/dashboard',
+  'client/pages',
+  'shared/protocols/two-phase-commit',
+  'client/protocols/raft',
+])('%s may import neither Paxos nor the registry', (from) => {
+  expect(faultOf(from, 'shared/protocols/paxos')).toContain('Only an entry point');
+  expect(faultsIn([[`${from}/a.ts`, 'shared/protocols/registry.ts']])).toHaveLength(1);
+});
+
+test('a new folder has to be given its place', () => {
+  expect(faultOf('client/chat', 'client/ui/parts')).toContain('Add chat to layers.js');
+});
+
+test.each([
+  ["import type { Props } from '../a/One.svelte';", 2, 2],
+  ["const one = () => import('../a/One.svelte');", 2, 2],
+  ["import '../a/One.svelte';", 2, 2],
+  ["import { other } from '../a/other.ts';", 0, 2],
+  ["import { other } from './other.ts';", 0, 0],
+])('%s puts %i imports in a circle of files, and %i in one of folders', (text, files, folders) => {
+  const faults = faultsIn([['server/a/One.svelte', 'server/b/two.ts'], ...importsOf('server/b/two.ts', text)]);
+  expect(['files.', 'folders.'].map((end) => faults.filter((one) => one.endsWith(end)).length)).toEqual([
+    files,
+    folders,
+  ]);
+});
