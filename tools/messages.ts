@@ -1,11 +1,12 @@
 /**
- * Compiles messages/*.json into client/platform/i18n/generated/: a catalogue for each language, and a type for each message, so
+ * Compiles messages/ into client/platform/i18n/generated/: a catalogue for each language, and a type for each message, so
  * that the compiler finds a wrong key, a missing parameter, or a plural that isn't given a number. It also writes
  * the messages and lesson texts that read differently in the textbook's words.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
+import { readMessages, type Language } from '../messages/catalogue.ts';
 import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
 import { protocolIdOf } from '../shared/engine/game/protocol-id.ts';
 import { builtInLessons } from '../shared/learning/lessons/built-in.ts';
@@ -16,12 +17,7 @@ const FOLDER = path.join(ROOT, 'client/platform/i18n/generated');
 
 type Entry = readonly [key: string, message: string];
 
-type Language = 'en' | 'zh';
-
-const entriesOf = (language: Language): readonly Entry[] =>
-  Object.entries(
-    JSON.parse(readFileSync(path.join(ROOT, 'messages', `${language}.json`), 'utf8')) as Record<string, string>,
-  );
+const entriesOf = (language: Language): readonly Entry[] => Object.entries(readMessages(language));
 
 /** The compiled kind of a parameter that selects by a word. Plurals select by a number. */
 const SELECT = 1;

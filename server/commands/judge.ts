@@ -4,7 +4,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
-import messages from '../../messages/en.json' with { type: 'json' };
+import messages from '../../messages/ui/words/errors/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { decodeFile, FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
 import type { SessionRecord } from '../../shared/engine/game/record.ts';

@@ -1,6 +1,7 @@
 /** What `play` prints while a program sits in a live room. */
 import compile from 'icu-minify/compile';
-import messages from '../../messages/en.json' with { type: 'json' };
+import errors from '../../messages/ui/words/errors/en.json' with { type: 'json' };
+import rules from '../../messages/ui/words/rules/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { inTextbookWords } from '../../messages/textbook/rewrite.ts';
 import type { Violation } from '../../shared/engine/game/verdict.ts';
@@ -13,6 +14,8 @@ import type { Seat } from '../../shared/engine/game/seats.ts';
 import type { Input } from '../../shared/protocols/paxos/programs/lines.ts';
 import type { Move } from '../../shared/protocols/paxos/programs/seat.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
+
+const MESSAGES: Readonly<Record<string, string>> = { ...errors, ...rules };
 
 export function inputWords(input: Input): string {
   if (input.type === 'init') return input.stored === null ? '← init' : '← init, with what the program stored';
@@ -103,6 +106,6 @@ function messageWords(kind: string, { n, value, accepted, promised }: Content): 
 }
 
 function say(id: string, params?: Params): string | null {
-  const message = (messages as Readonly<Record<string, string>>)[id];
+  const message = MESSAGES[id];
   return message === undefined ? null : formatMessage(compile(message), 'en', params);
 }

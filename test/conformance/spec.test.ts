@@ -40,7 +40,10 @@ test('every heading that the code refers to exists', () => {
 });
 
 test('every code with which a text is refused has its row', () => {
-  const messages = JSON.parse(readFileSync(path.join(root, 'messages/en.json'), 'utf8')) as Record<string, string>;
+  const messages = JSON.parse(readFileSync(path.join(root, 'messages/ui/words/errors/en.json'), 'utf8')) as Record<
+    string,
+    string
+  >;
   const own = ['heading', 'line', 'what_now'];
   const codes = Object.keys(messages).flatMap((key) => /^flaw_(.*)$/.exec(key)?.[1] ?? []);
   for (const code of codes.filter((name) => !own.includes(name)))

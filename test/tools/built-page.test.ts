@@ -2,8 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import en from '../../messages/en.json' with { type: 'json' };
+import { readMessages } from '../../messages/catalogue.ts';
 import { buildIfStale } from '../../tools/build.ts';
+
+const en = readMessages('en');
 
 const ASSETS = path.join(import.meta.dirname, '../../dist/client/assets');
 const STATIC_IMPORT = /(?:\bfrom|\bimport)\s*["'`]\.\/([\w.-]+\.js)["'`]/g;

@@ -1,10 +1,12 @@
 /** A player reads rules by name, and never meets a rule's id, "claim" or "par". docs/contributors/words.md has the words to use. */
 import { describe, expect, test } from 'vitest';
-import en from '../../messages/en.json' with { type: 'json' };
-import zh from '../../messages/zh.json' with { type: 'json' };
+import { readMessages } from '../../messages/catalogue.ts';
 import type { Lesson, Text } from '../../shared/learning/lessons/lesson.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
+
+const en = readMessages('en');
+const zh = readMessages('zh');
 
 const IDS = PROTOCOLS.map(({ outline }) => outline).flatMap(({ rules }) => rules.map(({ id }) => id));
 

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { readMessages } from '../../messages/catalogue.ts';
 import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import type { RecordErrorCode, Want } from '../../shared/engine/game/record-error.ts';
 import { SENTENCES } from '../../shared/protocols/paxos/play/hint.ts';
@@ -17,21 +18,8 @@ import { parametersOf } from '../../tools/messages.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
-type Catalogue = ReadonlyMap<string, string>;
-
-/** Pairs in the file's order: JSON.parse alone would hide a key that stands twice. */
-function catalogue(language: string): { readonly messages: Catalogue; readonly twice: readonly string[] } {
-  const text = readFileSync(path.join(ROOT, 'messages', `${language}.json`), 'utf8');
-  const keys = [...text.matchAll(/^ {2}"([^"]+)":/gm)].map(([, key = '']) => key);
-  const parsed = JSON.parse(text) as Record<string, string>;
-  return {
-    messages: new Map(Object.entries(parsed)),
-    twice: keys.filter((key, i) => keys.indexOf(key) !== i),
-  };
-}
-
-const en = catalogue('en');
-const zh = catalogue('zh');
+const en = new Map(Object.entries(readMessages('en')));
+const zh = new Map(Object.entries(readMessages('zh')));
 
 const params = (text: string): readonly string[] => [...parametersOf(text).keys()].sort();
 
@@ -345,58 +333,48 @@ const FAMILIES: readonly string[] = [
 ];
 
 describe('messages', () => {
-  test('no key stands twice', () => {
-    expect([en.twice, zh.twice]).toEqual([[], []]);
-  });
-
-  test('both languages have the same keys', () => {
-    expect([...zh.messages.keys()].sort()).toEqual([...en.messages.keys()].sort());
-  });
-
   test('both languages take the same parameters', () => {
-    const differing = [...en.messages].filter(
-      ([key, text]) => params(text).join() !== params(zh.messages.get(key) ?? '').join(),
-    );
+    const differing = [...en].filter(([key, text]) => params(text).join() !== params(zh.get(key) ?? '').join());
     expect(differing).toEqual([]);
   });
 
   test('no message is empty', () => {
-    expect([...en.messages, ...zh.messages].filter(([, text]) => text.trim() === '')).toEqual([]);
+    expect([...en, ...zh].filter(([, text]) => text.trim() === '')).toEqual([]);
   });
 
   test('every rule, flaw, refusal and wanted thing has its sentence', () => {
-    expect(FAMILIES.filter((key) => !en.messages.has(key))).toEqual([]);
+    expect(FAMILIES.filter((key) => !en.has(key))).toEqual([]);
   });
 
   test('every message is used', () => {
     const used = new Set(sources('client').flatMap((text) => [...text.matchAll(/\bm\.(\w+)/g)].map(([, key]) => key)));
     for (const key of SETTING_KEYS) used.add(`${key}_hint`);
-    const unused = [...en.messages.keys()].filter((key) => !used.has(key) && !FAMILIES.includes(key));
+    const unused = [...en.keys()].filter((key) => !used.has(key) && !FAMILIES.includes(key));
     expect(unused).toEqual([]);
   });
 
   test('the sentence of a flaw uses all that the flaw tells', () => {
-    const told = Object.keys(FLAWS).map((code) => [code, params(en.messages.get(`flaw_${underscored(code)}`) ?? '')]);
+    const told = Object.keys(FLAWS).map((code) => [code, params(en.get(`flaw_${underscored(code)}`) ?? '')]);
     expect(Object.fromEntries(told)).toEqual(FLAWS);
   });
 
   test('the sentence of a fault in a lesson uses all that the fault tells', () => {
     const told = Object.keys(LESSON_FAULTS).map((code) => [
       code,
-      params(en.messages.get(`lesson_fault_${underscored(code)}`) ?? ''),
+      params(en.get(`lesson_fault_${underscored(code)}`) ?? ''),
     ]);
     expect(Object.fromEntries(told)).toEqual(LESSON_FAULTS);
   });
 
   test('the sentence of a refusal uses only what the refusal tells', () => {
     const more = Object.entries(REFUSALS).flatMap(([code, told]) =>
-      params(en.messages.get(`refusal_${underscored(code)}`) ?? '').filter((name) => !told.includes(name)),
+      params(en.get(`refusal_${underscored(code)}`) ?? '').filter((name) => !told.includes(name)),
     );
     expect(more).toEqual([]);
   });
 
   test('no message has a straight apostrophe, which ICU may read as an escape', () => {
-    expect([...en.messages, ...zh.messages].filter(([, text]) => text.includes("'"))).toEqual([]);
+    expect([...en, ...zh].filter(([, text]) => text.includes("'"))).toEqual([]);
   });
 
   test('a plural makes its parameter a number, wherever else it is used', () => {

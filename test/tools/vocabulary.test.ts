@@ -1,8 +1,10 @@
 /** One word for each thing, in every message and lesson. docs/contributors/words.md has the terms. */
 import { describe, expect, test } from 'vitest';
-import en from '../../messages/en.json' with { type: 'json' };
-import zh from '../../messages/zh.json' with { type: 'json' };
+import { readMessages } from '../../messages/catalogue.ts';
 import { storyTexts } from '../../tools/messages.ts';
+
+const en = readMessages('en');
+const zh = readMessages('zh');
 
 /** Each word to use, with those that it replaces. */
 const RETIRED = {

@@ -59,7 +59,7 @@ describe('refusals', () => {
   });
 
   test('every code for which the page has a sentence is there, but for what it says of its own', () => {
-    const messages = JSON.parse(readFileSync(path.join(root, 'messages/en.json'), 'utf8')) as object;
+    const messages = JSON.parse(readFileSync(path.join(root, 'messages/ui/words/errors/en.json'), 'utf8')) as object;
     const known = Object.keys(messages).flatMap((key) => /^refusal_(.*)$/.exec(key)?.[1]?.replaceAll('_', '-') ?? []);
     expect(known.length).toBeGreaterThan(50);
     expect(known.filter((code) => !codes.includes(code))).toEqual(['offline']);

@@ -3,9 +3,11 @@ import { cleanup, paxos, render, twoPhaseCommit } from '../../support/render.ts'
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import GlossaryPage from '../../../../client/pages/GlossaryPage.svelte';
-import en from '../../../../messages/en.json' with { type: 'json' };
+import { readMessages } from '../../../../messages/catalogue.ts';
 import { FIRST_TRACK, trackWith, type Item } from '../../../../shared/learning/course/course.ts';
 import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
+
+const en = readMessages('en');
 
 afterEach(cleanup);
 

@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import en from '../../../../messages/en.json' with { type: 'json' };
+import { readMessages } from '../../../../messages/catalogue.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { hintsOn } from '../../../../shared/protocols/paxos/play/help.ts';
 import { SENTENCES, type Hint } from '../../../../shared/protocols/paxos/play/hint.ts';
@@ -78,7 +78,7 @@ describe('remarksOn', () => {
   });
 
   test('each sentence speaks only of facts that the remark tells, and that are there', () => {
-    const messages: Readonly<Record<string, string>> = en;
+    const messages = readMessages('en');
     // 0 is a number that these may truly be: nothing promised, nothing written, no promise held.
     const mayBeNone = new Set(['written', 'named', 'promised', 'have']);
     for (const { view, command, where } of acts(GAMES)) {
