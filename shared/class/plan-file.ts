@@ -1,4 +1,4 @@
-/** A plan as a file, for next term or for a colleague. docs/instructors/teaching.md describes the format. */
+/** A plan as a file, for next term or for a colleague. docs/reference/plan-files.md describes the format. */
 import * as v from 'valibot';
 import { faultInJson } from '../files/json-fault.ts';
 import { decodeFile, sizeFault, type FileFault } from '../files/text-file.ts';

@@ -1,4 +1,4 @@
-/** Single cases that the scenario misses, each compared with what release 50e81d61 did. See README.md in this folder. */
+/** Single cases that the scenario misses, each compared with what release 0.2.0 did. See README.md in this folder. */
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -31,19 +31,19 @@ test.each(['namesakes', 'shared-identifiers', 'user-agents'])(
 );
 
 test.each([
-  ['50e81d61', 1],
-  ['6bffcfcf', 3],
-])('a client of %s runs a meeting in rounds', async (release, wireVersion) => {
-  const name = `rounds-${release}`;
+  ['0.2.0', '50e81d61', 1],
+  ['0.3.0', '6bffcfcf', 3],
+])('a client of %s runs a meeting in rounds', async (_, commit, wireVersion) => {
+  const name = `rounds-${commit}`;
   const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], { ...VERSION_1, wireVersion });
   expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
 });
 
 test.each([
-  ['50e81d61', 1],
-  ['6bffcfcf', 3],
-])('requests of %s have the same effect on students, marks and discussions', async (release, wireVersion) => {
-  const name = `effects-${release}`;
+  ['0.2.0', '50e81d61', 1],
+  ['0.3.0', '6bffcfcf', 3],
+])('requests of %s have the same effect on students, marks and discussions', async (_, commit, wireVersion) => {
+  const name = `effects-${commit}`;
   const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], { ...VERSION_1, wireVersion });
   expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
 });

@@ -34,6 +34,7 @@ import { unexplained } from './known-differences.ts';
 import { differences, replay } from './replay.ts';
 import { TODAYS_PAGE } from './todays-page.ts';
 import { kindOf, readReleases, type Action } from './transcript.ts';
+import { numberOf } from './release-numbers.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
@@ -58,7 +59,7 @@ function instructorsEntry({ returnVisit }: ReturnType<typeof readReleases>[numbe
   return (entry?.payload ?? {}) as { code: string; token: string };
 }
 
-describe.each(readReleases())('release $name', (release) => {
+describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('release %s', (_, release) => {
   const { name, wireVersion } = release;
   const fixture = (file: string) => path.join(release.folder, file);
 

@@ -1,4 +1,4 @@
-/** Exports all the marks of the class in `scenario-marks.ts`, as the dashboard has done since release 721e2055. */
+/** Exports all the marks of the class in `scenario-marks.ts`, as the dashboard has done since release 0.4.0. */
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';

@@ -12,6 +12,7 @@ import { dashboardAt, DAYS, marksFiles, type Files, type StoredMarks } from './m
 import { ROSTER } from './scenario-marks.ts';
 import { TODAYS_PAGE } from './todays-page.ts';
 import { MARKS_FOLDER, readReleases } from './transcript.ts';
+import { numberOf } from './release-numbers.ts';
 
 type Row = Record<string, string>;
 
@@ -41,7 +42,7 @@ async function exportedToday(name: string, start: number, restarts = 0): Promise
   }
 }
 
-/** Up to 6bffcfcf, work that a student had no mark for was blank in one file and 0 in another. It counts as it did. */
+/** Up to 0.3.0, work that a student had no mark for was blank in one file and 0 in another. It counts as it did. */
 function isSameAbsence(column: string, was: Row, now: Row): boolean {
   if (column === 'grade' && 'state' in was) {
     const hasNoMark = was['state'] === 'absent' || (was['state'] === 'open' && was['understanding'] === '');
@@ -73,7 +74,8 @@ function changes(before: Files, after: Files): string[] {
 }
 
 describe.each(Object.entries(DAYS))('%s', (day, start) => {
-  test.each(readReleases().map(({ name }) => name))('a class of %s exports the same marks', async (name) => {
+  const releases = readReleases().map(({ name }) => [numberOf(name), name]);
+  test.each(releases)('a class of %s exports the same marks', async (_, name) => {
     const [before, after] = [stored(name).files[day], await exportedToday(name, start)];
     expect(changes(before, after)).toEqual([]);
 
@@ -87,8 +89,8 @@ describe.each(Object.entries(DAYS))('%s', (day, start) => {
     }
   });
 
-  test('a class of 6bffcfcf that 721e2055 has continued keeps what each of them gave for its own work', async () => {
-    // The first start replaces the snapshot of 721e2055, and the second reads today's.
+  test('a class of 0.3.0 that 0.4.0 has continued keeps what each of them gave for its own work', async () => {
+    // The first start replaces the snapshot of 0.4.0, and the second reads today's.
     const after = await exportedToday('6bffcfcf-721e2055', start, 1);
     const { understanding, participation } = stored('6bffcfcf').files[day];
     expect(changes({ understanding, participation }, after)).toEqual([]);

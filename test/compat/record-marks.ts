@@ -13,7 +13,7 @@ import { loadRelease, output, record, scratch } from './release.ts';
 import { afterUpgrade, markedClass } from './scenario-marks.ts';
 import { MARKS_FOLDER } from './transcript.ts';
 
-/** The exports of the releases before 721e2055, as their buttons made them. Each has only some of these functions. */
+/** The exports of the releases before 0.4.0, as their buttons made them. Each has only some of these functions. */
 async function earlierFiles(page, { request, desk }: Dashboard): Promise<Files> {
   const files: Files = {};
   const marked = async (rows, scope) =>

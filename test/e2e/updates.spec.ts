@@ -30,7 +30,7 @@ function buildOf(version: string, part: string): ReturnType<typeof built> {
 
 const publish = (folder: string, version: string): void => writeSite(folder, (part) => buildOf(version, part));
 
-/** Writes a version with the service worker of release 50e81d61. */
+/** Writes a version with the service worker of release 0.2.0. */
 function publishReleased(folder: string, version: string): void {
   publish(folder, version);
   const file = path.join(folder, 'offline.js');

@@ -1,4 +1,4 @@
-/** Lessons in the first format, as release 50e81d61 shipped them. */
+/** Lessons in the first format, as release 0.2.0 shipped them. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseLesson } from '../../shared/protocols/paxos/lessons/files/check.ts';

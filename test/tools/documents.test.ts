@@ -41,6 +41,18 @@ test.each(documents)('%s has no dead links', (document) => {
   expect(dead.map(([link]) => link)).toEqual([]);
 });
 
+test('docs/README.md links to every page of the manual', () => {
+  const index = readFileSync(path.join(root, 'docs/README.md'), 'utf8');
+  const pages = documents.flatMap((file) => /^\/docs\/((?!adr)\w+\/.*)/.exec(file)?.[1] ?? []);
+  expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
+});
+
+test('the table of releases ends with the package’s version', () => {
+  const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string };
+  const page = readFileSync(path.join(root, 'docs/reference/releases.md'), 'utf8');
+  expect(page.match(/(?<=^\| )\d+\.\d+\.\d+/gm)?.at(-1)).toBe(version);
+});
+
 test('SECURITY.md has the defaults of how long data is kept', () => {
   const page = readFileSync(path.join(root, 'SECURITY.md'), 'utf8');
   const said = [...page.matchAll(/(\d+) days[^.]*\(`(\w+Days)`\)/g)].map(([, days, name = '']) => [name, Number(days)]);

@@ -13,7 +13,7 @@
  */
 /* global FILES, PAGES, ROUTES, VERSION, WRITTEN */
 const SCOPE = new URL('./', self.location.href);
-/** Release 50e81d61 names its caches like this, and deletes all such caches on the origin, whichever site owns them. */
+/** Release 0.2.0 names its caches like this, and deletes all such caches on the origin, whichever site owns them. */
 const LEGACY = 'three-armies-';
 const PREFIX = `three-armies ${SCOPE.pathname} `;
 const NAME = PREFIX + VERSION;

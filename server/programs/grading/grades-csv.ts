@@ -1,4 +1,4 @@
-/** The table that `grade` writes. docs/instructors/grading.md describes the columns. */
+/** The table that `grade` writes. docs/reference/lab-submissions.md describes the columns. */
 import { FORMULA } from '../../../shared/files/csv.ts';
 import { AREAS } from '../../../shared/protocols/paxos/programs/check.ts';
 import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';

@@ -1,4 +1,4 @@
-/** Works out from the names in a download which files belong to which student. docs/instructors/grading.md lists the layouts. */
+/** Works out from the names in a download which files belong to which student. docs/reference/lab-submissions.md lists the layouts. */
 import { ARCHIVE, segmentsOf } from './file-names.ts';
 
 export interface Named {

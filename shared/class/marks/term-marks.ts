@@ -155,7 +155,7 @@ export function countedIn(
   return marked.filter((who) => !ignored.includes(who)).sort((a, b) => rank(b) - rank(a))[0] ?? null;
 }
 
-/** Release 6bffcfcf counted the first of a student's names that showed anything, and its marks stand. */
+/** Release 0.3.0 counted the first of a student's names that showed anything, and its marks stand. */
 function ignoredEarlier(state: ClassState, scope: Scope, pseudonyms: readonly string[]): readonly string[] {
   if ('meeting' in scope) return [];
   const counted = pseudonyms.find((who) => hasEvidence(workIn(state.portfolio, scope).get(who))) ?? pseudonyms[0];
@@ -264,7 +264,7 @@ function homeworkColumns(
     const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
     const isPending: Column['isPending'] = (record, marks) => {
       const [extension, section] = [extensionOf(record, i + 1), sectionOf(state, register, record.id)];
-      // Up to 6bffcfcf, any mark counted at once, even a 0.
+      // Up to 0.3.0, any mark counted at once, even a 0.
       const isEarlier = record.pseudonyms.some((who) => state.earlierWork.get(i + 1)?.has(who));
       if (isEarlier && marks !== null && extension === undefined) return false;
       // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.

@@ -109,7 +109,7 @@ export interface ClassState {
   readonly unscored: ReadonlyMap<string, number>;
   /** By assignment and person. */
   readonly worksheets: ReadonlyMap<number, ReadonlyMap<Person, Worksheet>>;
-  /** By assignment, the people whose work dates from release 6bffcfcf or before, and counts as it did then. */
+  /** By assignment, the people whose work dates from release 0.3.0 or before, and counts as it did then. */
   readonly earlierWork: ReadonlyMap<number, ReadonlyMap<Person, true>>;
   readonly quizzes: Quizzes;
   readonly warmUp: WarmUp;

@@ -39,7 +39,7 @@ export function recordsInRows(rows: Rows): readonly StoredRecord[] {
 export const isDamagedRecord = (text: string): boolean => text.includes('"damaged":');
 
 /**
- * `pseudonyms`: all that the log knows. Those that no stored record has are matched as 6bffcfcf matched them, so they
+ * `pseudonyms`: all that the log knows. Those that no stored record has are matched as 0.3.0 matched them, so they
  * appear in the rows of its gradebook.
  */
 export function registerIn(rows: Rows, pseudonyms: Iterable<string>, nameOf: NameOf): Register {
@@ -62,7 +62,7 @@ export function registerIn(rows: Rows, pseudonyms: Iterable<string>, nameOf: Nam
   return { stored, numbered: Math.max(Number(rows.get(COUNTER) ?? 0), ...numbers) };
 }
 
-/** Up to 6bffcfcf, the row `r1` was a name, and `r1.id`, `r1.email` and `r1.username` belonged to it. */
+/** Up to 0.3.0, the row `r1` was a name, and `r1.id`, `r1.email` and `r1.username` belonged to it. */
 function earlierRoster(rows: Rows): readonly StoredRecord[] {
   return [...rows].flatMap(([id, name]) => {
     if (!/^r\d+$/.test(id)) return [];
@@ -97,7 +97,7 @@ function matchesOf(strays: readonly string[], known: readonly StoredRecord[], ro
   return matched;
 }
 
-/** Release 50e81d61 told names apart by their apostrophes, hyphens and dots, and gave out grades on that basis. */
+/** Release 0.2.0 told names apart by their apostrophes, hyphens and dots, and gave out grades on that basis. */
 function spellingIndex(roster: readonly RosterEntry[]): (name: string) => RosterEntry | null {
   const spellings = (name: string): readonly string[] => {
     const exact = name.normalize('NFKC').toUpperCase();

@@ -1,5 +1,5 @@
 /**
- * Release 02af0b03 put a student with "A and B" or "A, B" in section A, if A and B were both other students' sections. Its stored
+ * Release 0.5.0 put a student with "A and B" or "A, B" in section A, if A and B were both other students' sections. Its stored
  * rosters and its clients' uploads are read in that way once, so that no later upload moves these students.
  */
 import type { ClassState } from '../../class/model/state.ts';

@@ -1,4 +1,4 @@
-/** Finds the homework that was done up to release 6bffcfcf, which the gradebook still counts by that release's rules. */
+/** Finds the homework that was done up to release 0.3.0, which the gradebook still counts by that release's rules. */
 import { withEntry, withoutEntry } from '../../class/collections.ts';
 import type { ClassEvent } from '../../class/model/events.ts';
 import type { ClassState } from '../../class/model/state.ts';

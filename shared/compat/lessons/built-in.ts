@@ -1,5 +1,5 @@
 /**
- * The built-in lessons as release 50e81d61 shipped them: scripts with fixed questions. A client of wire version 1 can't
+ * The built-in lessons as release 0.2.0 shipped them: scripts with fixed questions. A client of wire version 1 can't
  * answer the questions of a scene, so these are the lessons that it assigns and gets as homework. They never change.
  */
 import type { Assignment } from '../../class/model/homework.ts';

@@ -11,7 +11,7 @@ export function legacyGrades(guess: Guess, truth: GroundTruth, seat: Seat | null
   return isFirstRelease ? byTruth(guess, truth) : byEvidence(guess, truth, seat);
 }
 
-/** Release 56be35dc compared all four answers with the truth, whether or not the student could know it. */
+/** Release 0.1.0 compared all four answers with the truth, whether or not the student could know it. */
 function byTruth({ chosen, value, open, known }: Guess, truth: GroundTruth): GuessGrades {
   const isChosen = truth.chosen.length > 0;
   const grade = (isRight: boolean): GuessGrade => (isRight ? 'right' : 'wrong');
@@ -23,7 +23,7 @@ function byTruth({ chosen, value, open, known }: Guess, truth: GroundTruth): Gue
   };
 }
 
-/** Release 50e81d61 also asked whether the student had a proof or an announcement. */
+/** Release 0.2.0 also asked whether the student had a proof or an announcement. */
 function byEvidence(guess: Guess, truth: GroundTruth, seat: Seat | null): GuessGrades {
   const isAmong = (seats: readonly Seat[] = []): boolean => seat !== null && seats.includes(seat);
   const isChosen = truth.chosen.length > 0;

@@ -5,16 +5,17 @@ import { newToken } from '../../../server/system/random-ids.ts';
 import { PLANS } from '../../../shared/class/model/plan.ts';
 import { Client, RELEASES } from './clients.ts';
 import { openMixedClass } from './mixed-class.ts';
+import { numberOf } from '../release-numbers.ts';
 
 const KNOWN_MISSIONS = { 1: 'ladder', 3: 'ladder', 4: 'campaign', 7: 'march' };
-/** The plan with which dashboards have opened a class since 6bffcfcf. */
+/** The plan with which dashboards have opened a class since 0.3.0. */
 const HOUR = Object.entries({ arrive: 3, brief: 7, 'warm-up': 5, missions: 18, discuss: 8, ticket: 6, end: 3 }).map(
   ([kind, minutes]) => ({ kind, minutes }),
 );
 
 test('every recorded release is mixed with today’s', () => {
   const recorded = readdirSync(new URL('../releases', import.meta.url));
-  expect(RELEASES.map(({ name }) => name).sort()).toEqual(recorded.sort());
+  expect(RELEASES.map(({ name }) => name).sort()).toEqual(recorded.map(numberOf).sort());
 });
 
 describe.each(RELEASES)('release $name', ({ wire, leads }) => {

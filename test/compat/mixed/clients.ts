@@ -11,11 +11,11 @@ import type { Answer, LogFrame } from '../../../shared/wire/wire.ts';
 
 /** `wire` and `bot`: the versions that its page and its sample bot announce. `leads`: its dashboard's way to move on. */
 export const RELEASES = [
-  { name: '56be35dc', wire: 1, bot: 1, hasPlay: false, leads: 'by hand' },
-  { name: '50e81d61', wire: 1, bot: 1, hasPlay: false, leads: 'step' },
-  { name: '6bffcfcf', wire: 3, bot: 2, hasPlay: true, leads: 'step' },
-  { name: '721e2055', wire: 4, bot: 2, hasPlay: true, leads: 'go' },
-  { name: '02af0b03', wire: 7, bot: 2, hasPlay: true, leads: 'go' },
+  { name: '0.1.0', wire: 1, bot: 1, hasPlay: false, leads: 'by hand' },
+  { name: '0.2.0', wire: 1, bot: 1, hasPlay: false, leads: 'step' },
+  { name: '0.3.0', wire: 3, bot: 2, hasPlay: true, leads: 'step' },
+  { name: '0.4.0', wire: 4, bot: 2, hasPlay: true, leads: 'go' },
+  { name: '0.5.0', wire: 7, bot: 2, hasPlay: true, leads: 'go' },
 ] as const;
 
 interface Letter {

@@ -32,7 +32,7 @@ test.each([
   ['forced', 'RRWR WWRW WWWW WWRW'],
   ['chosen', 'WWWW RRRR RWWW RWRW'],
   ['broken', 'WWRW RRWW RRRR RWWW'],
-] as const)('release 56be35dc: %s', (name, expected) => {
+] as const)('release 0.1.0: %s', (name, expected) => {
   expect(row(GUESSES, TRUTHS[name], 'P1')).toBe(expected);
 });
 
@@ -57,7 +57,7 @@ test.each([
   ['broken', 'P2', false, 'W-L- RRWL RRLL R-WL R-R-'],
   ['broken', 'P3', false, 'W-L- LLWL LLLL L-WL R-R-'],
   ['broken', null, false, 'W-L- LLWL LLLL L-WL R-R-'],
-] as const)('release 50e81d61: %s, seat %s, unopened letters: %s', (name, seat, unopened, expected) => {
+] as const)('release 0.2.0: %s, seat %s, unopened letters: %s', (name, seat, unopened, expected) => {
   const isChosen = TRUTHS[name].chosen.length > 0;
   const truth: GroundTruth = { ...TRUTHS[name], ruledOut: isChosen ? [] : ['P1'], told: isChosen ? ['P2'] : [] };
   const guesses = [...GUESSES, CANNOT_TELL].map((guess) => (unopened ? { ...guess, unopened } : guess));

@@ -29,10 +29,10 @@ const WITHOUT_CHOICE = [
 ];
 
 describe.each(names)('the setting %s', (name) => {
-  test('is described in docs/reference/protocol.md and docs/instructors/lessons.md', () => {
+  test('is described in docs/reference/protocol.md and docs/reference/lesson-files.md', () => {
     const section = textOf('docs/reference/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
     expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
-    const fields = textOf('docs/instructors/lessons.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
+    const fields = textOf('docs/reference/lesson-files.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
     if (!['lesson', 'mission', 'campaign', 'battle', 'story'].includes(name))
       expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
   });

@@ -442,7 +442,7 @@ test('the red army: whatever it does, the game ends within the minute, and agree
   }
 });
 
-describe('the same test fails on the scripted lessons of release 50e81d61', () => {
+describe('the same test fails on the scripted lessons of release 0.2.0', () => {
   const released = (id: string): Lesson => {
     const read = parseLesson(readFileSync(path.join(import.meta.dirname, 'version-1', `${id}.json`), 'utf8'));
     if (!read.ok) throw new Error(`${id} is no longer a valid lesson`);

@@ -1,4 +1,4 @@
-/** docs/instructors/lessons.md keeps up with the code. */
+/** The guide to lessons and the reference of their format keep up with the code. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -19,7 +19,8 @@ import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 const root = path.join(import.meta.dirname, '../../../..');
 const guide = readFileSync(path.join(root, 'docs/instructors/lessons.md'), 'utf8');
-const example = /```json\n([\s\S]*?)```/.exec(guide)?.[1] ?? '';
+const reference = readFileSync(path.join(root, 'docs/reference/lesson-files.md'), 'utf8');
+const example = /```json\n([\s\S]*?)```/.exec(reference)?.[1] ?? '';
 
 function exampleLesson(): SceneLesson {
   const checked = parseLesson(example);
@@ -27,7 +28,7 @@ function exampleLesson(): SceneLesson {
   return checked.lesson;
 }
 
-test('its example has no warnings, and a student reaches every goal from each seat', () => {
+test('the example has no warnings, and a student reaches every goal from each seat', () => {
   const lesson = exampleLesson();
   expect(rehearse(lesson)).toEqual([]);
   for (const person of lesson.seats.filter((seat) => seat !== 'red')) {
@@ -43,19 +44,19 @@ test('its example has no warnings, and a student reaches every goal from each se
   }
 });
 
-test('it lists the built-in lessons in order, with their titles', () => {
+test('the guide lists the built-in lessons in order, with their titles', () => {
   const table = guide.split('\n## Built-in lessons\n')[1]?.split('\n## ')[0] ?? '';
   const rows = [...table.matchAll(/^\| ([^|]+) \| `([\w-]+)` \|/gm)];
   expect(rows.map(([, title, id]) => [title, id])).toEqual(ALL_LESSONS.map(({ title, id }) => [title.en, id]));
 });
 
-test('its table has every field', () => {
-  const fields = guide.split('\n## Fields\n')[1]?.split('\n## ')[0] ?? '';
+test('the reference has every field', () => {
+  const fields = reference.split('\n## Fields\n')[1]?.split('\n## ')[0] ?? '';
   const rows = [...fields.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, cell = '']) => cell.match(/[\w-]+/g) ?? []);
   expect(rows).toEqual(expect.arrayContaining(Object.keys(exampleLesson())));
 });
 
-test('it names every turn, topic, temper, question and definition', () => {
+test('the reference names every turn, topic, temper, question and definition', () => {
   const named = [...TURNS, ...TOPICS, ...TEMPERS, ...ASKS, ...DEFINITIONS];
-  expect(named.filter((name) => !guide.includes(`\`${name}\``))).toEqual([]);
+  expect(named.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });
