@@ -45,7 +45,7 @@ export default defineConfig({
         ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'],
         ...['--disable-component-update', '--disable-sync'],
         // Pages are laid out and painted as ever. They become pixels only where pictures are kept.
-        ...(process.env['SCREENS'] === '1' ? [] : ['--force-gpu-mem-available-mb=0']),
+        ...(process.env['SCREENS'] !== undefined ? [] : ['--force-gpu-mem-available-mb=0']),
         `--disable-features=${LEFT_OUT.join(',')}`,
       ],
     },

@@ -1,13 +1,13 @@
 /**
- * npm run screens [-- NAME...]: runs the visual tests, or only the named ones. They save a screenshot of every page in
- * test-results/screens, and `battle`, `pictures` and `replay-look` retake those in docs/screens.
+ * npm run screens -- NAME...: runs the named browser tests, and saves a screenshot of every page in test-results/screens.
+ * npm run screens -- manual [NAME...]: redraws the pictures in docs/screens, or only those that the named tests draw.
+ * npm run screens: does both, with all the visual tests.
  */
 import { ensureChromium } from './chromium.ts';
 import { runPackage } from './command.ts';
 
 const VISUAL_TESTS = [
   'battle',
-  'pictures',
   'looks',
   'tables-look',
   'class-look',
@@ -19,9 +19,19 @@ const VISUAL_TESTS = [
   'assignment',
 ];
 
+const playwright = (args: readonly string[], SCREENS: string): Promise<number> =>
+  runPackage('@playwright/test/cli.js', ['test', ...args], { SCREENS });
+const filesOf = (names: readonly string[]): readonly string[] => names.map((name) => `e2e/${name}.spec`);
+const drawManual = (names: readonly string[]): Promise<number> =>
+  playwright(['--grep=@picture', ...filesOf(names)], 'manual');
+
+async function draw(names: readonly string[]): Promise<number> {
+  if (names[0] === 'manual') return drawManual(names.slice(1));
+  if (names.length > 0) return playwright(filesOf(names), '1');
+  // Playwright's two runs share a port, so they take turns.
+  return Math.max(await drawManual([]), await playwright(filesOf(VISUAL_TESTS), '1'));
+}
+
 const trouble = ensureChromium();
 if (trouble !== null) console.error(trouble);
-const named = process.argv.slice(2);
-const files = (named.length > 0 ? named : VISUAL_TESTS).map((name) => `e2e/${name}.spec`);
-process.exitCode =
-  trouble === null ? await runPackage('@playwright/test/cli.js', ['test', ...files], { SCREENS: '1' }) : 1;
+process.exitCode = trouble === null ? await draw(process.argv.slice(2)) : 1;

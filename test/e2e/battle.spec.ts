@@ -3,26 +3,26 @@ import type { Browser } from '@playwright/test';
 import { lettersIn, storyLetters } from '../support/story-letters.ts';
 import { expect, test } from './fixtures.ts';
 import { accept, preparePromise, promise, refuse } from './table/general.ts';
-import { lookAround, savePicture } from './table/look.ts';
+import { lookAround } from './table/look.ts';
 import { announce, ask, read, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { IPHONE, judgedTwice } from './table/table.ts';
+import { picture } from './table/picture.ts';
 
-const KEEP = process.env['SCREENS'] === '1';
-const PHONE = { ...IPHONE, colorScheme: 'light', deviceScaleFactor: KEEP ? 2 : 1 } as const;
+const PHONE = { ...IPHONE, colorScheme: 'light', deviceScaleFactor: 1 } as const;
 
 const onPhone = (browser: Browser, name: string) => Person.arrive(browser, name, PHONE);
 const consensus = ({ page }: Person) => page.getByRole('heading', { name: 'Consensus reached: 07:00' });
 
-test('two people go from the home page to a verdict, and the guest replays it from Past games @journey', async ({
+test('two people go from the home page to a verdict, and the guest replays it from Past games @picture @journey', async ({
   browser,
 }) => {
   const [ann, bo] = [await onPhone(browser, 'Ann'), await onPhone(browser, 'Bo')];
-  const pictures: Buffer[] = [];
-  const picture = async ({ page }: Person) => KEEP && pictures.push(await page.screenshot());
 
   await bo.join(await ann.createRoom());
   await expect(bo.button('Leave seat: general 2')).toBeVisible();
+  await picture('lobby', ann.page);
+  await picture('lobby', bo.page);
   await ann.button('Start the battle').click();
 
   await test.step('a rival outbids the first round', async () => {
@@ -42,10 +42,10 @@ test('two people go from the home page to a verdict, and the guest replays it fr
     await bo.press(bo.stamp('Promise'));
     await expect(bo.warning).toBeInViewport({ ratio: 1 });
     await bo.press(bo.stamp('Report #2 07:00'));
-    await picture(bo);
+    await picture('battle', bo.page);
     await bo.move(bo.stamp('Promise'));
     await read(ann, 'promise #4,');
-    await picture(ann);
+    await picture('battle', ann.page);
     await ann.move(ann.stamp('Propose 07:00'));
     await accept(bo, 4, '07:00');
     await announce(ann, '07:00', 'accepted #4, 07:00');
@@ -55,7 +55,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   for (const person of [ann, bo]) await expect(consensus(person)).toBeVisible();
   for (const name of ['Replay the game', 'Another battle, roles swapped', 'On to the march'])
     await expect(ann.button(name)).toBeInViewport({ ratio: 1 });
-  await picture(ann);
+  await picture('battle', ann.page);
 
   await bo.page.goto('/');
   await ann.button('Another battle, roles swapped').click();
@@ -66,9 +66,6 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await expect(consensus(bo)).toBeInViewport();
   await expect(bo.page.locator('svg').getByText('07:00 chosen').first()).toBeInViewport();
   await expect(bo.page.getByLabel('View as').getByRole('option')).toHaveCount(7);
-
-  if (KEEP)
-    await savePicture(await browser.newPage({ viewport: { width: 1400, height: 800 } }), 'battle', 664, pictures);
 });
 
 test('two people in two tabs play the crossing scene, letter for letter', async ({ page, context }) => {

@@ -4,6 +4,7 @@ import { LiveInstructor, QUICK, studentsAt } from '../support/live-class.ts';
 import { promise } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';
 import { look } from './table/look.ts';
+import { picture } from './table/picture.ts';
 
 /** The explanation, the rule, the verdict, the tallies and the names. The key is "Only 06:00". */
 const GIVEAWAYS =
@@ -12,7 +13,7 @@ const GIVEAWAYS =
 /** Hidden and screen-reader text counts too. */
 const textOf = async (page: Page) => `${await page.title()} ${await page.locator('body').textContent()}`;
 
-test('nothing on the projector or a phone gives the answer away before the instructor does @journey', async ({
+test('nothing on the projector or a phone gives the answer away before the instructor does @picture @journey', async ({
   browser,
   baseURL,
 }) => {
@@ -92,6 +93,8 @@ test('nothing on the projector or a phone gives the answer away before the instr
   await expect(desk.getByRole('listitem').filter({ hasText: 'Only 07:00' })).toContainText('1st vote (1) Student 1');
   await expect(desk.getByText(/The move was made by Student \d/)).toBeVisible();
   for (const [name, page] of Object.entries({ wall, desk, phone })) await look(page, 'discussion-vote', name);
+  await picture('discussion', wall);
+  await picture('discussion', phone);
 
   await press('Talk it over');
   await expectSecret('Find a neighbour');

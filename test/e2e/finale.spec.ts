@@ -3,6 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { examQuestions } from '../../client/protocols/paxos/course/exam-questions.ts';
 import { expect, test } from './fixtures.ts';
 import { check, PHONE } from './table/look.ts';
+import { picture } from './table/picture.ts';
 
 test.use({ viewport: PHONE, locale: 'en-US' });
 
@@ -57,7 +58,7 @@ test('a student completes the proof and takes the exam', async ({ page }) => {
   expect(Object.keys(items).sort()).toEqual(['exam', 'why-highest']);
 });
 
-test('a student writes a design from blank lines, and repairs it until the red army is beaten @journey', async ({
+test('a student writes a design from blank lines, and repairs it until the red army is beaten @picture @journey', async ({
   page,
 }) => {
   const press = async (...names: readonly (string | RegExp)[]): Promise<void> => {
@@ -65,6 +66,8 @@ test('a student writes a design from blank lines, and repairs it until the red a
   };
   await page.goto('/course/assemble');
   const task = page.getByText(/^Never let two different attack times/);
+  await expect(task).toBeVisible();
+  await picture('workshop', page);
   await press('Face the red army');
   await expect(page.getByRole('alert')).toContainText('9 lines are still blank');
   await press(/^the same for all/, /^every general/, /^one per general, this/, /^the highest-numbered/);

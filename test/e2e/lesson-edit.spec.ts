@@ -8,6 +8,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { planOneGame } from './table/class.ts';
 import { lookAround, NARROW } from './table/look.ts';
+import { laptopPicture } from './table/picture.ts';
 
 const OWN: Lesson = { ...oneOfficer, id: 'our-own', title: { en: 'Our own lesson', zh: '我们自己的一课' } };
 const FAULTY = { ...OWN, minutes: 0, armies: 12, level: 'easy', pace: [5, 1], mood: 'good' };
@@ -26,7 +27,7 @@ async function saved(page: Page, press: () => Promise<unknown>): Promise<{ name:
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
 }
 
-test('an own lesson, from a faulty file to the rooms of a class', async ({ page, baseURL }) => {
+test('an own lesson, from a faulty file to the rooms of a class @picture', async ({ page, baseURL }) => {
   await page.goto('/lessons/edit');
   const file = fileOf('faulty.lesson.json', FAULTY);
   await bring(page, file);
@@ -51,6 +52,7 @@ test('an own lesson, from a faulty file to the rooms of a class', async ({ page,
   const json = page.getByRole('textbox', { name: 'Full lesson as JSON' });
   await json.fill((await json.inputValue()).replace(/,\s*"mood": "good"/, ''));
   await expect(page.getByText('Ready to play.')).toBeVisible();
+  await laptopPicture('lesson-editor', page);
 
   const exported = await saved(page, () => page.getByRole('button', { name: 'Export' }).click());
   expect(exported.name).toBe('our-own.lesson.json');

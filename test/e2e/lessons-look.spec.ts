@@ -1,13 +1,15 @@
 /** The pages of the lessons, each size and language in one of the themes; and the lesson without a seat. */
 import { expect, test } from './fixtures.ts';
 import { lookAround, NARROW } from './table/look.ts';
+import { laptopPicture } from './table/picture.ts';
 
 test.use(NARROW);
 
-test('lessons look right', async ({ page }) => {
+test('lessons look right @picture', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: /All chapters|全部章节/ }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^(Course|课程)$/);
+  await laptopPicture('course', page);
   await lookAround(page, 'lessons');
   await page
     .getByRole('group')

@@ -9,6 +9,7 @@ import { inSight, misfits, watchForShifts } from './table/in-sight.ts';
 import { change, check, lookAround } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { IPHONE, takeOver } from './table/table.ts';
+import { picture } from './table/picture.ts';
 
 test.use({ viewport: IPHONE.viewport });
 
@@ -39,7 +40,7 @@ async function playUntil(friends, holds) {
   await expect.poll(step, { intervals: [100] }).toBe(true);
 }
 
-test('a guest marches two nights, in both seats, through a reload and a dropout @journey', async ({
+test('a guest marches two nights, in both seats, through a reload and a dropout @picture @journey', async ({
   page,
   baseURL,
 }) => {
@@ -68,6 +69,7 @@ test('a guest marches two nights, in both seats, through a reload and a dropout 
   await expect(guest.button('Write down #4')).toHaveAttribute('aria-pressed', 'true');
   await guest.press(guest.button(/^Report #/));
   await check(page, 'march-general');
+  await picture('march-seats', page);
   await guest.move(guest.stamp('Promise'));
   await host.letter('promise', 'A1');
   await host.arrange({ type: 'speed', speed: 8 });
@@ -87,6 +89,7 @@ test('a guest marches two nights, in both seats, through a reload and a dropout 
   await expect(page.getByRole('log', { name: 'News' })).toContainText('Birch: promise #5');
   await expect.poll(() => misfits(page)).toEqual([]);
   await check(page, 'march-officer');
+  await picture('march-seats', page);
   await guest.move(guest.button('Propose 09:00'));
   await page.reload();
   await guest.button(/^Birch/).click();

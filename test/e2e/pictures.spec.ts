@@ -1,4 +1,4 @@
-/** Plays a class up to the moment that the manual shows. `npm run screens -- pictures` saves the pictures. */
+/** Plays a class up to the moment that the manual shows. */
 import type { Browser } from '@playwright/test';
 import { PLANS } from '../../shared/class/model/plan.ts';
 import type { Seat } from '../../shared/engine/game/seats.ts';
@@ -7,9 +7,9 @@ import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { openInstructorLink } from './table/class.ts';
-import { savePicture } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { IPHONE } from './table/table.ts';
+import { picture } from './table/picture.ts';
 
 const NAMES = `Ann Bo Cem Dara Eli Fay Gus Hana Ivo Jun Kai Lena Mei Nia Omar Pia Quinn Ravi Sam Tara Uma Vik Wen Yara`;
 const LOOK = { locale: 'en-US', colorScheme: 'light', reducedMotion: 'reduce', deviceScaleFactor: 1.5 } as const;
@@ -41,7 +41,7 @@ async function onPhone(student: LiveStudent, code: string, browser: Browser, bas
   return person;
 }
 
-test('an officer, a general and their instructor see the first night of a class', async ({
+test('an officer, a general and their instructor see the first night of a class @picture', async ({
   page,
   browser,
   baseURL: origin,
@@ -83,12 +83,6 @@ test('an officer, a general and their instructor see the first night of a class'
   await general.press(general.button('Write down #4'));
   await expect(page.getByRole('listitem', { name: 'Room 2' })).toContainText('Night 1');
 
-  if (process.env['SCREENS'] === '1') {
-    const phones = [await officer.page.screenshot(), await general.page.screenshot()];
-    const dashboard = await page.screenshot();
-    const canvas = await browser.newPage({ viewport: { width: 2000, height: 800 }, deviceScaleFactor: 1 });
-    await savePicture(canvas, 'phones', 560, phones);
-    await savePicture(canvas, 'dashboard', 620, [dashboard]);
-  }
+  await picture('dashboard', page);
   for (const one of [instructor, ...students]) one.close();
 });

@@ -7,6 +7,7 @@ import { shortestWin } from '../support/puzzles.ts';
 import { expect, test } from './fixtures.ts';
 import { check, lookAround } from './table/look.ts';
 import { goOffline, serveSite } from './table/site.ts';
+import { picture } from './table/picture.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
 
@@ -87,7 +88,7 @@ unwatched(
   },
 );
 
-test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs @journey', async ({
+test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs @picture @journey', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
@@ -112,6 +113,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await press('Play it myself');
   await press('Start officer 2');
   await deliver(2, 1);
+  await picture('puzzle', page);
   await deliver(2, 2);
   await expect(page.getByText('07:00 is chosen.')).toBeVisible();
   await press('Hint');
@@ -137,6 +139,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
 
   await press('Repair the plan');
   await check(page, 'the choice of a repair');
+  await picture('puzzle', page);
   await press('Use the latest time');
   await check(page, 'a prediction');
   expect(await fits()).toBe(true);

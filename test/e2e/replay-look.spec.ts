@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from './fixtures.ts';
 import { LAPTOP, lookAround, NARROW } from './table/look.ts';
+import { picture } from './table/picture.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const STUBBORN = readFileSync(path.join(ROOT, 'examples/story-stubborn.jsonl'));
@@ -41,7 +42,7 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
 test.describe('on a laptop', () => {
   test.use({ viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' });
 
-  test('the result, the board, the diagram and the moves share one screen', async ({ page }) => {
+  test('the result, the board, the diagram and the moves share one screen @picture', async ({ page }) => {
     await page.goto('/replay/story-crossing');
     await page.getByRole('slider', { name: 'Position in the game' }).fill('32');
     await expect(page.locator('.caption')).toContainText(/07:00.*chosen/);
@@ -54,6 +55,6 @@ test.describe('on a laptop', () => {
         .getByText(/^07:00 chosen/)
         .first(),
     ).toBeAttached();
-    if (process.env['SCREENS'] === '1') await page.screenshot({ path: path.join(ROOT, 'docs/screens/replay.jpg') });
+    await picture('replay', page);
   });
 });

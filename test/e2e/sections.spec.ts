@@ -2,8 +2,9 @@
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt, useClicker } from './table/class.ts';
 import { change, LAPTOP, look, lookAround } from './table/look.ts';
+import { picture } from './table/picture.ts';
 
-test('a meeting is held for one section, with a guest from the other', async ({ page, browser }) => {
+test('a meeting is held for one section, with a guest from the other @picture', async ({ page, browser }) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   await instructor.tab('Students');
@@ -22,6 +23,7 @@ test('a meeting is held for one section, with a guest from the other', async ({ 
   await expect(page.getByRole('list', { name: 'will change section' })).toHaveText('Bo · 5003 · Friday → Thursday');
   await lookAround(page, 'sections-roster');
   await change(page, { viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' });
+  await picture('roster', page.locator('details', { has: instructor.button('Upload roster') }));
   await instructor.button('Upload roster').click();
   await expect(page.getByText('Roster uploaded.')).toBeVisible();
   await besideDesk(page, async (desk) => {
@@ -47,6 +49,7 @@ test('a meeting is held for one section, with a guest from the other', async ({ 
   await instructor.next('').click();
   await expect(page.getByRole('dialog', { name: 'Who is meeting?' })).toBeVisible();
   await look(page, 'sections-ask', 'laptop');
+  await picture('sections', page.getByRole('dialog'));
   await page.keyboard.press('Escape');
   const wall = await page.context().newPage();
   await wall.goto(`/desk/${instructor.code}/wall`);

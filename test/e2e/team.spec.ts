@@ -2,8 +2,9 @@
 import { expect, test } from './fixtures.ts';
 import { besideDesk, instructorAt, openInstructorLink } from './table/class.ts';
 import { lookAround, LOOKS } from './table/look.ts';
+import { picture } from './table/picture.ts';
 
-test('an assistant marks their own section until the link is revoked', async ({ page, context }) => {
+test('an assistant marks their own section until the link is revoked @picture', async ({ page, context }) => {
   const { code } = await instructorAt(page);
   await besideDesk(page, async (owner) => {
     const students = Object.entries({ Ada: 'Mon', Zeb: 'Tue' }).map(([name, section]) => ({
@@ -27,6 +28,7 @@ test('an assistant marks their own section until the link is revoked', async ({ 
   await page.getByLabel('Colleague’s name').fill('Tam');
   await page.getByLabel('May change marks').check();
   await page.getByRole('checkbox', { name: 'Mon' }).check();
+  await picture('team', page.getByRole('dialog'));
   await lookAround(page, 'team-invite', LOOKS.toReversed());
   await press('Create their link');
   const link = await page.getByLabel('Colleague’s link').inputValue();

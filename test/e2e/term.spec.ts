@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt } from './table/class.ts';
 import { LAPTOP, look } from './table/look.ts';
+import { picture } from './table/picture.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 /** The shortest plan that gives marks. The other tests of a class play its games. */
@@ -15,7 +16,10 @@ async function answer(phone: Page): Promise<void> {
   await expect(phone.locator('[data-option].key')).toBeVisible();
 }
 
-test('two meetings and a homework, from the home page to the gradebook @journey', async ({ page, browser }) => {
+test('two meetings and a homework, from the home page to the gradebook @picture @journey', async ({
+  page,
+  browser,
+}) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const { code } = instructor;
@@ -32,6 +36,7 @@ test('two meetings and a homework, from the home page to the gradebook @journey'
   await test.step('the instructor secures a way back in', async () => {
     await expect(page.getByText('Not secured yet')).toBeVisible();
     await look(page, 'term-secure', 'laptop');
+    await picture('new-class', page);
     await page.getByLabel(/^New passphrase/).fill('three blue armies');
     await instructor.button('Set passphrase').click();
     await expect(page.getByText(/^Passphrase saved/)).toBeVisible();
@@ -52,6 +57,7 @@ test('two meetings and a homework, from the home page to the gradebook @journey'
     await instructor.tab('Marks');
     await page.getByText('Assign homework', { exact: true }).click();
     await page.getByRole('radio', { name: 'Generated questions' }).check();
+    await picture('homework', page.getByRole('dialog'));
     await page.getByRole('button', { name: 'Assign', exact: true }).click();
     await ada.getByRole('link', { name: /questions$/ }).click();
     await ada.getByRole('button', { name: 'Open homework' }).click();
@@ -86,6 +92,7 @@ test('two meetings and a homework, from the home page to the gradebook @journey'
     await expect(cells('Ada')).toHaveText(['50', '100', 'Absent', 'In progress']);
     await expect(cells('Bo')).toHaveText(['50', '0', '100', 'Not due']);
     await look(page, 'term-gradebook', 'laptop');
+    await picture('gradebook', page);
   });
 
   await test.step('the instructor excuses Ada by keyboard, and the export agrees', async () => {

@@ -1,8 +1,11 @@
 import { expect, test } from './fixtures.ts';
 import { besideDesk, instructorAt } from './table/class.ts';
 import { look } from './table/look.ts';
+import { picture } from './table/picture.ts';
 
-test('lab marks are previewed, uploaded again without losing an override, renamed and removed', async ({ page }) => {
+test('lab marks are previewed, uploaded again without losing an override, renamed and removed @picture', async ({
+  page,
+}) => {
   const instructor = await instructorAt(page);
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
   await besideDesk(page, (desk) =>
@@ -17,6 +20,7 @@ test('lab marks are previewed, uploaded again without losing an override, rename
   await expect(page.getByRole('button', { name: 'Save 2 marks' })).toBeDisabled();
   await page.getByText('Keep the bonus').click();
   await look(page, 'upload-preview', 'phone');
+  await picture('upload-marks', page.getByRole('dialog'));
   await press(/^Use this row.*4/);
   await press(/^Choose the student.*5/);
   await page.getByLabel(/^Choose the student/).selectOption({ label: 'Cy Oz' });

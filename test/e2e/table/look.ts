@@ -95,13 +95,3 @@ export function smallFields(page: Page): Promise<readonly string[]> {
       .map((field) => `${field.tagName} ${field.id} ${field.className}`),
   );
 }
-
-/** Saves screenshots side by side, at one height, as a picture of the manual. */
-export async function savePicture(page: Page, name: string, height: number, screens: readonly Buffer[]): Promise<void> {
-  await page.setContent(`<style>
-    main { display: flex; gap: 16px; width: max-content; padding: 16px; background: #ded0b3; }
-    img { height: ${height}px; border-radius: 10px; box-shadow: 0 2px 10px #0005; }
-  </style><main>${screens.map((png) => `<img src="data:image/png;base64,${png.toString('base64')}">`).join('')}</main>`);
-  const file = path.join(import.meta.dirname, '../../../docs/screens', `${name}.jpg`);
-  await page.locator('main').screenshot({ path: file, quality: 75 });
-}
