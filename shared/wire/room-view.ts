@@ -3,11 +3,11 @@ import type { Parent, PlayerHeader } from '../engine/game/header.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Seat } from '../engine/game/seats.ts';
 import type { Progress, Stars, RuleId } from '../engine/game/verdict.ts';
-import type { BestMarch } from '../engine/room/best-march.ts';
+import type { BestRun } from '../engine/room/best-run.ts';
 import type { Member, Reaction } from '../engine/room/events.ts';
 import type { PartView } from '../engine/room/hosting.ts';
 import type { RoomSettings } from '../engine/room/settings.ts';
-import { type MarchTotal, type Phase, type Sight } from '../engine/room/state.ts';
+import { type CampaignTotal, type Phase, type Sight } from '../engine/room/state.ts';
 
 export interface SeatView {
   readonly seat: Seat;
@@ -100,7 +100,7 @@ export interface NightView {
 
 export interface CampaignView {
   /** The sum of the room's finished nights of the march, including those of its earlier marches. */
-  readonly total?: MarchTotal;
+  readonly total?: CampaignTotal;
   /** Which of the room's campaigns this is, from 1. */
   readonly round: number;
   /** The night that is on, has just ended, or comes first. From 1 to `length`. */
@@ -124,7 +124,7 @@ export interface CampaignView {
   /** Milliseconds since the night ended when this view was sent. Null during a night, and after a restart. */
   readonly sinceDawn: number | null;
   /** The room's best march. Absent until it has finished one, and in any other campaign. */
-  readonly best?: BestMarch;
+  readonly best?: BestRun;
   /** The road that the host has chosen. Absent if each march takes a new one, and in a class. */
   readonly road?: string;
 }

@@ -2,7 +2,7 @@
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
-import type { MarchTotal } from '../../../shared/engine/room/state.ts';
+import type { CampaignTotal } from '../../../shared/engine/room/state.ts';
 import { awaitsFirstNight } from '../../game/model/room-view.ts';
 
 /** After this many missions, a room has seen the main idea, and everyone has changed seats. */
@@ -18,7 +18,7 @@ export interface RoomProgress {
   readonly finished: number;
   /** The nights of its campaign that have their stars. */
   readonly nights: readonly NightView[];
-  readonly total?: MarchTotal | undefined;
+  readonly total?: CampaignTotal | undefined;
 }
 
 /** Leaves out rooms that haven't begun, such as those without students. */
@@ -52,7 +52,7 @@ export function missionProgress(
 /** The rank of each room that has finished a night of the march, by its number. Forts count first, then stars, then time. */
 export function ranksOf(progress: readonly Pick<RoomProgress, 'room' | 'total'>[]): ReadonlyMap<number, number> {
   const totals = progress.flatMap(({ room, total }) => (total === undefined ? [] : [{ room, ...total }]));
-  const lead = (a: MarchTotal, b: MarchTotal) => a.taken - b.taken || a.stars - b.stars || b.seconds - a.seconds;
+  const lead = (a: CampaignTotal, b: CampaignTotal) => a.taken - b.taken || a.stars - b.stars || b.seconds - a.seconds;
   return new Map(totals.map((own) => [own.room, 1 + totals.filter((other) => lead(other, own) > 0).length]));
 }
 

@@ -40,7 +40,7 @@ export function trackOfAll({ words }: ReplayProtocol, { events, seqs, drawing, s
     steps: stepsOf(events),
     events,
     find,
-    vanguard: drawing.vanguard ?? 0,
+    vanguard: drawing.prelude ?? 0,
     words: (seq, cast) => {
       // Events added to a record without messengers come after the original event with the same seq.
       const event = events[binarySearch(events, (each) => each.seq >= seq)];

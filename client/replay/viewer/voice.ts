@@ -18,12 +18,12 @@ const NAMED_MISTAKES = 3;
  * it was the reader.
  */
 export function moverOf(
-  account: Pick<Account, 'seatings' | 'vanguard'>,
+  account: Pick<Account, 'seatings' | 'prelude'>,
   { cast, seat: own, people }: Reader,
   by: Violation['by'],
   seq: number,
 ): { readonly name: string; readonly isOwn: boolean } {
-  if (account.vanguard && seq <= account.vanguard)
+  if (account.prelude && seq <= account.prelude)
     return { name: m.fort_vanguards({ seat: cast.seat(by) }), isOwn: false };
   const seat = by as Seat;
   const { player } = seatingAt(account, { seat, seq }) ?? {};

@@ -87,8 +87,8 @@
   {#if heads}<LaneHeads cast={part.words.cast} {picture} />{/if}
   <!-- Clips earlier content at the edge where the time axis starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
-    {#if picture.vanguard !== undefined && picture.vanguard > picture.edge}
-      {@const [width, height] = turned ? [picture.width, picture.vanguard] : [picture.vanguard, picture.height]}
+    {#if picture.prelude !== undefined && picture.prelude > picture.edge}
+      {@const [width, height] = turned ? [picture.width, picture.prelude] : [picture.prelude, picture.height]}
       <rect class="vanguard" {width} {height} />
       <text class="skipped" x={width - 4} y={turned ? picture.edge + 14 : height - 8} text-anchor="end">
         {m.march_vanguard()}

@@ -32,7 +32,7 @@ export function letterTitle(part: DiagramWithWords, { letter, fate }: Pick<Pictu
 export function markTitle(part: DiagramWithWords, mark: Mark): string {
   if (mark.shape === 'badge') return mishapWords(mark, part.words.cast);
   if (mark.shape !== 'triangle')
-    return part.title(mark, mark.isVanguards ? vanguardCast(part.words.cast) : part.words.cast);
+    return part.title(mark, mark.isPrelude ? vanguardCast(part.words.cast) : part.words.cast);
   return m.diagram_mark_violation({ who: part.words.cast.label(mark.seat), rules: namedRules(mark.rules) });
 }
 
@@ -41,7 +41,7 @@ export function mermaidWords(part: DiagramWithWords): MermaidWords {
     who: part.words.cast.label,
     letter: part.words.letter,
     captured: m.diagram_captured(),
-    vanguard: m.fort_tour_vanguard(),
+    prelude: m.fort_tour_vanguard(),
     walking: m.diagram_walking(),
     mark: (mark) => markTitle(part, mark),
   };

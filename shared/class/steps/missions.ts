@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { campaignOutline, type Outlined, type Outline } from '../../engine/game/outline.ts';
 import { isProposer, type Seat } from '../../engine/game/seats.ts';
-import { CLOCKS, newRoad, FEWEST_WITH_RED, nightOf } from '../../engine/room/campaign.ts';
+import { CLOCKS, newSeed, FEWEST_WITH_RED, nightOf } from '../../engine/room/campaign.ts';
 import { defaultSettings } from '../../engine/room/settings.ts';
 import type { NextMission } from '../model/commands.ts';
 import type { ClassEvent } from '../model/events.ts';
@@ -56,7 +56,7 @@ export function fitArmies(
 /** Students never see the hash of the instructor's link. The plan keeps the result, because the link can be replaced. */
 export function roadsOf({ plan, link, meeting }: ClassState): string {
   const dice = new Dice(`${link} roads ${meeting}`);
-  return plan.roads ?? Array.from({ length: 4 }, () => newRoad(dice)).join('');
+  return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
 }
 
 /** An earlier step's lesson may have had another number of armies. */
@@ -125,7 +125,7 @@ export function decideNextMission(
       after,
       ...(campaign && { campaign }),
       // Dawn tells a night's road, so each night has its own. Otherwise the first would give the others away.
-      ...(roads !== undefined && { road: newRoad(new Dice(`${roads}${opening ?? ''} ${number}`)) }),
+      ...(roads !== undefined && { road: newSeed(new Dice(`${roads}${opening ?? ''} ${number}`)) }),
       ...(clock !== undefined && { clock }),
       ...(opening !== undefined && { opening }),
       ...(drafted !== undefined && { drafted }),

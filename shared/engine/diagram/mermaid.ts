@@ -13,8 +13,8 @@ export interface MermaidWords {
   readonly letter: (letter: Letter) => string;
   readonly captured: string;
   readonly walking: string;
-  /** Closes the vanguard's part. */
-  readonly vanguard: string;
+  /** Closes the prelude. */
+  readonly prelude: string;
   readonly mark: (mark: Mark) => string;
 }
 
@@ -25,8 +25,8 @@ export function mermaidText(state: SpaceTime, words: MermaidWords): string {
   // Within one event, the letter's arrival comes first and its marks follow.
   const landed = done.map((flight) => ({ seq: flight.ended ?? 0, lines: [letterLine(flight, words)] }));
   const meant = state.marks.map((mark) => ({ seq: mark.seq, lines: noteLines(mark, ends, words) }));
-  if (state.vanguard)
-    meant.push({ seq: state.vanguard, lines: [`  Note over ${ends.join(',')}: ${escaped(words.vanguard)}`] });
+  if (state.prelude)
+    meant.push({ seq: state.prelude, lines: [`  Note over ${ends.join(',')}: ${escaped(words.prelude)}`] });
   return [
     'sequenceDiagram',
     ...lanes.map((seat) => `  participant ${seat} as ${aliasOf(words.who(seat)) || seat}`),

@@ -87,8 +87,8 @@ export interface Picture {
   readonly small: readonly (Paled & SmallLetters & SmallMarks)[];
   /** Waits that are drawn shortened. `room` is the distance to the next one. */
   readonly folds: readonly { readonly place: number; readonly skipped: number; readonly room: number }[];
-  /** Where the vanguard's part ends. */
-  readonly vanguard?: number;
+  /** Where the prelude ends. */
+  readonly prelude?: number;
   readonly labels: readonly PictureLabel[];
   readonly frame: Frame;
 }
@@ -177,7 +177,7 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
     ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail, projected },
     bound: since(state.bound),
     knows: since(state.knowing),
-    ...(state.vanguard !== undefined && { vanguard: along(frame, timeOfSeq(state, state.vanguard)) }),
+    ...(state.prelude !== undefined && { prelude: along(frame, timeOfSeq(state, state.prelude)) }),
     // The wall does not need to show the skipped time between letters.
     folds: projected ? [] : foldsIn(view, to),
     ...contents(view, to, filter, words, across),

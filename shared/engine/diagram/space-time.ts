@@ -75,8 +75,8 @@ export interface MarkAt {
   readonly seat: Seat;
   /** In drawn time. */
   readonly time: number;
-  /** The vanguard had the seat then. */
-  readonly isVanguards?: true;
+  /** It happened before the players sat down. */
+  readonly isPrelude?: true;
 }
 
 /**
@@ -141,8 +141,8 @@ export interface SpaceTime extends TimeScale {
   readonly armies: number;
   /** The officer who wrote first has the lane above. */
   first: Proposer | null;
-  /** At a fort, the seq of the vanguard's last event. */
-  vanguard?: number;
+  /** The seq of the last event that happened before the players sat down. */
+  prelude?: number;
   /** The seats that are the sender or addressee of a letter. */
   readonly active: Set<Seat>;
   /** The drawn time at which each general first bound itself. Its lane is dotted until then. */
@@ -270,8 +270,8 @@ function updateSpans(state: SpaceTime, event: GameEvent): void {
   }
 }
 
-export function here({ time, vanguard }: SpaceTime, seq: number, seat: Seat): MarkAt {
-  return seq === vanguard ? { seq, seat, time, isVanguards: true } : { seq, seat, time };
+export function here({ time, prelude }: SpaceTime, seq: number, seat: Seat): MarkAt {
+  return seq === prelude ? { seq, seat, time, isPrelude: true } : { seq, seat, time };
 }
 
 export function addMark(state: SpaceTime, mark: ProtocolMark): void {

@@ -30,6 +30,8 @@ export interface Outline {
   readonly redNight?: string;
   /** This is played only as the campaign of the protocol with that id, whose rules it shares. Lists of protocols omit it. */
   readonly campaignOf?: string;
+  /** The field of a record's header which says that its game was one instance among many. */
+  readonly instanceField?: string;
   /** Nobody can take the red army's seat. */
   readonly noRedSeat?: true;
   /** For a protocol with questions. */

@@ -1,5 +1,12 @@
 import type { ImpossibleCode } from './possible.ts';
 
+/** A protocol with codes of its own adds a member to this interface, by declaration merging. */
+export interface ProtocolCodes {
+  none: { refusal: never; record: never; want: never };
+}
+
+export type ProtocolCode<Kind extends keyof ProtocolCodes['none']> = ProtocolCodes[keyof ProtocolCodes][Kind];
+
 /** Errors of the file come first, then errors in a line's shape. A well-formed event may still be impossible. */
 export type RecordErrorCode =
   | 'empty-file'
@@ -12,7 +19,7 @@ export type RecordErrorCode =
   | 'reserved-key'
   | 'unknown-format'
   | 'bad-field'
-  | 'unknown-fort'
+  | ProtocolCode<'record'>
   | 'seq-gap'
   | 'time-runs-back'
   | ImpossibleCode;
@@ -36,10 +43,7 @@ export type Want =
   | 'generals'
   | 'accept-rule'
   | 'tent'
-  | 'march-armies'
-  | 'night'
-  | 'forts'
-  | 'goals'
+  | ProtocolCode<'want'>
   | 'list'
   | 'general'
   | 'officer'

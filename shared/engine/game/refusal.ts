@@ -1,4 +1,4 @@
-import type { RecordErrorCode } from './record-error.ts';
+import type { ProtocolCode, RecordErrorCode } from './record-error.ts';
 
 /** The reason why a command is refused. It is a value with a stable code, never an exception. It is not logged. */
 export interface Refusal {
@@ -31,11 +31,6 @@ export type RefusalCode =
   | 'no-catches'
   /** In a campaign, an officer has to wait `seconds` before sending this. */
   | 'too-soon'
-  /** On the march, the officer has only `home` messengers at hand. */
-  | 'too-few-messengers'
-  /** A long letter names a fort twice, or a long answer is to more than one letter. */
-  | 'bad-envelope'
-  /** On the march, the road has only `forts` forts. */
-  | 'unknown-fort'
+  | ProtocolCode<'refusal'>
   /** Acts that SPEC.md calls impossible, and fields of the wrong shape. */
   | RecordErrorCode;

@@ -7,7 +7,7 @@ import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import { isMistake, type Stars, type Verdict, type Violation } from '../game/verdict.ts';
 import type { Trail } from './letter-trails.ts';
-import type { SessionIndex } from './session-index.ts';
+import { isInstance, type SessionIndex } from './session-index.ts';
 
 export interface Move {
   readonly seat: Seat;
@@ -52,11 +52,11 @@ export interface Account<Rule extends string = string> extends Faults<Rule> {
   /** None unless the armies won. */
   readonly deeds: readonly Deed[];
   readonly seatings: readonly Seating[];
-  /** At a fort, the events up to this one are the vanguard's, who had the same seats yesterday. */
-  readonly vanguard?: number;
+  /** The events up to this one happened before the players sat down. */
+  readonly prelude?: number;
   /** The letters that the red army's commander caught. */
   readonly catches: readonly Letter[];
-  /** The record says which letters a commander or a turncoat caught, so any other loss was the valley's doing. */
+  /** The record says which letters a player caught, so any other loss was the valley's doing. */
   readonly isCommanded: boolean;
 }
 
@@ -108,7 +108,7 @@ export function partiesIn(
       ),
     ],
     catches: trails.flatMap(({ letter, caught }) => (caught ? [letter] : [])),
-    isCommanded: header['fort'] !== undefined || (header as Partial<GameHeader>).campaign?.catches !== undefined,
+    isCommanded: isInstance(index) || (header as Partial<GameHeader>).campaign?.catches !== undefined,
   };
 }
 

@@ -3,7 +3,7 @@ import { letterSentBy } from '../game/events.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import { messengerKey } from '../game/state.ts';
-import type { SessionIndex } from './session-index.ts';
+import { isInstance, type SessionIndex } from './session-index.ts';
 import { valueAt } from './value-timeline.ts';
 
 /** The numbers are seqs. Of a letter's copies, the first to arrive or to be captured counts. */
@@ -21,10 +21,10 @@ export interface Trail<L extends Letter = Letter> {
   caught?: true;
 }
 
-type Game = Pick<SessionIndex, 'header' | 'down'> & { readonly events: readonly object[] };
+type Game = Pick<SessionIndex, 'protocol' | 'header' | 'down'> & { readonly events: readonly object[] };
 
 /** In the order of sending. */
-export function trailsOf<L extends Letter>({ header, events, down }: Game): readonly Trail<L>[] {
+export function trailsOf<L extends Letter>({ protocol, header, events, down }: Game): readonly Trail<L>[] {
   const trails = new Map<string, Trail<L>>();
   const raids = new Map<Seat, number>();
   const dues = new Map<string, number>();
@@ -44,9 +44,11 @@ export function trailsOf<L extends Letter>({ header, events, down }: Game): read
     if (event.type === 'answered') trail.answered ??= seq;
     else if (event.type === 'delivered') trail[trail.arrived === undefined ? 'arrived' : 'again'] ??= seq;
     else {
-      // Only campaigns and forts mark their catches. Elsewhere, a catch is a capture before the messenger was due.
+      // Only campaigns and their instances mark their catches. Elsewhere, a catch is a capture before the messenger was due.
       const isCatch =
-        (header.campaign ?? header['fort']) ? event.byRed === true : event.at < (dues.get(messengerKey(event)) ?? 0);
+        (header.campaign ?? isInstance({ protocol, header }))
+          ? event.byRed === true
+          : event.at < (dues.get(messengerKey(event)) ?? 0);
       if (isCatch) trail.caught = true;
       if (isCatch || !valueAt(down, seq).includes(trail.letter.to)) trail.captured ??= seq;
       else trail.raided ??= raids.get(trail.letter.to) ?? seq;

@@ -34,6 +34,10 @@ export interface SessionIndex {
   readonly paused: ValueTimeline<boolean>;
 }
 
+/** Whether this game was taken out of a game of many instances. */
+export const isInstance = ({ protocol: { outline }, header }: Pick<SessionIndex, 'protocol' | 'header'>): boolean =>
+  outline.instanceField !== undefined && header[outline.instanceField] !== undefined;
+
 /** More do not fit on a map. */
 const WALKERS = 40;
 

@@ -11,7 +11,7 @@ export const FIRST_READY_MS = 120_000;
 /** How long a night's picture is shown where no lobby or Ready comes first. */
 export const PREVIEW_MS = 10_000;
 
-/** The paces of a march. A room's host or a class's plan chooses one. */
+/** The paces of a campaign. A room's host or a class's plan chooses one. */
 export const CLOCKS = ['brisk', 'relaxed', 'none'] as const;
 
 /** A smaller company stays together on the red army's night, and faces scripted catches. */
@@ -43,6 +43,7 @@ export function nightOf({ nights = [] }: Outline, mission: number): Night {
 }
 
 /** No two of these look alike, and without vowels they spell no word. */
-const ROAD_LETTERS = [...'BCDFGHJKMNPQRSTVWXZ'];
+const SEED_LETTERS = [...'BCDFGHJKMNPQRSTVWXZ'];
 
-export const newRoad = (dice: Dice): string => Array.from({ length: 5 }, () => dice.pick(ROAD_LETTERS)).join('');
+/** A short seed that players can share, to be dealt the same nights. */
+export const newSeed = (dice: Dice): string => Array.from({ length: 5 }, () => dice.pick(SEED_LETTERS)).join('');

@@ -20,7 +20,7 @@ export function nightsSoFar(outline: Outline, { settings, nights, intermission }
   return found;
 }
 
-/** Friends may play a night again after a split fort. A class ranks its rooms on the same nights, so they go on. */
+/** Friends may play a night again if agreement was broken. A class ranks its rooms on the same nights, so they go on. */
 export function mayRepeat(room: RoomState): boolean {
   return room.class === null && room.intermission !== null && room.nights.at(-1)?.score?.progress?.split === true;
 }
@@ -35,10 +35,10 @@ export function mayOpenGame(
   return game !== undefined && (member === host || (!withheld && game.witnesses.includes(member)));
 }
 
-/** Whether this place has a role that the member has yet to play in the room's marches. */
-export function isNewRole(outline: Outline, { marched }: RoomState, member: Member, place: Sight | null): boolean {
+/** Whether this place has a role that the member has yet to play in the room's campaigns. */
+export function isNewRole(outline: Outline, { seatsHeld }: RoomState, member: Member, place: Sight | null): boolean {
   if (outline.campaignOf === undefined || place === null || place === 'red') return false;
-  return [...(marched?.get(member) ?? [])].every((seat) => isProposer(seat) !== isProposer(place));
+  return [...(seatsHeld?.get(member) ?? [])].every((seat) => isProposer(seat) !== isProposer(place));
 }
 
 export function redIn(night: FinishedNight | undefined): Member | null {

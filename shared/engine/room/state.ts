@@ -1,6 +1,6 @@
 /** The state of a room, computed by folding its event log. */
 import type { Seat } from '../game/seats.ts';
-import { bestMarch, type BestMarch } from './best-march.ts';
+import { bestRun, type BestRun } from './best-run.ts';
 import type { Aided, Member, Reply, RoomEvent, Hunch, Reaction, Score } from './events.ts';
 import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
 import type { Outlined } from '../game/outline.ts';
@@ -32,7 +32,7 @@ export interface FinishedNight {
   readonly replaced?: true;
 }
 
-export interface MarchTotal {
+export interface CampaignTotal {
   readonly taken: number;
   readonly stars: number;
   readonly seconds: number;
@@ -82,22 +82,22 @@ export interface RoomState {
   readonly nights: readonly FinishedNight[];
   /** The room's last battles, oldest first. Absent before the first, and in a class, which releases its games itself. */
   readonly battles?: readonly Pick<FinishedNight, 'session' | 'witnesses'>[];
-  /** It outlasts `nights`. Absent until the room has finished a march. */
-  readonly best?: BestMarch | undefined;
+  /** It outlasts `nights`. Absent until the room has finished a campaign. */
+  readonly best?: BestRun | undefined;
   /** What `best` was before the last night, in case that night is replaced. */
-  readonly bestBefore?: BestMarch | undefined;
+  readonly bestBefore?: BestRun | undefined;
   /** The host is ready to play the last night again. */
   readonly again?: true | undefined;
-  /** The seats that each member has held at a dawn of the march. Watching as a partner doesn't count. */
-  readonly marched?: ReadonlyMap<Member, ReadonlySet<Seat>>;
+  /** The seats that each member has held at a dawn of a campaign. Watching as a partner doesn't count. */
+  readonly seatsHeld?: ReadonlyMap<Member, ReadonlySet<Seat>>;
   /** The hunches of the current or last night. */
   readonly hunches: readonly Hunch[];
   /** Who is ready for the next night. */
   readonly ready: readonly Member[];
   /** Each member's latest reaction to the last night. */
   readonly reactions: ReadonlyMap<Member, Reaction>;
-  /** The sum of all its nights of the march, by which a class ranks its rooms. */
-  readonly total?: MarchTotal;
+  /** The sum of all its nights, by which a class ranks its rooms. */
+  readonly total?: CampaignTotal;
   /** The class has closed the records of the nights. */
   readonly withheld: boolean;
 }
@@ -280,15 +280,15 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return { ...room, hunches: [...room.hunches, { member: event.member, yes: event.yes, right: event.right }] };
     case 'over': {
       const intermission = room.settings.mission === undefined ? null : 'counting';
-      const isMarch = protocolIn(protocols, room.settings).outline.campaignOf !== undefined;
-      const played = isMarch ? withMarchers(room) : withBattle(room);
+      const isCampaign = protocolIn(protocols, room.settings).outline.campaignOf !== undefined;
+      const played = isCampaign ? withSeatsHeld(room) : withBattle(room);
       return { ...played, phase: 'over', intermission, nights: withTonight(room), formerHosts: undefined };
     }
     case 'scored': {
       const { session, score } = event;
       const nights = room.nights.map((night) => (night.session === session ? { ...night, score } : night));
       const counted = nights.filter(({ replaced }) => !replaced);
-      const best = bestMarch(room.best, counted, protocolIn(protocols, room.settings).outline.nights?.length ?? 0);
+      const best = bestRun(room.best, counted, protocolIn(protocols, room.settings).outline.nights?.length ?? 0);
       return { ...withTotal(room, score), nights, ...(best && { best, bestBefore: room.best }) };
     }
     case 'readied': {
@@ -317,12 +317,12 @@ function withTonight(room: RoomState): readonly FinishedNight[] {
   return [...nights, tonight].slice(-GAMES_KEPT);
 }
 
-function withMarchers(room: RoomState): RoomState {
-  const marched = new Map([...(room.marched ?? [])].filter(([member]) => room.members.has(member)));
+function withSeatsHeld(room: RoomState): RoomState {
+  const seatsHeld = new Map([...(room.seatsHeld ?? [])].filter(([member]) => room.members.has(member)));
   for (const [seat, { member }] of room.chairs) {
-    if (member !== null) marched.set(member, new Set(marched.get(member)).add(seat));
+    if (member !== null) seatsHeld.set(member, new Set(seatsHeld.get(member)).add(seat));
   }
-  return { ...room, marched };
+  return { ...room, seatsHeld };
 }
 
 function withBattle(room: RoomState): RoomState {

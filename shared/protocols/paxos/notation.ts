@@ -78,7 +78,7 @@ function earliest({ folds, reported, replied }: SpaceTime, { event }: JudgedEven
 }
 
 function draw(state: SpaceTime, { event, chosen, vote, learned }: JudgedEvent): void {
-  if (isYesterdays(event)) state.vanguard = event.seq;
+  if (isYesterdays(event)) state.prelude = event.seq;
   const mark = markOf(state, event);
   if (mark !== null) addMark(state, mark);
   if (mark?.type === 'promise') bind(state, mark.seat);

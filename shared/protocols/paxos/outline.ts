@@ -6,6 +6,7 @@ import { SETTINGS } from './settings.ts';
 
 export const outline = {
   id: 'paxos',
+  instanceField: 'fort',
   canRetry: true,
   armies: { least: MIN_ARMIES, most: MAX_ARMIES },
   seats: seatsOf,

@@ -58,7 +58,7 @@ function lookOf(pair: Pair, chosen: readonly Pair[]): Standing['look'] {
 function officerAt({ header, officers, drawing }: SessionIndex, seat: Proposer, seq: number): Standing {
   const { n, value, promises } = at(officers.get(seat), seq, BLANK_OFFICER);
   if (n === 0) return { title: m.replay_no_number(), look: 'blank' };
-  const left = at(officers.get(seat), Math.min(seq, drawing.vanguard ?? 0), BLANK_OFFICER);
+  const left = at(officers.get(seat), Math.min(seq, drawing.prelude ?? 0), BLANK_OFFICER);
   if (left.n === n && left.value === value)
     return {
       title: m.march_vanguard(),

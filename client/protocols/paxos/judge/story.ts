@@ -71,7 +71,7 @@ function headlineOf(account: Account): Story['headline'] {
 /** Names the rarest of the turning points, so that victories read differently. */
 function victoryWords(
   value: string,
-  { account: { points, catches, chosen, vanguard = 0 }, captor, who }: Telling,
+  { account: { points, catches, chosen, prelude = 0 }, captor, who }: Telling,
 ): string {
   const has = (type: Point['type']): boolean => points.some((point) => point.type === type);
   const lost = points.flatMap((point) =>
@@ -82,7 +82,7 @@ function victoryWords(
   );
   if (points.some((one) => one.type === 'mistake' && one.mistake.severity === 'unsafe'))
     return m.dawn_battle_slip({ value });
-  if (chosen.some(({ seq }) => seq <= vanguard)) return m.fort_battle_yesterday({ value });
+  if (chosen.some(({ seq }) => seq <= prelude)) return m.fort_battle_yesterday({ value });
   if (has('raid')) return m.dawn_battle_raid({ value });
   if (lost.some(({ caught }) => caught)) return m.dawn_battle_catches({ value, red: captor, count: catches.length });
   if (has('copied')) return m.dawn_battle_copy({ value });

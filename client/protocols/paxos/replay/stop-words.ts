@@ -24,7 +24,7 @@ export function stopsOf({ header: { armies, letters } }: SessionIndex, account: 
   }));
   if (isPlain) return stops;
   const start: Stop = { seq: 0, words: () => m.tour_start({ armies, quorum: quorumOf(armies) }) };
-  const { vanguard: seq = 0 } = account;
+  const { prelude: seq = 0 } = account;
   const handover =
     seq === 0 ? [] : [{ seq, words: () => m.fort_tour_vanguard(), reason: () => m.fort_tour_vanguard_why() }];
   return [start, ...stops, ...handover].sort((a, b) => a.seq - b.seq);

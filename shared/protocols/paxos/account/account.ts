@@ -92,7 +92,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   return {
     ...{ outcome, ending, won, stars, chosen, blame },
     fort: game?.fort ?? null,
-    vanguard: game?.vanguard ?? 0,
+    prelude: game?.vanguard ?? 0,
     known: inOrder(knows),
     told: inOrder(told),
     armies: battle.armies.map(({ army, value, justified }) => ({

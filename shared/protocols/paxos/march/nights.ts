@@ -2,7 +2,7 @@
 import { Dice } from '../../../engine/game/dice.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../../../engine/game/network.ts';
 import { acceptorsOf, proposersOf, type Seat } from '../../../engine/game/seats.ts';
-import { newRoad, FEWEST_WITH_RED } from '../../../engine/room/campaign.ts';
+import { newSeed, FEWEST_WITH_RED } from '../../../engine/room/campaign.ts';
 import type { DealtNight, NightTable } from '../../../engine/room/hosting.ts';
 import { fortsOf, HERALDS_MS, LEEWAY, MOST_FORTS, RAID_MS, type MarchRules, type Plot } from './header.ts';
 import { outline, type NightId, type Settings } from './outline.ts';
@@ -48,7 +48,7 @@ export function dealNight(table: NightTable, secret: Dice, recipe = RECIPE): Dea
   const night = table.id as NightId;
   const settings = table.settings as Settings;
   const continued = night === 'first' ? undefined : (previous as Partial<Plot> | null)?.road;
-  const { clock = outline.settings.clock.fallback, road = continued ?? newRoad(secret) } = settings;
+  const { clock = outline.settings.clock.fallback, road = continued ?? newSeed(secret) } = settings;
   const { length, ...size } =
     night === 'first'
       ? ({ forts: armies + 1, goals: [armies, armies + 1], length: FIRST_NIGHT_MS } as const)

@@ -22,6 +22,18 @@ import { fortSetting, fortsOf, MOST_FORTS, type MarchHeader } from './header.ts'
 import { outline } from './outline.ts';
 import { fortNote } from './fort-game.ts';
 
+declare module '../../../engine/game/record-error.ts' {
+  interface ProtocolCodes {
+    march: {
+      /** The officer has only `home` messengers at hand; a long letter repeats a fort, or its answer mixes two letters. */
+      refusal: 'too-few-messengers' | 'bad-envelope';
+      /** The road has only `forts` forts. */
+      record: 'unknown-fort';
+      want: 'march-armies' | 'night' | 'forts' | 'goals';
+    };
+  }
+}
+
 export type NightRecord = SessionRecord<MarchHeader>;
 
 const routing = { outline, replies: { ...ROUTING.replies, signal: [] }, maySend: () => true };

@@ -31,7 +31,7 @@ export function takeawaysOf(index: SessionIndex, account: Account): readonly Tak
 
 function factsOf(index: SessionIndex, account: Account): Readonly<Record<Takeaway, boolean>> {
   const { outcome, blame, chosen, known, mistakes, rain, cause } = account;
-  const letters = [...index.drawing.posted.values()].filter(({ seq }) => seq > (account.vanguard ?? 0));
+  const letters = [...index.drawing.posted.values()].filter(({ seq }) => seq > (account.prelude ?? 0));
   const last = index.seqs.at(-1) ?? 0;
   const decided = chosen[0];
   const voted = new Set(index.drawing.marks.flatMap((mark) => (mark.type === 'vote' ? [mark.value] : [])));
@@ -48,7 +48,7 @@ function factsOf(index: SessionIndex, account: Account): Readonly<Record<Takeawa
     'carried-on': outcome !== 'broken' && wasBound(index),
     minority: [...voted].some((value) => !chosen.some((pair) => pair.value === value)),
     'lost-letters':
-      outcome === 'consensus' && valueAt(index.captured, last) > valueAt(index.captured, account.vanguard ?? 0),
+      outcome === 'consensus' && valueAt(index.captured, last) > valueAt(index.captured, account.prelude ?? 0),
     overtaken: letters.some(({ letter }) => letter.kind === 'reject' && letter.promised > letter.n),
     'quorums-meet': outcome !== 'undecided',
     safety: true,

@@ -51,7 +51,7 @@ test.each(['first', 'road', 'storm', 'raids', 'turncoat'])(
         expect(game.track('all').words(seq, cast)).toContain('from the vanguard’s');
       expect(game.account.deeds.filter(({ seq }) => seq < seated)).toEqual([]);
       expect(game.account.armies.filter(({ by }) => by?.startsWith('A'))).toEqual([]);
-      expect(game.session.index.drawing.vanguard).toBe(seated - 1);
+      expect(game.session.index.drawing.prelude).toBe(seated - 1);
       const standing = game.part.standings(game.session.index);
       for (const seat of ['P1', 'P2', 'P3']) expect(standing(seat, seated).title).toMatch(/^(The vanguard|no number)$/);
     }

@@ -130,7 +130,7 @@ function fortStoryOf(own: FortAccount, { wasted }: NightAccount, reader: Reader,
     fall: taker && voice.sentence(m.march_dawn_fell({ fort, who: voice.who(taker) })),
     ruling: status === 'split' ? split : isLucky ? m.march_dawn_unchosen_won() : null,
     nearMiss: nearMissStory(own, fort, reader),
-    hasVanguard: Boolean(account.vanguard),
+    hasVanguard: Boolean(account.prelude),
   };
 }
 

@@ -1,16 +1,16 @@
-/** A room's best march: the most forts over all its nights, and then the least time. */
+/** A room's best run through a campaign: the most progress over all its nights, and then the least time. */
 import type { Score } from './events.ts';
 
-export interface BestMarch {
+export interface BestRun {
   readonly taken: number;
   readonly of: number;
   /** In milliseconds of game time. */
   readonly length: number;
-  /** Null if the host changed the road along the way. */
+  /** Null if the host changed the seed along the way. */
   readonly road: string | null;
   /** Its last night. */
   readonly session: string;
-  /** It beat an earlier march. A room's first has nothing to beat. */
+  /** It beat an earlier run. A room's first has nothing to beat. */
   readonly improved?: true;
 }
 
@@ -20,15 +20,15 @@ interface Night {
   readonly score: Score | null;
 }
 
-/** `count` is the number of nights in a march. A tie leaves the record where it is. */
-export function bestMarch(best: BestMarch | undefined, nights: readonly Night[], count: number): BestMarch | undefined {
-  const marches = nights.flatMap((_, i) => wholeMarch(nights.slice(i, i + count), count) ?? []);
-  const first = [...(best ? [best] : []), ...marches].sort((a, b) => b.taken - a.taken || a.length - b.length)[0];
+/** `count` is the number of nights in the campaign. A tie leaves the record where it is. */
+export function bestRun(best: BestRun | undefined, nights: readonly Night[], count: number): BestRun | undefined {
+  const runs = nights.flatMap((_, i) => wholeRun(nights.slice(i, i + count), count) ?? []);
+  const first = [...(best ? [best] : []), ...runs].sort((a, b) => b.taken - a.taken || a.length - b.length)[0];
   return best && first && first !== best ? { ...first, improved: true } : first;
 }
 
-/** Null unless these are the nights of one march, from its first to its last, and all are judged. */
-function wholeMarch(nights: readonly Night[], count: number): BestMarch | null {
+/** Null unless these are the nights of one run, from its first to its last, and all are judged. */
+function wholeRun(nights: readonly Night[], count: number): BestRun | null {
   const scores = nights.flatMap(({ session, mission, score }, i) =>
     score?.progress && (mission - 1) % count === i ? [{ ...score.progress, length: score.length, session }] : [],
   );
