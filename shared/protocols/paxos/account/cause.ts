@@ -146,7 +146,10 @@ export function whyUndecided(game: Game): readonly Stall[] {
   const outbid = outbidIn(game).filter(({ rival }) => game.tonight.includes(rival));
   const officers = [...new Set(outbid.flatMap(({ ballot, rival }) => [ballot.officer, rival.officer]))];
   const duel = { type: 'duel', seq: outbid.at(-1)?.seq ?? 0, officers, rounds: outbid.length } as const;
-  return [...(outbid.length > 1 ? [duel] : []), ...stallsOf(game, highest)].slice(0, 2);
+  // At a fort, the highest number is often a late rescue. Then the story begins with the officer who started there.
+  const first = game.tonight.findLast(({ officer }) => officer === game.tonight[0]?.officer) ?? highest;
+  const earlier = game.fort !== null && first !== highest ? stallsOf(game, first).slice(0, 1) : [];
+  return [...(outbid.length > 1 ? [duel] : earlier), ...stallsOf(game, highest)].slice(0, 2);
 }
 
 function stallsOf(game: Game, ballot: Ballot): readonly Stall[] {

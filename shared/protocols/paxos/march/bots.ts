@@ -200,14 +200,17 @@ function isOurs(view: MarchView, page: Page, now: number, way: Way): boolean {
 
 type Request = Extract<MarchMove, { to: unknown }>;
 
-/** The generals who seem to have the least to do come first, and those who haven't answered come last. */
-function byLoad(view: MarchView, { fort }: Page, now: number, { people }: Way): readonly Acceptor[] {
+/**
+ * The generals who seem to have the least to do come first, and those who haven't answered come last. A person gets one
+ * prepare at a time, but most proposals, so that their vote is the one that takes the fort.
+ */
+function byLoad(view: MarchView, { fort, ballot }: Page, now: number, { people }: Way): readonly Acceptor[] {
   const { armies } = view.header;
   const load = (general: Acceptor): number =>
     errandsOf(view, now).filter(({ letter }) => letter.to === general).length +
     view.pending.filter((one) => one.fort === fort && one.letter.to === general).length * 5 +
     (floodedAt(view, now) === general ? 100 : 0) -
-    (people.includes(general) ? 1.5 : 0) +
+    (people.includes(general) ? (ballot === null ? 0.6 : 3.5) : 0) +
     ((armyOf(general) + fort) % armies) / 10;
   return acceptorsOf(armies).toSorted((a, b) => load(a) - load(b));
 }

@@ -65,7 +65,7 @@
 
   const submission: Submission<MarchView, MarchMove> = new Submission({
     props: () => desk,
-    isGuided: () => isNew || play.view.isTurncoat || (isLong && !hasSentLong(play.view)),
+    isGuided: () => isNew || isFirstRefusal || play.view.isTurncoat || (isLong && !hasSentLong(play.view)),
     hintsOn: (view, move) =>
       stepsOf(move)
         .map(({ fort, command }) => hintsOn(atFort(view.pages, fort).view, command))
@@ -141,6 +141,13 @@
   /** The player is on the guided night, or at their first fort in this role. */
   const isNewToRole = untrack(() => desk.room?.view?.campaign?.newToRole === true);
   const isNew = $derived(level === 'guided' || (isNewToRole && !hasTakenPart(play.view, openedAt)));
+  /** A new general may go a long way before a letter has to be refused, so the referee comes back for that one. */
+  const isFirstRefusal = $derived(
+    isNewToRole &&
+      letter !== null &&
+      letter.n < page.view.notebook.promised &&
+      !play.view.sent.some(({ id, kind }) => kind === 'reject' && !isVanguards(id)),
+  );
   const guidedUntil = held(
     () => String(isNew),
     () => play.view.lastSentAt,
@@ -161,7 +168,7 @@
     if (isNewToRole && !isNew && !isLong && play.view.lastSentAt === guidedUntil.value) return m.march_guide_alone();
     return officer
       ? coachOfficer(play.view, page, officer, isNew, cast)
-      : general && coachGeneral(play.view, page, general, isNew, cast);
+      : general && coachGeneral(play.view, page, general, isNew || isFirstRefusal, cast);
   });
 
   /** Advice on the choice at hand comes before ordinary news. */
@@ -270,7 +277,7 @@
           </Note>
         {:else if headline !== undefined && showsNews}
           <div class="bold breaks" aria-hidden="true"><Note>{cast.sentence(headline.words)}</Note></div>
-        {:else if flooded === play.seat || (flooded !== null && officer !== null && !(isNew && officer.stage === 'propose'))}
+        {:else if flooded === play.seat || (flooded !== null && officer !== null && (guide === null || (!isNew && at.now < (play.view.flood?.at ?? 0) + NEWS_MS)))}
           <Note>
             {flooded === play.seat
               ? m.march_news_flooded()

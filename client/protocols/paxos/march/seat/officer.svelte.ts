@@ -130,8 +130,7 @@ export class MarchOfficer {
       return [
         {
           key: 'recipient',
-          title,
-          detail: general === this.flooded ? m.march_flooded() : detail,
+          ...(general === this.flooded ? { title: m.march_cut_off(), detail: m.march_flooded() } : { title, detail }),
           label: m.march_write_to({ who }),
           look: picked || reply ? 'letter' : 'blank',
           picked,

@@ -153,7 +153,9 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast): readonly
     }
     const face = faceOf(view, page, now);
     const holder = signal?.say === 'mine' ? signal.by : ownerOf(view.header, fort);
-    const speech = signal !== null && now - signal.at < SPEECH_MS ? sayWords(signal.say) : undefined;
+    const said =
+      signal && (signal.say === 'mine' && signal.by !== view.seat ? m.march_say_claimed() : sayWords(signal.say));
+    const speech = said && signal && now - signal.at < SPEECH_MS ? said : undefined;
     const whose = holder !== null && holder !== view.seat && m.march_owner({ who: label(holder) });
     return {
       ...{ name, speech, note: face.note, icon: face.icon },
