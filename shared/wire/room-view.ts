@@ -117,6 +117,8 @@ export interface CampaignView {
   readonly reactions: Readonly<Record<Member, Reaction>>;
   /** This member's place in the next night. Null during a night, for a watcher, and in a class, which seats its rooms. */
   readonly next: Sight | null;
+  /** Everyone's `next`. */
+  readonly lineup?: Readonly<Record<Member, Sight>>;
   /** On the march: this member holds a seat whose role they haven't played in any finished night of the room. */
   readonly newToRole?: true;
   /** The same for their `next` place. */

@@ -185,7 +185,8 @@ function campaignOf(
   });
   const played = nightsSoFar(outline, state);
   const replaced = played.filter((night) => night.replaced).map(nightView);
-  const next = isPlaying || state.class !== null ? null : (nextLineup(outline, state).places.get(viewer) ?? null);
+  const lineup = isPlaying || state.class !== null ? null : nextLineup(outline, state).places;
+  const next = lineup?.get(viewer) ?? null;
   return {
     round,
     night: number,
@@ -197,6 +198,7 @@ function campaignOf(
     ready,
     reactions: Object.fromEntries(reactions),
     next,
+    ...(lineup && { lineup: Object.fromEntries(lineup) }),
     ...(isFirstEdition && { firstEdition: true }),
     ...(isNewRole(outline, state, viewer, seatOf(state, viewer)) && { newToRole: true }),
     ...(isNewRole(outline, state, viewer, next) && { newToNextRole: true }),

@@ -8,7 +8,7 @@
   import { peopleIn } from './people.ts';
   import PlaceBadge from './PlaceBadge.svelte';
 
-  /** Everyone's face after dawn, with who is ready and how they took it. */
+  /** Everyone's crest for the next night, with who is ready and how they took it. */
   let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
 
   /** Only faces, which even a computer without an emoji font can show. */
@@ -27,7 +27,7 @@
     {#each people as { member, name, place, here } (member)}
       {@const reaction = campaign.reactions[member]}
       <li class:away={!here}>
-        <PlaceBadge {place} />
+        <PlaceBadge place={campaign.lineup?.[member] ?? place} />
         <span class="name small" data-cuts><PersonName {name} /></span>
         {#if campaign.ready.includes(member)}
           <span class="tick" role="img" aria-label={m.campaign_ready()}><Icon name="check" /></span>

@@ -72,7 +72,8 @@ export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): Ni
   });
   const stars = starsOf(verdict);
   const treason = treasonIn(verdict, events, games);
-  if (record && treason?.won) deeds.push({ type: 'betrayed', seat: treason.seat, seq: treason.seq, fort: null });
+  if (record && treason && !stars.together)
+    deeds.push({ type: treason.won ? 'betrayed' : 'delayed', seat: treason.seat, seq: treason.seq, fort: null });
   for (const { by, of } of treason?.accusation?.isRight ? treason.votes : []) {
     if (of.seat === treason?.seat) deeds.push({ type: 'unmasked', ...by, fort: null });
   }

@@ -9,6 +9,7 @@ import { leadAt } from './long-letters.ts';
  * In the order in which dawn tells them.
  *
  *  betrayed  won the night as the turncoat
+ *  delayed   kept the army from its goal as the turncoat, but was found out
  *  unmasked  voted for the accusation that found the turncoat out
  *  took      gave the order that took a fort, with proof
  *  citadel   took the fort that all officers raced for
@@ -20,6 +21,7 @@ import { leadAt } from './long-letters.ts';
  */
 export const DEEDS = [
   'betrayed',
+  'delayed',
   'unmasked',
   'took',
   'citadel',

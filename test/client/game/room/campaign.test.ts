@@ -257,7 +257,7 @@ describe('honours', () => {
   test('By the book needs every record, a move, and no slip', () => {
     const nights = [1, 2].map((number) => night(number, WON, { Ada: 'P1' }));
     const clean = record({ P1: seat() });
-    expect(lines(nights, [clean, clean])).toEqual(['By the book: Played 2 nights without breaking a rule']);
+    expect(lines(nights, [clean, clean])).toEqual(['By the book: No mistake got through in 2 nights']);
     const idle = record({ P1: seat({ moved: false }) });
     for (const records of [
       [clean, null],

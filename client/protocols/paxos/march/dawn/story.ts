@@ -191,6 +191,7 @@ function creditsOf(account: NightAccount, reader: Reader, voice: NightVoice): re
 function deedWords(type: NightDeed['type'], about: { readonly forts: string; readonly count: number }): string {
   return {
     betrayed: m.march_deed_betrayed,
+    delayed: m.march_deed_delayed,
     unmasked: m.march_deed_unmasked,
     citadel: m.march_deed_citadel,
     took: m.march_deed_took,

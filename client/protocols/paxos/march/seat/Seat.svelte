@@ -41,7 +41,7 @@
   import LongLetter from './LongLetter.svelte';
   import { MarchOfficer } from './officer.svelte.ts';
   import Overview from './Overview.svelte';
-  import { hasTakenPart, newsOf, nextFort, promptAt, runIn, tilesOf, walkersOf } from './reading.ts';
+  import { hasTakenPart, isNewKind, newsOf, nextFort, promptAt, runIn, tilesOf, walkersOf } from './reading.ts';
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
@@ -65,7 +65,7 @@
 
   const submission: Submission<MarchView, MarchMove> = new Submission({
     props: () => desk,
-    isGuided: () => isNew || isFirstRefusal || play.view.isTurncoat || (isLong && !hasSentLong(play.view)),
+    isGuided: () => isNew || isFirstOfKind || play.view.isTurncoat || (isLong && !hasSentLong(play.view)),
     hintsOn: (view, move) =>
       stepsOf(move)
         .map(({ fort, command }) => hintsOn(atFort(view.pages, fort).view, command))
@@ -141,13 +141,8 @@
   /** The player is on the guided night, or at their first fort in this role. */
   const isNewToRole = untrack(() => desk.room?.view?.campaign?.newToRole === true);
   const isNew = $derived(level === 'guided' || (isNewToRole && !hasTakenPart(play.view, openedAt)));
-  /** A new general may go a long way before a letter has to be refused, so the referee comes back for that one. */
-  const isFirstRefusal = $derived(
-    isNewToRole &&
-      letter !== null &&
-      letter.n < page.view.notebook.promised &&
-      !play.view.sent.some(({ id, kind }) => kind === 'reject' && !isVanguards(id)),
-  );
+  /** A new general's first fort doesn't bring every kind of letter, so the referee comes back for the others. */
+  const isFirstOfKind = $derived(isNewToRole && letter !== null && isNewKind(play.view, page, letter));
   const guidedUntil = held(
     () => String(isNew),
     () => play.view.lastSentAt,
@@ -168,7 +163,7 @@
     if (isNewToRole && !isNew && !isLong && play.view.lastSentAt === guidedUntil.value) return m.march_guide_alone();
     return officer
       ? coachOfficer(play.view, page, officer, isNew, cast)
-      : general && coachGeneral(play.view, page, general, isNew || isFirstRefusal, cast);
+      : general && coachGeneral(play.view, page, general, isNew || isFirstOfKind, cast);
   });
 
   /** Advice on the choice at hand comes before ordinary news. */

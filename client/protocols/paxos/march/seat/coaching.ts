@@ -69,6 +69,9 @@ export function coachGeneral(
       (one) => one.kind === 'promise' && one.n === n && one.accepted?.value === value,
     );
     if (isNew) return m.march_guide_accept();
+    const isLed = page.view.sent.some((one) => one.kind === 'promise' && one.n === n && 'envelope' in one);
+    if (isLed && n === promised && view.header.march.night === 'raids')
+      return m.march_guide_led({ who: cast.label(from) });
     return isAdopted ? m.march_guide_adopted({ who: cast.label(from), value }) : null;
   }
   if (!isNew) return null;

@@ -99,7 +99,8 @@ export class MarchOfficer {
       { title: m.march_reach_fort({ fort: fortName(header.march, fort) }), ask: (n) => this.#ask(n, () => false) },
       {
         title: owner === seat ? m.march_reach_own() : m.march_reach_their(),
-        ask: (n) => this.#ask(n, (page) => ownerOf(header, page.fort) === owner),
+        ask: (n) =>
+          this.#ask(n, (page) => ownerOf(header, page.fort) === owner && (owner !== seat || this.#isStuck(page))),
       },
       { title: m.march_reach_road(), ask: (n) => this.#ask(n, () => true) },
     ];
@@ -159,23 +160,17 @@ export class MarchOfficer {
     return [sendingPin(request, who, caption, send)];
   }
 
-  /** A long letter leaves out the other forts whose round is going well, because a new number would end it. */
+  /** A new number would end a round that is going well. */
+  #isStuck(page: Page): boolean {
+    const stage = stageAt(this.#at.play.view, page, this.#at.now);
+    return stage === 'refused' || (!page.ballot?.value && stage !== 'propose');
+  }
+
   #ask(n: number, covers: (page: Page) => boolean): void {
-    const {
-      play: { view },
-      now,
-    } = this.#at;
-    const isStuck = (page: Page): boolean => {
-      const stage = stageAt(view, page, now);
-      return page.order === null && (stage === 'refused' || (!page.ballot?.value && stage !== 'propose'));
-    };
-    this.#send(
-      prepareFor(
-        view.pages.filter((page) => page === this.#page || (covers(page) && isStuck(page))),
-        n,
-        this.#to,
-      ),
+    const pages = this.#at.play.view.pages.filter(
+      (page) => page === this.#page || (page.order === null && covers(page)),
     );
+    this.#send(prepareFor(pages, n, this.#to));
   }
 
   #send(move: Extract<MarchMove, { to: unknown }>): void {

@@ -232,29 +232,52 @@ export function newsOf(view: MarchView, mayVote: boolean, cast: Cast): readonly 
   return news.sort((a, b) => a.at - b.at);
 }
 
-/** The officer whose number has beaten this player's round. Null if it was the vanguard's, or nobody's. */
-export function rivalAt({ ballot, view: { header, seat } }: Page): Seat | null {
-  const promises = [...(ballot?.replies.values() ?? [])].map((one) => (one.kind === 'reject' ? one.promised : 0));
-  const highest = Math.max(0, ...promises);
-  return proposersOf(header.armies).find((one) => one !== seat && isTonights(one, header, highest)) ?? null;
+/**
+ * The numbers that have beaten this officer's at a fort, and are certainly tonight's: the general had granted a lower one
+ * first. Any other refusal may be for a promise that the vanguard left.
+ */
+function rivalNumbers({ view }: Page): readonly number[] {
+  const replies = [...view.received.values()].flatMap(({ letter }) =>
+    're' in letter && !isVanguards(letter.re) ? letter : [],
+  );
+  const hasGranted = (general: Seat, below: number): boolean =>
+    replies.some(({ from, kind, n }) => from === general && kind !== 'reject' && n < below);
+  return replies.flatMap((one) => (one.kind === 'reject' && hasGranted(one.from, one.promised) ? one.promised : []));
 }
 
-/** Each officer's first number was the vanguard's. */
-const isTonights = (officer: Seat, header: Page['view']['header'], n: number): boolean =>
-  n > header.armies && isOwnNumber(officer, header, n);
+/** The officer who is known to have outbid this player's last round. */
+export function rivalAt(page: Page): Seat | null {
+  const [n, { header }] = [Math.max(0, ...rivalNumbers(page)), page.view];
+  return proposersOf(header.armies).find((one) => n > (page.ballot?.n ?? n) && isOwnNumber(one, header, n)) ?? null;
+}
 
-/** What this player has seen an officer do, in forts. A loyal officer may have good reasons for all of it. */
+/** What this player has seen an officer do. Asking about others' forts counts once for each number, and a rescue counts too. */
 export function testimonyOn({ header, pages }: MarchView, officer: Seat): Record<'took' | 'left' | 'cutIn', number> {
-  const count = (test: (page: Page) => boolean): number => pages.filter(test).length;
-  const hasAsked = ({ view }: Page): boolean =>
-    [...view.received.values()].some(({ letter }) =>
-      letter.kind === 'reject'
-        ? isTonights(officer, view.header, letter.promised)
-        : letter.kind === 'prepare' && letter.from === officer && !isVanguards(letter.id),
+  const asked = ({ view }: Page): readonly number[] =>
+    [...view.received.values()].flatMap(({ letter }) =>
+      letter.kind === 'prepare' && !isVanguards(letter.id) ? letter.n : [],
+    );
+  const numbers = pages
+    .filter(({ fort }) => ownerOf(header, fort) !== officer)
+    .flatMap((page) =>
+      [...asked(page), ...rivalNumbers(page)].filter((n) => isOwnNumber(officer, page.view.header, n)),
     );
   return {
-    took: count(({ order }) => order?.by === officer),
-    left: count(({ fort, order }) => order === null && ownerOf(header, fort) === officer),
-    cutIn: count((page) => ownerOf(header, page.fort) !== officer && hasAsked(page)),
+    took: pages.filter(({ order }) => order?.by === officer).length,
+    left: pages.filter(({ fort, order }) => order === null && ownerOf(header, fort) === officer).length,
+    cutIn: new Set(numbers).size,
   };
+}
+
+/** Whether this general has yet to answer such a letter tonight: one to refuse, or an accept that raises the promise. */
+export function isNewKind({ sent }: MarchView, { view }: Page, { kind, n }: Pending['letter']): boolean {
+  const replies = sent.flatMap((one) => ('re' in one && !isVanguards(one.id) ? one : []));
+  if (n < view.notebook.promised) return !replies.some((one) => one.kind === 'reject');
+  const roundOf = (one: (typeof replies)[number]): string => `${fortOfLetter(one.id)} ${one.n}`;
+  const promised = replies.filter((one) => one.kind === 'promise').map(roundOf);
+  return (
+    kind === 'accept' &&
+    n > view.notebook.promised &&
+    replies.every((one) => one.kind !== 'accepted' || promised.includes(roundOf(one)))
+  );
 }

@@ -202,14 +202,14 @@ test.each([
 test('an officer asks once for all their forts, and has to ask again after a raid', async () => {
   const night = new Night('raids', { header: { raids: [{ seat: 'P1', at: 10_000, until: 12_000 }] } });
   const { moves, wait } = sit(night, 'P1');
-  await tap(/All yours/);
+  await tap(/My forts/);
   await wait(2000);
   night.dutifully('A1', 'A2');
   await wait(5000);
   await tap(/^Dale/);
   expect(canTap(/^Propose \d/)).toBe(true);
   await wait(6000);
-  await tap(/^Ash/, /All yours/);
+  await tap(/^Ash/, /My forts/);
   expect(moves).toMatchObject([4, 7].map((n) => ({ type: 'long-prepare', forts: [1, 4, 7, 10], n })));
 });
 
@@ -236,12 +236,30 @@ test('apart from the sealed order, the turncoat’s screen is a loyal officer’
     expect(page()).not.toContain('Secret:');
     await tap('Break the seal');
     pages.push(page());
-    await tap('Put it away', /All yours/);
+    await tap('Put it away', /My forts/);
     pages.push(document.body.innerHTML.replaceAll(/\bc\d+\b/g, ''));
     cleanup();
   }
   expect(pages[0]).not.toBe(pages[2]);
   expect(pages[1]).toBe(pages[3]);
+});
+
+test.each([
+  [true, 'Officer 2 has outbid you'],
+  [false, 'perhaps to the vanguard'],
+])('a refusal names a rival only if the general had promised first (%s)', async (hadPromised, words) => {
+  const night = new Night('road');
+  const { wait } = sit(night, 'P1');
+  async function ask(officer, n) {
+    expect(night.act(officer, { type: 'prepare', fort: 1, n, to: ['A1', 'A2'] })).toBeNull();
+    await wait(2000);
+    night.dutifully('A1', 'A2');
+    await wait(5000);
+  }
+  if (hadPromised) await ask('P1', 16);
+  await ask('P2', 23);
+  await ask('P1', 19);
+  expect(page()).toContain(words);
 });
 
 test('at the council a general has what they saw of each officer, and votes', async () => {
@@ -252,7 +270,7 @@ test('at the council a general has what they saw of each officer, and votes', as
   await wait(night.header.night.at);
   expect(prompt()).toContain('council');
   await wait(4000);
-  expect([...page().matchAll(/cutting in\s*(\d)/g)].map(([, count]) => count)).toEqual(['0', '2', '0']);
+  expect([...page().matchAll(/or helped\s*(\d)/g)].map(([, count]) => count)).toEqual(['0', '1', '0']);
   await tap(/^Officer 2/);
   expect(moves).toEqual([{ type: 'accuse', seat: 'P2' }]);
 });
