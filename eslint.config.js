@@ -8,6 +8,17 @@ import { FENCES, RULES } from './lint-rules.js';
 
 const COMPONENTS = ['**/*.svelte', '**/*.svelte.ts'];
 
+/** An `href` is a fragment, a full URL or a call of `withBase`. Anything else would break on a server under a path. */
+const BARE_HREF = {
+  selector: `:matches(SvelteAttribute, SvelteShorthandAttribute)[key.name='href']:not(${[
+    '[value.0.value=/^(#|https:)/]',
+    "[value.0.expression.callee.name='withBase']",
+    // SVG's <use> points at a symbol in the page.
+    "[parent.parent.name.name='use']",
+  ].join()})`,
+  message: "The server may stand under a path: write href={withBase('/lessons')}.",
+};
+
 export default defineConfig(
   { ignores: ['**/*.js', '**/*.mjs', '**/*.ts', '!**/*.svelte.ts', 'dist/', 'test/tools/bad/', 'test-results/'] },
   ...svelte.configs.recommended,
@@ -23,7 +34,12 @@ export default defineConfig(
     },
     linterOptions: { reportUnusedDisableDirectives: 'error' },
     // Props are taken with let in Svelte, though they are never assigned.
-    rules: { ...RULES, 'prefer-const': 'off', 'svelte/prefer-const': 'error' },
+    rules: {
+      ...RULES,
+      'prefer-const': 'off',
+      'svelte/prefer-const': 'error',
+      'no-restricted-syntax': ['error', BARE_HREF],
+    },
   },
   ...FENCES,
 );

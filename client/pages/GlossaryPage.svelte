@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '../../shared/learning/lessons/lesson.ts';
+  import { withBase } from '../platform/browser/base.ts';
   import { showFragment } from '../platform/browser/navigation.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
@@ -75,7 +76,7 @@
 {/snippet}
 
 <Page title={m.glossary_title()}>
-  {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
+  {#snippet bar()}<a class="button plain" href={withBase('/lessons')}>{m.course_title()}</a>{/snippet}
   <div class="glossary page-body stack-4">
     <h1 class="heading-6">{m.glossary_title()}</h1>
     <p class="large muted screen-only">{m.glossary_words()}</p>

@@ -14,7 +14,7 @@
   import { refusalWords } from '../ui/words/refusals.ts';
   import type { Reply } from '../platform/net/response.ts';
   import { openRoom } from '../platform/net/join-requests.ts';
-  import { HAS_SERVER } from '../platform/browser/base.ts';
+  import { HAS_SERVER, withBase } from '../platform/browser/base.ts';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';
   import { goToRoom, readyRoom } from '../platform/browser/navigation.ts';
@@ -87,7 +87,7 @@
 </script>
 
 <Page title={m.home_title()}>
-  {#snippet bar()}<a class="past" href="/replay">{m.library_title()}</a>{/snippet}
+  {#snippet bar()}<a class="past" href={withBase('/replay')}>{m.library_title()}</a>{/snippet}
   <BackLinks />
   {#if isRoad}
     <section class="challenge card stack-2 pad-4" aria-labelledby="road-heading">
@@ -115,7 +115,7 @@
     {/if}
     <section class:broad={!HAS_SERVER} aria-labelledby="learn-heading">
       <h2 class="heading-4" id="learn-heading">{m.home_learn()}</h2>
-      <CourseStart compact><a href="/lessons">{m.home_chapters()}</a></CourseStart>
+      <CourseStart compact><a href={withBase('/lessons')}>{m.home_chapters()}</a></CourseStart>
     </section>
     {#if HAS_SERVER}
       <section aria-labelledby="teach-heading">
@@ -134,9 +134,9 @@
     <h2 class="heading-5" id="story-heading">{m.home_story()}</h2>
     <Story />
     <p class="more wrap-2">
-      <a class="button" href="/replay/story-crossing">{m.home_example()}</a>
-      <a class="button" href="/judge">{m.home_judge_link()}</a>
-      <a class="button" href="/lessons?track=raft">{m.home_raft()}</a>
+      <a class="button" href={withBase('/replay/story-crossing')}>{m.home_example()}</a>
+      <a class="button" href={withBase('/judge')}>{m.home_judge_link()}</a>
+      <a class="button" href={withBase('/lessons?track=raft')}>{m.home_raft()}</a>
     </p>
   </section>
 </Page>

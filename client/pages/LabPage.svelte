@@ -3,6 +3,7 @@
   import zh from '../../docs/players/lab.zh.md?raw';
   import { PACKAGE_FILE } from '../../shared/wire/page-addresses.ts';
   import { blocksOf, type Line } from '../learning/course/handout.ts';
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { language } from '../platform/i18n/language.svelte.ts';
   import Page from '../ui/parts/Page.svelte';
@@ -18,7 +19,7 @@
 {/snippet}
 
 <Page title={m.lab_title()}>
-  {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
+  {#snippet bar()}<a class="button plain" href={withBase('/lessons')}>{m.course_title()}</a>{/snippet}
   <article class="lab page-body stack-3">
     {#each blocks as block (block)}
       {#if block.kind === 'title'}
@@ -29,7 +30,9 @@
       {:else if block.kind === 'code'}
         {#if block.text.includes(PACKAGE_FILE)}
           <p class="screen-only">
-            <a class="button primary" href="/{PACKAGE_FILE}" download>{m.lab_download({ file: PACKAGE_FILE })}</a>
+            <a class="button primary" href={withBase(`/${PACKAGE_FILE}`)} download>
+              {m.lab_download({ file: PACKAGE_FILE })}
+            </a>
           </p>
         {/if}
         <pre translate="no">{block.text}</pre>

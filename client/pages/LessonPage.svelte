@@ -4,6 +4,7 @@
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import type { Role } from '../../shared/learning/lessons/goals.ts';
   import CourseBar from '../learning/course/CourseBar.svelte';
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Icon from '../ui/parts/Icon.svelte';
   import Page from '../ui/parts/Page.svelte';
@@ -40,7 +41,7 @@
   <WithProtocol of={named}>
     {#if lesson === null}
       <RoomNote heading={m.lesson_unknown()} words={m.lesson_unknown_words()}>
-        <a class="button primary" href="/lessons">{m.course_title()}</a>
+        <a class="button primary" href={withBase('/lessons')}>{m.course_title()}</a>
       </RoomNote>
     {:else}
       <LessonIntro {lesson} {role}>

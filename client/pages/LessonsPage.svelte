@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { itemWith, standingOf, STORY, trackOf, type Item, type Track } from '../../shared/learning/course/course.ts';
+  import { withBase } from '../platform/browser/base.ts';
   import { askedTrack } from '../platform/browser/asked-track.ts';
   import { showFragment, showTrack } from '../platform/browser/navigation.ts';
   import CourseItem from '../learning/course/CourseItem.svelte';
@@ -54,7 +55,7 @@
 {/snippet}
 
 <Page title={m.course_title()}>
-  {#snippet bar()}<a class="button plain" href="/glossary">{m.glossary_title()}</a>{/snippet}
+  {#snippet bar()}<a class="button plain" href={withBase('/glossary')}>{m.glossary_title()}</a>{/snippet}
   <div class="course page-body stack-5">
     <header class="stack-3">
       <h1 class="heading-6">{m.course_title()}</h1>
@@ -71,18 +72,18 @@
           </div>
         </section>
       {:else}<p class="large">{trackWords(track, 'about')}</p>{/if}
-      <CourseStart {track}><a href="/practice?track={track.id}">{m.practice_link()}</a></CourseStart>
+      <CourseStart {track}><a href={withBase(`/practice?track=${track.id}`)}>{m.practice_link()}</a></CourseStart>
     </header>
     {#if practise !== null}
       <section class="card stack-2 pad-4" aria-labelledby="practise-heading">
         <h2 class="heading-4" id="practise-heading">{m.lessons_practise()}</h2>
         <p>{ruleWords(practise.rule, 'right')}</p>
         <p class="wrap-2">
-          {#if table?.mistakes !== undefined}<a class="button" href="/retry">
+          {#if table?.mistakes !== undefined}<a class="button" href={withBase('/retry')}>
               <Icon name="duel" />{m.retry_practise()}
             </a>{/if}
           {#if lesson !== undefined}
-            <a class="button" href="/lessons/{lesson.id}"><Said text={lesson.title} /></a>
+            <a class="button" href={withBase(`/lessons/${lesson.id}`)}><Said text={lesson.title} /></a>
           {/if}
         </p>
       </section>
@@ -113,8 +114,8 @@
       </section>
     {/if}
     <p class="wrap-2">
-      <a class="button" href="/lab">{m.lab_title()}</a>
-      <a class="button" href="/lessons/edit"><Icon name="slip" />{m.own_lessons_link()}</a>
+      <a class="button" href={withBase('/lab')}>{m.lab_title()}</a>
+      <a class="button" href={withBase('/lessons/edit')}><Icon name="slip" />{m.own_lessons_link()}</a>
     </p>
     <ProgressFile />
   </div>

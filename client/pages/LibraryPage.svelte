@@ -9,6 +9,7 @@
   import { tick } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import SureButton from '../ui/parts/SureButton.svelte';
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { JudgedFiles, type JudgedFile } from '../replay/judge/judged-files.svelte.ts';
   import DropZone from '../replay/judge/DropZone.svelte';
@@ -127,7 +128,7 @@
   <div class="page-body stack-5">
     <header class="spread wrap-2">
       <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
-      {#if mistaken}<a class="button" href="/retry">{m.retry_practise()}</a>{/if}
+      {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_practise()}</a>{/if}
     </header>
     {#if trouble !== null}
       <p class="notice" role="alert">{trouble === 'full' ? m.library_full() : m.library_closed()}</p>
@@ -138,8 +139,8 @@
       <div class="stack-3 readable large">
         <p>{m.library_empty()}</p>
         <p class="wrap-2">
-          <a class="button primary" href="/">{m.library_play()}</a>
-          <a class="button" href="/replay/story-crossing">{m.home_example()}</a>
+          <a class="button primary" href={withBase('/')}>{m.library_play()}</a>
+          <a class="button" href={withBase('/replay/story-crossing')}>{m.home_example()}</a>
         </p>
       </div>
     {:else}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';
@@ -9,6 +10,6 @@
     <h1 class="heading-6">{m.serverless_heading()}</h1>
     <p>{m.serverless_words()}</p>
     <NeedsServer />
-    <p class="wrap-2"><a class="button primary" href="/lessons">{m.course_title()}</a></p>
+    <p class="wrap-2"><a class="button primary" href={withBase('/lessons')}>{m.course_title()}</a></p>
   </section>
 </Page>

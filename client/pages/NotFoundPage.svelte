@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
 </script>
@@ -11,7 +12,7 @@
     </svg>
     <h1 class="heading-6">{m.lost_heading()}</h1>
     <p class="muted large">{m.lost_words()}</p>
-    <a class="button primary" href="/">{m.lost_home()}</a>
+    <a class="button primary" href={withBase('/')}>{m.lost_home()}</a>
   </section>
 </Page>
 

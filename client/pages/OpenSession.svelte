@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { BASE } from '../platform/browser/base.ts';
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
   import type { WayBack } from '../replay/library/way-back.ts';
@@ -64,7 +64,7 @@
 <Page title={m.replay_page({ name: title })} footer={false}>
   {#snippet bar()}
     {#if back !== null}
-      <a class="button plain back" href="{BASE}{addressOfPlace(back)}" aria-label={backWords(back)}>
+      <a class="button plain back" href={withBase(addressOfPlace(back))} aria-label={backWords(back)}>
         ←<span>{backWords(back)}</span>
       </a>
     {/if}

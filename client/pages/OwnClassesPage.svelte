@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { goToDesk } from '../platform/browser/navigation.ts';
@@ -18,7 +19,7 @@
     <p>{m.desk_mine_words()}</p>
     <ul class="wrap-2">
       {#each codes as code (code)}
-        <li><a class="button code" href="/desk/{code}">{formatCode(code)}</a></li>
+        <li><a class="button code" href={withBase(`/desk/${code}`)}>{formatCode(code)}</a></li>
       {/each}
     </ul>
     <p>{m.desk_mine_other()}</p>

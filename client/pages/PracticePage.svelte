@@ -3,6 +3,7 @@
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import { protocolOfTopic, allConcepts, type Concept } from '../../shared/learning/questions/concepts.ts';
   import { newQuestion, type Question } from '../../shared/learning/questions/question.ts';
+  import { withBase } from '../platform/browser/base.ts';
   import { searchOf } from '../platform/browser/navigation.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { progress } from '../learning/lessons/progress.svelte.ts';
@@ -54,7 +55,7 @@
 </script>
 
 <Page title={m.practice_title()}>
-  {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
+  {#snippet bar()}<a class="button plain" href={withBase('/lessons')}>{m.course_title()}</a>{/snippet}
   <div class="practice page-body stack-5">
     {#if questions !== null}
       <PracticeSet {questions} onend={end} />

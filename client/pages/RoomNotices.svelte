@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { m } from '../platform/i18n/generated/messages.js';
-  import { BASE } from '../platform/browser/base.ts';
+  import { withBase } from '../platform/browser/base.ts';
   import { isAlone } from '../platform/net/alone-room-code.ts';
   import StallNotice from '../game/room/notices/StallNotice.svelte';
   import ForkNotice from '../game/room/notices/ForkNotice.svelte';
@@ -81,7 +81,7 @@
       {m.room_tabs({ count: view.you.tabs })}
       {#snippet action()}{#if !isAlone(view.code)}<a
             class="button"
-            href={view.class === null ? `${BASE}/room/${view.code}?player=new` : `${BASE}/`}
+            href={withBase(view.class === null ? `/room/${view.code}?player=new` : '/')}
           >
             {m.room_tabs_other()}
           </a>{/if}{/snippet}

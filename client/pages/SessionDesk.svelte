@@ -3,7 +3,7 @@
   import { addressOf } from '../../shared/learning/course/course.ts';
   import { after } from '../../shared/learning/course/paths.ts';
   import { isMistake } from '../../shared/engine/game/verdict.ts';
-  import { BASE } from '../platform/browser/base.ts';
+  import { withBase } from '../platform/browser/base.ts';
   import { goBack } from '../platform/browser/navigation.ts';
   import Icon from '../ui/parts/Icon.svelte';
   import { m } from '../platform/i18n/generated/messages.js';
@@ -75,11 +75,11 @@
     {#if touring}
       <button class="button" onclick={() => void goBack()}><Icon name="leave" />{m.tour_to_result()}</button>
       {#if next !== null}
-        <a class="button" href="{BASE}{addressOf(next)}"><Icon name="forward" />{m.course_continue()}</a>
+        <a class="button" href={withBase(addressOf(next))}><Icon name="forward" />{m.course_continue()}</a>
       {/if}
     {/if}
     {#if puzzle !== undefined}
-      <a class="button primary" href="/puzzles/{puzzle}"><Icon name="leave" />{m.puzzle_back()}</a>
+      <a class="button primary" href={withBase(`/puzzles/${puzzle}`)}><Icon name="leave" />{m.puzzle_back()}</a>
     {/if}
   {/snippet}
   {#snippet actions()}

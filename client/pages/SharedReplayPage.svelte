@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { refusalWords } from '../ui/words/refusals.ts';
   import { openLink } from '../platform/net/replay-links.ts';
@@ -66,7 +67,7 @@
       </div>
       <p class="wrap-2">
         {#if canRetry}<button class="button primary" onclick={again}>{m.share_again()}</button>{/if}
-        <a class="button" class:primary={!canRetry} href="/replay">{m.replay_to_library()}</a>
+        <a class="button" class:primary={!canRetry} href={withBase('/replay')}>{m.replay_to_library()}</a>
       </p>
     </ReplayNote>
   {/if}

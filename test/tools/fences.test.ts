@@ -84,8 +84,10 @@ describe('oxlint keeps older browsers in', () => {
   });
 });
 
-test('eslint keeps Node out of components', () => {
-  expect(output('eslint/bin/eslint.js', 'client/UsesNode.svelte').text).toContain('also runs in a browser');
+test('eslint keeps Node, and links without the base path, out of components', () => {
+  const { text } = output('eslint/bin/eslint.js', 'client/UsesNode.svelte', 'client/BareLinks.svelte');
+  expect(text).toContain('also runs in a browser');
+  expect([...text.matchAll(/(\d+):\d+.*under a path/g)].map(([, line]) => Number(line))).toEqual([1, 2, 3, 4]);
 });
 
 describe('oxlint knows the types', () => {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { codeFrom, formatCode, type Credential } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../platform/net/link-secrets.ts';
@@ -76,7 +77,7 @@
       <button class="button primary" aria-disabled={recovering}>{m.desk_recover()}</button>
       <p class="quiet small">{m.desk_recover_words()}</p>
     </form>
-    <p><a class="button" href="/">{m.lost_home()}</a></p>
+    <p><a class="button" href={withBase('/')}>{m.lost_home()}</a></p>
   </section>
 </Page>
 

@@ -3,6 +3,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { writeJson } from '../../learning/lessons/json-text.ts';
   import { exportLesson, jsonIn, ownLessons } from '../../learning/lessons/own-lessons.svelte.ts';
@@ -84,5 +85,5 @@
   </ul>
   <p class="no-gap" role="status">{said()}</p>
   {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
-  <p><a class="button" href="/lessons/edit">{m.desk_lesson_write()}</a></p>
+  <p><a class="button" href={withBase('/lessons/edit')}>{m.desk_lesson_write()}</a></p>
 </div>

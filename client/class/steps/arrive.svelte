@@ -3,6 +3,7 @@
   import { grouped } from '../../../shared/class/collections.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import WallCode from '../projector/WallCode.svelte';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { chosenHost, hostsFor, isOwnMachine, joinLink } from '../../platform/net/invite-address.ts';
@@ -74,7 +75,7 @@
     <p class="address">{host}/class/{view.code}</p>
     {#if isOwnMachine(host)}<p class="alone">{m.desk_only_here()}</p>{/if}
     <AddressChoice {hosts} bind:host />
-    <a class="button" href="/desk/{view.code}/wall" target="_blank">{m.plan_wall_open()}</a>
+    <a class="button" href={withBase(`/desk/${view.code}/wall`)} target="_blank">{m.plan_wall_open()}</a>
   </div>
 </section>
 {#if view.meeting > 1}
@@ -105,7 +106,9 @@
   {/if}
 </section>
 <p class="wrap-2">
-  {#if model.may('co-instructor')}<a class="button" href="/desk/{view.code}?tab=students">{m.now_roster()}</a>{/if}
+  {#if model.may('co-instructor')}<a class="button" href={withBase(`/desk/${view.code}?tab=students`)}>
+      {m.now_roster()}
+    </a>{/if}
   {#if missions > at + 1 && games === 'none' && !finished.includes(steps[missions]?.id ?? '')}
     <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: missions, preview: true })}>
       {m.plan_skip()}

@@ -4,6 +4,7 @@
   import { sameName } from '../../../shared/engine/room/names.ts';
   import type { AssignmentCard } from '../../../shared/wire/class-view.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import LessonIntro from '../../learning/lessons/LessonIntro.svelte';
   import RoleChoice from '../../learning/lessons/RoleChoice.svelte';
@@ -194,8 +195,8 @@
       <p class="no-gap" role="status">{beginning ? m.home_opening() : ''}</p>
     </form>
   {/if}
-  {#if before !== null}<a class="button" href="/room/{before}">{m.assignment_before()}</a>{/if}
-  {#if as !== null}<p><a class="button" href="/class/{code}">{m.assignment_class()}</a></p>{/if}
+  {#if before !== null}<a class="button" href={withBase(`/room/${before}`)}>{m.assignment_before()}</a>{/if}
+  {#if as !== null}<p><a class="button" href={withBase(`/class/${code}`)}>{m.assignment_class()}</a></p>{/if}
 {/snippet}
 
 <Page {title} footer={token === null}>

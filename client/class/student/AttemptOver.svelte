@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import Later from '../../ui/parts/Later.svelte';
@@ -27,6 +28,8 @@
     {/if}
   {/await}
   <p>
-    <a class="button" href="/class/{code}/assignment/{assignment}"><Icon name="back" />{m.assignment_to()}</a>
+    <a class="button" href={withBase(`/class/${code}/assignment/${assignment}`)}>
+      <Icon name="back" />{m.assignment_to()}
+    </a>
   </p>
 </div>

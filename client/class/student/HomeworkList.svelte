@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { deadlineWords } from '../../ui/words/dates.ts';
@@ -17,7 +18,9 @@
     <ul class="stack-2">
       {#each view.homework.toReversed() as one (one.assignment)}
         <li class="line-2">
-          <a class="button breaks" href="/class/{view.code}/assignment/{one.assignment}">{homeworkTitle(one)}</a>
+          <a class="button breaks" href={withBase(`/class/${view.code}/assignment/${one.assignment}`)}>
+            {homeworkTitle(one)}
+          </a>
           {#if one.finished}
             <span class="chip soft-good"><Icon name="check" />{m.homework_finished()}</span>
           {:else if one.until !== null}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { AssignmentCard } from '../../../shared/wire/class-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lookAtAssignment } from '../../platform/net/student-requests.ts';
   import Notice from '../../game/room/notices/Notice.svelte';
@@ -30,7 +31,7 @@
   {#if isOn}
     <Notice icon="person">
       {m.homework_meeting_on()}
-      <a class="bold" href="/class/{code}">{m.homework_meeting_join()}</a>
+      <a class="bold" href={withBase(`/class/${code}`)}>{m.homework_meeting_join()}</a>
     </Notice>
   {/if}
 </div>

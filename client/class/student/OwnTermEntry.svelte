@@ -8,6 +8,7 @@
     type GradebookRow,
   } from '../../../shared/class/marks/gradebook.ts';
   import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { withRetry } from '../../platform/net/retry-when-busy.ts';
   import Fold from '../../ui/parts/Fold.svelte';
@@ -76,7 +77,7 @@
       <p class="muted small">{m.assignment_deadline({ time: deadlineWords(column.until) })}</p>
     {/if}
     {#if view.homework.some((one) => one.assignment === assignment && !one.finished)}
-      <p><a class="button" href="/class/{view.code}/assignment/{assignment}">{m.homework_begin()}</a></p>
+      <p><a class="button" href={withBase(`/class/${view.code}/assignment/${assignment}`)}>{m.homework_begin()}</a></p>
     {/if}
   {/if}
   {#if scope !== null && cells.some(({ state, computed }) => computed !== null || state === 'missing') && part !== 'legacy'}

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { findProtocol } from '../../../shared/engine/game/protocol-id.ts';
   import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
   import Emblem from '../../ui/parts/Emblem.svelte';
@@ -36,7 +37,7 @@
   {@render children?.()}
   <p class="wrap-2">
     <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
-    <a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a>
+    <a class="button" href={withBase('/replay')}><Icon name="play" />{m.library_mine()}</a>
   </p>
   <p class="muted large">{played ? m.class_waiting_words() : m.class_waiting_brief()}</p>
   {#if played}

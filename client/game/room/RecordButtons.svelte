@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { saveText } from '../../platform/browser/save-file.ts';
   import { titlePlayed } from '../../replay/library/lesson-title.ts';
@@ -46,7 +47,7 @@
 <div class="line-2">
   {#if view.record}
     {#if model.ownSession !== null}
-      <a class="button" href="/replay/{encodeURIComponent(model.ownSession)}?as={model.play?.seat}">
+      <a class="button" href={withBase(`/replay/${encodeURIComponent(model.ownSession)}?as=${model.play?.seat}`)}>
         <Icon name="back" />{m.library_replay_mine()}
       </a>
     {/if}
@@ -63,7 +64,7 @@
         <button class="button" onclick={() => void release()}><Icon name="eye" />{m.verdict_release()}</button>
       {/if}
     {/if}
-    <a class="button plain" href="/judge">{m.verdict_to_judge()}</a>
+    <a class="button plain" href={withBase('/judge')}>{m.verdict_to_judge()}</a>
     <span role="status">{released ? m.verdict_released() : ''}</span>
   {:else}
     <p class="quiet">{m.verdict_record_closed()}</p>

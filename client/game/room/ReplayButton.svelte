@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { goToTour } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -30,7 +31,7 @@
     <Icon name="play" />{m.library_replay_mine()}
   </button>
 {:else if model.ownSession !== null}
-  <a class="button" href="/replay/{encodeURIComponent(model.ownSession)}">
+  <a class="button" href={withBase(`/replay/${encodeURIComponent(model.ownSession)}`)}>
     <Icon name="play" />{m.library_replay_mine()}
   </a>
 {/if}

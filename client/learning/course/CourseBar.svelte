@@ -1,5 +1,6 @@
 <script lang="ts">
   import { trackOf, type Item } from '../../../shared/learning/course/course.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { askedTrack } from '../../platform/browser/asked-track.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import CoursePlace from '../../ui/parts/CoursePlace.svelte';
@@ -11,7 +12,7 @@
 </script>
 
 <div>
-  <a class="bold" href="/lessons{query}">{m.course_title()}</a>
+  <a class="bold" href={withBase(`/lessons${query}`)}>{m.course_title()}</a>
   {#if item !== null}<CoursePlace {item} />{/if}
 </div>
 

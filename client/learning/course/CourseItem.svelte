@@ -2,7 +2,7 @@
   import { addressOn, FINALE, STORY, type Item, type Track } from '../../../shared/learning/course/course.ts';
   import { protocolOfLesson, roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { BASE } from '../../platform/browser/base.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../../ui/parts/Said.svelte';
@@ -54,7 +54,7 @@
   <span class="stop"><Icon name={done ? 'check' : item === FINALE ? 'attack' : ICONS[item.kind]} /></span>
   <div class="about">
     {#if scene > 0}<p class="small bold">{m.course_scene({ number: scene })}</p>{/if}
-    <h4><a href="{BASE}{addressOn(track, item)}">{itemTitle(item)}</a></h4>
+    <h4><a href={withBase(addressOn(track, item))}>{itemTitle(item)}</a></h4>
     {#if item === FINALE}<p>{m.course_finale_words()}</p>{/if}
     {#if idea !== undefined}<p class="muted"><Said text={idea} /></p>{/if}
     <p class="facts muted small line-0">

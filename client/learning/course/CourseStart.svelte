@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { addressOn, FIRST_TRACK, standingOf, type Track } from '../../../shared/learning/course/course.ts';
-  import { BASE } from '../../platform/browser/base.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -28,7 +28,7 @@
 
 <div class="start" class:compact>
   {#if next !== null}
-    <a class="button" class:main-button={!compact} class:primary={!compact} href="{BASE}{addressOn(track, next)}">
+    <a class="button" class:main-button={!compact} class:primary={!compact} href={withBase(addressOn(track, next))}>
       {#if !compact}<Icon name="play" />{/if}
       {#if !started}{track === FIRST_TRACK ? m.course_start() : m.course_start_track(name)}
       {:else if next.core}{m.course_continue_with({ title: itemTitle(next) })}

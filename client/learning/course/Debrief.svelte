@@ -15,7 +15,7 @@
   } from '../../../shared/learning/lessons/goals.ts';
   import type { Clock } from '../../../shared/learning/lessons/part.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
-  import { BASE } from '../../platform/browser/base.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { pageProtocol } from '../../protocol.ts';
   import { replayOf } from '../../replay/viewer/replay-part.ts';
@@ -218,12 +218,12 @@
     {#if shouldRestart}{@render again()}{/if}
     {#if view.class === null}<NextInCourse after={item} primary={!shouldRestart} />
     {:else if sequel !== null && view.attempt !== null}
-      <a class="button" href="{BASE}{addressOf(sequel)}">{m.course_next({ title: itemTitle(sequel) })}</a>
+      <a class="button" href={withBase(addressOf(sequel))}>{m.course_next({ title: itemTitle(sequel) })}</a>
     {/if}
     <ReplayButton {model} {view} />
     {#if canRestart && !shouldRestart}{@render again()}{/if}
     {#if model.ownSession !== null && broken.length > 0 && retries}
-      <a class="button" href="/replay/{encodeURIComponent(model.ownSession)}/retry">
+      <a class="button" href={withBase(`/replay/${encodeURIComponent(model.ownSession)}/retry`)}>
         <Icon name="duel" />{m.lesson_retry()}
       </a>
     {/if}
@@ -269,7 +269,7 @@
             <Said {text} />
             <a
               class="quiet screen-only"
-              href="/glossary#{cites}"
+              href={withBase(`/glossary#${cites}`)}
               aria-label={isDefinition(cites) ? definitionName(cites) : ruleWords(cites)}
             >
               <Icon name="ask" />
@@ -280,7 +280,7 @@
     </div>
   {/if}
   {#if item !== null && view.class === null}
-    <p class="screen-only"><a class="tap-line" href="/lessons">{m.course_title()}</a></p>
+    <p class="screen-only"><a class="tap-line" href={withBase('/lessons')}>{m.course_title()}</a></p>
   {/if}
 {/snippet}
 

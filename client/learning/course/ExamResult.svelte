@@ -1,5 +1,6 @@
 <script lang="ts">
   import { addressOf, itemWith } from '../../../shared/learning/course/course.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../lessons/progress.svelte.ts';
@@ -68,11 +69,14 @@
           <p>{feedbackWords(protocols, question, answer)}</p>
           <p class="wrap-0-3">
             {#if item !== null}
-              <a class="tap-line bold" href="{addressOf(item)}?{item.kind === 'puzzle' ? 'at=summary&' : ''}from=exam">
+              <a
+                class="tap-line bold"
+                href={withBase(`${addressOf(item)}?${item.kind === 'puzzle' ? 'at=summary&' : ''}from=exam`)}
+              >
                 {m.exam_revisit({ title: itemTitle(item) })}
               </a>
             {:else}
-              <a class="tap-line bold" href="/practice?concept={concept}">
+              <a class="tap-line bold" href={withBase(`/practice?concept=${concept}`)}>
                 {m.exam_practise({ concept: conceptWords(concept) })}
               </a>
             {/if}

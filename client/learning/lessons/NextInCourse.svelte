@@ -1,7 +1,7 @@
 <script lang="ts">
   import { addressOf, addressOn, STORY, type Item } from '../../../shared/learning/course/course.ts';
   import { after } from '../../../shared/learning/course/paths.ts';
-  import { BASE } from '../../platform/browser/base.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { askedTrack } from '../../platform/browser/asked-track.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { isFromExam } from './from-exam.ts';
@@ -34,19 +34,21 @@
 
 <div class="next screen-only">
   {#if isFromExam()}
-    <a class="button primary" href="/course/exam">{m.exam_back()}</a>
+    <a class="button primary" href={withBase('/course/exam')}>{m.exam_back()}</a>
   {:else}
     {#if finished !== null}<p class="finished"><Icon name="check" />{finishedWords(finished)}</p>{/if}
     <a
       class={['button', primary && 'primary main-button']}
-      href="{BASE}{next === null ? '/lessons' : addressOn(track, next)}"
+      href={withBase(next === null ? '/lessons' : addressOn(track, next))}
     >
       {next === null ? m.course_back() : linkWords(next)}<Icon name="forward" />
     </a>
     {#if scene !== null}
-      <a class="button" href="{BASE}{addressOf(scene)}">{m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}</a>
+      <a class="button" href={withBase(addressOf(scene))}>
+        {m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}
+      </a>
     {:else if again !== null}
-      <a class="button" href="{BASE}{addressOf(again)}">{m.course_next_again({ title: itemTitle(again) })}</a>
+      <a class="button" href={withBase(addressOf(again))}>{m.course_next_again({ title: itemTitle(again) })}</a>
     {/if}
   {/if}
 </div>

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { itemWith } from '../../../shared/learning/course/course.ts';
   import CoursePlace from '../../ui/parts/CoursePlace.svelte';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import Page from '../../ui/parts/Page.svelte';
@@ -14,7 +15,7 @@
 
 <Page {title} footer={false}>
   {#snippet seat()}
-    <a class="button plain square" href="/lessons" aria-label={m.course_back()}><Icon name="down" /></a>
+    <a class="button plain square" href={withBase('/lessons')} aria-label={m.course_back()}><Icon name="down" /></a>
     <div class="about">
       <h1 class="heading-3-tight">{title}</h1>
       {#if item !== null}<CoursePlace {item} />{/if}
@@ -22,7 +23,7 @@
     </div>
   {/snippet}
   {#snippet bar()}
-    <a class="button plain" href="/glossary">{m.glossary_title()}</a>
+    <a class="button plain" href={withBase('/glossary')}>{m.glossary_title()}</a>
   {/snippet}
   {@render children()}
 </Page>

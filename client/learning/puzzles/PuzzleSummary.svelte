@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { isFromExam } from '../lessons/from-exam.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
@@ -41,7 +42,7 @@
   {#if isFromExam()}
     <NextInCourse after={id} />
   {:else if run.isPreview}
-    <a class="button primary" href="/puzzles/{id}">{m.puzzle_play()}</a>
+    <a class="button primary" href={withBase(`/puzzles/${id}`)}>{m.puzzle_play()}</a>
   {:else if run.Interlude !== undefined}
     <button class="button primary" onclick={() => (run.stage = 'interlude')}>{m.puzzle_continue()}</button>
   {:else}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { BASE, HAS_SERVER } from '../../platform/browser/base.ts';
+  import { HAS_SERVER, withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { isAlone } from '../../platform/net/alone-room-code.ts';
   import { ownClasses } from '../../platform/net/instructor-credentials.ts';
@@ -46,7 +46,7 @@
   <div class="back-links" class:several={places.length > 1}>
     {#each places as place (addressOf(place))}
       {@const all = place.kind === 'desk' && led.length > 1}
-      <a href="{BASE}{all ? '/desk' : addressOf(place)}">
+      <a href={withBase(all ? '/desk' : addressOf(place))}>
         <Icon name={ICONS[place.kind]} />{all ? m.desk_back_mine() : backWords(place)}
       </a>
     {/each}

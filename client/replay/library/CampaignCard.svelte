@@ -1,6 +1,6 @@
 <script lang="ts">
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { BASE } from '../../platform/browser/base.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { addressOf } from '../../platform/net/recent-places.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -46,7 +46,7 @@
   <ol>
     {#each nights as game (game.id)}
       <li>
-        <a href="/replay/{encodeURIComponent(game.id)}">
+        <a href={withBase(`/replay/${encodeURIComponent(game.id)}`)}>
           <Icon name="play" />
           <span class="night">
             <b>{titleOf(protocols, game)}</b>
@@ -63,7 +63,7 @@
     <p class="note small muted">{first.origin === 'class' ? m.library_withheld_saved() : m.library_not_fetched()}</p>
   {/if}
   <div class="acts wrap-2">
-    {#if back !== null}<a class="button primary" href="{BASE}{addressOf(back)}">{backWords(back)}</a>{/if}
+    {#if back !== null}<a class="button primary" href={withBase(addressOf(back))}>{backWords(back)}</a>{/if}
     <SureButton
       icon
       sure={m.keep_delete_sure()}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { recordErrorWords } from '../../ui/words/by-id.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -24,7 +25,7 @@
           {/if}
           <a
             class="tap-line bold"
-            href="/replay/{encodeURIComponent(finding.kept ?? '')}"
+            href={withBase(`/replay/${encodeURIComponent(finding.kept ?? '')}`)}
             aria-label={m.keep_named({ what: m.library_replay(), game: name })}
           >
             {m.library_replay()}

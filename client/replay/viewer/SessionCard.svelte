@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { dateWords } from '../../ui/words/dates.ts';
@@ -61,7 +62,7 @@
 
 <li class="card stack-2" class:fatal={card.quadrant === 'fatal'}>
   <h3>
-    <a href="/replay/{encodeURIComponent(card.id)}">
+    <a href={withBase(`/replay/${encodeURIComponent(card.id)}`)}>
       {#if result !== null}<b>{result}</b>{/if} <span>{title}</span>
     </a>
   </h3>
@@ -83,11 +84,19 @@
     </p>
   {/if}
   <div class="acts line-1-2">
-    <a class="button primary" href="/replay/{encodeURIComponent(card.id)}" aria-label={named(m.library_replay())}>
+    <a
+      class="button primary"
+      href={withBase(`/replay/${encodeURIComponent(card.id)}`)}
+      aria-label={named(m.library_replay())}
+    >
       <Icon name="play" />{m.library_replay()}
     </a>
     {#if own !== undefined && canRetry}
-      <a class="button" href="/replay/{encodeURIComponent(own.id)}/retry" aria-label={named(m.retry_title())}>
+      <a
+        class="button"
+        href={withBase(`/replay/${encodeURIComponent(own.id)}/retry`)}
+        aria-label={named(m.retry_title())}
+      >
         {m.retry_title()}
       </a>
     {/if}

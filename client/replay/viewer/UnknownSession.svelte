@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { JudgedFiles, type JudgedFile } from '../judge/judged-files.svelte.ts';
   import DropZone from '../judge/DropZone.svelte';
@@ -22,7 +23,7 @@
 
 <p role="alert">{m.replay_unknown()}</p>
 <p>{m.replay_unknown_words()}</p>
-<p><a class="button primary" href="/replay">{m.replay_to_library()}</a></p>
+<p><a class="button primary" href={withBase('/replay')}>{m.replay_to_library()}</a></p>
 <DropZone
   onrecords={(submissions: readonly JudgedFile[]) => void take(submissions)}
   words={{ now: m.library_drop_now(), act: m.library_paste_keep(), privacy: m.library_privacy() }}

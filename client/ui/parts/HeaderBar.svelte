@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { language } from '../../platform/i18n/language.svelte.ts';
   import { terms } from '../../platform/i18n/terms.svelte.ts';
@@ -15,7 +16,7 @@
 </script>
 
 {#snippet settings()}
-  <a class="wordmark option" href="/">
+  <a class="wordmark option" href={withBase('/')}>
     <span class="trio"><Emblem army={1} /><Emblem army={2} /><Emblem army={3} /></span><span class="name">
       {m.title()}
     </span>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { BASE } from '../../platform/browser/base.ts';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
   /** An instructor's picture. Its height follows the text's size, so it shrinks with a slide that has to fit. */
@@ -13,7 +13,7 @@
 {#if failed === id}
   <em class="muted">{m.picture_missing({ description })}</em>
 {:else}
-  <img src="{BASE}/pictures/{id}" alt={description} onerror={() => (failed = id)} />
+  <img src={withBase(`/pictures/${id}`)} alt={description} onerror={() => (failed = id)} />
 {/if}
 
 <style>

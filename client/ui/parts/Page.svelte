@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import HeaderBar from './HeaderBar.svelte';
 
@@ -26,7 +27,7 @@
 {#if footer}
   <footer class="page-body small quiet screen-only">
     {m.footer()}
-    <a href="/licenses.txt" target="_blank">{m.footer_licenses()}</a>
+    <a href={withBase('/licenses.txt')} target="_blank">{m.footer_licenses()}</a>
   </footer>
 {/if}
 

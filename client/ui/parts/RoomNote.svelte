@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
   interface Props {
@@ -16,7 +17,7 @@
   <p class="muted large">{words}</p>
   <div class="wrap-2">
     {@render children?.()}
-    <a class="button" href="/">{m.lost_home()}</a>
+    <a class="button" href={withBase('/')}>{m.lost_home()}</a>
   </div>
 </section>
 

@@ -4,6 +4,7 @@
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { meetingProtocol, classProtocols } from '../../model/class-protocols.ts';
   import { formatMinutes, startTimes, timeLeft } from '../../model/step-times.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { language } from '../../../platform/i18n/language.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -132,7 +133,7 @@
       <div role="group" aria-labelledby={uid}>
         <p class="spread wrap-0-3 small">
           <span id={uid}>{m.plan_wall()}</span>
-          <a href="/desk/{view.code}/wall" target="_blank">{m.plan_wall_open()}</a>
+          <a href={withBase(`/desk/${view.code}/wall`)} target="_blank">{m.plan_wall_open()}</a>
         </p>
         <p class="wrap-0-3">
           {#each [null, ...HELD_SCENES] as scene (scene)}

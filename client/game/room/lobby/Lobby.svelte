@@ -4,6 +4,7 @@
   import Fold from '../../../ui/parts/Fold.svelte';
   import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
   import NightTrack from '../NightTrack.svelte';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { isAlone } from '../../../platform/net/alone-room-code.ts';
   import BestMarch from '../BestMarch.svelte';
@@ -54,7 +55,9 @@
     <h2 class="hidden" id="seats-heading">{m.lobby_seats()}</h2>
     <SeatBoard {model} {view} />
     {#if view.class === null && !isAlone(view.code)}
-      <a class="button" href="/room/{view.code}?player=new" target="_blank"><Icon name="tabs" />{m.lobby_new_tab()}</a>
+      <a class="button" href={withBase(`/room/${view.code}?player=new`)} target="_blank">
+        <Icon name="tabs" />{m.lobby_new_tab()}
+      </a>
     {/if}
     <WatcherList {model} {view} />
   </section>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Parent } from '../../../../shared/engine/game/header.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { findStored } from '../../../replay/library/find-game.ts';
   import Notice from './Notice.svelte';
@@ -42,7 +43,9 @@
     {#await kept then found}
       {#if found !== null}
         {@const atFort = found.fort === null ? '' : `&fort=${found.fort}`}
-        <a class="tap-line" href="/replay/{found.card.id}?at={fork.seq}{atFort}">{m.fork_notice_parent()}</a>
+        <a class="tap-line" href={withBase(`/replay/${found.card.id}?at=${fork.seq}${atFort}`)}>
+          {m.fork_notice_parent()}
+        </a>
       {/if}
     {/await}
     {#snippet action()}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Explorable from '../../../learning/course/Explorable.svelte';
   import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/lessons/progress.svelte.ts';
@@ -132,7 +133,7 @@
       {/each}
       <div>
         <dt class="bold">{m.term_raft()}</dt>
-        <dd><a href="/lessons?track=raft">{m.log_systems_raft()}</a></dd>
+        <dd><a href={withBase('/lessons?track=raft')}>{m.log_systems_raft()}</a></dd>
       </div>
     </dl>
   {:else}

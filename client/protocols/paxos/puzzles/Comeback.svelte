@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { armiesOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
   import { highestReported } from '../../../../shared/protocols/paxos/safe-values.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Note from '../../../learning/puzzles/Note.svelte';
   import Screen from '../../../learning/puzzles/Screen.svelte';
@@ -43,7 +44,7 @@
         <b>{m.puzzle_comeback_forced({ n, value })}</b>
         {isFirst ? m.puzzle_comeback_overlap() : m.puzzle_comeback_induction()}
       </Note>
-      {#if !isFirst}<p><a class="button" href="/course/why-highest">{m.puzzle_comeback_proof()}</a></p>{/if}
+      {#if !isFirst}<p><a class="button" href={withBase('/course/why-highest')}>{m.puzzle_comeback_proof()}</a></p>{/if}
     {/if}
   </div>
   {#snippet actions()}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { RAFT } from '../../../../shared/protocols/raft/design.ts';
   import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/lessons/progress.svelte.ts';
@@ -54,8 +55,8 @@
     </table>
     <p>{m.raft_beside_names()}</p>
     <p class="wrap-2">
-      <a class="button" href="/practice?track=raft">{m.practice_link()}</a>
-      <a class="button" href="/lessons#forgotten-vote">{m.raft_beside_extras()}</a>
+      <a class="button" href={withBase('/practice?track=raft')}>{m.practice_link()}</a>
+      <a class="button" href={withBase('/lessons#forgotten-vote')}>{m.raft_beside_extras()}</a>
     </p>
     {#snippet actions()}<NextInCourse after="raft-and-paxos" />{/snippet}
   </Screen>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../../../../platform/browser/base.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import { fileFaultWords } from '../../../../ui/words/files.ts';
@@ -25,7 +26,11 @@
         <b>{name}</b>
         {#if fate.state === 'kept'}
           <span><Icon name="check" />{m.own_lesson_kept()}</span>
-          <a class="tap-line bold" href="/lessons/edit/{fate.key}" aria-label={about(m.own_lesson_open(), name)}>
+          <a
+            class="tap-line bold"
+            href={withBase(`/lessons/edit/${fate.key}`)}
+            aria-label={about(m.own_lesson_open(), name)}
+          >
             {m.own_lesson_open()}
           </a>
         {:else if fate.state === 'faulty'}

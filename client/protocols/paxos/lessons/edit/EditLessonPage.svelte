@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withBase } from '../../../../platform/browser/base.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Page from '../../../../ui/parts/Page.svelte';
   import RoomNote from '../../../../ui/parts/RoomNote.svelte';
@@ -15,10 +16,10 @@
 <svelte:window onfocus={() => ownLessons.look()} />
 
 <Page title={kept === null ? m.own_lessons_title() : nameOf(kept)}>
-  {#snippet bar()}<a class="button plain" href="/lessons/edit">{m.own_lessons_title()}</a>{/snippet}
+  {#snippet bar()}<a class="button plain" href={withBase('/lessons/edit')}>{m.own_lessons_title()}</a>{/snippet}
   {#if kept === null}
     <RoomNote heading={m.own_lesson_unknown()} words={m.own_lesson_unknown_words()}>
-      <a class="button primary" href="/lessons/edit">{m.own_lessons_title()}</a>
+      <a class="button primary" href={withBase('/lessons/edit')}>{m.own_lessons_title()}</a>
     </RoomNote>
   {:else}
     <article class="page-body stack-5">

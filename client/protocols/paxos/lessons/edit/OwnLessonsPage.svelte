@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
   import { PAXOS_LESSONS } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
+  import { withBase } from '../../../../platform/browser/base.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { dateWords } from '../../../../ui/words/dates.ts';
   import type { JudgedFile } from '../../../../replay/judge/judged-files.svelte.ts';
@@ -67,7 +68,7 @@
 <svelte:window onfocus={() => own.look()} />
 
 <Page title={m.own_lessons_title()}>
-  {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
+  {#snippet bar()}<a class="button plain" href={withBase('/lessons')}>{m.course_title()}</a>{/snippet}
   <div class="page page-body stack-5">
     <header class="stack-2">
       <h1 class="heading-6">{m.own_lessons_title()}</h1>
@@ -119,7 +120,7 @@
       <ul class="stack-4">
         {#each own.all as lesson (lesson.key)}
           <li class="card stack-2">
-            <h3><a href="/lessons/edit/{lesson.key}">{nameOf(lesson)}</a></h3>
+            <h3><a href={withBase(`/lessons/edit/${lesson.key}`)}>{nameOf(lesson)}</a></h3>
             <p class="small quiet">{standing(lesson)}&ensp;{changed(lesson)}</p>
             <p class="wrap-2">
               <button

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
+  import { withBase } from '../../../../platform/browser/base.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { ownOf } from '../../../../replay/library/store-session.ts';
   import { library } from '../../../../replay/library/library.ts';
@@ -39,8 +40,8 @@
 
 <Page {title} footer={false}>
   {#snippet bar()}
-    {#if id === undefined}<a class="button plain" href="/replay">{m.library_title()}</a>
-    {:else}<a class="button plain" href="/replay/{encodeURIComponent(id)}">{m.library_replay()}</a>{/if}
+    {#if id === undefined}<a class="button plain" href={withBase('/replay')}>{m.library_title()}</a>
+    {:else}<a class="button plain" href={withBase(`/replay/${encodeURIComponent(id)}`)}>{m.library_replay()}</a>{/if}
   {/snippet}
   {#await found}
     <p class="head" role="status">{m.library_opening()}</p>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
   import { mistakesIn, type PlayerLog } from '../../../../../shared/protocols/paxos/replay/retry.ts';
+  import { withBase } from '../../../../platform/browser/base.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../../ui/parts/cast.ts';
   import Choice from '../../../../ui/parts/Choice.svelte';
@@ -34,7 +35,7 @@
 
 {#snippet mistakes(log: PlayerLog, search: string)}
   {#if id !== null && mistakesIn(log).length > 0}
-    <a class="button" href="/replay/{encodeURIComponent(id)}/retry{search}">
+    <a class="button" href={withBase(`/replay/${encodeURIComponent(id)}/retry${search}`)}>
       <Icon name="duel" />{m.retry_entry()}
     </a>
   {/if}
