@@ -6,9 +6,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
-import { readMessages, type Language } from '../messages/catalogue.ts';
-import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
-import { protocolIdOf } from '../shared/engine/game/protocol-id.ts';
+import { readLessonTexts, readMessages, type Language, type LessonText } from '../messages/catalogue.ts';
 import { builtInLessons } from '../shared/learning/lessons/built-in.ts';
 import { ROOT } from './command.ts';
 import { PROTOCOLS } from '../shared/protocols/registry.ts';
@@ -52,23 +50,13 @@ function compileEntry([key, message]: Entry): readonly [string, unknown] {
   }
 }
 
-const LESSONS = builtInLessons(PROTOCOLS);
-
-/** Every text in this language, at any depth of a lesson. */
-function textsIn(part: unknown, language: Language): readonly string[] {
+function textsIn(part: unknown): readonly LessonText[] {
   if (typeof part !== 'object' || part === null) return [];
-  return Object.entries(part).flatMap(([field, value]) =>
-    field === language ? [String(value)] : textsIn(value, language),
-  );
+  return 'en' in part ? [part as LessonText] : Object.values(part).flatMap(textsIn);
 }
 
-/** All that the switch rewrites, in the story's words. A lesson's text is its own key. */
-export function storyTexts(language: Language): Record<'messages' | 'lessons', readonly Entry[]> {
-  return {
-    messages: entriesOf(language).filter(([key]) => !EXEMPT.test(key)),
-    lessons: textsIn(LESSONS, language).map((text) => [text, text]),
-  };
-}
+/** Every text of the built-in lessons, at any depth. */
+export const LESSON_TEXTS = textsIn(builtInLessons(PROTOCOLS));
 
 type Texts = Readonly<Record<string, unknown>>;
 type Wording = Readonly<Record<'messages' | 'lessons', Texts>>;
@@ -78,17 +66,13 @@ export interface Compiled extends Readonly<Record<Language, Texts>> {
 }
 
 function textbookWording(language: Language): Wording {
-  const protocols = new Map(LESSONS.flatMap((one) => textsIn(one, language).map((text) => [text, protocolIdOf(one)])));
-  const changed = (entries: readonly Entry[]): readonly Entry[] =>
-    entries.flatMap(([key, text]) => {
-      const rewritten = inTextbookWords(text, language, protocols.get(key) ?? protocolOfMessage(key));
-      return rewritten === text ? [] : [[key, rewritten]];
-    });
-  const { messages, lessons } = storyTexts(language);
-  return {
-    messages: Object.fromEntries(changed(messages).map(compileEntry)),
-    lessons: Object.fromEntries(changed(lessons)),
-  };
+  const inStory = readMessages(language);
+  const changed = Object.entries(readMessages(language, 'textbook')).filter(([key, text]) => text !== inStory[key]);
+  const lessons = readLessonTexts(LESSON_TEXTS).map(({ story, textbook }): Entry => [
+    story[language],
+    textbook[language],
+  ]);
+  return { messages: Object.fromEntries(changed.map(compileEntry)), lessons: Object.fromEntries(lessons) };
 }
 
 export function compileMessages(): Compiled {

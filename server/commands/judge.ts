@@ -6,6 +6,7 @@ import path from 'node:path';
 import compile from 'icu-minify/compile';
 import messages from '../../messages/ui/words/errors/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
+import { inVocabulary } from '../../messages/marks.ts';
 import { decodeFile, FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
 import type { SessionRecord } from '../../shared/engine/game/record.ts';
 import type { RecordError } from '../../shared/engine/game/record-error.ts';
@@ -98,5 +99,6 @@ function reasonFor({ code, params }: RecordError): string {
 }
 
 function say(id: string, params?: Params): string {
-  return formatMessage(compile(messages[id.replaceAll('-', '_') as keyof typeof messages]), 'en', params);
+  const message = messages[id.replaceAll('-', '_') as keyof typeof messages];
+  return formatMessage(compile(inVocabulary('story', message)), 'en', params);
 }

@@ -3,7 +3,7 @@ import compile from 'icu-minify/compile';
 import errors from '../../messages/ui/words/errors/en.json' with { type: 'json' };
 import rules from '../../messages/ui/words/rules/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
-import { inTextbookWords } from '../../messages/textbook/rewrite.ts';
+import { inVocabulary, type Vocabulary } from '../../messages/marks.ts';
 import type { Violation } from '../../shared/engine/game/verdict.ts';
 import { accountOf } from '../../shared/protocols/paxos/account/account.ts';
 import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
@@ -59,7 +59,7 @@ export function refusalWords({ code, params }: Refused): string {
   if (code === 'bad-request' && String(params['at']).endsWith('value')) {
     return 'A value must be the one from init, or one that the program has received.';
   }
-  return say(`refusal_${code.replaceAll('-', '_')}`, params) ?? `The server refused it (${code}).`;
+  return say(`refusal_${code.replaceAll('-', '_')}`, 'story', params) ?? `The server refused it (${code}).`;
 }
 
 export function verdictWords(verdict: Verdict, seat: Seat): string {
@@ -84,7 +84,7 @@ export function verdictWords(verdict: Verdict, seat: Seat): string {
 
 function ruleWords(id: string): string {
   const severity = RULES.find((rule) => rule.id === id)?.severity;
-  const [done, right] = ['done', 'right'].map((part) => inTextbookWords(say(`rule_${id}_${part}`) ?? '', 'en'));
+  const [done, right] = ['done', 'right'].map((part) => say(`rule_${id}_${part}`, 'textbook') ?? '');
   return `${id} (${severity}): ${done}\n  Do this instead: ${right}`;
 }
 
@@ -105,7 +105,7 @@ function messageWords(kind: string, { n, value, accepted, promised }: Content): 
   return `${kind}(${detail === null ? n : `${n}, ${detail}`})`;
 }
 
-function say(id: string, params?: Params): string | null {
+function say(id: string, vocabulary: Vocabulary, params?: Params): string | null {
   const message = MESSAGES[id];
-  return message === undefined ? null : formatMessage(compile(message), 'en', params);
+  return message === undefined ? null : formatMessage(compile(inVocabulary(vocabulary, message)), 'en', params);
 }

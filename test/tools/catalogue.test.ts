@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readMessages } from '../../messages/catalogue.ts';
+import { readLessonTexts, readMessages } from '../../messages/catalogue.ts';
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const root = mkdtempSync(path.join(tmpdir(), 'messages-'));
@@ -22,7 +22,7 @@ const FILES = {
 };
 
 test('joins the files of every folder', () => {
-  expect(readMessages('zh', folderWith(FILES))).toEqual({ yes: '是', no: '否' });
+  expect(readMessages('zh', 'story', folderWith(FILES))).toEqual({ yes: '是', no: '否' });
 });
 
 test.each([
@@ -32,5 +32,23 @@ test.each([
   ['a file in one language', { 'pages/en.json': '{ "home": "Home" }' }, /"home" is missing from .*zh\.json/],
   ['broken JSON', { 'ui/en.json': '{\n"yes" "Yes" }' }, /en\.json:2 is not valid JSON/],
 ])('refuses %s', (_, changes, error) => {
-  expect(() => readMessages('en', folderWith({ ...FILES, ...changes }))).toThrow(error);
+  expect(() => readMessages('en', 'story', folderWith({ ...FILES, ...changes }))).toThrow(error);
+});
+
+test('a protocol’s folder has its own terms', () => {
+  const root = folderWith({
+    ...FILES,
+    'ui/en.json': '{ "yes": "[A general]" }',
+    'protocols/raft/puzzles/en.json': '{ "raft": "[A general]’s [letter]" }',
+    'protocols/raft/puzzles/zh.json': '{ "raft": "[将军]的[信]" }',
+  });
+  expect(readMessages('en', 'textbook', root)).toMatchObject({ yes: 'An acceptor', raft: 'A server’s message' });
+});
+
+test('refuses the marked copy of a lesson’s text once either language has changed', () => {
+  const root = folderWith({ 'lesson-texts.json': '[{ "en": "A [letter]", "zh": "[信]" }]' });
+  const story = { en: 'A letter', zh: '信' };
+  expect(readLessonTexts([story], root)).toEqual([{ story, textbook: { en: 'A message', zh: '消息' } }]);
+  expect(() => readLessonTexts([{ ...story, en: 'One letter' }], root)).toThrow('No lesson has this text');
+  expect(() => readLessonTexts([{ ...story, zh: '一封信' }], root)).toThrow('No lesson has this text');
 });

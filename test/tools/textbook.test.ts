@@ -1,40 +1,36 @@
-/** The rewriting of the story's words as the textbook's. docs/contributors/words.md says what to do if a new message fails here. */
+/** The marks for the textbook's terms. docs/contributors/words.md says what to do if a new message fails here. */
 import { describe, expect, test } from 'vitest';
-import { inTextbookWords } from '../../messages/textbook/rewrite.ts';
-import { parametersOf, storyTexts } from '../../tools/messages.ts';
+import { readLessonTexts, readMessages } from '../../messages/catalogue.ts';
+import { inVocabulary } from '../../messages/marks.ts';
+import { LESSON_TEXTS, parametersOf } from '../../tools/messages.ts';
 
 test.each([
-  ['A general tells an officer. The Officer waits.', 'An acceptor tells a proposer. The Proposer waits.'],
-  ['Generals write a promise in a notebook.', 'Acceptors write a promise in stable storage.'],
-  ['A majority of the generals accepted this time.', 'A quorum of acceptors accepted this value.'],
-  ['This time, accept this time.', 'This time, accept this value.'],
-  ['In general, trust in general 1.', 'In general, trust in acceptor 1.'],
-  ['The number of letters, one at a time', 'The number of messages, one at a time'],
-  ['Army 2 attacks at {time} under number {number}.', 'Node 2 acts on {time} under ballot {number}.'],
-  ['{letters, plural, one {letter} other {# letters}}', '{letters, plural, one {message} other {# messages}}'],
-  ['Three Armies has three armies: three-armies judge', 'Three Armies has three nodes: three-armies judge'],
-  ['Generally, a timer is token.', 'Generally, a timer is token.'],
-])('English: %s', (story, textbook) => {
-  expect(inTextbookWords(story, 'en')).toBe(textbook);
+  ['[A general] tells [an officer].', 'A general tells an officer.', 'An acceptor tells a proposer.'],
+  ['This time, accept this [time].', 'This time, accept this time.', 'This time, accept this value.'],
+  ['{n, plural, other {# [letters]}}', '{n, plural, other {# letters}}', '{n, plural, other {# messages}}'],
+  ['[蓝军][在 {value} 进攻|执行 {value}]', '蓝军在 {value} 进攻', '节点执行 {value}'],
+  ['A round[ (a ballot)|]', 'A round (a ballot)', 'A round'],
+  ['log[[i]', 'log[i]', 'log[i]'],
+])('reads %s in both vocabularies', (marked, story, textbook) => {
+  expect([inVocabulary('story', marked), inVocabulary('textbook', marked)]).toEqual([story, textbook]);
 });
 
-test.each([
-  ['参谋1给将军{army}送了两封信', '提议者1给接受者{army}送了两条消息'],
-  ['先承诺，再等 commit 信', '先承诺，再等 accept 消息'],
-  ['蓝军在 {value} 进攻', '节点执行 {value}'],
-  ['过一段时间，相信进攻时间已经选定', '过一段时间，相信值已经选定'],
-])('Chinese: %s', (story, textbook) => {
-  expect(inTextbookWords(story, 'zh')).toBe(textbook);
+test.each(['[genral]', '[general', '[a|b|c]', '[a [general]|b]'])('refuses the mark %s', (marked) => {
+  expect(() => inVocabulary('textbook', marked)).toThrow(marked);
 });
+
+/** Messages that keep the story's words: they are about the story, or they span two vocabularies or protocols. */
+const ABOUT_THE_STORY =
+  /^(title$|page_title$|map_label$|term_|glossary_|compare_|terms_(?!phase_)|(tpc_)?(slide|notes)_(problem|roles|purpose|ticket|end)_|tpc_wall_(officer|general|notebook|raid|attack|home)$|raft_wall_general$|course_item_replicated_log$|fort_unheard$|replicas_|log_|flaw_(wrong_way|reply_unfit)$)/;
 
 const STORY = {
-  en: /\b(generals?|officers?|letters?|messengers?|noteboarm(y|ies)|valleys?|attack(s|ed|ing)|attack (at|time|alone|together)|captured?|raid(s|ed)?|rain|dawn)\b/i,
-  zh: /将军|参谋|通信兵|记录本|[红蓝各本]军|军队|山谷|进攻|[封回写送]信|信件|俘|突袭|天亮|\bcommit\b/,
+  en: /\b(generals?|officers?|letters?|messengers?|notebooks?|red army|armies|valleys?|attack(s|ed|ing)|attack (at|time|alone|together)|captured?|raid(s|ed)?|rain|dawn)\b/i,
+  zh: /将军|参谋|通信兵|记录本|[红蓝各本]军|军队|山谷|进攻|[封回写送]信|信件|俘|突袭|天亮/,
 };
 
-/** The product's name, the values of fields in files, and everyday senses. */
+/** The product's name, the values of fields in files, the march's fights, and everyday senses. */
 const ALLOWED =
-  /Three Armies|three-armies|in general\b(?! \d)|letters?( or| and|,) digit|“(letters|raid)”|"capture"|capture, delay|^(rain|raid):/g;
+  /Three Armies|three-armies|in general\b(?! \d)|letters?( or| and|,) digit|“(letters|raid)”|"(capture|raids)"|Two armies|attacks the fort|Attacking together won|(然后|合力)进攻|capture, delay|^(rain|raid):/g;
 
 const MANGLED = {
   en: /\ba (acceptor|adversary|action)|\ban (proposer|promise|value|node|message|ballot|quorum)|\b(an?|the) (an?|the)\b|\ba stable storage|storages/i,
@@ -42,11 +38,15 @@ const MANGLED = {
 };
 
 describe.each(['en', 'zh'] as const)('every message and lesson text in %s', (language) => {
-  const { messages, lessons } = storyTexts(language);
-  const rewritten = [...messages, ...lessons].map(([, text]) => inTextbookWords(text, language));
-  const prose = rewritten.map((text) => text.replaceAll(/\{\w+(?:\}|, )/g, '…').replaceAll(ALLOWED, '…'));
+  const story = readMessages(language);
+  const messages = Object.entries(readMessages(language, 'textbook'));
+  const marked = new Map(readLessonTexts(LESSON_TEXTS).map((text) => [text.story[language], text.textbook[language]]));
+  const prose = [
+    ...messages.filter(([key]) => !ABOUT_THE_STORY.test(key)).map(([, text]) => text),
+    ...LESSON_TEXTS.map((text) => marked.get(text[language]) ?? text[language]),
+  ].map((text) => text.replaceAll(/\{\w+(?:\}|, )/g, '…').replaceAll(ALLOWED, '…'));
 
-  test('loses the story’s words', () => {
+  test('marks the story’s words', () => {
     expect(prose.filter((text) => STORY[language].test(text))).toEqual([]);
   });
 
@@ -56,6 +56,17 @@ describe.each(['en', 'zh'] as const)('every message and lesson text in %s', (lan
 
   test('keeps its parameters', () => {
     const parameters = (text: string): string => [...parametersOf(text).keys()].sort().join();
-    expect(messages.filter(([, text], i) => parameters(text) !== parameters(rewritten[i] ?? ''))).toEqual([]);
+    expect(messages.filter(([key, text]) => parameters(text) !== parameters(story[key] ?? ''))).toEqual([]);
   });
+});
+
+test('Chinese says “commit” only where English does, and not for the accept message of Paxos', () => {
+  const english = readMessages('en', 'textbook');
+  const pairs = [
+    ...Object.entries(readMessages('zh', 'textbook')).flatMap(([key, zh]) =>
+      ABOUT_THE_STORY.test(key) ? [] : [{ en: english[key] ?? '', zh }],
+    ),
+    ...readLessonTexts(LESSON_TEXTS).map(({ textbook }) => textbook),
+  ];
+  expect(pairs.filter(({ en, zh }) => /\bcommit\b/.test(zh) && !/commit/i.test(en))).toEqual([]);
 });

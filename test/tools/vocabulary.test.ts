@@ -1,7 +1,7 @@
 /** One word for each thing, in every message and lesson. docs/contributors/words.md has the terms. */
 import { describe, expect, test } from 'vitest';
 import { readMessages } from '../../messages/catalogue.ts';
-import { storyTexts } from '../../tools/messages.ts';
+import { LESSON_TEXTS } from '../../tools/messages.ts';
 
 const en = readMessages('en');
 const zh = readMessages('zh');
@@ -50,7 +50,7 @@ const RETIRED = {
 
 /** What a reader sees: a parameter's name is not text. */
 function textsIn(language: 'en' | 'zh'): readonly string[] {
-  const texts = [...Object.values({ en, zh }[language]), ...storyTexts(language).lessons.map(([, text]) => text)];
+  const texts = [...Object.values({ en, zh }[language]), ...LESSON_TEXTS.map((text) => text[language])];
   return texts.map((text) => text.replaceAll(/\{\w+(?:\}|, )/g, '…'));
 }
 

@@ -9,15 +9,20 @@ interface Said {
   readonly lang: string | undefined;
 }
 
-/** Only the texts of built-in lessons have a textbook wording. What an instructor wrote stays as typed. */
-function inChosenTerms(words: string): string {
-  const lessons = terms.wording(language.locale)?.lessons ?? {};
-  return (Object.hasOwn(lessons, words) && lessons[words]) || words;
+/** A built-in text is recognised by both of its languages, so an instructor's stays as typed even if one of them matches. */
+function textbookWording(text: Text): string | undefined {
+  const isBuiltIn = (['en', 'zh'] as const).every((locale) =>
+    Object.hasOwn(terms.wording(locale)?.lessons ?? {}, text[locale] ?? ''),
+  );
+  return isBuiltIn ? terms.wording(language.locale)?.lessons[text[language.locale] ?? ''] : undefined;
 }
 
-export function saidIn({ en, zh }: Text): Said {
+export function saidIn(text: Text): Said {
+  const { en, zh } = text;
   const [own, other, tag] = language.locale === 'zh' ? [zh, en, 'en'] : [en, zh, 'zh-CN'];
-  return own === undefined ? { words: other ?? '', lang: tag } : { words: inChosenTerms(own), lang: undefined };
+  return own === undefined
+    ? { words: other ?? '', lang: tag }
+    : { words: textbookWording(text) ?? own, lang: undefined };
 }
 
 export function localized(text: Text): string {

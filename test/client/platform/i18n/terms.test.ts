@@ -45,6 +45,9 @@ describe('the switch', () => {
     terms.choose(true);
     expect(m.letter_arrived({ who: 'General Lee', letter: 'ok' })).toBe('Message from General Lee: ok.');
     expect(['Officers', 'constructor'].map((en) => localized({ en }))).toEqual(['Officers', 'constructor']);
+    const sameTitle = [{ en: 'One officer' }, { en: 'One officer', zh: '我的课' }];
+    expect(sameTitle.map(localized)).toEqual(['One officer', 'One officer']);
+    expect(localized({ en: 'A [general]' })).toBe('A [general]');
     expect(m.term_general()).toBe('general');
   });
 
