@@ -46,7 +46,7 @@ export function trailsOf<L extends Letter>({ protocol, header, events, down }: G
     else {
       // Only campaigns and their instances mark their catches. Elsewhere, a catch is a capture before the messenger was due.
       const isCatch =
-        (header.campaign ?? isInstance({ protocol, header }))
+        header.campaign !== undefined || isInstance({ protocol, header })
           ? event.byRed === true
           : event.at < (dues.get(messengerKey(event)) ?? 0);
       if (isCatch) trail.caught = true;

@@ -228,7 +228,7 @@ function ask(view: MarchView, page: Page, now: number, way: Way): Request {
 function pressOn(view: MarchView, page: Page, { n, value, at, tries }: Ballot, now: number, way: Way): Request | null {
   const { armies, march, wishes } = view.header;
   const { fort } = page;
-  const leeway = LEEWAY[march.clock] * (march.night === 'first' ? 3 : 1);
+  const leeway = LEEWAY[march.clock] * (march.night === 'first' ? 3 : 2);
   const refusers = whoSaid(page, 'reject');
   const willing = byLoad(view, page, now, way).filter((general) => !refusers.includes(general));
   const granted = whoSaid(page, value === null ? 'promise' : 'accepted');
@@ -245,7 +245,7 @@ function pressOn(view: MarchView, page: Page, { n, value, at, tries }: Ballot, n
     const backOff = ownerOf(view.header, fort) === view.seat ? 15_000 : 25_000 + 6000 * armyOf(view.seat);
     return isDuel && now - at < backOff * LEEWAY[march.clock] ? null : ask(view, page, now, way);
   }
-  // Only people are given longer. A bot's silence always means a lost letter.
+  // Only people are given longer, so that a fort waits for their reply. A bot's silence always means a lost letter.
   const isAwaited = (general: Acceptor): boolean => {
     const patience = way.patience * (way.people.includes(general) ? leeway : 1);
     return asked.some((one) => one.letter.to === general && now - one.at < patience);

@@ -96,10 +96,12 @@ function tricksAt(game: Game, fort: number, seat: Proposer, until: number): read
   const satOnPromises = ({ promises, proposal }: Ballot): boolean =>
     proposal === null && promises.length >= quorum && stalled(Math.max(...promises.map(({ arrived = 0 }) => arrived)));
   const proof = verdict.knows[seat];
+  // Matching reports are a proof too, but few players see that. Whoever goes on to propose isn't holding anything back.
+  const wentOn = own.some(({ proposal }) => proposal !== null && proposal.seq > (proof?.seq ?? Infinity));
   const done = {
     'too-few': own.some((ballot) => wroteToFew(ballot, 'prepare') || wroteToFew(ballot, 'accept')),
     promises: !proof && own.some(satOnPromises),
-    proof: !!proof && stalled(proof.seq),
+    proof: !!proof && !wentOn && stalled(proof.seq),
   };
   return [
     ...outbidIn(game)

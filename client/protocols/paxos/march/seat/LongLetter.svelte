@@ -46,6 +46,7 @@
       };
     }),
   );
+  const reports = $derived(rows.filter(({ promised, accepted }) => promised <= n && accepted !== null));
   type Page = (typeof rows)[number];
 
   function toggle(draft: string): void {
@@ -88,7 +89,12 @@
         />
       </Row>
     </Slip>
-    <Notebook lines={[]}>
+    <Notebook
+      lines={[]}
+      heading={reports.length > 0
+        ? m.march_long_reported({ count: reports.filter((one) => one.isEnclosed).length, of: reports.length })
+        : undefined}
+    >
       <div class="pages" class:many={rows.length > 4} role="group" aria-label={m.desk_enclose()}>
         {#each rows as { re, name, promised, accepted, isEnclosed } (re)}
           {#if promised <= n && accepted !== null}

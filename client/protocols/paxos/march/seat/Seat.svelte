@@ -65,11 +65,19 @@
 
   const submission: Submission<MarchView, MarchMove> = new Submission({
     props: () => desk,
-    isGuided: () => isNew || isFirstOfKind || play.view.isTurncoat || (isLong && !hasSentLong(play.view)),
+    isGuided: () =>
+      isNew ||
+      isFirstOfKind ||
+      play.view.isTurncoat ||
+      (isLong && (march.night === 'raids' || !hasSentLong(play.view))),
     hintsOn: (view, move) =>
       stepsOf(move)
         .map(({ fort, command }) => hintsOn(atFort(view.pages, fort).view, command))
         .find((hints) => hints.length > 0) ?? [],
+    // A number that the referee has stopped mustn't stay in the notebook.
+    onobjected() {
+      if (!isLong && letter !== null && letter.n < page.view.notebook.promised) drafts.clear();
+    },
     onsent(move) {
       for (const { command } of stepsOf(move)) if (command.type === 'answer') general?.answered(command.re);
       if (move.type === 'attack' && at.fort === move.fort && page.order !== null)
@@ -157,6 +165,8 @@
   const guide = $derived.by(() => {
     if (!hasMoved && letter === null && march.night === 'turncoat' && general && !isOlder)
       return m.march_guide_witness();
+    if (!hasMoved && letter === null && march.night === 'raids' && general && !isOlder)
+      return m.march_guide_long_soon();
     if (!hasMoved && letter === null && (isFirstNight || at.now < BRIEFING_MS))
       return isFirstNight ? m.march_guide_first() : briefing;
     if (isClosed) return null;

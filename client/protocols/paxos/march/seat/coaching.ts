@@ -1,7 +1,7 @@
 /** The one line of advice in the valley. It says what to weigh, and never which number, report or time is right. */
 import { quorumOf } from '../../../../../shared/engine/game/seats.ts';
 import { isVanguards } from '../../../../../shared/protocols/paxos/march/events.ts';
-import { ownerOf } from '../../../../../shared/protocols/paxos/march/header.ts';
+import { hasLongLetters, ownerOf } from '../../../../../shared/protocols/paxos/march/header.ts';
 import type { MarchView, Page } from '../../../../../shared/protocols/paxos/march/view.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../../../ui/words/protocol-words.ts';
@@ -33,14 +33,16 @@ export function coachOfficer(
   if (night === 'first') return isNew ? STEPS[stage]({ count }) : null;
   const [isAsking, isOwn] = [turn.step === 'ask', ownerOf(header, page.fort) === seat];
   if (raidedAt !== null && stage === 'ask' && page.ballot !== null) return m.march_guide_burnt();
+  if (stage === 'silent' && raidedAt !== null && (page.ballot?.at ?? 0) <= raidedAt) return m.march_guide_burnt_votes();
   if (isAsking && !isOwn && page.ballot === null) return m.march_guide_take_over();
   if (night === 'raids' && isAsking && !hasSentLong(view)) return m.march_guide_long();
   const isLeading = pages.some((one) => one.ballot?.envelope === page.ballot?.envelope && one.ballot?.value);
   if (night === 'raids' && stage === 'propose' && isLeading && !isNew) return m.march_guide_leader();
   if (stage === 'wait' && !pages.some(({ order }) => order?.by === seat))
     return hasSentLong(view) && !page.ballot?.value ? m.march_guide_long_out() : m.march_guide_meanwhile();
-  if (isAsking && (isNew || view.lastSentAt === 0)) return m.march_guide_whom({ count });
-  return isNew ? STEPS[stage]({ count }) : null;
+  if (isAsking && !hasLongLetters(header.march) && (isNew || view.lastSentAt === 0))
+    return m.march_guide_whom({ count });
+  return isNew || stage === 'silent' ? STEPS[stage]({ count }) : null;
 }
 
 function hasRivals({ pending }: MarchView): boolean {

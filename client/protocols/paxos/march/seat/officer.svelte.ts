@@ -157,7 +157,7 @@ export class MarchOfficer {
       this.#send(
         value === null ? prepareFor(askedWith(play.view, this.#page), n, to) : { type: 'accept', fort, n, to, value },
       );
-    return [sendingPin(request, who, caption, send)];
+    return [{ ...sendingPin(request, who, errand ? caption : '', send), caption }];
   }
 
   /** A new number would end a round that is going well. */

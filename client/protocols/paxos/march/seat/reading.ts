@@ -107,6 +107,7 @@ export function promptAt(page: Page, stage: Stage, step: OfficerStep): string {
   const need = quorumOf(view.header.armies);
   if (step === 'ask' || ballot === null) return ballot === null ? m.march_prompt_ask() : m.march_prompt_again();
   if (stage === 'refused') return m.march_prompt_refused();
+  if (stage === 'silent') return m.march_prompt_silent();
   if (step === 'attack' && ballot.value === null) return m.march_prompt_shortcut({ need });
   if (stage === 'propose' || stage === 'attack')
     return stage === 'propose' ? m.march_prompt_propose() : m.march_prompt_attack();
@@ -155,7 +156,7 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast): readonly
     const holder = signal?.say === 'mine' ? signal.by : ownerOf(view.header, fort);
     const said =
       signal && (signal.say === 'mine' && signal.by !== view.seat ? m.march_say_claimed() : sayWords(signal.say));
-    const speech = said && signal && now - signal.at < SPEECH_MS ? said : undefined;
+    const speech = said && now - signal.at < SPEECH_MS ? said : undefined;
     const whose = holder !== null && holder !== view.seat && m.march_owner({ who: label(holder) });
     return {
       ...{ name, speech, note: face.note, icon: face.icon },
@@ -252,20 +253,20 @@ export function rivalAt(page: Page): Seat | null {
 }
 
 /** What this player has seen an officer do. Asking about others' forts counts once for each number, and a rescue counts too. */
-export function testimonyOn({ header, pages }: MarchView, officer: Seat): Record<'took' | 'left' | 'cutIn', number> {
+export function testimonyOn(
+  { header, pages }: MarchView,
+  officer: Seat,
+): Record<'took' | 'askedAgain' | 'cutIn', number> {
   const asked = ({ view }: Page): readonly number[] =>
     [...view.received.values()].flatMap(({ letter }) =>
       letter.kind === 'prepare' && !isVanguards(letter.id) ? letter.n : [],
     );
-  const numbers = pages
-    .filter(({ fort }) => ownerOf(header, fort) !== officer)
-    .flatMap((page) =>
-      [...asked(page), ...rivalNumbers(page)].filter((n) => isOwnNumber(officer, page.view.header, n)),
-    );
+  const numbersAt = (page: Page): readonly number[] =>
+    [...new Set([...asked(page), ...rivalNumbers(page)])].filter((n) => isOwnNumber(officer, page.view.header, n));
   return {
     took: pages.filter(({ order }) => order?.by === officer).length,
-    left: pages.filter(({ fort, order }) => order === null && ownerOf(header, fort) === officer).length,
-    cutIn: new Set(numbers).size,
+    askedAgain: new Set(pages.flatMap((page) => numbersAt(page).slice(1))).size,
+    cutIn: new Set(pages.filter(({ fort }) => ownerOf(header, fort) !== officer).flatMap(numbersAt)).size,
   };
 }
 
