@@ -28,7 +28,7 @@ const RECIPE: Recipe = {
   nights: {
     road: { goals: [4, 8], length: 180_000 },
     storm: { goals: [5, 9], length: 180_000 },
-    raids: { goals: [6, 10], length: 140_000 },
+    raids: { goals: [6, 10], length: 130_000 },
     turncoat: { goals: [4, 8], length: 150_000 },
   },
   storm: { capture: 0.02, copy: 0.1, hiding: [6000, 14_000] },
