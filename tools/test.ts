@@ -1,5 +1,6 @@
 /**
- * npm test: runs the unit tests and the browser journeys side by side. `npm run test:rest` runs all the other tests.
+ * npm test: runs the quick tests and the browser journeys side by side. `npm run test:rest` runs all the other tests, and
+ * `npm run test:unit` only the quick tests of the pure core.
  * Arguments select from both sets: they go to Playwright if one names a browser test, and otherwise to Vitest.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -79,8 +80,8 @@ const playwright = (args: readonly string[]): Runner => ({
 });
 
 function runnersFor(args: readonly string[]): readonly Runner[] {
-  if (args.length === 0) return [playwright(['--grep=@journey']), vitest(['--project=!slow'])];
-  if (args[0] === '--rest') return [playwright(['--grep-invert=@journey']), vitest(['--project=slow'])];
+  if (args.length === 0) return [playwright(['--grep=@journey']), vitest(['--project=!slow*'])];
+  if (args[0] === '--rest') return [playwright(['--grep-invert=@journey']), vitest(['--project=slow*'])];
   return [args.some((arg) => /\be2e\b|\.spec\b/.test(arg)) ? playwright(args) : vitest(args)];
 }
 
