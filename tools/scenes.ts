@@ -6,8 +6,6 @@ import { runPackage } from './command.ts';
 
 process.exitCode = await runPackage('vitest/vitest.mjs', [
   'run',
-  '--project',
-  'unit',
   'test/conformance/scenarios/scenes',
   'test/shared/protocols/two-phase-commit/scenes',
   'test/shared/learning/puzzles/puzzles',
