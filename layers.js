@@ -23,7 +23,7 @@ export const ENTRY_POINTS = [
   ...['client/main.ts', 'client/pages/first-screen.ts', 'client/pages/pages.ts'],
   ...['server/main.ts', 'server/commands/judge.ts', 'server/commands/site.ts', 'server/judge/judge-thread.ts'],
   // Workers bundle only the parts that they need.
-  ...['client/platform/net/solo/alone-host.worker.ts', 'client/replay/judge/judge.worker.ts'],
+  ...['client/platform/net/alone/alone-host.worker.ts', 'client/replay/judge/judge.worker.ts'],
   // These show pages and terms that only one protocol has.
   ...['client/pages/CoursePage.svelte', 'client/pages/GlossaryPage.svelte'],
   // Students' programs speak Paxos.

@@ -12,7 +12,7 @@ import type { WorkerRequest, WorkerMessage, WorkerUnsaved } from './alone-worker
 let worker: Worker | null = null;
 
 function startWorker(): Worker {
-  const started = new Worker(new URL('./solo/alone-host.worker.ts', import.meta.url), { type: 'module' });
+  const started = new Worker(new URL('./alone/alone-host.worker.ts', import.meta.url), { type: 'module' });
   started.addEventListener('error', () => {
     // The next socket starts a new worker. The games are kept in the browser's storage.
     if (worker === started) worker = null;

@@ -2,7 +2,7 @@
 import { cleanup, render, OFFERED } from './render.ts';
 import { tick } from 'svelte';
 import { onTestFinished, vi } from 'vitest';
-import { AloneSession, type AloneDeps } from '../../../client/platform/net/solo/alone-request-handlers.ts';
+import { AloneSession, type AloneDeps } from '../../../client/platform/net/alone/alone-request-handlers.ts';
 import type { WorkerMessage } from '../../../client/platform/net/alone-worker-messages.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
 import type { ClientSocket } from '../../../client/platform/net/socket-interface.ts';

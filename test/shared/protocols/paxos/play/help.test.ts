@@ -1,14 +1,14 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import { readMessages } from '../../../../messages/catalogue.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { hintsOn } from '../../../../shared/protocols/paxos/play/help.ts';
-import { SENTENCES, type Hint } from '../../../../shared/protocols/paxos/play/hint.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { armyKnowsOrWasTold, findings } from '../../../../shared/protocols/paxos/referee.ts';
-import { armyOf } from '../../../../shared/engine/game/seats.ts';
-import { acts } from '../../../support/acts.ts';
-import { randomGame } from '../../../support/random-game.ts';
-import { act, headerFor, newPlay, viewOf } from '../../../support/play.ts';
+import { readMessages } from '../../../../../messages/catalogue.ts';
+import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
+import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { SENTENCES, type Hint } from '../../../../../shared/protocols/paxos/play/hint.ts';
+import type { PlayerView } from '../../../../../shared/protocols/paxos/play/view.ts';
+import { armyKnowsOrWasTold, findings } from '../../../../../shared/protocols/paxos/referee.ts';
+import { armyOf } from '../../../../../shared/engine/game/seats.ts';
+import { acts } from '../../../../support/acts.ts';
+import { randomGame } from '../../../../support/random-game.ts';
+import { act, headerFor, newPlay, viewOf } from '../../../../support/play.ts';
 
 const GAMES = Array.from({ length: 300 }, (_, i) => randomGame(9000 + i));
 

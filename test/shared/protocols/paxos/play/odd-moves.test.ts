@@ -1,12 +1,12 @@
 /** The guided level lets odd moves through, and still blocks whatever is worse. */
 import { expect, test } from 'vitest';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import { isBlocked } from '../../../../shared/engine/game/header.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { unanswered } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { hintsOn } from '../../../../shared/protocols/paxos/play/help.ts';
-import { lessonHeader, SceneTable } from '../../../support/scene-table.ts';
+import type { Seat } from '../../../../../shared/engine/game/seats.ts';
+import { isBlocked } from '../../../../../shared/engine/game/header.ts';
+import { crossing } from '../../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { unanswered } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
+import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { lessonHeader, SceneTable } from '../../../../support/scene-table.ts';
 
 const guided = (seat: Seat) => new SceneTable(lessonHeader({ ...crossing, level: 'guided' }), seat);
 const waiting = ({ view }: SceneTable) => unanswered(view)[0]?.id ?? '';

@@ -1,16 +1,16 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import { type PlayerCommand, enter } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { adviceForOfficer, adviceOn, hintsOn } from '../../../../shared/protocols/paxos/play/help.ts';
-import type { HelpLevel } from '../../../../shared/engine/game/header.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import type { ProtocolEvent, SentLetter } from '../../../../shared/protocols/paxos/events.ts';
-import { isRequest } from '../../../../shared/protocols/paxos/letters.ts';
-import { findings } from '../../../../shared/protocols/paxos/referee.ts';
-import { isAcceptor, isProposer, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { act, headerFor, newPlay, playWithBots, viewOf } from '../../../support/play.ts';
-import { randomGame } from '../../../support/random-game.ts';
-import { WatchedGame } from '../../../support/watched-game.ts';
+import { type PlayerCommand, enter } from '../../../../../shared/protocols/paxos/play/commands.ts';
+import { adviceForOfficer, adviceOn, hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import type { HelpLevel } from '../../../../../shared/engine/game/header.ts';
+import type { PlayerView } from '../../../../../shared/protocols/paxos/play/view.ts';
+import { toReply } from '../../../../../shared/protocols/paxos/answer.ts';
+import type { ProtocolEvent, SentLetter } from '../../../../../shared/protocols/paxos/events.ts';
+import { isRequest } from '../../../../../shared/protocols/paxos/letters.ts';
+import { findings } from '../../../../../shared/protocols/paxos/referee.ts';
+import { isAcceptor, isProposer, type Seat } from '../../../../../shared/engine/game/seats.ts';
+import { act, headerFor, newPlay, playWithBots, viewOf } from '../../../../support/play.ts';
+import { randomGame } from '../../../../support/random-game.ts';
+import { WatchedGame } from '../../../../support/watched-game.ts';
 
 const GAMES = Array.from({ length: 300 }, (_, i) => randomGame(9000 + i));
 

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
-import { isProtocolEvent, readRecord, type SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import { chainsOf } from '../../../../shared/protocols/paxos/replay/causes.ts';
-import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
-import { TAKEAWAYS, takeawaysOf } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
-import { exampleText } from '../../../support/example-text.ts';
-import { randomGame } from '../../../support/random-game.ts';
-import { seedsFrom, shareOf } from '../../../support/seeds.ts';
+import { accountOf } from '../../../../../shared/protocols/paxos/account/account.ts';
+import { isProtocolEvent, readRecord, type SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
+import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
+import { chainsOf } from '../../../../../shared/protocols/paxos/replay/causes.ts';
+import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
+import { repairedGame } from '../../../../../shared/protocols/paxos/replay/repaired-game.ts';
+import { TAKEAWAYS, takeawaysOf } from '../../../../../shared/protocols/paxos/replay/takeaways.ts';
+import { exampleText } from '../../../../support/example-text.ts';
+import { randomGame } from '../../../../support/random-game.ts';
+import { seedsFrom, shareOf } from '../../../../support/seeds.ts';
 
 function example(name: string): SessionRecord {
   const read = readRecord(exampleText(name));

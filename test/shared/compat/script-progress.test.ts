@@ -6,14 +6,14 @@ import {
   newParts,
   type Part,
   type Parts,
-} from '../../../../shared/compat/lessons/script-progress.ts';
-import type { Stage } from '../../../../shared/compat/lessons/script.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import { letterOf } from '../../../../shared/engine/game/message-log.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import { act, headerFor, newPlay, viewOf, type Play } from '../../../support/play.ts';
-import { playStage } from '../../../support/stage.ts';
+} from '../../../shared/compat/lessons/script-progress.ts';
+import type { Stage } from '../../../shared/compat/lessons/script.ts';
+import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { letterOf } from '../../../shared/engine/game/message-log.ts';
+import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
+import { act, headerFor, newPlay, viewOf, type Play } from '../../support/play.ts';
+import { playStage } from '../../support/stage.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 const begin = (stage: Stage): Play => newPlay(headerFor('stage', { walk: [1000, 1000] }, { stage }));
