@@ -7,7 +7,7 @@
 </script>
 
 <section class="card stack-2 breaks" class:won={story.won}>
-  <h3 class="heading-4 row-2"><Badge seat={story.seat} />{story.title}</h3>
+  <h2 class="heading-4 row-2"><Badge seat={story.seat} />{story.title}</h2>
   {#each story.acts as { icon, words }, i (i)}<p class="act row-2 small"><Icon name={icon} />{words}</p>{/each}
   <p class="small">{story.trial}</p>
   <p><b>{story.result}</b></p>

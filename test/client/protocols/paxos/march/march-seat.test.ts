@@ -288,5 +288,5 @@ test('no other letter takes the place of one whose fort is taken in the middle o
     await wait(1000);
   }
   for (let seconds = 0; seconds < 10; seconds += 1) await wait(1000);
-  expect([prompt(), stamps()]).toEqual(['Ash is taken. Tap your next letter.', []]);
+  expect([prompt(), stamps()]).toEqual(['Ash had its majority. Tap your next letter.', []]);
 });

@@ -15,7 +15,7 @@ const GAMES = Array.from({ length: 300 }, (_, i) => randomGame(9000 + i));
 const HIDDEN = new Set(['O6', 'X1']);
 const plain = ({ rule, severity }: Pick<Hint, 'rule' | 'severity'>) => `${rule} ${severity}`;
 
-describe('remarksOn', () => {
+describe('hintsOn', () => {
   test('on every act says what the referee then finds, but for O6 and X1', () => {
     const said = new Set<string>();
     for (const { event, view, command, referee, where } of acts(GAMES)) {
