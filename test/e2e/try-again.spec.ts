@@ -29,8 +29,6 @@ test('bots go on from the moment, and both verdicts stand side by side', async (
   await page.getByRole('button', { name: 'Start the clock' }).click();
   // A bot in the officer's seat carries on with the time that was reported.
   await expect(happened.filter({ hasText: 'officer 1 sends accept #3, 07:00' }).first()).toBeVisible();
-  await page.getByRole('button', { name: 'End now' }).click();
-  await page.getByRole('button', { name: 'Yes, end it now' }).click();
   await page.getByRole('button', { name: 'Replay the game' }).click();
   await page.getByRole('tab', { name: 'Verdict' }).click();
   const beside = page.getByRole('region', { name: 'Compared with the original' });
