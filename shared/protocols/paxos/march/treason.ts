@@ -9,7 +9,7 @@ import { ownerOf } from './header.ts';
 import { starsOf, type MarchVerdict } from './judge.ts';
 
 /**
- *  outbid    a general refused a friend's round for the turncoat's number
+ *  outbid    a general refused a friend's round for a number that the turncoat sent later
  *  too-few   wrote to fewer generals than a majority
  *  promises  had a majority of promises, and didn't propose
  *  proof     had the proof, and gave no order
@@ -105,7 +105,7 @@ function tricksAt(game: Game, fort: number, seat: Proposer, until: number): read
   };
   return [
     ...outbidIn(game)
-      .filter(({ rival }) => own.includes(rival))
+      .filter(({ ballot, rival }) => own.includes(rival) && ballot.seq < rival.seq)
       .map(({ ballot }): Trick => ({ type: 'outbid', fort, victim: { fort, seat: ballot.officer, seq: ballot.seq } })),
     ...(['too-few', 'promises', 'proof'] as const).flatMap((type) => (done[type] ? [{ type, fort }] : [])),
   ];
