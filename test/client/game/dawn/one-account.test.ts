@@ -15,14 +15,14 @@ import { repair } from '../../../../shared/protocols/two-phase-commit/blame.ts';
 import { isProtocolEvent } from '../../../../shared/protocols/two-phase-commit/record.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { randomNight } from '../../../support/random-night.ts';
-import { isLong, seedsFrom } from '../../../support/seeds.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
 import { naiveVerdict } from '../../../shared/protocols/two-phase-commit/naive-referee.ts';
 import { castOf, cleanup, march, paxos, render, twoPhaseCommit } from '../../support/render.ts';
 
 afterEach(cleanup);
 
-const GAMES = isLong ? 500 : 150;
+const GAMES = 500;
 const lead = createRawSnippet(() => ({ render: () => '<span></span>' }));
 
 /** What each protocol's judge found, read from the verdict without the account. */
