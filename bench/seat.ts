@@ -34,6 +34,13 @@ addEventListener('click', ({ timeStamp }) => requestAnimationFrame(() => {
   port2.postMessage(null);
 }), true)`;
 
+/** Runs in the browser, and gives the milliseconds for a fixed amount of work. */
+const WORK = `{
+  const start = performance.now();
+  for (let i = 0; i < 300; i += 1) JSON.parse(JSON.stringify(Array.from({ length: 2000 }, (_, n) => ({ n }))));
+  performance.now() - start;
+}`;
+
 const executablePath = chromiumPath();
 if (executablePath === null) {
   console.error('This bench needs Chromium: install it, or set CHROMIUM_PATH to one.');
@@ -109,7 +116,9 @@ async function play(seat: Seat): Promise<{ taps: number; tapMs: number; framesPe
 
 const blank = await newPhone();
 await blank.setContent(BLANK);
+const atFullSpeed = Math.min(await blank.evaluate<number>(WORK), await blank.evaluate<number>(WORK));
 await slowDown(blank);
+const slowdown = Math.round((10 * (await blank.evaluate<number>(WORK))) / atFullSpeed) / 10;
 const blankFrames = Math.round((await framesDuring(blank, () => setTimeout(1000 * SECONDS.blank))).perSecond);
 await blank.close();
 
@@ -121,5 +130,5 @@ await server.stop();
 const tapMs = Math.max(officer.tapMs, general.tapMs);
 const framesPerBlank =
   Math.round((100 * Math.min(officer.framesPerSecond, general.framesPerSecond)) / blankFrames) / 100;
-console.log(JSON.stringify({ bench: 'seat', tapMs, framesPerBlank, blankFrames, officer, general }));
+console.log(JSON.stringify({ bench: 'seat', tapMs, framesPerBlank, slowdown, blankFrames, officer, general }));
 process.exit(0);
