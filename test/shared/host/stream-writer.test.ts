@@ -19,7 +19,7 @@ function writerOn(store = moodyStore(memoryStore(Date.now))) {
   const clock = fakeClock();
   const nothing = (): undefined => undefined;
   const metrics = { commit: { observe: nothing }, publish: { observe: nothing }, storeFailures: { inc: nothing } };
-  const commit = new GroupCommit({ store, clock, metrics, onTrouble: nothing });
+  const commit = new GroupCommit({ store, clock, metrics, onError: nothing });
   const stream = new EventStream<readonly string[], Said>({
     name: 'texts',
     state: [],
