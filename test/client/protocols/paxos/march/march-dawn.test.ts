@@ -185,6 +185,12 @@ describe('the turncoat', () => {
     expect(honoured(night, 'betrayed')).toEqual(['P2']);
   });
 
+  test('has not outbid a friend who came later with a lower number', () => {
+    const night = treason([]);
+    night.ask('P3', 21, ['A2', 'A3']);
+    expect(night.dawn().treason.tricks.flatMap(({ victim }) => victim?.seat ?? [])).toEqual(['P1']);
+  });
+
   test('loses to a right accusation, for which everyone who voted for it is honoured', () => {
     const night = treason([
       ['A1', 'P3'],

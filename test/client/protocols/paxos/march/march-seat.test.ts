@@ -199,6 +199,22 @@ test.each([
   expect(moves).toHaveLength(count);
 });
 
+test('after a new general’s first fort, the referee still stops their first promise of a lower number', async () => {
+  const night = new Night('raids');
+  const { moves, wait } = sit(night, 'A1', { view: { you: {}, campaign: { newToRole: true } } });
+  for (const move of [{ type: 'prepare' }, { type: 'accept', value: '06:00' }]) {
+    night.act('P1', { ...move, fort: 1, n: 7, to: ['A1'] });
+    await wait(2000);
+    night.dutifully('A1');
+    await wait(5000);
+  }
+  night.act('P2', { type: 'prepare', fort: 1, n: 5, to: ['A1'] });
+  await wait(2000);
+  await tap(/^Ash: prepare #5/, /^Write down #5/, /^Report/, 'Promise');
+  expect(moves).toEqual([]);
+  expect(screen.getByRole('button', { name: /^Write down #5/ }).getAttribute('aria-pressed')).toBe('false');
+});
+
 test('an officer asks once for all their forts, and has to ask again after a raid', async () => {
   const night = new Night('raids', { header: { raids: [{ seat: 'P1', at: 10_000, until: 12_000 }] } });
   const { moves, wait } = sit(night, 'P1');
