@@ -79,7 +79,7 @@
     isTaken: () =>
       (play.view.ends !== null && play.view.order === undefined) ||
       (actOf(here.part, play.view)?.type ?? 'answer') !== 'answer',
-    displaces: (): boolean => closingOffers.length > 0,
+    displaces: (): boolean => closingOffers.length > 0 || play.view.order !== lastOrder,
   });
   const submission = new Submission({ props: () => desk, hintsOn, onobjected: practice.missed, onsent });
   /** Outside a mission, only an officer who is being advised, or plays a battle, is told when it is time to retry. */
@@ -92,6 +92,8 @@
   let praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);
   /** The situation in which the player asked to be shown the move. */
   let shownIn = $state<string | null>(null);
+  /** The army's order as of the player's last move. An order from the army's other seat mustn't rearrange this desk. */
+  let lastOrder = $state(play.view.order);
 
   const letter = $derived(inbox.open as Request | null);
   const stepWith = (open: Request | null): NextStep =>
@@ -121,12 +123,13 @@
 
   /** An officer who isn't led may write at any time. */
   const writes = $derived(
-    !play.view.down && (isLed ? asked !== null || orders : !step.waits || play.view.order === undefined),
+    !play.view.down && (isLed ? asked !== null || orders : isPaxos || play.view.order === undefined),
   );
   const ownMoves = $derived([play.view.sent.length, play.view.claims.length, submission.made].join(' '));
+  const hasOrdered = $derived(!isLed && lastOrder !== undefined);
   const turn = new OpenStep(
     () => [ownMoves, writes, isLed && (isOpen || asked?.type)].join(' '),
-    () => due?.step ?? stepAfter(play.view),
+    () => due?.step ?? (hasOrdered ? 'attack' : stepAfter(play.view)),
   );
   /** On a simple desk and in the story, a step gets only its own stamps, unless choosing the kind of move is the point. */
   const isLocked = $derived(
@@ -197,6 +200,7 @@
     practice.done(command);
     const isPraised = header.level !== 'exam' && isChosenWell(lessons, here.decisions, header.id, play.view, command);
     drafts.clear();
+    lastOrder = command.type === 'order' ? command.value : play.view.order;
     if (command.type === 'answer') inbox.putAside(command.re);
     // A retried move has replaced this desk by now, and its page gives the result.
     if (past?.retried === true) return;
@@ -214,11 +218,11 @@
 
   /** A general who hasn't answered the last request has a card that sends it again. */
   function pins(from: Seat): readonly Pin[] {
-    const { sent, ended } = play.view;
+    const { sent, ended, order } = play.view;
     const [who, last] = [cast.label(from), sent.at(-1)];
     const cards = pinned.filter((pin) => pin.letter.from === from).map((pin) => pinOf(pin, who));
-    if (last === undefined || !isRequest(last) || !isAcceptor(from) || !writes || isLed || ended || past !== null)
-      return cards;
+    const mayResend = writes && !isLed && !ended && past === null && !(order !== undefined && step.waits);
+    if (last === undefined || !isRequest(last) || !isAcceptor(from) || !mayResend) return cards;
     const asks = sent.filter((one) => one.kind === last.kind && one.n === last.n && one.to === from);
     if (lettersOf(play.view).some((one) => 're' in one && asks.some(({ id }) => id === one.re))) return cards;
     const request = { to: [from], n: last.n };
@@ -267,6 +271,10 @@
       <Stamp title={m.desk_scripted()} hinted={shown !== null} onpress={() => submission.submit(move)} />
     </Row>
   {/if}
+{/snippet}
+{#snippet resting()}
+  <Knowledge {...knowledge} />
+  {#if closingOffers.length > 0}{@render closing()}{/if}
 {/snippet}
 {#snippet closing()}
   {#if step.scripted !== undefined}
@@ -349,8 +357,7 @@
   {:else if past !== null && past.retried !== true}
     <Knowledge {...knowledge} />
   {:else if !writes}
-    <Knowledge {...knowledge} />
-    {#if closingOffers.length > 0}{@render closing()}{/if}
+    {@render resting()}
   {:else if isPaxos}
     <OfficerDesk
       view={() => play.view}
@@ -362,6 +369,7 @@
       {isLocked}
       hidesSteps={isLocked && !showsSteps}
       {shown}
+      instead={hasOrdered && turn.step === 'attack' ? resting : undefined}
     />
   {:else}
     {#if closingOffers.length > 0}{@render closing()}{/if}

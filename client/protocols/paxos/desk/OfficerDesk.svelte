@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -28,6 +29,8 @@
     hidesSteps?: boolean;
     /** The move whose stamp is pointed at. */
     shown?: PlayerCommand | null;
+    /** Takes the place of the open step's stamps. */
+    instead?: Snippet | undefined;
   }
   let {
     view,
@@ -39,6 +42,7 @@
     isLocked = false,
     hidesSteps = false,
     shown = null,
+    instead,
   }: Props = $props();
 
   const steps = $derived<readonly OfficerStep[]>(
@@ -103,7 +107,8 @@
 </script>
 
 {#key turn.layout}
-  {#if offers.length === 0}
+  {#if instead}{@render instead()}
+  {:else if offers.length === 0}
     <p class="muted small">{turn.step === 'propose' ? m.desk_ask_first() : m.desk_propose_first()}</p>
   {:else}
     <Stamps

@@ -93,7 +93,8 @@ describe.each(['P1', 'A2'])('seat %s', (seat) => {
     ['Paxos', paxos, (view, now) => (view.seat.startsWith('A') ? generalBot(view) : adviceForOfficer(view, now))],
     ['two-phase commit', twoPhaseCommit, (view, now) => commitMove(view, now, 1500)],
   ])('in %s', (_, newGame, think) => {
-    test.each(seedsFrom(1, 60))('seed %i', async (seed) => {
+    // In the added seeds, the army's other seat gives the order, or a letter arrives after it.
+    test.each([...new Set([...seedsFrom(1, 60), 9, 22, 23, 55, 92])])('seed %i', async (seed) => {
       const dice = new Dice(`game ${seed}`);
       const game = await newGame(seat, { level: ['exam', 'coached', 'guided'][seed % 3] }).sit(
         seed % 2 ? { ondawn() {} } : {},
