@@ -4,7 +4,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { Places } from './places.svelte.ts';
 
-  /** The letters that wait on one sender's road, the most urgent first. Those without a place or an action are counted. */
+  /**
+   * The letters that wait on one sender's road, the most urgent first. Those without a place or an action are counted.
+   * A blank card stands for a letter that has just gone, and keeps its place for it.
+   */
   let { letters }: { letters: readonly Pin[] } = $props();
 
   const shown = matchMedia('(min-height: 780px)').matches ? 3 : 2;
@@ -12,10 +15,10 @@
   /** Old letters that nobody waits for take one place at most. */
   const oldest = $derived(letters.find(({ look }) => look === 'old'));
   const places = new Places(
-    () => letters.filter((one) => one.onpress && (one.look !== 'old' || one === oldest)),
+    () => letters.filter((one) => one.look === 'blank' || (one.onpress && (one.look !== 'old' || one === oldest))),
     shown,
   );
-  const piled = $derived(letters.length - places.items.filter(Boolean).length);
+  const piled = $derived(letters.filter((one) => one.look !== 'blank' && !places.items.includes(one)).length);
   const used = $derived(places.items.findLastIndex(Boolean) + 1);
 </script>
 

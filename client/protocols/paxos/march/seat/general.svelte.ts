@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import type { Seat } from '../../../../../shared/engine/game/seats.ts';
 import type { ReplyDraft } from '../../../../../shared/protocols/paxos/answer.ts';
-import type { Reply } from '../../../../../shared/protocols/paxos/letters.ts';
+import { isRequest, type Reply } from '../../../../../shared/protocols/paxos/letters.ts';
 import {
   envelopeOf,
   isVanguards,
@@ -15,6 +15,7 @@ import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/c
 import type { Pin } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../../../ui/words/protocol-words.ts';
+import { fortName } from '../../words/forts.ts';
 import { ballotLabel, kindWords } from '../../words/letters.ts';
 import type { AtDesk } from './at-desk.svelte.ts';
 import { letterLine, subjectOf } from './reading.ts';
@@ -85,10 +86,10 @@ export class MarchGeneral {
   /** For a newcomer, the vanguard's letters are only counted. */
   waiting(from: Seat, cast: Cast, isNew: boolean): readonly Pin[] {
     const { view } = this.#at.play;
-    return envelopesIn(view)
+    const cards = envelopesIn(view)
       .filter(({ letter }) => letter.from === from)
       .sort(byUrgency)
-      .map((one) => {
+      .map((one): Pin => {
         const { letter } = one;
         const forts = pagesWith(view, one).map(({ fort }) => fort);
         const hasRival = view.pending.some(
@@ -108,6 +109,21 @@ export class MarchGeneral {
           onpress: isNew && isLate(one) ? undefined : () => this.take(one),
         };
       });
+    return [...cards, ...this.#overtaken(from).filter(({ key }) => cards.every((card) => card.key !== key))];
+  }
+
+  /** A letter whose fort has just fallen leaves a card that says so, and that catches a tap that was meant for it. */
+  #overtaken(from: Seat): readonly Pin[] {
+    const { play, now } = this.#at;
+    const cards = play.view.pages.flatMap(({ fort, order, view }) => {
+      if (order === null || now >= order.at + PAUSE_MS) return [];
+      const title = fortName(play.header.march, fort);
+      return [...view.received.values()]
+        .filter(({ answered, firstAt }) => !answered && firstAt <= order.at)
+        .filter(({ letter }) => letter.from === from && isRequest(letter) && !isVanguards(letter.id))
+        .map(({ letter }): Pin => ({ key: envelopeOf(letter), title, detail: m.fort_taken(), look: 'blank' }));
+    });
+    return [...new Map(cards.map((card) => [card.key, card])).values()];
   }
 
   readonly answer = (command: PlayerCommand): void => {

@@ -337,3 +337,22 @@ test('no other letter takes the place of one whose fort is taken in the middle o
   for (let seconds = 0; seconds < 10; seconds += 1) await wait(1000);
   expect([prompt(), stamps()]).toEqual(['Ash had its majority. Tap your next letter.', []]);
 });
+
+test('a letter whose fort falls says so, and keeps its place from the next letter for a few seconds', async () => {
+  const night = new Night('first');
+  const { wait } = sit(night, 'A3');
+  for (const fort of [1, 2, 3]) {
+    night.act('P1', { type: 'prepare', fort, n: 4, to: fort === 1 ? ['A1', 'A2', 'A3'] : ['A3'] });
+    await wait(1500);
+  }
+  const gate = () => [...document.querySelector('.gate').querySelectorAll('.place')].map((one) => one.textContent);
+  expect(gate()).toEqual([expect.stringMatching(/Ash.*#4/), expect.stringMatching(/Birch.*#4/)]);
+  while (night.views.A3.pages[0].order === null) {
+    night.dutifully('A1', 'A2', 'P1');
+    await wait(500);
+  }
+  await wait(2000);
+  expect([gate()[0], canTap(/^Ash: prepare/)]).toEqual([expect.stringMatching(/Ash\s+taken/), false]);
+  await wait(1500);
+  await expect.poll(() => gate()[0]).toContain('Crow');
+});
