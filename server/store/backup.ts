@@ -1,5 +1,5 @@
 /** Backs up all games of a folder to one file, and restores them. Failures are returned as error messages. */
-import { copyFileSync, existsSync, renameSync, rmSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, renameSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { isDamagedRecord } from '../../shared/class/students/stored-records.ts';
@@ -94,6 +94,8 @@ export function restore(folder: string, file: string): Restored | string {
 function replace(target: string, file: string): string | null {
   const copy = `${target}.part`;
   copyFileSync(file, copy);
+  // Backups are often kept read-only, and the copy has the same permissions.
+  chmodSync(copy, statSync(copy).mode | 0o600);
   const before = unusedNameBeside(target);
   const had = existsSync(target);
   if (had) renameSync(target, before);

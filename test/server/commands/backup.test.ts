@@ -1,7 +1,7 @@
 /** The two commands as people run them, beside a server that runs. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { restore } from '../../../server/store/backup.ts';
@@ -69,4 +69,13 @@ test('restores in quick succession each keep the database that they replace', ()
   const backup = path.join(ROOT, 'test/compat/releases/50e81d61/backup.db');
   for (let i = 0; i < 5; i += 1) restore(data, backup);
   expect(readdirSync(data).filter((name) => name.includes('-before-'))).toHaveLength(4);
+});
+
+test('a read-only backup is restored as a database that the server can write to', () => {
+  const [data, backup] = [temporaryFolder(), path.join(temporaryFolder(), 'backup.db')];
+  copyFileSync(path.join(ROOT, 'test/compat/releases/50e81d61/backup.db'), backup);
+  chmodSync(backup, 0o400);
+  restore(data, backup);
+  const databases = readdirSync(data).filter((name) => name.endsWith('.db'));
+  expect(databases.map((name) => statSync(path.join(data, name)).mode & 0o600)).toEqual([0o600]);
 });
