@@ -136,6 +136,7 @@
       >
         <Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />
         <p>{task.takeaway(bench.design)}</p>
+        {#each task.notes?.(bench.design) ?? [] as note (note)}<p>{note}</p>{/each}
         {@render children?.()}
         <p><button class="button" onclick={again}>{m.workshop_again()}</button></p>
         {#snippet actions()}{#if homework}{@render homework.leave()}{:else if onward}{@render onward()}{:else}<NextInCourse

@@ -14,6 +14,8 @@ export interface Task extends Demands {
   readonly goal: () => string;
   readonly brief: () => string;
   readonly takeaway: (design: Design) => string;
+  /** Paragraphs that follow the takeaway. */
+  readonly notes?: (design: Design) => readonly string[];
 }
 
 /** For each line and choice, what the red army made of it. */

@@ -1,7 +1,7 @@
 /** How the page shows Raft's workshop. */
-import { changedLines, type Design as AnyDesign } from '../../../../shared/learning/puzzles/workshop.ts';
+import type { Design as AnyDesign } from '../../../../shared/learning/puzzles/workshop.ts';
 import { BOUND } from '../../../../shared/protocols/raft/attacks.ts';
-import { CHOICES, RAFT, type Design } from '../../../../shared/protocols/raft/design.ts';
+import { CHOICES, type Design } from '../../../../shared/protocols/raft/design.ts';
 import type { Challenge } from '../../../../shared/protocols/raft/position.ts';
 import type { Types } from '../../../../shared/protocols/raft/puzzles.ts';
 import { DEMANDS, workshop } from '../../../../shared/protocols/raft/workshop.ts';
@@ -11,7 +11,6 @@ import { messageFor } from '../../../ui/words/by-id.ts';
 import type { Task, WorkshopKit } from '../../../learning/workshop/kit.ts';
 import board from '../puzzles/kit.ts';
 import { SECTIONS } from '../puzzles/plan.ts';
-import { sentences } from '../puzzles/words.ts';
 
 /** A design's lines don't repeat the puzzles' sentences, so that only their meaning tells the choices apart. */
 function wordsOf(line: string, choice: string | undefined): ReturnType<typeof withGap> {
@@ -19,13 +18,13 @@ function wordsOf(line: string, choice: string | undefined): ReturnType<typeof wi
   return withGap((gap) => messageFor(`raft_design_${line}`, gap) ?? '', words);
 }
 
-/** Sets each line that differs beside the paper's. */
-function takeaway(design: AnyDesign): string {
-  const pairs = changedLines<AnyDesign>(workshop.textbook, design).map((line) => {
-    const [own, paper] = [wordsOf(line, design[line]).gap, wordsOf(line, RAFT[line as keyof Design]).gap];
-    return m.raft_workshop_differs({ own: `${own.before}${own.words}`, paper: paper.words ?? '' });
-  });
-  return pairs.length === 0 ? m.raft_workshop_textbook() : sentences([m.raft_workshop_variant(), ...pairs]);
+/** For each line in which a winning design can differ from the paper's: why it is safe, and what it costs. */
+function notes({ votes, store, commit }: AnyDesign): readonly string[] {
+  return [
+    ...(votes === 'newer' ? [m.raft_variant_votes_newer()] : []),
+    ...(store === 'lose-vote' ? [m.raft_variant_store_lose_vote()] : []),
+    ...(commit === 'or-all' ? [m.raft_variant_commit_or_all()] : []),
+  ];
 }
 
 export const task: Task = {
@@ -41,7 +40,8 @@ export const task: Task = {
   par: 5,
   goal: m.raft_workshop_goal,
   brief: m.raft_workshop_brief,
-  takeaway,
+  takeaway: (design) => (notes(design).length === 0 ? m.raft_workshop_textbook() : m.raft_workshop_variant()),
+  notes,
 };
 
 function planOf(challenge: Challenge): readonly PlanSection[] {

@@ -1,6 +1,7 @@
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { played } from '../../../../client/protocols/raft/course/played.ts';
 import { kit, task } from '../../../../client/protocols/raft/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/raft/workshop/RaftWorkshop.svelte';
 import { faultWords } from '../../../../client/learning/workshop/kit.ts';
@@ -39,14 +40,27 @@ test.each(isLong ? ANSWERS : ['commit=or-all'])('the answer "%s" passes within t
   expect(passes(kit, 'raft-workshop', text)).toBe(true);
 });
 
-test('a winning variant is told the paper’s line beside each of its own that differs', () => {
-  expect(task.takeaway({ ...RAFT, votes: 'newer', store: 'lose-vote' }).match(/(?<=“).*?(?=”)/g)).toEqual([
-    'Vote for a candidate who raises your term',
-    'one candidate in each term',
-    'Save to disk only your term and log',
-    'your term, vote and log',
-  ]);
-  expect(task.takeaway(RAFT)).toBe('You have built Raft’s core.');
+test.each(task.answers)('the winning design %j is told why each of its own lines is safe', (changes) => {
+  const draft = { ...designOf(([first]) => first), ...changes };
+  localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft, isWon: true }));
+  render(Workshop, { id: 'raft-workshop' });
+  const { length } = Object.keys(changes);
+  screen.getByText(length === 0 ? 'You have built Raft’s core.' : /it is safe too/);
+  expect(screen.queryAllByText(/ is safe(, because| only with)/)).toHaveLength(length);
+  screen.getByText(/^Majorities overlap.*a majority within reach/);
+});
+
+test('the variants gain and cost what the last screen says', () => {
+  const after = (changes, moves) => played(moves.split(' '), kit.attackOn({ ...RAFT, ...changes })).position;
+  // A enters term 2 by refusing B, so its vote is unused when C asks.
+  const election = 'tA vAB1 oA aAC1-1 tB tC vBA2 vCA2';
+  expect(after({}, election).generals[2].role).toBe('leader');
+  expect(after({ votes: 'newer' }, election).generals[2].role).toBe('candidate');
+  const marched = (changes, copies) => after(changes, `tA vAB1 oA rA tA vAB2 ${copies}`).generals[0].route.length;
+  expect(marched({}, 'aAB2-1 aAC2-1')).toBe(0);
+  expect(marched({ commit: 'or-all' }, 'aAB2-1')).toBe(0);
+  expect(marched({ commit: 'or-all' }, 'aAB2-1 aAC2-1')).toBe(1);
+  expect(kit.storedAttack(kit.attackOn({ ...RAFT, store: 'lose-vote' }))).toBeDefined();
 });
 
 test.each([
