@@ -6,6 +6,7 @@ import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
 import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
+import { readMessages } from '../../../../messages/catalogue.ts';
 import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
 import { attackOn, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
@@ -174,4 +175,9 @@ test('the plan grows from puzzle to puzzle', () => {
   expect(outline.puzzles.slice(0, 8).map((id) => linesOf(model.puzzle(id)).length)).toEqual([
     5, 7, 8, 10, 11, 11, 11, 12,
   ]);
+});
+
+test('Chinese never counts a puzzle’s moves in 步, which is a place in the log', () => {
+  const shared = Object.entries(readMessages('zh')).filter(([key]) => /^(puzzle|workshop)_/.test(key));
+  expect(shared.filter(([, text]) => /\} 步|步数|第一步/.test(text))).toEqual([]);
 });
