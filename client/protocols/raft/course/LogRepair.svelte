@@ -8,6 +8,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import RaftBoard from '../board/RaftBoard.svelte';
   import { viewOf } from '../puzzles/view.ts';
+  import { sentences } from '../puzzles/words.ts';
   import Stage from './Stage.svelte';
   import { appendTo, LETTERS, repairOf, STEPS } from './log-repair.ts';
 
@@ -51,10 +52,17 @@
     const { step, effect } = reply;
     const checked = step - 1;
     if (follower === B) return effect === 'refused' ? m.raft_repair_no({ checked }) : m.raft_repair_yes({ step });
-    if (effect !== 'refused') return m.raft_repair_took({ effect });
+    if (effect !== 'refused') return sentences([m.raft_repair_took({ effect }), commitWords(step)]);
     const [held, stated] = [termAt(position.generals[C].log, checked), termAt(leader.log, checked)];
     return m.raft_turn_mismatch({ from: NAMES[0], to: NAMES[C], checked, held, stated });
   });
+
+  /** Why the commit line stays before an old term's entry, and then jumps over it. */
+  function commitWords(step: number): string {
+    if (step > leader.route.length) return m.raft_repair_old({ step });
+    const old = (positions.at(-2)?.generals[0].route.length ?? 0) + 1;
+    return old < step ? m.raft_repair_commits({ step, old }) : '';
+  }
 
   function send(append: string): void {
     appends = [...appends, append];

@@ -94,6 +94,13 @@ test('a log is repaired by backing up, and a hidden one shows only what its repl
   expect(progress.isDone('log-repair')).toBe(true);
 });
 
+test('a repair says why the commit line waits at an old term’s entry, and then passes it', async () => {
+  render(LogRepair);
+  expect(await play('aAC3-2')).not.toContain('commit');
+  expect(await play('aAC3-3')).toContain('Step 3 is from an old term');
+  expect(await play('aAC3-4')).toContain('Step 4 is from your term, so it commits, and step 3 with it.');
+});
+
 describe('a split vote', () => {
   test('is predicted from the timers exactly when the rules elect nobody', () => {
     for (let roll = 0; roll < 300; roll += 1) {
