@@ -9,6 +9,7 @@ import { progress } from '../../../../client/learning/progress/progress.svelte.t
 import LessonsPage from '../../../../client/pages/LessonsPage.svelte';
 import QuietTerm from '../../../../client/protocols/raft/course/QuietTerm.svelte';
 import RaftAndPaxos from '../../../../client/protocols/raft/course/RaftAndPaxos.svelte';
+import { readMessages } from '../../../../messages/catalogue.ts';
 import { standingOf, trackWith } from '../../../../shared/learning/course/course.ts';
 import { RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
 
@@ -62,6 +63,26 @@ test('the quiet term offers no rival, and ends with a raid after all have marche
   }
   expect(screen.getByText(/keeps its term, vote and log/)).toBeTruthy();
   expect(hrefOf(/^Next/)).toBe('/puzzles/two-leaders');
+});
+
+test('the quiet term explains each thing as it appears, with the paper’s name for it', async () => {
+  render(QuietTerm);
+  for (const [move, shown, explained] of [
+    ['tA', 'Vote?', /RequestVote/],
+    ['vAB1', '1 idle', /“Idle” letters would change nothing/],
+    ['oA', 'Mill', /Mill stands for a command.*index 1.*AppendEntries/],
+  ]) {
+    expect(screen.queryByText(shown)).toBeNull();
+    await fireEvent.click(document.querySelector(`[data-move=${move}]`));
+    screen.getAllByText(shown);
+    screen.getByText(explained);
+  }
+});
+
+test('Raft’s track introduces its story, and with Textbook terms doesn’t picture replicas as servers', () => {
+  expect(readMessages('en').raft_puzzle_two_leaders_brief).toContain('the enemy, the red army');
+  expect(readMessages('en', 'textbook').raft_quiet_start).toMatch(/^Replicas must run the same commands/);
+  expect(readMessages('zh', 'textbook').raft_quiet_start).not.toContain('想成');
 });
 
 test('the page on the paper goes through Figure 8 and compares Paxos, without replacing the track’s ending', async () => {
