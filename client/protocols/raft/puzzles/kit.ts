@@ -19,7 +19,7 @@ import { sceneFor } from '../board/scene.ts';
 import Limits from './Limits.svelte';
 import { faultyLine, linesRun, planOf } from './plan.ts';
 import { viewOf } from './view.ts';
-import { highlight, lastTurn, milestone, moveWords, pileWords, turnWords } from './words.ts';
+import { highlight, lastTurn, milestone, moveWords, outcomeFor, pileWords, sentences, turnWords } from './words.ts';
 
 const textOf = (id: string, part: string): string => messageFor(`raft_puzzle_${id}_${part}`) ?? '';
 
@@ -31,12 +31,13 @@ function predictionOf(challenge: Challenge, positions: readonly Position[]): Pre
   const isAboutSender = line === 'quorum' || line === 'commit' || line === 'count';
   const id = 'at' in move ? move.at : move[isAboutSender ? 'from' : 'to'];
   const [was, now] = [before.generals[id], after.generals[id]];
+  const isIntact = line === 'clear' && now.votedFor === was.votedFor && now.log === was.log;
   const ask = (about: string, isSo: boolean): Prediction => ({
     move: moveId(move),
     question: m.raft_predict({ move: moveWords(before, move), who: NAMES[id], about }),
     options: [m.raft_predict_yes(), m.raft_predict_no()],
     answer: isSo ? m.raft_predict_yes() : m.raft_predict_no(),
-    outcome: highlight(challenge, positions) ?? turnWords(challenge, positions),
+    outcome: sentences([outcomeFor(challenge, positions, id), isIntact ? m.raft_turn_intact() : '']),
   });
   const keepsLog = was.log.every(({ place }, index) => now.log[index]?.place === place);
   if (line === 'count') return ask('leads', now.role === 'leader');

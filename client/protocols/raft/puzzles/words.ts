@@ -254,3 +254,13 @@ export function highlight(challenge: Challenge, positions: readonly Position[]):
   if (turn.after.refusal !== null) return answerWords(turn, turn.move);
   return milestone(challenge, positions) ?? (replyWords(turn, turn.move) || null);
 }
+
+/** What the last move did for one general, which answers a prediction about that general. */
+export function outcomeFor(challenge: Challenge, positions: readonly Position[], id: Id): string {
+  const turn = lastTurn(challenge, positions);
+  if (turn === null || 'at' in turn.move) return milestone(challenge, positions) ?? turnWords(challenge, positions);
+  const { move, after } = turn;
+  const changes = changesTo(turn, id);
+  if (id === move.to || after.refusal !== null) return sentences([answerWords(turn, move), ...changes]);
+  return sentences(changes) || replyWords(turn, move) || turnWords(challenge, positions);
+}

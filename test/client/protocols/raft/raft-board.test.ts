@@ -181,3 +181,15 @@ test('Chinese never counts a puzzle’s moves in 步, which is a place in the lo
   const shared = Object.entries(readMessages('zh')).filter(([key]) => /^(puzzle|workshop)_/.test(key));
   expect(shared.filter(([, text]) => /\} 步|步数|第一步/.test(text))).toEqual([]);
 });
+
+test.each([
+  ['two-leaders', 'unanimous', 'Will B refuse it?', 'B votes for A.'],
+  ['old-leader', 'leaders_refuse', 'Will B refuse it?', 'B writes Mill'],
+  ['late-copy', 'never_erase', 'Will B keep every entry', 'B already has Mill'],
+  ['figure-8', 'own_orders', 'Will C commit', 'C commits Ford'],
+  ['cleared-vote', 'cleared-vote', 'Will C keep both', 'Its vote and log are as before.'],
+])('in %s, the outcome after %s answers the question “%s”', (id, repair, asked, told) => {
+  const { question, outcome } = new PuzzleRun(kit, id).prediction(repair);
+  expect(question).toContain(asked);
+  expect(outcome).toContain(told);
+});
