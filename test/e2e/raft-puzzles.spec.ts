@@ -25,3 +25,18 @@ test('Figure 8 is broken without scrolling, repaired, and set beside the paperâ€
   await press('(d)');
   await expect(page.locator('[data-server]', { hasText: 'S1' })).toContainText('term 3');
 });
+
+test('on a phone, an append keeps its heading, clear of the previous entryâ€™s box', async ({ page }) => {
+  await page.goto('/puzzles/late-copy');
+  async function expectHeading(move) {
+    const letter = page.locator(`[data-move=${move}]`);
+    const heading = await letter.getByText('Append').boundingBox();
+    const [head, box] = [await letter.locator('.head').boundingBox(), await letter.locator('.previous').boundingBox()];
+    expect(heading.width).toBeGreaterThan(20);
+    expect(box.y - head.y - head.height).toBeGreaterThanOrEqual(2);
+  }
+  await expectHeading('aAC1-2');
+  for (const move of ['aAB1-1', 'tC']) await page.locator(`[data-move=${move}]`).click();
+  await expectHeading('aAB1-2');
+  await expect(page.locator('[data-move=aAB1-2] .entries')).toContainText('step 2');
+});

@@ -11,7 +11,7 @@
     letter: LetterView;
     sender: string;
     isHinted: boolean;
-    /** There is room for only three lines. An append that needs a fourth is then headed by its step. */
+    /** There is room for only three lines. An append that needs a fourth then gives up the line for its step. */
     isLow?: boolean;
     onpress: ((id: string) => void) | undefined;
   }
@@ -27,7 +27,11 @@
   const previous = $derived(
     letter.kind === 'append' && entries.length > 0 && state !== 'captured' ? letter.previousTerm : undefined,
   );
-  const isHeadedByStep = $derived(isLow && previous !== undefined);
+  const isSqueezed = $derived(isLow && previous !== undefined);
+  /** Indexes may be a batch's range, which fits only in the heading. */
+  const isHeadedByStep = $derived(isSqueezed && unit === 'index');
+  /** The stamp already shows a new entry's term, so the step takes its place. An old entry's term matters more. */
+  const isStepInEntry = $derived(isSqueezed && !isHeadedByStep && entries[0]?.term === term);
   const step = $derived('step' in letter && letter.step ? m.raft_board_step({ unit, step: letter.step }) : undefined);
 
   function faceOf(): { title: string; entries?: readonly EntryView[]; note?: string | undefined } {
@@ -71,14 +75,15 @@
       {#each entries as entry, index (index)}
         {#if entries.length <= MOST_ENTRIES || index === 0 || index === entries.length - 1}
           <span class="entry" style:background={colourOf(entry.term)}>
-            <span>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
+            {#if isStepInEntry}<span aria-hidden="true">{step}</span>{/if}
+            <span class:hidden={isStepInEntry}>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
             <b class:hidden={entries.length > 1}>{placeName(entry)}</b>
           </span>
         {:else if index === 1}…{/if}
       {/each}
     </span>
   {/if}
-  {#if state !== 'captured' || entries.length === 0}<small class:hidden={isHeadedByStep}>{note}</small>{/if}
+  {#if state !== 'captured' || entries.length === 0}<small class:hidden={isSqueezed}>{note}</small>{/if}
   {#if state === 'captured'}<small class="bold">{m.raft_board_captured()}</small>
   {:else if letter.kind === 'request' && letter.lastStep > 0}
     <span class="entry" style:background={colourOf(letter.lastTerm)}>
@@ -193,7 +198,7 @@
     font-size: 0.84em;
   }
   .previous {
-    margin-bottom: 1px;
+    margin-block: 2px 1px;
     padding-block: 0;
     outline-style: dashed;
     outline-offset: 0;
