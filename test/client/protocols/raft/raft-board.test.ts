@@ -178,7 +178,9 @@ test('the plan grows from puzzle to puzzle', () => {
 });
 
 test('Chinese never counts a puzzle’s moves in 步, which is a place in the log', () => {
-  const shared = Object.entries(readMessages('zh')).filter(([key]) => /^(puzzle|workshop)_/.test(key));
+  // Two of the hints are Paxos’s alone.
+  const isShared = ([key]) => /^(puzzle|workshop)_(?!hint_cut|hint_refusal)/.test(key);
+  const shared = Object.entries(readMessages('zh')).filter(isShared);
   expect(shared.filter(([, text]) => /\} 步|步数|第一步/.test(text))).toEqual([]);
 });
 
