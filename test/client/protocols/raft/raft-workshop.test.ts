@@ -1,5 +1,6 @@
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
+import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
 import { played } from '../../../../client/protocols/raft/course/played.ts';
 import { kit, task } from '../../../../client/protocols/raft/workshop/kit.ts';
@@ -15,6 +16,7 @@ import { tap } from '../../support/desk.ts';
 
 afterEach(() => {
   cleanup();
+  progress.clear();
   vi.restoreAllMocks();
 });
 
@@ -42,6 +44,7 @@ test.each(isLong ? ANSWERS : ['commit=or-all'])('the answer "%s" passes within t
 
 test.each(task.answers)('the winning design %j is told why each of its own lines is safe', (changes) => {
   const draft = { ...designOf(([first]) => first), ...changes };
+  progress.finish('raft-workshop');
   localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft, isWon: true }));
   render(Workshop, { id: 'raft-workshop' });
   const { length } = Object.keys(changes);
