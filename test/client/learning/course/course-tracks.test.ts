@@ -69,8 +69,9 @@ test('the quiet term explains each thing as it appears, with the paper’s name 
   render(QuietTerm);
   for (const [move, shown, explained] of [
     ['tA', 'Vote?', /RequestVote/],
-    ['vAB1', '1 idle', /“Idle” letters would change nothing/],
+    ['vAB1', 'leader', /Only a leader/],
     ['oA', 'Mill', /Mill stands for a command.*index 1.*AppendEntries/],
+    ['aAB1-1', '1 idle', /“Idle” letters would change nothing/],
   ]) {
     expect(screen.queryByText(shown)).toBeNull();
     await fireEvent.click(document.querySelector(`[data-move=${move}]`));
