@@ -13,7 +13,7 @@
 {#if dawn.isOver}
   <div class="outcome" class:high={isHigh}>
     <p aria-hidden="true">{dawn.ending?.words}</p>
-    {#if dawn.ending?.reason}<p class="reason">{dawn.ending.reason}</p>{/if}
+    {#if dawn.ending?.news}<p class="reason">{dawn.ending.news.reason}</p>{/if}
     {#if stars}<Stars earned={stars} />{/if}
   </div>
 {:else if hour}

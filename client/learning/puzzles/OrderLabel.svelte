@@ -3,12 +3,12 @@
   import type { Order } from '../../ui/board/battle.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
-  /** An army's order at dawn. It stands at the gate of the seat that gave it. */
-  let { order }: { order: Order } = $props();
+  /** An army's order at dawn. It stands at the gate of the seat that gave it, or that was told to. */
+  let { order, isTold = false }: { order: Order; isTold?: boolean | undefined } = $props();
 </script>
 
 <p class="order" class:spoken={isProposer(order.seat)} aria-hidden="true">
-  {order.hour === undefined ? order.words : m.puzzle_dawn_ordered({ value: order.hour })}
+  {order.hour === undefined ? order.words : (isTold ? m.puzzle_dawn_told : m.puzzle_dawn_ordered)({ value: order.hour })}
 </p>
 
 <style>

@@ -133,7 +133,8 @@
     {/snippet}
     {#snippet gate(seat)}
       {@const order = dawn.ending?.orders.find((one) => one.seat === seat)}
-      {#if order && (!scene.officersOrder || scene.near.includes(seat))}<OrderLabel {order} />
+      {#if order && (!scene.officersOrder || scene.near.includes(seat))}
+        <OrderLabel {order} isTold={dawn.ending?.news?.told.includes(seat)} />
       {:else}{@render powers(scene.campOf(seat).powers ?? [], seat)}{/if}
     {/snippet}
     {#snippet ground(layout)}

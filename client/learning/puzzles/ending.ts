@@ -16,7 +16,7 @@ export function endingOf<T extends Types>(
 ): Ending | undefined {
   const record = kit.model.recordOf?.(challenge, positions, 'puzzle');
   if (record === undefined)
-    return kit.outcomeOf && { ...kit.outcomeOf(challenge, positions), orders: [], reason: null };
+    return kit.outcomeOf && { ...kit.outcomeOf(challenge, positions), orders: [], news: null };
   const { full } = protocolIn(protocols, record.header);
   full.prefetch();
   const protocol = full.value;
@@ -31,6 +31,6 @@ export function endingOf<T extends Types>(
   return {
     ...(battle ?? { won: false, orders: [] }),
     words: kit.redefinesChosen?.(challenge) === true ? (charge ?? '') : outcome,
-    reason: kit.ordersWords?.(record) ?? null,
+    news: kit.newsOf?.(record, positions.at(-1) ?? kit.model.opening(challenge)) ?? null,
   };
 }

@@ -2,7 +2,7 @@ import type { Component, Snippet } from 'svelte';
 import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { Model, Types } from '../../../shared/learning/puzzles/part.ts';
 import type { PlanSection } from '../../ui/parts/plan-sections.ts';
-import type { OwnScene, Scene } from './scene.ts';
+import type { News, OwnScene, Scene } from './scene.ts';
 
 /** A hint may also point at a line of the plan, or at a move on the board. */
 export interface Hint<T extends Types> {
@@ -95,7 +95,7 @@ export interface Kit<T extends Types = Types> {
     positions: readonly T['position'][],
   ) => { won: boolean; words: string };
   /** One sentence on who ordered the armies to attack, where the board doesn't show it. */
-  readonly ordersWords?: (record: SessionRecord) => string | null;
+  readonly newsOf?: (record: SessionRecord, end: T['position']) => News | null;
   /** Whether the plan has its own idea of what is chosen, so that the referee's would contradict the board. */
   readonly redefinesChosen?: (challenge: T['challenge']) => boolean;
   /** Whether the replay's board would show numbers or promises that the plan doesn't have yet. */

@@ -87,8 +87,14 @@ export interface Scene {
 export interface Ending extends Battle {
   /** The outcome, in a few words. */
   readonly words: string;
-  /** Who gave the orders. */
-  readonly reason: string | null;
+  readonly news: News | null;
+}
+
+/** How the armies learn what was chosen. It happens after the last move, so no position shows it. */
+export interface News {
+  readonly reason: string;
+  /** The seats that know only from an announcement. */
+  readonly told: readonly Seat[];
 }
 
 /** What a screen gives any board, besides the position. */

@@ -13,6 +13,7 @@ import {
 } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Prediction } from '../../../learning/puzzles/kit.ts';
+import type { News } from '../../../learning/puzzles/scene.ts';
 import { ballotLabel } from '../words/letters.ts';
 import { lateWords, proposalLabel, turnWords } from './words.ts';
 
@@ -96,9 +97,13 @@ export function predictionOf(
   };
 }
 
-/** Explains why an army attacks at a time that its own officer didn't propose. */
-export function ordersWords(record: SessionRecord): string | null {
+/** Explains why an army attacks at a time that its own officer didn't propose, and why another stays behind. */
+export function newsOf(record: SessionRecord, { generals }: Position): News | null {
   const events = record.events.filter(isProtocolEvent);
-  const [news] = events.flatMap((one) => (one.type === 'sent' && one.letter.kind === 'announce' ? [one.letter] : []));
-  return news === undefined ? null : m.puzzle_dawn_announced({ officer: armyOf(news.from), value: news.value });
+  const letters = events.flatMap((one) => (one.type === 'sent' && one.letter.kind === 'announce' ? [one.letter] : []));
+  const [first] = letters;
+  if (first === undefined) return null;
+  const news = m.puzzle_dawn_announced({ officer: armyOf(first.from), value: first.value });
+  const army = generals.findIndex(({ isCut }) => isCut) + 1;
+  return { reason: army === 0 ? news : m.puzzle_dawn_cut({ news, army }), told: letters.map(({ to }) => to) };
 }

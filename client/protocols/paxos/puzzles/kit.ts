@@ -10,7 +10,7 @@ import type { Kit } from '../../../learning/puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
 import ChosenTimes from './ChosenTimes.svelte';
 import Comeback from './Comeback.svelte';
-import { highlight, ordersWords, predictionOf } from './film.ts';
+import { highlight, newsOf, predictionOf } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
 import { failureWords, puzzleWords, taskWords } from './texts.ts';
@@ -55,7 +55,7 @@ const kit: Kit<Types> = {
   linesRun: ({ plan }, { last }) => linesRun(plan, last),
   highlight,
   predictionOf,
-  ordersWords,
+  newsOf,
   hints: (challenge, position, solution) =>
     hintsFor(challenge, position, solution).map((hint) => ({
       text: hintWords(challenge.plan, hint),

@@ -92,6 +92,7 @@ describe.each([
   });
 
   test.each([
+    ['an army has two seats', /Each has an officer, .* and a general/],
     ['a letter can be copied', /messages are lost, late or copied/],
     ['replies count once, in their own round', /count replies: one per general, and only for this round/],
     ['accepting raises the promise', /Accepting n raises the promise to n/],

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import AttackScreen from '../../../../client/learning/puzzles/AttackScreen.svelte';
 import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import PuzzleBoard from '../../../../client/learning/puzzles/PuzzleBoard.svelte';
 import { endingOf } from '../../../../client/learning/puzzles/ending.ts';
 import FilmScreen from '../../../../client/learning/puzzles/FilmScreen.svelte';
 import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
@@ -87,7 +88,7 @@ describe('at dawn', () => {
     for (const moves of games) {
       const attempt = new Attempt(using, puzzle, moves);
       const { verdict } = judgeText(PROTOCOLS, writeRecord(model.recordOf(puzzle, attempt.positions, id)));
-      const { won, orders, words, reason } = dawnOf(attempt);
+      const { won, orders, words, news } = dawnOf(attempt);
       if (using === commitKit) {
         const onCards = attempt.position.camps.slice(1).map(({ state }) => state === 'committed');
         expect(orders.map(({ fate }) => fate !== 'stays')).toEqual(onCards);
@@ -101,7 +102,7 @@ describe('at dawn', () => {
       expect([won, verdict.battle.earned]).toEqual([times.length === 1, times.length === 1]);
       expect(verdict.violations.filter(({ rule }) => rule === 'X1' || rule === 'O8')).toEqual([]);
       for (const time of times) expect(words).toContain(time);
-      for (const { hour } of orders) if (hour !== undefined && times.length === 1) expect(reason).toContain(hour);
+      for (const { hour } of orders) if (hour !== undefined && times.length === 1) expect(news.reason).toContain(hour);
     }
   });
 
@@ -128,6 +129,17 @@ describe('at dawn', () => {
   test('an army whose general is cut off stays behind', () => {
     const cut = after({ ...FIRST, cast: { ...FIRST.cast, powers: { cut: 1 } } }, 'x03 s10 d11 d12');
     expect(ordersOf(cut)).toEqual(['06:00 attacks', '06:00 attacks', 'stays in camp stays']);
+    expect(dawnOf(cut).news.reason).toContain('Army 3 can’t attack without its general.');
+  });
+
+  test('an officer who took no part is told the time, and dawn says that it assumes so', () => {
+    const quiet = after(FIRST, 's10 d11 d12');
+    vi.useFakeTimers();
+    render(PuzzleBoard, { scene: kit.sceneOf(FIRST, quiet.positions), ending: dawnOf(quiet) });
+    for (let ms = 0; ms < 3000; ms += 50) wait(50);
+    const labels = [...document.querySelectorAll('.order')].map((one) => one.textContent.trim());
+    expect(labels).toEqual(['orders 06:00', 'is told 06:00']);
+    expect(screen.getByText(/Assume that the news gets through\.$/)).toBeTruthy();
   });
 
   test('a design with its own idea of “chosen” is told only by what the armies did', () => {
