@@ -1,8 +1,12 @@
 <script lang="ts">
+  import type { Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
   import { timesChosen, type Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
 
-  let { position }: { position: Position } = $props();
+  let { challenge, position }: { challenge: Challenge; position: Position } = $props();
+
+  /** “Almost chosen” asks whether its opening counts as chosen, so the status mustn't answer. */
+  const isAsked = $derived(challenge.goal.kind === 'choose');
 </script>
 
 <p class="small">
@@ -11,7 +15,7 @@
       <svg class="icon" role="img" aria-label={m.puzzle_vote_chosen()}><use href="#lozenge" /></svg>{value}
     </b>
   {:else}
-    <span class="quiet">{m.puzzle_nothing_chosen()}</span>
+    <span class="quiet">{isAsked ? m.puzzle_chosen_open() : m.puzzle_nothing_chosen()}</span>
   {/each}
 </p>
 

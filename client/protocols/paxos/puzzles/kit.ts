@@ -34,7 +34,7 @@ function remark(challenge: Challenge, position: Position, unaided: boolean): str
   if (plan.wait === 'one' && isFirstReply) return m.puzzle_reply_returns();
   const unmatched = unmatchedVotes(position);
   if (unmatched === null || goal.kind === 'choose') return null;
-  return m.puzzle_unmatched(unmatched[0]);
+  return (isChosenOpen(challenge) ? m.puzzle_unmatched_early : m.puzzle_unmatched)(unmatched[0]);
 }
 
 /**

@@ -124,7 +124,7 @@ test('a plan’s lines are tagged with the two phases that the course teaches', 
 test('a plan asks for one number only once “Almost chosen” is won, and always after that', () => {
   language.choose('en');
   const { planOf, model } = paxos.puzzleKit;
-  const asks = (...game) => /(same|one) number/.test(planOf(...game).at(-1).lines[0].text);
+  const asks = (...game) => /(same|one) (number|proposal)/.test(planOf(...game).at(-1).lines[0].text);
   const ids = FIRST_TRACK.items.filter(({ kind }) => kind === 'puzzle').map(({ id }) => id);
   for (const [at, id] of ids.entries()) {
     const puzzle = model.puzzle(id);
@@ -139,6 +139,10 @@ test('a plan asks for one number only once “Almost chosen” is won, and alway
 test('“Almost chosen” opens by asking whether different numbers count', () => {
   language.choose('en');
   expect(puzzleTexts('same-number')[0]).toContain('Should that count as chosen?');
+  const { Status, model } = paxos.puzzleKit;
+  const challenge = model.puzzle('same-number');
+  const { container } = render(Status, { challenge, position: model.positionsOf(challenge, challenge.prologue).at(-1) });
+  expect(container.textContent).toContain('Chosen or not?');
 });
 
 test('the glossary has an entry for each term that the course teaches, and explains each system that it names', () => {
