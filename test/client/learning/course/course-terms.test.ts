@@ -145,6 +145,10 @@ test('“Almost chosen” opens by asking whether different numbers count', () =
   expect(container.textContent).toContain('Chosen or not?');
 });
 
+test.each(['prepare', 'accept'])('the question on answering %s says which notebook its options show', (kind) => {
+  expect(en[`question_ask_answer_${kind}`]).toMatch(/notebook.* afterwards/);
+});
+
 test('the glossary has an entry for each term that the course teaches, and explains each system that it names', () => {
   const names = read(ITEMS).flatMap(({ id, text }) =>
     /log|side/.test(id) ? (text.match(/(?<=\w )[A-Z][\w-]+/g) ?? []) : [],
