@@ -53,8 +53,8 @@ test('who knows and the log work by keyboard without scrolling', async ({ page }
   await expect(next).toHaveAttribute('href', '/puzzles/memory-only');
 
   await page.goto('/course/replicated-log');
-  await press(page, 'March', 'Scout', 'officer 1 outbid', 'officer 2 outbid');
-  await press(page, 'prepare every page', 'Camp', 'Raid the leader', 'Take over');
+  await press(page, 'March', 'Scout', 'Outbid with #4', 'Send Scout again', 'Bid higher', 'Both wait');
+  await press(page, 'Agree on a leader', 'Camp', 'Raid the leader', 'Take over');
   expect(await violations(page)).toEqual([]);
   await press(page, 'Put Rest on page 5', 'Propose Attack on page 4', 'Let the letters through', 'Leave the valley');
   await expect(next).toHaveAttribute('href', '/course/exam');

@@ -10,13 +10,15 @@
   import LeadTheLog from './LeadTheLog.svelte';
   import LogTable from './LogTable.svelte';
 
-  /** From one chosen time to Multi-Paxos: the student fills a log, ends a duel with a leader, raids it and takes over. */
+  /** From one chosen time to Multi-Paxos: the student fills a log, fights a duel and ends it, raids the leader and takes over. */
   const CAPTIONS = {
     first: { heading: m.log_first_heading, words: m.log_first },
     second: { heading: m.log_second_heading, words: m.log_second },
     rival: { heading: m.log_rival_heading, words: m.log_rival },
     duel: { heading: m.log_duel_heading, words: m.log_duel },
     elect: { heading: m.log_elect_heading, words: m.log_elect },
+    higher: { heading: m.log_higher_heading, words: m.log_higher },
+    pause: { heading: m.log_pause_heading, words: m.log_pause },
     lead: { heading: m.log_lead_heading, words: m.log_lead },
     raid: { heading: m.log_raid_heading, words: m.log_raid },
     succeed: { heading: m.log_succeed_heading, words: m.log_succeed },
@@ -47,26 +49,33 @@
 
   /** As in the puzzles, officer 1's numbers are 1, 4, 7 and officer 2's are 2, 5, 8. */
   const bid = (n: number): Proposer => ({ n, reach: REPLICAS });
-  const LEADER = bid(7);
-  const SUCCESSOR: Proposer = { n: 8, reach: [2, 3] };
+  /** Ways to end the duel that only add a round to it. Each can be tried once. */
+  const FALSE_REMEDIES = [
+    ['higher', m.log_higher_button],
+    ['pause', m.log_pause_button],
+  ] as const;
 
   let step = $state<keyof typeof CAPTIONS>('first');
   let log = $state.raw(EMPTY_LOG);
   /** The order that the duel holds up. */
   let delayed = $state('');
+  let tried = $state.raw<readonly string[]>([]);
   keepPlace('replicated-log', {
-    read: () => ({ step, log, delayed }),
-    restore: (place) => ({ step, log, delayed } = place),
+    read: () => ({ step, log, delayed, tried }),
+    restore: (place) => ({ step, log, delayed, tried } = place),
     isAtEnd: () => step === 'systems',
   });
 
+  /** Officer 1's next bid in the duel, with which it goes on to lead. */
+  const leader = $derived(bid(7 + 3 * tried.length));
+  const successor = $derived({ n: leader.n + 1, reach: [2, 3] });
   const open = $derived(firstOpen(log));
   const mustAdopt = $derived(step === 'taken' || step === 'skipped');
   const isRecovering = $derived(step === 'recover' || step === 'free' || mustAdopt);
 
   function send(order: string): void {
     if (step === 'lead') {
-      log = commit(log, LEADER, open, order);
+      log = commit(log, leader, open, order);
       step = 'raid';
       return;
     }
@@ -86,18 +95,25 @@
     step = next;
   }
 
+  function prolong(remedy: 'higher' | 'pause'): void {
+    const { n } = leader;
+    outbid(n, n - 2, remedy);
+    outbid(n + 1, n, remedy);
+    tried = [...tried, remedy];
+  }
+
   function elect(): void {
-    log = commit(prepare(log, LEADER, open), LEADER, open, delayed);
+    log = commit(prepare(log, leader, open), leader, open, delayed);
     step = 'lead';
   }
 
   function raid(): void {
-    log = accept(log, { ...LEADER, reach: [1, 2] }, open, 'attack');
+    log = accept(log, { ...leader, reach: [1, 2] }, open, 'attack');
     step = 'succeed';
   }
 
   function succeed(): void {
-    log = prepare(log, SUCCESSOR, open);
+    log = prepare(log, successor, open);
     step = 'recover';
   }
 
@@ -108,18 +124,18 @@
 
   /** The successor finishes the interrupted slot, and puts its own order in the free one, in either order. */
   function place(picked: number): void {
-    const reported = reportedIn(log, SUCCESSOR, picked);
+    const reported = reportedIn(log, successor, picked);
     if (step === 'recover' && reported !== null) {
       step = 'taken';
       return;
     }
-    log = commit(log, SUCCESSOR, picked, reported ?? 'rest');
+    log = commit(log, successor, picked, reported ?? 'rest');
     if (step === 'recover') step = 'skipped';
     else step = step === 'taken' ? 'free' : 'return';
   }
 
   function overwrite(): void {
-    log = accept(log, LEADER, log.length - 1, 'flee');
+    log = accept(log, leader, log.length - 1, 'flee');
     step = 'safe';
   }
 
@@ -158,14 +174,20 @@
   {/if}
   {#snippet action()}
     {#if step === 'first' || step === 'second' || step === 'lead'}
-      <div class="orders" role="group" aria-label={m.log_orders()}>
+      <div class="choices" role="group" aria-label={m.log_orders()}>
         {#each ['march', 'scout', 'camp'] as order (order)}{@render button(nameOf(order), () => send(order))}{/each}
       </div>
-    {:else if step === 'rival'}{@render button(m.log_outbid_button({ officer: 1 }), () => outbid(4, 2, 'duel'))}
-    {:else if step === 'duel'}{@render button(m.log_outbid_button({ officer: 2 }), () => outbid(5, 4, 'elect'))}
-    {:else if step === 'elect'}{@render button(m.log_elect_button(), elect)}
+    {:else if step === 'rival'}{@render button(m.log_outbid_button({ n: 4 }), () => outbid(4, 2, 'duel'))}
+    {:else if step === 'duel'}{@render button(m.log_resend_button({ order: nameOf(delayed) }), () => outbid(5, 4, 'elect'))}
+    {:else if step === 'elect' || step === 'higher' || step === 'pause'}
+      <div class="choices" role="group" aria-label={m.log_remedies()}>
+        {#each FALSE_REMEDIES.filter(([remedy]) => !tried.includes(remedy)) as [remedy, label] (remedy)}
+          {@render button(label(), () => prolong(remedy))}
+        {/each}
+        {@render button(m.log_elect_button(), elect)}
+      </div>
     {:else if step === 'raid'}{@render button(m.log_raid_button(), raid)}
-    {:else if step === 'succeed'}{@render button(m.log_succeed_button(SUCCESSOR), succeed)}
+    {:else if step === 'succeed'}{@render button(m.log_succeed_button(successor), succeed)}
     {:else if step === 'return'}{@render button(m.log_return_button(), overwrite)}
     {:else if step === 'safe'}{@render button(m.log_safe_button(), leave)}
     {:else if step === 'systems'}<div class="stack-3"><NextInCourse after="replicated-log" /><LeadTheLog /></div>{/if}
@@ -173,12 +195,13 @@
 </Explorable>
 
 <style>
-  .orders {
+  .choices {
     display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
     gap: var(--s-2);
   }
-  .orders .button {
+  .choices .button {
     min-width: 0;
     padding-inline: var(--s-1);
   }

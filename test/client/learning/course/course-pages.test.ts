@@ -40,7 +40,7 @@ describe('a page that is opened again', () => {
   test.each([
     ['the opening', Opening, ['Book it for Alice', /replica 2$/]],
     ['who knows', WhoKnows, [/to general 3$/, /to general 1$/]],
-    ['the log', ReplicatedLog, ['Scout', 'March', 'Let officer 1 outbid']],
+    ['the log', ReplicatedLog, ['Scout', 'March', 'Outbid with #4']],
     ['the proof', WhyHighest, ['#3, 06:00', 'Continue', 'Ask general 1']],
   ])('keeps its place: %s', async (_, Page, moves) => {
     const place = () =>
@@ -143,11 +143,11 @@ describe('the replicated log', () => {
     await press('Scout');
     expect(trips()).toBe(2);
     expect(screen.getByRole('rowheader', { name: 'Round trips' })).toBeTruthy();
-    for (const [at, name] of ['March', 'Let officer 1 outbid', 'Let officer 2 outbid'].entries()) {
+    for (const [at, name] of ['March', 'Outbid with #4', 'Send March again'].entries()) {
       await press(name);
       for (const general of REPLICAS) expect(row(general)).toContain(`Scout#${[2, 4, 5][at]}promisedempty`);
     }
-    await press('Let officer 1 prepare every page');
+    await press('Agree on a leader');
     const before = trips();
     await press('Camp');
     expect(trips()).toBe(before + 1);
@@ -167,11 +167,26 @@ describe('the replicated log', () => {
     expect(progress.isDone('replicated-log')).toBe(true);
   });
 
+  test('bidding higher and equal waits only prolong the duel, and later numbers stay above it', async () => {
+    const row = (): string => screen.getAllByRole('row')[2].textContent.replaceAll(/chosen|\s/g, '');
+    render(ReplicatedLog);
+    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait a minute');
+    expect(row()).toContain('Scout#8promisedempty');
+    expect(screen.queryByRole('button', { name: 'Both wait a minute' })).toBeNull();
+    await press('Bid higher');
+    expect(row()).toContain('Scout#11promisedempty');
+    cleanup();
+    render(ReplicatedLog);
+    await press('Agree on a leader', 'Camp', 'Raid the leader', 'Take over with #14');
+    await press('Put Rest on page 5', 'Propose Attack on page 4', 'Let the letters through');
+    expect(row()).toMatch(/ScoutMarchCampAttackRest$/);
+  });
+
   test('an order is marked as chosen before anyone knows, and a student who skips its page must still finish it', async () => {
     const page = (number: number): readonly string[] =>
       REPLICAS.map((general) => screen.getAllByRole('row')[general].children[number].textContent.replaceAll(/\s/g, ''));
     render(ReplicatedLog);
-    await press('Scout', 'March', 'Let officer 1 outbid', 'Let officer 2 outbid', 'Let officer 1 prepare every page');
+    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Agree on a leader');
     await press('Camp', 'Raid the leader');
     expect(page(4)).toEqual(['Attack#7chosen', 'Attack#7chosen', '#7promised']);
     await press('Take over with #8', 'Put Rest on page 5');
