@@ -274,7 +274,7 @@ export function isOwed(item: Item, isDone: (id: string) => boolean): boolean {
 }
 
 export interface Standing {
-  /** The first item that is owed, or else the first unfinished one. Null when nothing is left. */
+  /** The first item that is owed, or else an unfinished one, going on from the core path's end. Null when nothing is left. */
   readonly next: Item | null;
   /** True once any item is done. */
   readonly started: boolean;
@@ -289,8 +289,10 @@ export function standingOf({ items }: Track, isDone: (id: string) => boolean): S
   const unfinished = items.filter(({ id }) => !isDone(id));
   const left = items.filter((item) => isOwed(item, isDone));
   const done = items.filter((item) => item.core && isDone(item.id)).length;
+  const end = items.findLastIndex(({ core }) => core);
+  const onward = unfinished.find((item) => item.core || items.indexOf(item) > end);
   return {
-    next: left[0] ?? unfinished[0] ?? null,
+    next: left[0] ?? onward ?? unfinished[0] ?? null,
     started: unfinished.length < items.length,
     done,
     count: done + left.length,

@@ -38,7 +38,7 @@ test('the march is set up but not started, so that everyone sees its first pictu
   const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: EXAM });
   const model = { view, pending: [], arrange: vi.fn() };
   render(AfterBattle, { model, view, played: EXAM });
-  await press('On to the march');
+  await press('Try the march, a five-night campaign');
   expect(model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'settle', settings: campaignSettings(march) });
 });
 

@@ -52,7 +52,7 @@ describe('the course page', () => {
     }
     render(LessonsPage);
     expect(screen.getByRole('region', { name: 'Paxos track complete' }).textContent).toContain('7 of 9 correct');
-    expect(hrefOf('Explore further: Two armies')).toBe('/lessons/two-armies');
+    expect(hrefOf('Explore further: Make one acceptance enough')).toBe('/course/one-acceptance');
   });
 
   test('keeps the ticks of items that have left the core path, and unfolds the one in the address', () => {
