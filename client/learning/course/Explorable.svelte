@@ -55,6 +55,9 @@
     --board-size: 0.8125rem;
     display: grid;
     aspect-ratio: 9 / 8;
+    /* A picture that outgrows the ratio gets taller, but no wider. */
+    justify-self: stretch;
+    min-width: 0;
   }
   .action {
     display: grid;

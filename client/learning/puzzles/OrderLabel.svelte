@@ -8,7 +8,9 @@
 </script>
 
 <p class="order" class:spoken={isProposer(order.seat)} aria-hidden="true">
-  {order.hour === undefined ? order.words : (isTold ? m.puzzle_dawn_told : m.puzzle_dawn_ordered)({ value: order.hour })}
+  {order.hour === undefined
+    ? order.words
+    : (isTold ? m.puzzle_dawn_told : m.puzzle_dawn_ordered)({ value: order.hour })}
 </p>
 
 <style>

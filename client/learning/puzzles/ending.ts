@@ -15,8 +15,7 @@ export function endingOf<T extends Types>(
   positions: readonly T['position'][],
 ): Ending | undefined {
   const record = kit.model.recordOf?.(challenge, positions, 'puzzle');
-  if (record === undefined)
-    return kit.outcomeOf && { ...kit.outcomeOf(challenge, positions), orders: [], news: null };
+  if (record === undefined) return kit.outcomeOf && { ...kit.outcomeOf(challenge, positions), orders: [], news: null };
   const { full } = protocolIn(protocols, record.header);
   full.prefetch();
   const protocol = full.value;

@@ -94,7 +94,7 @@ export interface Kit<T extends Types = Types> {
     challenge: T['challenge'],
     positions: readonly T['position'][],
   ) => { won: boolean; words: string };
-  /** One sentence on who ordered the armies to attack, where the board doesn't show it. */
+  /** Who told the armies when to attack, which no position shows. */
   readonly newsOf?: (record: SessionRecord, end: T['position']) => News | null;
   /** Whether the plan has its own idea of what is chosen, so that the referee's would contradict the board. */
   readonly redefinesChosen?: (challenge: T['challenge']) => boolean;

@@ -178,7 +178,9 @@
         {#each ['march', 'scout', 'camp'] as order (order)}{@render button(nameOf(order), () => send(order))}{/each}
       </div>
     {:else if step === 'rival'}{@render button(m.log_outbid_button({ n: 4 }), () => outbid(4, 2, 'duel'))}
-    {:else if step === 'duel'}{@render button(m.log_resend_button({ order: nameOf(delayed) }), () => outbid(5, 4, 'elect'))}
+    {:else if step === 'duel'}{@render button(m.log_resend_button({ order: nameOf(delayed) }), () =>
+        outbid(5, 4, 'elect'),
+      )}
     {:else if step === 'elect' || step === 'higher' || step === 'pause'}
       <div class="choices" role="group" aria-label={m.log_remedies()}>
         {#each FALSE_REMEDIES.filter(([remedy]) => !tried.includes(remedy)) as [remedy, label] (remedy)}

@@ -170,9 +170,9 @@ describe('the replicated log', () => {
   test('bidding higher and equal waits only prolong the duel, and later numbers stay above it', async () => {
     const row = (): string => screen.getAllByRole('row')[2].textContent.replaceAll(/chosen|\s/g, '');
     render(ReplicatedLog);
-    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait a minute');
+    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait');
     expect(row()).toContain('Scout#8promisedempty');
-    expect(screen.queryByRole('button', { name: 'Both wait a minute' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Both wait' })).toBeNull();
     await press('Bid higher');
     expect(row()).toContain('Scout#11promisedempty');
     cleanup();

@@ -141,7 +141,10 @@ test('“Almost chosen” opens by asking whether different numbers count', () =
   expect(puzzleTexts('same-number')[0]).toContain('Should that count as chosen?');
   const { Status, model } = paxos.puzzleKit;
   const challenge = model.puzzle('same-number');
-  const { container } = render(Status, { challenge, position: model.positionsOf(challenge, challenge.prologue).at(-1) });
+  const { container } = render(Status, {
+    challenge,
+    position: model.positionsOf(challenge, challenge.prologue).at(-1),
+  });
   expect(container.textContent).toContain('Chosen or not?');
 });
 

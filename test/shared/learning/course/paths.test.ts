@@ -47,7 +47,7 @@ describe('Next', () => {
     expect(after('side-by-side', doneOf(...COMMIT))).toMatchObject({ ...closed, next: { id: 'replicas' } });
     expect(after('side-by-side', doneOf(...COMMIT, ...coreBefore('exam'))).next.id).toBe('exam');
     expect(after('side-by-side', doneOf(...COMMIT, ...CORE, 'last-seat')).next.id).toBe('quiet-term');
-    expect(after('side-by-side', (id) => itemWith(id).core).next.id).toBe('two-armies');
+    expect(after('side-by-side', (id) => itemWith(id).core).next.id).toBe('one-acceptance');
     expect(after('side-by-side', () => true)).toMatchObject({ ...closed, next: null });
   });
 
