@@ -37,6 +37,8 @@
 <style>
   article {
     display: grid;
+    /* A picture that outgrows its aspect ratio gets taller, but no wider. */
+    grid-template-columns: minmax(0, 1fr);
     gap: var(--s-3);
     max-width: 28rem;
     margin: 0 auto;
@@ -54,10 +56,9 @@
   .picture {
     --board-size: 0.8125rem;
     display: grid;
-    aspect-ratio: 9 / 8;
-    /* A picture that outgrows the ratio gets taller, but no wider. */
     justify-self: stretch;
     min-width: 0;
+    aspect-ratio: 9 / 8;
   }
   .action {
     display: grid;
