@@ -63,7 +63,6 @@ export class Game {
   #since: number;
   #speed: number;
   #heldAt: number | null = null;
-  /** Cached because a class decides each command twice. */
 
   /** `length`: how many lines the store has. */
   private constructor({ protocol, header, clock, sha256, keep, speed, red }: GameOptions, length: number) {
