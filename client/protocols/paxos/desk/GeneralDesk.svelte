@@ -100,10 +100,9 @@
 
 {#snippet token(line: keyof Page, title: string, hinted: boolean)}
   {@const isWritten = sheet.entry[line] !== undefined}
-  {@const lineName = line === 'promised' ? m.notebook_promised() : m.notebook_accepted()}
   <Stamp
     {title}
-    detail={isWritten ? m.desk_written() : fillsBoth ? lineName : m.desk_write()}
+    detail={isWritten ? m.desk_written() : m.desk_write()}
     label={(line === 'promised' ? m.desk_write_promised : m.desk_write_accepted)({ entry: title })}
     aria-keyshortcuts={line === 'promised' && letter?.kind === 'accept' ? 'Q' : 'W'}
     pressed={isWritten}

@@ -191,7 +191,10 @@ describe('the cause', () => {
 
   test('of a victory shows a harmless slip on the board, and calls it lucky', () => {
     const { headline, cause, points, misses, credits } = tell(scene(`${CARELESS(WON)}A3 orders attack 06:00`));
-    expect([headline, cause[0]]).toEqual([REACHED, 'Every army attacked at 06:00, after a lucky escape.']);
+    expect([headline, cause[0]]).toEqual([
+      REACHED,
+      'Every army attacked at 06:00, though an unsafe move could have split them.',
+    ]);
     expect(misses.clean).toBe(
       '1 mistake. Al broke the rule “Write the number down before you promise it”. Luckily, it did no harm.',
     );

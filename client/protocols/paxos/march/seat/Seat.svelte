@@ -65,11 +65,7 @@
 
   const submission: Submission<MarchView, MarchMove> = new Submission({
     props: () => desk,
-    isGuided: () =>
-      isNew ||
-      isFirstOfKind ||
-      play.view.isTurncoat ||
-      (isLong && (march.night === 'raids' || !hasSentLong(play.view))),
+    isGuided: () => isWatched || play.view.isTurncoat,
     hintsOn: (view, move) =>
       stepsOf(move)
         .map(({ fort, command }) => hintsOn(atFort(view.pages, fort).view, command))
@@ -155,6 +151,10 @@
    */
   const isFirstOfKind = $derived(
     letter !== null && (isNewToRole || letter.n > page.view.notebook.promised) && isNewKind(play.view, page, letter),
+  );
+  /** The desk says so, and therefore this mustn't depend on who the turncoat is. */
+  const isWatched: boolean = $derived(
+    isNew || isFirstOfKind || (isLong && (march.night === 'raids' || !hasSentLong(play.view))),
   );
   /** On the second night, an officer has the new choice of generals to read about instead. */
   const wasGuided = isNewToRole || (march.night === 'road' && general !== null);
@@ -297,6 +297,9 @@
         {:else if guide !== null}<Note>{cast.sentence(guide)}</Note>{/if}
       </div>
     {/snippet}
+    {#snippet beside()}
+      {#if isWatched && !isFirstNight && !isClosed}<p class="watched muted">{m.march_watched()}</p>{/if}
+    {/snippet}
     {#snippet aside()}
       {#if hasMoved || !isFirstNight}
         <Overview {tiles} selected={at.fort} onselect={select} />
@@ -364,6 +367,14 @@
 
 <style>
   .line {
+    text-align: center;
+  }
+  .watched {
+    align-self: center;
+    width: min-content;
+    min-width: 2.5em;
+    font-size: var(--text-1);
+    line-height: 1.1;
     text-align: center;
   }
   /* It says how a reply travels, and mustn't look like a reply. */

@@ -170,7 +170,10 @@ export class MarchOfficer {
     const pages = this.#at.play.view.pages.filter(
       (page) => page === this.#page || (page.order === null && covers(page)),
     );
-    this.#send(prepareFor(pages, n, this.#to));
+    const [to, { flooded }] = [this.#to, this];
+    const isWasted = flooded !== null && to.includes(flooded) && to.length <= quorumOf(this.#at.play.header.armies);
+    if (isWasted && !this.#isReminded) this.#remind(() => `${m.march_ask_flooded()} ${m.march_tap_again()}`);
+    else this.#send(prepareFor(pages, n, to));
   }
 
   #send(move: Extract<MarchMove, { to: unknown }>): void {
@@ -201,12 +204,19 @@ export class MarchOfficer {
 
   /** A tap with too few replies names what is missing. It takes a second one to make that mistake, and at least one reply. */
   #holdsBack(have: number, missing: (counts: { have: number; quorum: number }) => string): boolean {
-    const { submission, play } = this.#at;
-    const quorum = quorumOf(play.header.armies);
-    if (have >= quorum || (have > 0 && submission.obstacle !== null && submission.obstacle === this.#reminder))
-      return false;
-    submission.remind(() => [missing({ have, quorum }), have > 0 ? m.march_tap_again() : ''].join(' '));
-    this.#reminder = submission.obstacle;
+    const quorum = quorumOf(this.#at.play.header.armies);
+    if (have >= quorum || (have > 0 && this.#isReminded)) return false;
+    this.#remind(() => [missing({ have, quorum }), have > 0 ? m.march_tap_again() : ''].join(' '));
     return true;
+  }
+
+  #remind(words: () => string): void {
+    this.#at.submission.remind(words);
+    this.#reminder = this.#at.submission.obstacle;
+  }
+
+  /** The reminder is still on the screen, so this tap goes ahead in spite of it. */
+  get #isReminded(): boolean {
+    return this.#reminder !== null && this.#at.submission.obstacle === this.#reminder;
   }
 }

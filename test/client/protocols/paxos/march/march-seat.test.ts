@@ -221,7 +221,8 @@ test('the referee checks a night’s first accept that raises the promise, even 
   night.act('P1', { type: 'accept', fort: 1, n: 22, value: '06:00', to: ['A1'] });
   await wait(2000);
   const stamps = [...document.querySelectorAll('article button')].map((one) => one.textContent);
-  expect(stamps).toEqual([expect.stringContaining('promised'), expect.stringContaining('accepted')]);
+  expect(stamps).toEqual([expect.stringMatching(/write\s*$/), expect.stringMatching(/write\s*$/)]);
+  expect(screen.queryByText('Referee on')).not.toBeNull();
   await tap(/as promised$/, 'Accept');
   expect(moves).toEqual([]);
   await tap(/as accepted$/, 'Accept');
@@ -233,7 +234,8 @@ test('a general who stays in the role is told on the second night that the refer
   const { wait } = sit(night, 'A1');
   night.act('P1', { type: 'prepare', fort: 1, n: 22, to: ['A1'] });
   await wait(2000);
-  expect(document.body.textContent).toContain('the referee lets most mistakes through');
+  expect(document.body.textContent).toContain('mistakes now go through');
+  expect(screen.queryByText('Referee on')).toBeNull();
 });
 
 test('an officer asks once for all their forts, and has to ask again after a raid', async () => {
@@ -355,4 +357,20 @@ test('a letter whose fort falls says so, and keeps its place from the next lette
   expect([gate()[0], canTap(/^Ash: prepare/)]).toEqual([expect.stringMatching(/Ash\s+taken/), false]);
   await wait(1500);
   await expect.poll(() => gate()[0]).toContain('Crow');
+});
+
+test.each([
+  [[], ['A1', 'A2']],
+  [
+    ['Write to general 2', 'Write to general 3'],
+    ['A1', 'A3'],
+  ],
+])('asking through a flood takes a second tap, after %j', async (ticks, to) => {
+  const night = new Night('storm', { header: { floods: [{ seat: 'A2', at: 1000, until: 20_000 }] } });
+  const { moves, wait } = sit(night, 'P1');
+  await wait(2000);
+  await tap(/^Ask with/);
+  expect([moves, warning()]).toEqual([[], expect.stringContaining('flooded road')]);
+  await tap(...ticks, /^Ask with/);
+  expect(moves).toMatchObject([{ type: 'prepare', to }]);
 });
