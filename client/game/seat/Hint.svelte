@@ -20,7 +20,10 @@
   <p class="small bold">
     {heading({ name: ruleWords(rule) })}
   </p>
-  <p>{explains ? `${ruleWords(rule, 'right')} ${ruleWords(rule, 'why')}` : hintWords(hint)}</p>
+  <p>
+    {#if hint.part}<b>{hint.part}</b> ·{/if}
+    {explains ? `${ruleWords(rule, 'right')} ${ruleWords(rule, 'why')}` : hintWords(hint)}
+  </p>
   <div class="row-2">
     <button class="button" type="button" aria-expanded={explains} onclick={() => (explains = !explains)}>
       {m.letter_why()}

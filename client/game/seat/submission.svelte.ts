@@ -22,6 +22,8 @@ export interface Hint {
   /** Names the message `remark_…`, which `facts` fill. */
   readonly sentence: string;
   readonly facts: Readonly<Record<string, string | number>>;
+  /** Names the part of the move that is meant, if it has several. */
+  readonly part?: string | undefined;
 }
 
 /** Why the last tap sent nothing. */

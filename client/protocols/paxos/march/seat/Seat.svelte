@@ -41,7 +41,17 @@
   import LongLetter from './LongLetter.svelte';
   import { MarchOfficer } from './officer.svelte.ts';
   import Overview from './Overview.svelte';
-  import { hasTakenPart, isNewKind, newsOf, nextFort, promptAt, runIn, tilesOf, walkersOf } from './reading.ts';
+  import {
+    hasTakenPart,
+    isNewKind,
+    newsOf,
+    nextFort,
+    OVERDUE_MS,
+    promptAt,
+    runIn,
+    tilesOf,
+    walkersOf,
+  } from './reading.ts';
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
@@ -68,7 +78,10 @@
     isGuided: () => isWatched || play.view.isTurncoat,
     hintsOn: (view, move) =>
       stepsOf(move)
-        .map(({ fort, command }) => hintsOn(atFort(view.pages, fort).view, command))
+        .map(({ fort, command }) => {
+          const part = move.type.startsWith('long-') ? fortName(march, fort) : undefined;
+          return hintsOn(atFort(view.pages, fort).view, command).map((hint) => ({ ...hint, part }));
+        })
         .find((hints) => hints.length > 0) ?? [],
     // A number that the referee has stopped mustn't stay in the notebook.
     onobjected() {
@@ -98,7 +111,8 @@
   const isDawn = $derived(isTooLate(play.view, at.now));
   const isClosed = $derived(isDawn || play.view.down || (page.order !== null && !isLong));
 
-  const news = $derived(newsOf(play.view, mayVote, cast));
+  const isOverdue = $derived(at.now >= OVERDUE_MS);
+  const news = $derived(newsOf(play.view, { mayVote, isOverdue }, cast));
   const told = $derived(news.filter(({ spoken }) => !spoken));
   const fresh = $derived(news.filter((one) => one.at > openedAt));
   const headline = $derived(

@@ -171,7 +171,7 @@ export class MarchOfficer {
       (page) => page === this.#page || (page.order === null && covers(page)),
     );
     const [to, { flooded }] = [this.#to, this];
-    const isWasted = flooded !== null && to.includes(flooded) && to.length <= quorumOf(this.#at.play.header.armies);
+    const isWasted = to.some((one) => one === flooded) && to.length <= quorumOf(this.#at.play.header.armies);
     if (isWasted && !this.#isReminded) this.#remind(() => `${m.march_ask_flooded()} ${m.march_tap_again()}`);
     else this.#send(prepareFor(pages, n, to));
   }

@@ -189,8 +189,15 @@ export interface News {
   readonly army?: number;
 }
 
+/** By now, a turncoat's night that has no clock may be going nowhere. */
+export const OVERDUE_MS = 180_000;
+
 /** Oldest first. */
-export function newsOf(view: MarchView, mayVote: boolean, cast: Cast): readonly News[] {
+export function newsOf(
+  view: MarchView,
+  { mayVote, isOverdue }: Record<'mayVote' | 'isOverdue', boolean>,
+  cast: Cast,
+): readonly News[] {
   const { header, seat, pages, accusation, raidedAt } = view;
   const { label } = cast;
   const news: News[] = [];
@@ -224,6 +231,8 @@ export function newsOf(view: MarchView, mayVote: boolean, cast: Cast): readonly 
   if (raidedAt !== null && !view.down)
     news.push({ at: raidedAt + RAID_MS, words: isAcceptor(seat) ? m.table_recovered() : m.march_news_recovered() });
   if (mayVote) news.push({ at: ACCUSE_FROM_MS, words: m.march_news_may_accuse() });
+  if (isOverdue && header.march.night === 'turncoat' && header.march.clock === 'none')
+    news.push({ at: OVERDUE_MS, isUrgent: true, words: m.march_news_endless() });
   if (accusation !== null) {
     const { at, guilty } = accusation;
     const own = guilty ? m.march_news_guilty() : m.march_news_innocent({ count: ARRESTED });

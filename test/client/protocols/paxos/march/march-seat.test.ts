@@ -269,7 +269,7 @@ test('a general writes a long letter’s number once, picks each report, and ref
   night.act('P1', { type: 'long-prepare', forts: [1, 2, 3], n: 4, to: ['A1'] });
   await wait(2000);
   await tap(/^Write down #4/, /^Ash: Report/, 'Promise');
-  expect(moves).toEqual([]);
+  expect([moves, warning()]).toEqual([[], expect.stringMatching(/Birch ·\s+Your promise reports nothing/)]);
   await tap(/^Birch: Report/, 'Promise');
   expect(moves[0].answers.map(({ reply }) => reply.kind)).toEqual(['promise', 'promise', 'reject']);
   expect(violationsIn(night)).toEqual([]);
@@ -373,4 +373,14 @@ test.each([
   expect([moves, warning()]).toEqual([[], expect.stringContaining('flooded road')]);
   await tap(...ticks, /^Ask with/);
   expect(moves).toMatchObject([{ type: 'prepare', to }]);
+});
+
+test('a turncoat’s night without a clock says how to end it, once it has dragged on', async () => {
+  const { march } = new Night('turncoat').header;
+  const night = new Night('turncoat', { header: { march: { ...march, clock: 'none' }, night: undefined } });
+  const { wait } = sit(night, 'A1');
+  await wait(170_000);
+  expect(page()).not.toContain('calls last orders');
+  await wait(11_000);
+  expect(screen.getByRole('status').textContent).toContain('the host calls last orders');
 });
