@@ -109,13 +109,16 @@ export class MarchGeneral {
           onpress: isNew && isLate(one) ? undefined : () => this.take(one),
         };
       });
-    return [...cards, ...this.#overtaken(from).filter(({ key }) => cards.every((card) => card.key !== key))];
+    // The pages of a long letter share one card.
+    return [...cards, ...this.#overtaken(from)].filter(
+      ({ key }, i, all) => all.findIndex((one) => one.key === key) === i,
+    );
   }
 
   /** A letter whose fort has just fallen leaves a card that says so, and that catches a tap that was meant for it. */
   #overtaken(from: Seat): readonly Pin[] {
     const { play, now } = this.#at;
-    const cards = play.view.pages.flatMap(({ fort, order, view }) => {
+    return play.view.pages.flatMap(({ fort, order, view }) => {
       if (order === null || now >= order.at + PAUSE_MS) return [];
       const title = fortName(play.header.march, fort);
       return [...view.received.values()]
@@ -123,7 +126,6 @@ export class MarchGeneral {
         .filter(({ letter }) => letter.from === from && isRequest(letter) && !isVanguards(letter.id))
         .map(({ letter }): Pin => ({ key: envelopeOf(letter), title, detail: m.fort_taken(), look: 'blank' }));
     });
-    return [...new Map(cards.map((card) => [card.key, card])).values()];
   }
 
   readonly answer = (command: PlayerCommand): void => {
