@@ -12,8 +12,8 @@ import { starsOf, type MarchVerdict } from './judge.ts';
  *  outbid    a general refused a friend's round for a number that the turncoat sent later
  *  too-few   wrote to fewer generals than a majority
  *  promises  had a majority of promises, and didn't propose
- *  proof     had the proof, and gave no order
- *  dropped   was refused, and didn't ask again
+ *  proof     had a majority of acceptances, and gave no order
+ *  dropped   was refused at a fort of their own, and didn't ask again
  *  idle      never wrote about a fort of their own that the goal needed
  */
 export const TRICKS = ['outbid', 'too-few', 'promises', 'proof', 'dropped', 'idle'] as const;
@@ -58,7 +58,10 @@ export function treasonIn(
   const until = events.find(({ type }) => type === 'council')?.at ?? (isRight ? accusation.at : Infinity);
   const tricks = games.flatMap((game, i) => {
     const owner = ownerOf({ armies: game.index.header.armies, march: { night, forts: forts.length } }, i + 1);
-    const found = tricksAt(game, i + 1, turncoat.seat as Proposer, until);
+    // It is only right to leave a friend's fort after a refusal.
+    const found = tricksAt(game, i + 1, turncoat.seat as Proposer, until).filter(
+      ({ type }) => type !== 'dropped' || owner === turncoat.seat,
+    );
     const isIdle = owner === turncoat.seat && i < goals[1] && game.tonight.every(({ officer }) => officer !== owner);
     return isIdle && !verdict.stopped ? [{ type: 'idle', fort: i + 1 } as const] : found;
   });
@@ -97,13 +100,14 @@ function tricksAt(game: Game, fort: number, seat: Proposer, until: number): read
   const satOnPromises = ({ promises, proposal }: Ballot): boolean =>
     proposal === null && promises.length >= quorum && stalled(Math.max(...promises.map(({ arrived = 0 }) => arrived)));
   const proof = verdict.knows[seat];
-  // Matching reports are a proof too, but few players see that. Whoever goes on to propose isn't holding anything back.
-  const wentOn = own.some(({ proposal }) => proposal !== null && proposal.seq > (proof?.seq ?? Infinity));
+  // Matching reports are a proof too, but the desk asks for a proposal then, so only acceptances can be held back.
+  const proposed = own.at(-1)?.proposal?.seq ?? Infinity;
+  const isAccepted = !!proof && proposed < proof.seq;
   const refusal = own.at(-1)?.trails.find(({ letter, arrived }) => letter.kind === 'reject' && arrived !== undefined);
   const done = {
     'too-few': own.some((ballot) => wroteToFew(ballot, 'prepare') || wroteToFew(ballot, 'accept')),
-    promises: !proof && own.some(satOnPromises),
-    proof: !!proof && !wentOn && stalled(proof.seq),
+    promises: !isAccepted && own.some(satOnPromises),
+    proof: isAccepted && stalled(proof.seq),
     dropped: !proof && refusal?.arrived !== undefined && stalled(refusal.arrived),
   };
   return [

@@ -227,12 +227,22 @@ test('a fort’s story names the generals whose reports gave the proof', () => {
 });
 
 test.each([
-  [30_000, true],
-  [0, false],
-])('a turncoat who leaves a refused round for %i ms has dropped it: %s', (wait, isTold) => {
-  const night = nightAt(2, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
+  [30_000, 2, true],
+  [30_000, 1, false],
+  [0, 2, false],
+])('a turncoat who leaves a refused round for %i ms at fort %i has dropped it: %s', (wait, fort, isTold) => {
+  const night = nightAt(fort, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
   night.ask('P1', 22, LEFT);
   night.ask('P2', 20, LEFT);
   night.wait(wait);
-  expect(pageOf(night).includes('Left a round unfinished at Birch')).toBe(isTold);
+  expect(pageOf(night).includes('and didn’t ask again')).toBe(isTold);
+});
+
+test('a turncoat whose reports happen to match has sat on promises, and not on a proof', () => {
+  const night = nightAt(4, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
+  night.ask('P1', 22, LEFT);
+  night.propose('P1', 22, '05:00', LEFT);
+  night.ask('P2', 23, LEFT);
+  night.wait(30_000);
+  expect(night.dawn().treason.tricks.flatMap(({ fort, type }) => (fort === 4 ? type : []))).toEqual(['promises']);
 });
