@@ -139,7 +139,7 @@ describe('at dawn', () => {
     for (let ms = 0; ms < 3000; ms += 50) wait(50);
     const labels = [...document.querySelectorAll('.order')].map((one) => one.textContent.trim());
     expect(labels).toEqual(['orders 06:00', 'is told 06:00']);
-    expect(screen.getByText(/Assume that the news gets through\.$/)).toBeTruthy();
+    expect(screen.getByText(/Assume that the letters get through\.$/)).toBeTruthy();
   });
 
   test('a design with its own idea of “chosen” is told only by what the armies did', () => {
