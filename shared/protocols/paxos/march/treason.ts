@@ -11,7 +11,7 @@ import { starsOf, type MarchVerdict } from './judge.ts';
 /**
  *  outbid    a general refused a friend's round for a number that the turncoat sent later
  *  too-few   wrote to fewer generals than a majority
- *  promises  had a majority of promises, and didn't propose
+ *  promises  had a majority of promises, and never proposed
  *  proof     had a majority of acceptances, and gave no order
  *  dropped   was refused at a fort of their own, and didn't ask again
  *  idle      never wrote about a fort of their own that the goal needed
@@ -97,16 +97,15 @@ function tricksAt(game: Game, fort: number, seat: Proposer, until: number): read
     return enough === undefined ? !isLastMinute(game, first.sent) : stalled(first.sent, enough.sent);
   }
   // A leader works through a long letter's forts in turn, so a proposal that came late is no sign of treason.
-  const satOnPromises = ({ promises, proposal }: Ballot): boolean =>
-    proposal === null && promises.length >= quorum && stalled(Math.max(...promises.map(({ arrived = 0 }) => arrived)));
+  const satOnPromises = ({ promises }: Ballot): boolean =>
+    promises.length >= quorum && stalled(Math.max(...promises.map(({ arrived = 0 }) => arrived)));
   const proof = verdict.knows[seat];
   // Matching reports are a proof too, but the desk asks for a proposal then, so only acceptances can be held back.
-  const proposed = own.at(-1)?.proposal?.seq ?? Infinity;
-  const isAccepted = !!proof && proposed < proof.seq;
+  const isAccepted = !!proof && (own.findLast(({ seq }) => seq < proof.seq)?.proposal?.seq ?? Infinity) < proof.seq;
   const refusal = own.at(-1)?.trails.find(({ letter, arrived }) => letter.kind === 'reject' && arrived !== undefined);
   const done = {
     'too-few': own.some((ballot) => wroteToFew(ballot, 'prepare') || wroteToFew(ballot, 'accept')),
-    promises: !isAccepted && own.some(satOnPromises),
+    promises: own.every(({ proposal }) => proposal === null) && own.some(satOnPromises),
     proof: isAccepted && stalled(proof.seq),
     dropped: !proof && refusal?.arrived !== undefined && stalled(refusal.arrived),
   };

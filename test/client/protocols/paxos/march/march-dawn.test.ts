@@ -246,3 +246,12 @@ test('a turncoat whose reports happen to match has sat on promises, and not on a
   night.wait(30_000);
   expect(night.dawn().treason.tricks.flatMap(({ fort, type }) => (fort === 4 ? type : []))).toEqual(['promises']);
 });
+
+test('a turncoat who was accepted and then asks again has held back the order, and not sat on promises', () => {
+  const night = nightAt(4, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
+  night.ask('P2', 20, LEFT);
+  night.propose('P2', 20, '05:00', LEFT);
+  night.ask('P2', 23, LEFT);
+  night.wait(30_000);
+  expect(night.dawn().treason.tricks.flatMap(({ fort, type }) => (fort === 4 ? type : []))).toEqual(['proof']);
+});
