@@ -7,7 +7,7 @@ export const CORE_COUNTS: Readonly<Partial<Record<string, Counts>>> = {
   'first-order-wins': { presses: 10, words: 265, filmSeconds: 7 },
   'no-report': { presses: 4, words: 234, filmSeconds: 14 },
   'one-reply': { presses: 16, words: 352, filmSeconds: 8 },
-  'no-promise': { presses: 14, words: 328, filmSeconds: 8 },
+  'no-promise': { presses: 14, words: 323, filmSeconds: 8 },
   'first-report': { presses: 20, words: 401, filmSeconds: 10 },
   'same-number': { presses: 6, words: 181, filmSeconds: 2 },
   'who-knows': { presses: 10, words: 227, filmSeconds: 0 },
