@@ -16,7 +16,7 @@ import { LivePlayer } from '../support/live-player.ts';
 import { endAndRead } from '../support/live-record.ts';
 import { secondTab } from '../support/live-return.ts';
 import { seatTable } from '../support/live-table.ts';
-import { PATIENT_SERVER } from '../support/patience.ts';
+import { PATIENCE_MS, PATIENT_SERVER } from '../support/patience.ts';
 import { newDatabase } from '../support/postgres.ts';
 import { isLong } from '../support/seeds.ts';
 import { readyAt } from '../support/server-process.ts';
@@ -232,7 +232,7 @@ test('a server and a site offer the same package, which npm installs without a n
   onTestFinished(() => void check.kill('SIGKILL'));
   let printed = '';
   check.stderr.on('data', (chunk) => (printed += String(chunk)));
-  await expect.poll(() => printed, { timeout: 60_000 }).toContain('Press Ctrl+C');
+  await expect.poll(() => printed, { timeout: PATIENCE_MS }).toContain('Press Ctrl+C');
   const [address] = /http:\S+/.exec(printed);
   expect(await (await fetch(address)).text()).toContain('<script type="module"');
   expect(await (await fetch(new URL('record.jsonl', address))).text()).toContain('three-armies-raft-lab');

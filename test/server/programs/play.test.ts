@@ -104,6 +104,9 @@ describe('a game', () => {
         () => new Set(host.log.flatMap((one) => (one.type === 'ordered' ? [one.army] : []))).size === 3,
         'orders',
       );
+      // A majority is enough for the orders, so the third program may not have read its letter yet.
+      const accepts = (program) => program.types().filter((type) => type === 'accept').length;
+      await eventually(() => acceptors.every((program) => accepts(program) >= games), 'every program to read accept');
       await host.do({ type: 'end' });
       await host.until(() => host.verdict?.session === host.session, 'the verdict');
       expect(host.verdict.verdict).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
@@ -119,7 +122,8 @@ describe('a game', () => {
       expect(proposer.inputs.filter(({ type }) => type === 'init')).toEqual(Array(games).fill(init));
     }
     await proposer.says('Verdict: consensus on 07:00. The battle was a victory.\nP2 broke no rule.');
-    expect(acceptors[0].types()).toEqual(['init', 'prepare', 'accept', 'init', 'prepare', 'accept']);
+    for (const { types } of acceptors)
+      expect(types()).toEqual(['init', 'prepare', 'accept', 'init', 'prepare', 'accept']);
     const rows = actRows({ header: {}, events: host.log }, []);
     expect(rows.length).toBeGreaterThan(10);
     expect(rows.filter(({ bot }) => !bot)).toEqual([]);

@@ -75,7 +75,7 @@ function watch({ socket }) {
   return seen;
 }
 
-test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', { timeout: 120_000 }, async (seed) => {
+test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', async (seed) => {
   const { students, dice, moves, view, ask, pass, errors } = await openMeeting(seed);
   const watched = students.slice(0, 3).map(watch);
   const [votes, done, history] = [new Map(), new Map(), [] as string[]];
