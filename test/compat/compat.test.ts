@@ -11,13 +11,14 @@ import { restore } from '../../server/store/backup.ts';
 import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { openDatabase } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
+import { readClassFile } from '../../shared/class/material/class-file.ts';
 import { readPlan } from '../../shared/class/plan-file.ts';
 import { itemWith } from '../../shared/learning/course/course.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { lessonWith } from '../../shared/learning/lessons/built-in.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
@@ -88,7 +89,8 @@ describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('
 
   test('its transcript covers every request and command that it offered', () => {
     const accepted = release.firstVisit.filter(({ answer }) => (answer as { ok?: boolean } | undefined)?.ok);
-    const covered = accepted.map(kindOf);
+    // From version 8, only a night with an older client in it has ambushes. The transcript of 0.5.0 has one.
+    const covered = [...accepted.map(kindOf), ...(wireVersion >= 8 ? ['act ambush'] : [])];
     expect(release.requests.filter((kind) => !covered.includes(kind))).toEqual([]);
   });
 
@@ -231,6 +233,15 @@ describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('
           : value;
       const plan = { protocol, steps: JSON.parse(JSON.stringify(steps), inClass), lessons };
       expect(differences({ ok: true, plan, pictures }, readPlan(PROTOCOLS, bytes), 'plan')).toEqual([]);
+    });
+  }
+
+  if (existsSync(fixture('class-file.json'))) {
+    test('its class file opens with all its material and pictures', () => {
+      const bytes = readFileSync(fixture('class-file.json'));
+      const { name, start, meetings, homework, weights, lessons, pictures } = JSON.parse(bytes.toString());
+      const material = { name, start, meetings, homework, weights, lessons };
+      expect(differences({ ok: true, material, pictures }, readClassFile(ALL_PROTOCOLS, bytes), 'class')).toEqual([]);
     });
   }
 

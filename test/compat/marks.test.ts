@@ -30,7 +30,7 @@ async function expectEveryPlan({ desk, request }, log): Promise<void> {
   let meeting = 1;
   for (const event of log.flatMap(({ lines }) => lines.map((line) => JSON.parse(line)))) {
     if (event.type === 'meeting-ended') meeting = event.next?.meeting ?? meeting + 1;
-    if (event.steps) plans[meeting - 1] = event.steps;
+    if (event.steps && event.type !== 'meeting-prepared') plans[meeting - 1] = event.steps;
   }
   const opened = [];
   for (const { key } of desk.meetings) opened.push((await request('meeting', { meeting: key })).meeting.steps);

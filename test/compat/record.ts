@@ -161,6 +161,11 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
     { [PICTURE.id]: PICTURE.data },
   );
   if (plan !== undefined) fs.writeFileSync(path.join(output, 'plan-file.json'), plan);
+  const classFile = code.writeClassFile?.({
+    material: code.inLocalTime(answerIn(steps, 'material').material),
+    pictures: { [PICTURE.id]: PICTURE.data },
+  });
+  if (classFile !== undefined) fs.writeFileSync(path.join(output, 'class-file.json'), classFile);
   fs.cpSync(output, folder, { recursive: true });
 }
 

@@ -14,6 +14,21 @@ export interface Reply {
   readonly room: RoomView;
   readonly class: DeskView & Pick<StudentView, 'quiz'>;
   readonly worksheet: WorksheetView;
+  readonly digest: string;
+  readonly material: object;
+}
+
+export interface Proposal {
+  readonly n: number;
+  readonly value: string;
+}
+
+/** The fields of a player's events that later moves need. Each type of event has only some of them. */
+export interface SeenEvent {
+  readonly type: string;
+  readonly re: string;
+  readonly letter: Proposal & { readonly id: string; readonly kind: string };
+  readonly notebook: { readonly accepted: Proposal | null };
 }
 
 /** As a `refusal`, this accepts whatever the release answers. */
@@ -27,8 +42,8 @@ export interface Recording {
   readonly offers: (kind: string) => boolean;
   /** The id of the latest letter that appeared in this client's log. */
   readonly lastLetter: (who: string) => string;
-  /** Whether this client has been pushed an event of this type. */
-  readonly hasSeen: (who: string, type: string) => boolean;
+  /** The events of this type in the client's log of their latest game. */
+  readonly seen: (who: string, type: string) => readonly SeenEvent[];
   /** The release's room settings for a built-in lesson. They include its scene, so a transcript outlives a rewrite. */
   readonly lessonSettings: (id: string) => object;
   /** The move ids of the release's shortest solution to a puzzle. */
@@ -64,7 +79,7 @@ export const tokenOf = (who: string): string => who.padEnd(32, '-');
 
 let commands = 0;
 
-function clientOf({ perform, lastLetter }: Recording, who: string) {
+function clientOf({ perform, lastLetter, seen }: Recording, who: string) {
   const send = (request: string, payload?: unknown, refusal?: string) => perform({ who, request, payload }, refusal);
   const commandOf =
     (request: string) =>
@@ -84,6 +99,12 @@ function clientOf({ perform, lastLetter }: Recording, who: string) {
     enter: (code: string, own = token) => send('enter', { code, token: own, session: null, have: 0 }),
     answer: (fields: object) => act('answer', { re: lastLetter(who), ...fields }),
     lastLetter: () => lastLetter(who),
+    seen: (type: string) => seen(who, type),
+    /** The last few letters to arrive. */
+    received: (count: number) =>
+      seen(who, 'delivered')
+        .slice(-count)
+        .map(({ letter }) => letter),
   };
 }
 

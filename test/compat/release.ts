@@ -16,7 +16,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import type { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
 import type { ExportCode, Bound } from './exports.ts';
-import { ANY_ANSWER, type Recording, type Reply } from './recording.ts';
+import { ANY_ANSWER, type Recording, type Reply, type SeenEvent } from './recording.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
 import { kindOf, REMOVED, type Step } from './transcript.ts';
@@ -50,6 +50,7 @@ const MODULES = [
   ...['lessons/built-in', 'lessons/settings-of', 'puzzles/puzzles', 'course/course'].map(
     (file) => `shared/learning/${file}.ts`,
   ),
+  ...['shared/class/material/class-file.ts', 'client/class/material/dates.ts'],
   ...['client/learning/progress/progress.svelte.ts', 'client/class/dashboard/games/acts-csv.ts'],
   ...['attempts-csv', 'best-attempts', 'grade-files', 'column-details', 'students'].map(
     (file) => `client/class/dashboard/gradebook/${file}.ts`,
@@ -87,6 +88,8 @@ export interface ReleaseCode extends ExportCode {
   readonly LADDER: readonly { readonly id: string }[];
   readonly LESSONS?: readonly { readonly id: string }[];
   readonly writePlan?: (plan: object, pictures: object) => string;
+  readonly writeClassFile?: (file: object) => string;
+  readonly inLocalTime: (material: object) => object;
   readonly backUp?: typeof backUp;
   readonly openDatabase?: typeof openDatabase;
   readonly progress: Record<'note' | 'showed' | 'practised', Method> &
@@ -199,6 +202,14 @@ function transcriptOf(steps: readonly Step[]): string {
   return lines.map((line) => `${JSON.stringify(line, compact)}\n`).join('');
 }
 
+function latestLog(steps: readonly Step[], who: string): readonly SeenEvent[] {
+  const frames = steps.flatMap((step) => {
+    const answered = step.who === who ? (step.answer as { log?: object } | undefined)?.log : null;
+    return [answered ?? [], ...(step.frames?.[who]?.['log'] ?? [])].flat();
+  }) as { session: string; events: SeenEvent[] }[];
+  return frames.filter(({ session }) => session === frames.at(-1)?.session).flatMap(({ events }) => events);
+}
+
 /** Starts the release's server on the store, plays one part of the scenario, and writes its transcript. */
 export async function record<Result>(
   code: ReleaseCode,
@@ -230,7 +241,7 @@ export async function record<Result>(
           const logs = steps.map((step) => [step.who === who && step.answer, step.frames?.[who]]);
           return [...JSON.stringify(logs).matchAll(/"letter":(?:\{"id":)?"([\w.]+)"/g)].at(-1)?.[1] ?? '';
         },
-        hasSeen: (who, type) => JSON.stringify(steps.map(({ frames }) => frames?.[who])).includes(`"type":"${type}"`),
+        seen: (who, type) => latestLog(steps, who).filter((event) => event.type === type),
         perform: async (action, refusal) => {
           const step = await driver.perform(action);
           steps.push(step);

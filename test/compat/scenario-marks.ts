@@ -3,6 +3,7 @@
  * runs it on each release, as far as that release allows.
  */
 import { clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { scaledMarks } from './scenario-material.ts';
 import { RAFT_TASK, RICH_QUESTION } from './scenario-sections.ts';
 import { finishScene, SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
@@ -47,7 +48,35 @@ async function game(recording: Recording, code: string, seats: Record<string, st
   await teacher.teach('thaw');
 }
 
-/** A game, then a meeting whose only student is removed afterwards, and then one that stops during its exit ticket. */
+/**
+ * Zoe tries a warm-up, which the instructor counts. During the night, she and Abe are idle and Mia is disconnected.
+ * The ticket is closed too soon to count.
+ */
+async function preparedMeeting(recording: Recording, code: string): Promise<void> {
+  const { teacher, Zoe, Mia, Abe } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe');
+  const enter = async ({ send, token }: typeof Zoe) => (await send('enterClass', { code, token })).class;
+  const [puzzle] = PUZZLES;
+  const steps = ['arrive', 'warm-up', 'missions', 'ticket', 'end'].map((kind) => ({
+    ...{ kind, minutes: null },
+    ...(kind === 'warm-up' && { puzzle }),
+  }));
+  await teacher.teach('add-meeting', { id: 'week-3', topic: 'The march', protocol: 'paxos', steps });
+  await teacher.teach('next-meeting', { from: 2 });
+  for (const student of [Zoe, Mia, Abe]) await enter(student);
+  await teacher.teach('go', { from: 0, to: 1 });
+  await Zoe.study('try', { puzzle, moves: recording.solution(puzzle).slice(0, 2) });
+  await teacher.teach('count-activity', { activity: (await enter(teacher)).counting?.activity, on: true });
+  await teacher.teach('go', { from: 1, to: 2 });
+  const [room = ''] = (await enter(teacher)).rooms;
+  for (const student of [Zoe, Mia, Abe]) await student.enter(room);
+  await Mia.send('hang up');
+  await teacher.wait(120_000);
+  for (const from of [2, 3]) await teacher.teach('go', { from, to: from + 1 });
+  await teacher.wait(4000);
+  for (const student of [Zoe, Abe]) await student.send('hang up');
+}
+
+/** A game, then a meeting whose only student is removed afterwards, and last one that stops during its exit ticket. */
 async function meetings(recording: Recording, code: string): Promise<void> {
   const { teacher, Zoe, Mia, Abe, Yan, Rex } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Yan', 'Rex');
   for (const [name, student] of Object.entries({ Zoe, Mia, Abe, Yan }))
@@ -63,7 +92,9 @@ async function meetings(recording: Recording, code: string): Promise<void> {
   await Rex.send('attend', { code, name: 'Rex', token: Rex.token });
   await enter(Rex);
   await game(recording, code, { s5: 'P1' }, ['Rex']);
-  await teacher.teach('next-meeting', { from: 2 });
+  const canPrepare = recording.offers('teach add-meeting');
+  if (canPrepare) await preparedMeeting(recording, code);
+  await teacher.teach('next-meeting', { from: canPrepare ? 3 : 2 });
   await teacher.teach('remove', { student: 's5' });
 
   await teacher.teach('plan', { steps: ['arrive', 'ticket', 'end'].map((kind) => ({ kind, minutes: null })) });
@@ -162,7 +193,7 @@ async function adjustments(recording: Recording, code: string, assignments: numb
   await doWorksheet(recording, code, assignments + 1, 'Zoe', 'begins');
 }
 
-/** A weighted column in which a missing mark counts as 0, and a plain one. Zoe's mark in the first is overridden. */
+/** A weighted column in which a missing mark counts as 0, a plain one and a scaled one. Zoe's mark in the first is overridden. */
 async function uploads(recording: Recording): Promise<void> {
   const { teacher } = clientsOf(recording, 'teacher');
   const marks = Object.entries({ r1: 87.5, r2: 0, r3: 'excused', r6: 100 }).map(([record, mark]) => ({ record, mark }));
@@ -171,6 +202,7 @@ async function uploads(recording: Recording): Promise<void> {
     { type: 'add', title: 'Essay', marks },
     { type: 'set', column: 'upload_1', changes: { weight: 2.5, missingIsZero: true } },
     { type: 'update', column: 'upload_2', marks: [{ record: 'r6', mark: null }] },
+    ...(recording.wireVersion >= 8 ? scaledMarks('upload_3') : []),
   ])
     await teacher.send('uploads', { command });
   const cells = [{ column: 'upload_1', seen: {}, changes: { understanding: 92.5, note: 'Marked again.' } }];

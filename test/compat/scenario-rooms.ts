@@ -1,5 +1,14 @@
-/** The part of the scenario for rooms of wire versions 5 to 7: how a single game ends, a new host, and the march. */
-import { ACCEPTED, clientsOf, PROMISE, SETTINGS, VALLEY, type Client, type Recording } from './recording.ts';
+/** The part of the scenario for rooms of wire versions 5 to 8: how a single game ends, a new host, and the march. */
+import {
+  ACCEPTED,
+  clientsOf,
+  PROMISE,
+  SETTINGS,
+  VALLEY,
+  type Client,
+  type Recording,
+  type SeenEvent,
+} from './recording.ts';
 
 const MARCH = {
   ...{ protocol: 'march', campaign: true, armies: 3, clock: 'relaxed', road: 'SILKROAD' },
@@ -10,6 +19,8 @@ const FRIENDS = ['Ari', 'Bea', 'Col', 'Dot', 'Eno', 'Fay'];
 const SEATS = ['P1', 'P2', 'P3', 'A1', 'A2', 'A3'];
 /** The longest that a request of the march takes to arrive. */
 const WALK_MS = 2000;
+/** One of officer 1's numbers. */
+const ABOVE_VANGUARD = 19;
 
 /** A room with each player's token. The first is the host of a room of friends. */
 export interface Company {
@@ -19,7 +30,12 @@ export interface Company {
 
 type Seated = Record<string, Client>;
 
-async function openRoom(recording: Recording, settings: object, names: readonly string[], seats: readonly string[]) {
+export async function openRoom(
+  recording: Recording,
+  settings: object,
+  names: readonly string[],
+  seats: readonly string[],
+) {
   const [host] = Object.values(clientsOf(recording, ...names));
   const { code, token } = await host.send('open', { name: names[0], settings });
   const tokens: Record<string, string> = {};
@@ -111,31 +127,67 @@ async function acceptances({ P1, A1, A2 }: Seated, answer: object): Promise<stri
   return evidence;
 }
 
+/** The general's right answer to a prepare. It reports any vote that the vanguard left at that fort. */
+function promiseOf(general: Client, { id: re, n }: SeenEvent['letter']) {
+  const fort = Number.parseInt(re);
+  const page = general.seen('answered').findLast((event) => Number.parseInt(event.re) === fort)?.notebook;
+  return { fort, re, entry: { promised: n }, reply: { kind: 'promise', accepted: page?.accepted ?? null } };
+}
+
 /** Officer 1 gets two promises for the first night's first fort, on foot, and sends a proposal. */
 export async function besiege({ P1, P2, A1, A2 }: Seated): Promise<void> {
   await P2.act('signal', { fort: 2, say: 'mine' });
   await P2.act('signal', { fort: 2, say: 'help' }, 'too-soon');
   await P1.wait(WALK_MS);
-  await P1.act('prepare', { fort: 1, to: ['A1', 'A2'], n: 1 });
+  await P1.act('prepare', { fort: 1, to: ['A1', 'A2'], n: ABOVE_VANGUARD });
   await P1.wait(WALK_MS);
-  for (const general of [A1, A2]) await general.answer({ ...PROMISE, fort: 1 });
+  const promises = [A1, A2].map((general) => promiseOf(general, general.received(1)[0]));
+  for (const [i, general] of [A1, A2].entries()) await general.act('answer', promises[i]);
   await P1.wait(WALK_MS + 2500);
-  await P1.act('accept', { fort: 1, to: ['A1', 'A2'], n: 1, value: '06:00' });
+  // On the first night, all reports have the same time.
+  const value = promises[0].reply.accepted?.value ?? '06:00';
+  await P1.act('accept', { fort: 1, to: ['A1', 'A2'], n: ABOVE_VANGUARD, value });
 }
 
 /** The acceptances come by horse, and the armies attack. */
 export async function takeFort(seats: Seated): Promise<void> {
   await seats.P1.wait(WALK_MS);
-  const evidence = await acceptances(seats, { ...ACCEPTED, fort: 1, horse: true });
-  await seats.P1.act('attack', { fort: 1, n: 1, value: '06:00', evidence });
+  const [{ n, value }] = seats.A1.received(1);
+  const entry = { promised: n, accepted: { n, value } };
+  const evidence = await acceptances(seats, { ...ACCEPTED, entry, fort: 1, horse: true });
+  await seats.P1.act('attack', { fort: 1, n, value, evidence });
   await seats.P1.wait(WALK_MS);
 }
 
-/** The turncoat catches a promise, which the general also forgot to write down, and is found out. */
-async function turncoatsNight(recording: Recording, seats: Seated): Promise<void> {
+/** General 1 answers a long letter in one envelope, and general 2 page by page. */
+async function longLetter({ P1, A1, A2 }: Seated): Promise<void> {
+  const letter = { to: ['A1', 'A2'], n: ABOVE_VANGUARD };
+  await P1.act('long-prepare', { ...letter, forts: [1, 1] }, 'bad-envelope');
+  await P1.act('long-prepare', { ...letter, forts: [1, 4] });
+  await P1.wait(WALK_MS);
+  await A1.act('long-answer', { answers: A1.received(2).map((page) => promiseOf(A1, page)), horse: true });
+  for (const page of A2.received(2)) await A2.act('answer', promiseOf(A2, page));
+  await P1.wait(WALK_MS + 2500);
+}
+
+const turncoatAmong = (seats: Seated): string => SEATS.find((seat) => seats[seat].seen('turned').length > 0) ?? '';
+
+/** In the second edition, the turncoat can't break a rule or lay an ambush, and an accusation needs a majority. */
+async function turncoatsVote(seats: Seated): Promise<void> {
+  await longLetter(seats);
+  const turncoat = turncoatAmong(seats);
+  const n = ABOVE_VANGUARD + SEATS.indexOf(turncoat) + 1;
+  await seats[turncoat].act('prepare', { fort: 2, to: ['A1'], n }, 'blocked');
+  await seats[turncoat].act('ambush', { fort: 1 }, 'not-your-act');
+  await seats.A1.wait(70_000);
+  for (const general of SEATS.slice(3)) await seats[general].act('accuse', { seat: turncoat });
+}
+
+/** In the first edition, the turncoat catches a promise, which the general also forgot to write down, and is found out. */
+async function turncoatsAmbush(seats: Seated): Promise<void> {
   await seats.A1.wait(75_000);
   const officers = SEATS.slice(0, 3);
-  const turncoat = officers.find((seat) => recording.hasSeen(seats[seat].who, 'turned')) ?? '';
+  const turncoat = turncoatAmong(seats);
   const loyal = officers.find((seat) => seat !== turncoat) ?? '';
   await seats[loyal].act('ambush', { fort: 1 }, 'not-your-act');
   await seats[turncoat].act('ambush', { fort: 1 });
@@ -160,7 +212,7 @@ async function march(recording: Recording) {
     await Ari.arrange('start');
   }
   const last = await gather(recording, company);
-  await turncoatsNight(recording, last.seats);
+  await (recording.offers('act long-prepare') ? turncoatsVote : turncoatsAmbush)(last.seats);
   await Ari.act('end');
 
   const session = `${first.session}.1`;

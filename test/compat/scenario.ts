@@ -1,6 +1,8 @@
 /** What the recorder does on a release's server. The tests replay the transcripts and never run this file. */
 import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { battlesFirstVisit, battlesReturnVisit } from './scenario-battles.ts';
 import { courseFirstVisit, courseReturnVisit } from './scenario-course.ts';
+import { materialFirstVisit, materialReturnVisit } from './scenario-material.ts';
 import { roomsFirstVisit, roomsReturnVisit, unfinishedMarch } from './scenario-rooms.ts';
 import { sectionsFirstVisit, sectionsReturnVisit, unfinishedMeeting } from './scenario-sections.ts';
 import { termFirstVisit, termReturnVisit } from './scenario-term.ts';
@@ -298,6 +300,8 @@ export async function firstVisit(recording: Recording) {
   // These take minutes of the server's time, so they come before any game is left running.
   const rooms = recording.offers('act attack') ? await roomsFirstVisit(recording) : null;
   const taught = recording.offers('teach hold-meeting') ? await sectionsFirstVisit(recording) : null;
+  const prepared = recording.offers('teach add-meeting') ? await materialFirstVisit(recording) : null;
+  const battles = recording.wireVersion >= 8 ? await battlesFirstVisit(recording) : null;
   const finished = await finishedRoom(recording);
   const unfinished = await unfinishedRoom(recording);
   const course = await classRound(recording);
@@ -309,12 +313,12 @@ export async function firstVisit(recording: Recording) {
   const own = recording.wireVersion >= 4 ? await courseFirstVisit(recording) : null;
   if (rooms !== null) await unfinishedMarch(recording, rooms);
   const sections = taught && (await unfinishedMeeting(recording, taught));
-  return { finished, unfinished, course, attempt, term, own, rooms, sections };
+  return { finished, unfinished, course, attempt, term, own, rooms, sections, prepared, battles };
 }
 
 /** Everyone comes back with their old token and looks at what is stored. Then the unfinished game is played on. */
 export async function returnVisit(recording: Recording, stored: Awaited<ReturnType<typeof firstVisit>>) {
-  const { finished, unfinished, course, attempt, term, own, rooms, sections } = stored;
+  const { finished, unfinished, course, attempt, term, own, rooms, sections, prepared, battles } = stored;
   const { host, li, red, web, dee, eli } = clientsOf(recording, 'host', 'li', 'red', 'web', 'dee', 'eli');
   await host.enter(finished.code, finished.token);
   await li.enter(finished.code);
@@ -354,4 +358,6 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   if (own !== null) await courseReturnVisit(recording, own);
   if (rooms !== null) await roomsReturnVisit(recording, rooms);
   if (sections !== null) await sectionsReturnVisit(recording, sections);
+  if (battles !== null) await battlesReturnVisit(recording, battles);
+  if (prepared !== null) await materialReturnVisit(recording, prepared);
 }

@@ -102,6 +102,7 @@ test('a program that looks at the march and then enters it leaves no notice', as
 
 test.each([
   [7, undefined],
+  [8, 2],
   [WIRE_VERSION, 2],
 ])(
   'a general of version %i gets a night of edition %s, and answers a long letter page by page',
