@@ -4,9 +4,9 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readMessages } from '../../messages/catalogue.ts';
 import { STEP_KINDS } from '../../shared/class/steps/table.ts';
-import type { RecordErrorCode, Want } from '../../shared/engine/game/record-error.ts';
+import type { RecordErrorCode } from '../../shared/engine/game/record-error.ts';
 import { SENTENCES } from '../../shared/protocols/paxos/play/hint.ts';
-import type { LessonFaultCode, LessonWant } from '../../shared/learning/lessons/fault.ts';
+import type { LessonFaultCode } from '../../shared/learning/lessons/fault.ts';
 import { CHOICES as RAFT_CHOICES } from '../../shared/protocols/raft/design.ts';
 import { GOALS as RAFT_GOALS } from '../../shared/protocols/raft/programs/calm.ts';
 import { FAULTS as RAFT_FAULTS } from '../../shared/protocols/raft/programs/faults.ts';
@@ -17,6 +17,7 @@ import { tableOf } from '../../shared/engine/room/settings.ts';
 import { RULES as COMMIT_RULES } from '../../shared/protocols/two-phase-commit/outline.ts';
 import type { OwnRefusal } from '../../client/platform/net/response.ts';
 import { parametersOf } from '../../tools/messages.ts';
+import { unionMembers } from '../support/union-members.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
@@ -33,7 +34,10 @@ function sources(folder: string): readonly string[] {
 
 const underscored = (id: string): string => id.replaceAll('-', '_');
 
-/** The type makes this list complete; the values are what each sentence may use. */
+const RECORD_ERRORS = 'shared/engine/game/record-error.ts';
+const LESSON_ERRORS = 'shared/learning/lessons/fault.ts';
+
+/** What each sentence about a record uses. */
 const FLAWS: Readonly<Record<RecordErrorCode, readonly string[]>> = {
   'empty-file': [],
   'file-too-large': ['limit'],
@@ -63,35 +67,7 @@ const FLAWS: Readonly<Record<RecordErrorCode, readonly string[]>> = {
   'reply-unfit': ['answers', 'kind'],
 };
 
-const WANTS: Readonly<Record<Want, true>> = {
-  text: true,
-  'positive-integer': true,
-  'whole-number': true,
-  milliseconds: true,
-  'pair-or-null': true,
-  letter: true,
-  object: true,
-  notebook: true,
-  'notebook-state': true,
-  'reply-or-null': true,
-  'letter-ids': true,
-  'value-or-null': true,
-  army: true,
-  armies: true,
-  generals: true,
-  'accept-rule': true,
-  tent: true,
-  'march-armies': true,
-  night: true,
-  forts: true,
-  goals: true,
-  list: true,
-  general: true,
-  officer: true,
-  'event-type': true,
-};
-
-/** Complete by its type; what each sentence about a lesson uses. */
+/** What each sentence about a lesson uses. */
 const LESSON_FAULTS: Readonly<Record<LessonFaultCode, readonly string[]>> = {
   'not-json': ['column', 'line'],
   'unknown-format': ['got', 'older', 'want'],
@@ -138,159 +114,42 @@ const LESSON_FAULTS: Readonly<Record<LessonFaultCode, readonly string[]>> = {
   'goal-missed': ['seat'],
 };
 
-const LESSON_WANTS: Readonly<Record<LessonWant, true>> = {
-  object: true,
-  list: true,
-  text: true,
-  'yes-no': true,
-  'positive-integer': true,
-  'whole-number': true,
-  'an-hour': true,
-  'a-second-to-an-hour': true,
-  span: true,
-  chance: true,
-  time: true,
-  armies: true,
-  seat: true,
-  'seat-or-red': true,
-  general: true,
-  minutes: true,
-  'lesson-id': true,
-};
+const WANTS = [...unionMembers(RECORD_ERRORS, 'Want'), ...unionMembers(LESSON_ERRORS, 'LessonWant')];
 
-/** Complete by its type, too; the values are what the server fills in, of which a sentence may use some. */
-const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
-  offline: [],
+/** A record's flaw lends its sentence to the refusal with the same code, but these two also have one for players. */
+const REFUSALS = [...unionMembers('client/platform/net/response.ts', 'OwnRefusal'), 'seat-down', 'unknown-fort'];
+
+/** What the server fills in, of which a sentence may use some. Other refusals have no parameters. */
+const REFUSAL_PARAMS: Partial<Record<OwnRefusal, readonly string[]>> = {
   'bad-request': ['at', 'request'],
   'unknown-request': ['request'],
   'no-answer': ['request'],
-  'not-entered': [],
   'unknown-room': ['code'],
-  'bad-token': [],
-  'bad-name': [],
-  'ask-host': [],
   'name-taken': ['name'],
   'which-student': ['name'],
-  'wrong-identifier': [],
   'roster-full': ['most'],
-  'both-listed': [],
-  'changed-meanwhile': [],
-  'bad-personal-link': [],
-  'link-required': [],
-  'not-assigned': [],
-  'log-full': [],
-  'old-version': [],
-  'older-client': [],
-  'storage-full': [],
   'too-fast': ['seconds'],
   'too-many': ['seconds'],
-  'store-down': [],
-  damaged: [],
   'letter-unknown': ['id'],
-  moved: [],
-  'no-game': [],
-  'no-seat': [],
-  'bot-plays': [],
-  'record-closed': [],
-  'not-host': [],
-  'seat-taken': [],
-  'no-free-seat': [],
-  'unknown-seat': [],
-  'game-on': [],
-  'seen-too-much': [],
-  'no-record': [],
-  'seats-empty': [],
-  'room-full': [],
-  'unknown-member': [],
-  'host-stays': [],
-  'host-here': [],
   'not-your-act': ['act'],
-  paused: [],
-  'not-paused': [],
-  'seat-down': [],
-  'dawn-called': [],
   'number-too-high': ['most'],
   blocked: ['rule'],
-  'bad-addressees': [],
   'evidence-not-held': ['id'],
   'no-messenger': ['copy', 'id'],
   'too-soon': ['seconds'],
-  'no-catches': [],
   'too-few-messengers': ['home'],
-  'bad-envelope': [],
   'unknown-fort': ['forts'],
-  'class-seats': [],
-  'partner-writes': [],
   'unknown-class': ['code'],
-  'not-instructor': [],
-  'not-permitted': [],
-  'other-section': [],
-  'still-meeting': [],
-  'unknown-section': [],
-  'too-many-sections': [],
-  'unknown-meeting': [],
-  'too-many-meetings': [],
-  'lesson-in-use': [],
   'colleague-exists': ['name'],
   'team-full': ['most'],
-  'not-student': [],
-  'wrong-password': [],
-  'wrong-passphrase': [],
   'short-passphrase': ['least'],
   'not-on-roster': ['name'],
-  'roster-full': ['most'],
-  'both-listed': [],
-  'bad-personal-link': [],
-  'link-required': [],
-  'not-assigned': [],
-  'unknown-session': [],
-  'not-led': [],
-  'class-locked': [],
-  'claim-over': [],
-  'class-full': [],
-  'unknown-lesson': [],
-  'unknown-step': [],
-  'current-step': [],
-  'meeting-begun': [],
-  'too-many-lessons': [],
-  'unknown-assignment': [],
-  'unknown-column': [],
-  'column-exists': [],
-  'too-many-columns': [],
-  'assignment-closed': [],
-  'too-many-assignments': [],
-  'attempts-used': [],
-  'no-question': [],
-  'unknown-student': [],
-  'not-in-class': [],
-  'place-taken': [],
-  'nobody-to-pair': [],
-  'no-such-seat': [],
-  'nobody-waits': [],
-  'nothing-runs': [],
-  frozen: [],
-  'not-frozen': [],
-  'not-asked': [],
-  'not-offered': [],
-  'not-solved': [],
-  'no-discussion': [],
-  'vote-closed': [],
-  'no-such-option': [],
-  'answer-hidden': [],
   'not-a-record': ['line', 'reason'],
-  'not-a-picture': [],
-  'picture-damaged': [],
-  'picture-too-large': [],
   'pictures-full': ['limit'],
   'not-playable': ['line'],
-  'foreign-page': [],
   'too-large': ['bytes'],
-  'bad-link': [],
-  'link-expired': [],
-  'session-gone': [],
 };
 
-/** Messages that code reaches by an id. */
 /** The messages of each setting's control. Numbers need none. */
 const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(tableOf(outline))).flatMap(
   ({ label, is, offers = is }) => {
@@ -300,6 +159,7 @@ const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(tableOf(ou
   },
 );
 
+/** Messages that code reaches by an id. */
 const FAMILIES: readonly string[] = [
   ...[
     ...Object.entries(RAFT_FAULTS).flatMap(([kind, [rule, clause]]) => [
@@ -348,9 +208,9 @@ const FAMILIES: readonly string[] = [
   ),
   ...STEP_KINDS.map((kind) => `plan_${underscored(kind)}`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
-  ...Object.keys(REFUSALS).map((code) => `refusal_${underscored(code)}`),
+  ...REFUSALS.map((code) => `refusal_${underscored(code)}`),
   ...Object.keys(LESSON_FAULTS).map((code) => `lesson_fault_${underscored(code)}`),
-  ...Object.keys({ ...WANTS, ...LESSON_WANTS }).map((want) => `want_${underscored(want)}`),
+  ...WANTS.map((want) => `want_${underscored(want)}`),
 ];
 
 describe('messages', () => {
@@ -375,12 +235,15 @@ describe('messages', () => {
   });
 
   test('the sentence of a flaw uses all that the flaw tells', () => {
-    const told = Object.keys(FLAWS).map((code) => [code, params(en.get(`flaw_${underscored(code)}`) ?? '')]);
+    const told = unionMembers(RECORD_ERRORS, 'RecordErrorCode').map((code) => [
+      code,
+      params(en.get(`flaw_${underscored(code)}`) ?? ''),
+    ]);
     expect(Object.fromEntries(told)).toEqual(FLAWS);
   });
 
   test('the sentence of a fault in a lesson uses all that the fault tells', () => {
-    const told = Object.keys(LESSON_FAULTS).map((code) => [
+    const told = unionMembers(LESSON_ERRORS, 'LessonFaultCode').map((code) => [
       code,
       params(en.get(`lesson_fault_${underscored(code)}`) ?? ''),
     ]);
@@ -388,8 +251,8 @@ describe('messages', () => {
   });
 
   test('the sentence of a refusal uses only what the refusal tells', () => {
-    const more = Object.entries(REFUSALS).flatMap(([code, told]) =>
-      params(en.get(`refusal_${underscored(code)}`) ?? '').filter((name) => !told.includes(name)),
+    const more = REFUSALS.flatMap((code) =>
+      params(en.get(`refusal_${underscored(code)}`) ?? '').filter((name) => !REFUSAL_PARAMS[code]?.includes(name)),
     );
     expect(more).toEqual([]);
   });

@@ -16,11 +16,17 @@ import { fold } from '../../../shared/protocols/paxos/play/game.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
 import { parseLesson } from '../../../shared/protocols/paxos/lessons/files/check.ts';
 import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+import { judgeText } from '../../../shared/engine/judge/judge.ts';
 import type { RoomEvent } from '../../../shared/engine/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../../shared/engine/room/state.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
+import { unionMembers } from '../../support/union-members.ts';
+
+const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided'];
+const EARLY_CLASSES = ['class', 'term'];
+const GAMES = ['session', 'scene'];
 
 const fileOf = (name: string): string => path.join(import.meta.dirname, name);
 const textOf = (name: string): string => readFileSync(fileOf(`${name}.jsonl`), 'utf8');
@@ -34,12 +40,12 @@ const eventsOf = <Event>(name: string): readonly Event[] =>
 const written = (state: unknown): string =>
   `${JSON.stringify(state, (_, value: unknown) => (value instanceof Map || value instanceof Set ? [...value] : value), 1)}\n`;
 
-test.each(['room', 'attempt', 'campaign'])('the log of a room still loads: %s', async (name) => {
+test.each(ROOMS)('the log of a room still loads: %s', async (name) => {
   const state = eventsOf<RoomEvent>(name).reduce((state, event) => evolveRoom(PROTOCOLS, state, event), NO_ROOM);
   await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
-test.each(['class', 'term'])('the log of a class still loads: %s', async (name) => {
+test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
   const state = eventsOf<StoredEvent>(name).reduce(withEvent, NO_CLASS);
   // Today's fold keeps more of the past than these files record.
   expect([...(state.plans?.values() ?? [])]).toEqual(state.plan.previous ? [state.plan.previous] : []);
@@ -49,12 +55,23 @@ test.each(['class', 'term'])('the log of a class still loads: %s', async (name) 
   ).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
-test.each(['session', 'scene'])('the record of a game still loads: %s', async (name) => {
+test('the log of a class with prepared meetings and sections still loads', async () => {
+  const state = eventsOf<StoredEvent>('prepared').reduce(withEvent, NO_CLASS);
+  await expect(written(state)).toMatchFileSnapshot(fileOf('prepared.state.json'));
+});
+
+test.each(GAMES)('the record of a game still loads: %s', async (name) => {
   const read = readRecord(textOf(name));
   if (!read.ok) expect.fail(JSON.stringify(read.flaw));
   const { header, events } = read.record;
   const state = fold(header as unknown as GameHeader, events as readonly GameEvent[]);
   await expect(written({ state, verdict: judgeRecord(read.record) })).toMatchFileSnapshot(fileOf(`${name}.state.json`));
+});
+
+test.each(['night', 'commit'])('the record of another protocol still has its verdict: %s', async (name) => {
+  const judged = judgeText(PROTOCOLS, textOf(name));
+  if (!judged.ok) expect.fail(JSON.stringify(judged));
+  await expect(written(judged.verdict)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
 test('a lesson that somebody wrote before there were newer fields is still sound, and so are its settings', () => {
@@ -64,129 +81,14 @@ test('a lesson that somebody wrote before there were newer fields is still sound
   expect(v.safeParse(paxos.settingsSchema, settingsOf(paxos, checked.lesson, true)).issues).toBeUndefined();
 });
 
-/** The compiler asks for every type of event here, and the tests ask the files for it. */
-const ROOM: Readonly<Record<RoomEvent['type'], true>> = {
-  opened: true,
-  joined: true,
-  'took-over': true,
-  rekeyed: true,
-  left: true,
-  sat: true,
-  paired: true,
-  commanded: true,
-  stood: true,
-  manned: true,
-  settled: true,
-  frozen: true,
-  thawed: true,
-  paced: true,
-  begun: true,
-  replied: true,
-  over: true,
-  cleared: true,
-  released: true,
-  resized: true,
-  guessed: true,
-  scored: true,
-  readied: true,
-  reacted: true,
-  withheld: true,
-};
-const CLASS: Readonly<Record<StoredEvent['type'], true>> = {
-  opened: true,
-  relinked: true,
-  settled: true,
-  listed: true,
-  'link-added': true,
-  'links-required': true,
-  'rehearsal-set': true,
-  'signed-out': true,
-  'homework-restarted': true,
-  'column-counted': true,
-  'upload-set': true,
-  withdrew: true,
-  'deletion-declined': true,
-  deleted: true,
-  locked: true,
-  arrived: true,
-  rekeyed: true,
-  left: true,
-  'meeting-ended': true,
-  'tickets-graded': true,
-  'ticket-begun': true,
-  'key-corrected': true,
-  'nights-held': true,
-  'went-home': true,
-  'legacy-graded': true,
-  'passphrase-set': true,
-  visited: true,
-  roomed: true,
-  unroomed: true,
-  placed: true,
-  enrolled: true,
-  round: true,
-  played: true,
-  erased: true,
-  'lesson-kept': true,
-  'lesson-dropped': true,
-  assigned: true,
-  'assignment-set': true,
-  'assignment-dropped': true,
-  attempted: true,
-  scored: true,
-  'worksheet-begun': true,
-  solved: true,
-  posed: true,
-  'warmed-up': true,
-  'solution-shown': true,
-  collecting: true,
-  'handed-in': true,
-  'sheets-dropped': true,
-  'discussion-opened': true,
-  'discussion-advanced': true,
-  'discussion-voted': true,
-  'discussion-resumed': true,
-  'shortlist-shown': true,
-  'shot-shown': true,
-  'vote-corrected': true,
-  kept: true,
-  frozen: true,
-  guessed: true,
-  closed: true,
-  shown: true,
-  thawed: true,
-  planned: true,
-  stepped: true,
-  'slide-shown': true,
-  'wall-held': true,
-};
-const GAME: Readonly<Record<GameEvent['type'], true>> = {
-  sent: true,
-  delivered: true,
-  captured: true,
-  answered: true,
-  wrote: true,
-  claimed: true,
-  ordered: true,
-  ended: true,
-  departed: true,
-  diverted: true,
-  paused: true,
-  resumed: true,
-  dawn: true,
-  seated: true,
-  crashed: true,
-  recovered: true,
-  stepped: true,
-  cued: true,
-  chose: true,
-};
-
 test.each([
-  ['rooms', ['room', 'attempt', 'campaign'], ROOM],
-  ['classes', ['class', 'term'], CLASS],
-  ['games', ['session', 'scene'], GAME],
-] as const)('every type of event is in a log: %s', (_, names, types) => {
-  const found = names.flatMap((name) => eventsOf<{ readonly type?: string }>(name).flatMap(({ type }) => type ?? []));
-  expect(Object.keys(types).filter((type) => !found.includes(type))).toEqual([]);
+  ['rooms', ROOMS, 'shared/engine/room/events.ts', 'RoomEvent'],
+  ['classes', [...EARLY_CLASSES, 'prepared'], 'shared/compat/class/log.ts', 'StoredEvent'],
+  ['Paxos', GAMES, 'shared/protocols/paxos/play/events.ts', 'GameEvent'],
+  // The engine's events are the same in every protocol.
+  ['the march', [...GAMES, 'night'], 'shared/protocols/paxos/march/events.ts', 'MarchEvent'],
+  ['two-phase commit', [...GAMES, 'commit'], 'shared/protocols/two-phase-commit/events.ts', 'GameEvent'],
+])('every type of event is in a log: %s', (_, names, file, union) => {
+  const found = names.flatMap((name) => eventsOf<{ readonly type?: string }>(name).map(({ type }) => type));
+  expect(unionMembers(file, union, 'type').filter((type) => !found.includes(type))).toEqual([]);
 });

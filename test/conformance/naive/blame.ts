@@ -27,13 +27,8 @@ import { violationsOf } from './referee.ts';
 import { rightAnswer, rightOrder, rightWrite } from './right-act.ts';
 import type { Violation } from './violation.ts';
 
-/** Acts that are strange and need no mending. The type asks about each of them. */
-const STRANGE: Readonly<Record<Extract<RuleId, `D${string}`>, 'allowed' | 'mended'>> = {
-  ...{ D1: 'mended', D2: 'allowed', D3: 'allowed', D4: 'allowed' },
-};
-const ALLOWED: ReadonlySet<string> = new Set(
-  Object.entries(STRANGE).flatMap(([id, how]) => (how === 'allowed' ? [id] : [])),
-);
+/** Acts that are strange, but need no mending. */
+const ALLOWED: ReadonlySet<RuleId> = new Set(['D2', 'D3', 'D4']);
 
 export function naiveBlame(header: NaiveHeader, events: readonly ProtocolEvent[]): readonly Violation[] {
   if (agrees(header, events)) return [];

@@ -324,7 +324,6 @@ describe('in a class', () => {
     const guest = await new LivePlayer(server.origin, 'guest').join(host.code);
     const room = host.code;
     await instructor.rule({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null });
-    // A new request does not compile until it stands here.
     const requests: Readonly<Record<RequestName, Again | null>> = {
       // Their commands have the other tests of this file.
       ...{ act: null, arrange: null, teach: null, study: null },

@@ -4,6 +4,7 @@ import type { RoomCommand, RoomRefusal } from '../../../../shared/engine/room/co
 import { decideRoomInternal, decideRoom } from '../../../../shared/engine/room/decide.ts';
 import type { RoomEvent } from '../../../../shared/engine/room/events.ts';
 import { given, OPEN, OPENED, OVER, PLAYING, sat } from '../../../support/given-room.ts';
+import { unionMembers } from '../../../support/union-members.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 type Example = readonly [room: readonly RoomEvent[], by: string, command: RoomCommand];
@@ -13,7 +14,6 @@ const FULL: readonly RoomEvent[] = seatsOf(3).flatMap((seat, i): RoomEvent[] => 
   sat(`m${10 + i}`, seat),
 ]);
 
-/** One way to each code: for one that is added, the compiler asks for another. */
 const EXAMPLES: Readonly<Record<Exclude<RoomRefusal, 'room-full'>, Example>> = {
   'not-host': [OPEN, 'm2', { type: 'start' }],
   'seat-taken': [[...OPEN, sat('m2', 'P1')], 'm3', { type: 'sit', seat: 'P1' }],
@@ -30,6 +30,11 @@ const EXAMPLES: Readonly<Record<Exclude<RoomRefusal, 'room-full'>, Example>> = {
   'host-here': [OPEN, 'm2', { type: 'take-over' }],
   'no-question': [PLAYING, 'm2', { type: 'reply', question: 0, answer: true }],
 };
+
+test('every refusal has an example', () => {
+  const codes = unionMembers('shared/engine/room/commands.ts', 'RoomRefusal');
+  expect([...Object.keys(EXAMPLES), 'room-full'].sort()).toEqual(codes);
+});
 
 test.each(Object.entries(EXAMPLES))('%s', (code, [room, by, command]) => {
   expect(decideRoom(paxos.outline, given(...room), command, by, 'next')).toEqual({ ok: false, code });

@@ -62,6 +62,7 @@ describe('what a lesson says', () => {
     'cites %s, which SPEC.md has',
     (cites) => {
       const isRule = RULES.some(({ id }) => id === cites);
+      if (!isRule) expect(places).toHaveProperty(cites);
       expect(spec).toMatch(isRule ? new RegExp(`^\\| ${cites} \\|`, 'm') : places[cites]);
     },
   );

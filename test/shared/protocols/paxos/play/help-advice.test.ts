@@ -1,4 +1,4 @@
-import { describe, expect, expectTypeOf, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type PlayerCommand, enter } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import { adviceForOfficer, adviceOn, hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
 import type { HelpLevel } from '../../../../../shared/engine/game/header.ts';
@@ -20,11 +20,6 @@ function expectNone(found: readonly unknown[], where: string): void {
 }
 
 describe('advice', () => {
-  test('fog: it sees a view and nothing else', () => {
-    expectTypeOf(adviceOn).parameters.toEqualTypeOf<[PlayerView, string]>();
-    expectTypeOf(adviceForOfficer).parameters.toEqualTypeOf<[PlayerView, number, (boolean | undefined)?]>();
-  });
-
   test('for a general it never draws a finding, whatever was done before', () => {
     let given = 0;
     for (const game of GAMES.slice(0, 120)) {

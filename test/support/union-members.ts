@@ -1,0 +1,39 @@
+/** Tests aren't type-checked, so a table that must cover a union of the source compares its keys with this list. */
+import { createRequire } from 'node:module';
+import path from 'node:path';
+
+// An import would first scan the whole compiler for its exports.
+const ts = createRequire(import.meta.url)('typescript') as typeof import('typescript');
+
+const ROOT = path.join(import.meta.dirname, '../..');
+/** A protocol adds members to the engine's unions from its own files. */
+const AUGMENTATIONS = ts.sys
+  .readDirectory(path.join(ROOT, 'shared'), ['.ts'])
+  .filter((file) => ts.sys.readFile(file)?.includes('\ndeclare module '));
+
+const OPTIONS = { lib: ['lib.es5.d.ts'], types: [], strict: true, module: ts.ModuleKind.Preserve };
+const disk = ts.createCompilerHost(OPTIONS);
+const parsed = new Map<string, ReturnType<typeof disk.getSourceFile>>();
+const host: typeof disk = {
+  ...disk,
+  getSourceFile: (file, ...rest) => parsed.get(file) ?? parsed.set(file, disk.getSourceFile(file, ...rest)).get(file),
+};
+
+/**
+ * The strings in a union that `file` exports, sorted. For a union of objects, name the `field` that tells them apart.
+ * The path is relative to the repository.
+ */
+export function unionMembers(file: string, name: string, field?: string): readonly string[] {
+  const entry = path.join(ROOT, file);
+  const program = ts.createProgram([entry, ...AUGMENTATIONS], OPTIONS, host);
+  const checker = program.getTypeChecker();
+  const source = program.getSourceFile(entry);
+  const symbol = source && checker.tryGetMemberInModuleExports(name, checker.getSymbolAtLocation(source));
+  if (!symbol) throw new Error(`${file} doesn't export ${name}.`);
+  const declared = checker.getDeclaredTypeOfSymbol(symbol);
+  const property = field && declared.getProperty(field);
+  const union = property ? checker.getTypeOfSymbol(property) : declared;
+  const members = union.isUnion() ? union.types : [union];
+  if (!members.every((one) => one.isStringLiteral())) throw new Error(`${name} is not a union of strings.`);
+  return members.map(({ value }) => value).sort();
+}
